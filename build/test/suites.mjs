@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 const isIn = (path, ...folders) => folders.some((folder) => path.startsWith(`${folder}/`));
 const isSystem = (path) => isIn(path, 'system', 'companions');
 const isLong = (path) => isIn(path, 'long');
-const isSeeded = (source) => /from '[^']*\/(?:property|seeds)\.js'/.test(source);
+const isSeeded = (source) => /from '[^']*\/(?:law|property|seeds)\.js'/.test(source);
 const MUTANTS = 'integration/simulator/breaks.test.js';
 
 /** One more than there are processors: some tests wait more than they compute. */

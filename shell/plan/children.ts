@@ -3,11 +3,10 @@ import type { Element, Node } from '../../cib/xml/element.js';
 /** What tells a child from its siblings, in all versions of its parent. */
 function keyOf(node: Node, seen: Map<string, number>): string {
   const base = baseKey(node);
-  if (base.startsWith('#')) return base;
   // Without an id, siblings of a name are told by their order.
   const count = seen.get(base) ?? 0;
   seen.set(base, count + 1);
-  return count === 0 ? base : `${base} ${count}`;
+  return count === 0 ? base : `${count} ${base}`;
 }
 
 function baseKey(node: Node): string {

@@ -1,6 +1,7 @@
 import { NODE, PRIMITIVE, PROPERTY } from '../../tools/configuration/kinds.js';
 import { type ConfiguredObject, idOf, type PlacedDraft } from '../../tools/configuration/objects.js';
 import { Configuration } from '../../tools/configuration/workspace/configuration.js';
+import type { Remark } from '../../tools/configuration/workspace/remove.js';
 import { update } from '../../tools/configuration/workspace/update.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
 import { hasMaintained, isAgentConstraint, keepMaintained, type Ownership, possibleState } from './maintained.js';
@@ -19,21 +20,18 @@ export function declare(workspace: Workspace, drafts: readonly PlacedDraft[], pa
   });
 }
 
-export interface Updated {
-  /** The objects that were deleted with others. */
-  readonly lost: readonly ConfiguredObject[];
-  /** Names of the constraints and attributes that stay as the cluster has them, contrary to the drafts. */
-  readonly kept: readonly string[];
-}
-
-/** As `update`, but nodes stay, and the agents' state is neither deleted, changed nor revived. */
+/**
+ * As `update`, but nodes stay, and the agents' state is neither deleted, changed nor revived.
+ * @returns names of the constraints and attributes that stay as the cluster has them, contrary to the drafts
+ */
 export function updateKeepingState(
   workspace: Workspace,
   drafts: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
   ownerOf: Ownership,
   adding = false,
-): Updated {
+  remark: Remark = () => {},
+): string[] {
   const before = new Configuration(workspace.cib);
   const declared = new Set(drafts.map(({ kind, element }) => idOf(kind, element)));
   const omitted = part.filter(({ id }) => !declared.has(id));
@@ -42,11 +40,11 @@ export function updateKeepingState(
     .map(({ kind, element }) => ({ kind, element: element.cloneShallow(), line: 0 }));
   // A resource that is restored from a file has no newer state than the file's.
   const outdated = drafts.filter(({ element }) => isAgentConstraint(element) && before.find(element.get('rsc') ?? ''));
-  const lost = update(
+  update(
     workspace,
     [...drafts.filter((draft) => !outdated.includes(draft)), ...emptied],
     part.filter(({ kind, element }) => kind !== NODE && !isAgentConstraint(element)),
-    () => {},
+    remark,
     adding,
   );
   const kept = [
@@ -65,5 +63,5 @@ export function updateKeepingState(
     }
     return [];
   });
-  return { lost, kept: [...new Set(kept)] };
+  return [...new Set(kept)];
 }

@@ -86,6 +86,9 @@ export function knownState(configuration: Configuration): Ownership {
   };
 }
 
+/** The properties that the cluster writes, such as its name. */
+export const clusterState: Ownership = (pair) => (CLUSTER_STATE.has(nameOf(pair)) ? 'shared' : undefined);
+
 /** Also the cluster's own, and what any other agent may have written with crm_attribute, judged by its place. */
 export function possibleState(configuration: Configuration): Ownership {
   const known = knownState(configuration);

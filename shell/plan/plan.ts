@@ -1,5 +1,6 @@
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { ObjectChange } from '../../tools/configuration/changes.js';
+import { MEMBERS } from '../../tools/configuration/elements.js';
 import type { ConfiguredObject } from '../../tools/configuration/objects.js';
 import { objectKey } from '../../tools/configuration/objects.js';
 import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
@@ -79,15 +80,44 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
   });
   return [
     ...gone.map((object) => planned(object, old.text(object), undefined)),
-    ...made.sorted().flatMap((object) => {
+    ...made.sorted().flatMap((object): PlannedChange[] => {
       const former = renames.get(objectKey(object));
       if (former) return [{ ...planned(object, old.text(former), made.text(object)), renamedFrom: former.id }];
       const was = known.get(objectKey(object));
       if (was && (equal(was.element, object.element) || meant?.has(objectKey(object)) === false)) return [];
       const [earlier, text] = [was && old.text(was), made.text(object)];
-      return earlier === text ? [] : [planned(object, earlier, text)];
+      const change = planned(object, earlier, text);
+      const masked = was && secret ? changedSecrets(was, object, secret) : [];
+      return earlier === text && masked.length === 0 ? [] : [{ ...change, lines: [...change.lines, ...masked] }];
     }),
+    ...made.competingSets.flatMap((sets) => reordering(old, sets)),
   ];
+}
+
+/** A line for each new value that the mask hides. */
+function changedSecrets(was: ConfiguredObject, is: ConfiguredObject, secret: RegExp): string[] {
+  const valuesIn = (element: Element, values = new Map<string, string>()): Map<string, string> => {
+    const name = (element.name === 'nvpair' && element.get('name')) || '';
+    if (name && secret.test(name)) values.set(name, `${values.get(name)}\0${element.get('value')}`);
+    for (const child of element.elements()) if (!MEMBERS.has(child.name)) valuesIn(child, values);
+    return values;
+  };
+  const earlier = valuesIn(was.element);
+  return [...valuesIn(is.element)].flatMap(([name, value]) =>
+    (earlier.get(name) ?? value) === value ? [] : `+ # ${name} has a new value`,
+  );
+}
+
+/** A new order of option sets changes which value counts, although no statement differs. */
+function reordering(old: ConfigurationPrinter, sets: readonly ConfiguredObject[]): PlannedChange[] {
+  const idsIn = (objects: readonly ConfiguredObject[], others: readonly ConfiguredObject[]): string[] => {
+    const keys = new Set(others.map(objectKey));
+    return objects.filter((object) => keys.has(objectKey(object))).map(({ id }) => id);
+  };
+  const [was, is] = [idsIn(old.objects, sets), idsIn(sets, old.objects)];
+  const id = is.find((each, at) => each !== was[at]);
+  const lines = [`- # order of the sets: ${was.join(' ')}`, `+ # order of the sets: ${is.join(' ')}`];
+  return id === undefined ? [] : [{ change: 'update', kind: (sets[0] as ConfiguredObject).kind.name, id, lines }];
 }
 
 /** By the key of a new object: the vanished one that it was. */

@@ -1,6 +1,7 @@
 import type { Element, Node } from '../../cib/xml/element.js';
 import { ATTRIBUTE_SETS } from '../../tools/configuration/elements.js';
-import { DEFAULT_ATTRIBUTES } from '../../tools/configuration/objects.js';
+import { defaultAttributesOf } from '../../tools/configuration/objects.js';
+import { areCompeting } from '../../tools/configuration/precedence.js';
 import { childrenOf, interleaved, sameOrder } from './children.js';
 
 /** Elements in which the order of the members has a meaning. */
@@ -18,7 +19,7 @@ const ORDERED: ReadonlySet<string> = new Set([
  * where order means nothing, comments moved, defaults left out that were written down.
  */
 export function settle(before: Element, after: Element): void {
-  const defaults = DEFAULT_ATTRIBUTES[before.name] ?? [];
+  const defaults = defaultAttributesOf(after) ?? [];
   for (const [name, value] of defaults) if (before.get(name) === value && !after.has(name)) after.set(name, value);
   const names = interleaved(before.attributeNames(), after.attributeNames(), new Set(after.attributeNames()));
   const values = names.flatMap((name) => [name, after.get(name) as string]);
@@ -29,8 +30,19 @@ export function settle(before: Element, after: Element): void {
     if (node.kind === 'element' && was?.kind === 'element') settle(was, node);
   }
   if (ORDERED.has(after.name) && !inOrder(old, made)) return;
-  const order = interleaved([...old.keys()], [...made.keys()], new Set(made.keys()));
-  after.children.splice(0, after.children.length, ...order.map((key) => made.get(key) as Node));
+  const order = interleaved([...old.keys()], [...made.keys()], new Set(made.keys())).map(
+    (key) => made.get(key) as Node,
+  );
+  if (order.every((node, at) => node === after.children[at]) || changesPrecedence(after, order)) return;
+  after.children.splice(0, after.children.length, ...order);
+}
+
+function changesPrecedence(parent: Element, order: readonly Node[]): boolean {
+  return [...ATTRIBUTE_SETS, 'cluster_property_set'].some((name) => {
+    const sets = parent.elements(name);
+    const reordered = order.filter((node) => node.kind === 'element' && node.name === name);
+    return reordered.some((set, at) => set !== sets[at]) && areCompeting(sets);
+  });
 }
 
 /** Members that both have follow one another in the same way; what is no member stands anywhere. */

@@ -5,7 +5,7 @@ import { SET_WORDS } from './nvset.js';
 /** A word that no grammar has a meaning for, in the places where it is looked for here. */
 const PLAIN_NAME = /^[A-Za-z_][A-Za-z0-9_.-]*$/;
 /** Nothing in it gets lost when it is quoted. */
-const PLAIN_VALUE = /^[^\\\n]*$/;
+const PLAIN_VALUE = /^[^\\\n\r]*$/;
 
 /** Attributes that name something, and mean the same to crm syntax whatever they name. */
 const NAMING = new Set(['id', 'rsc', 'with-rsc', 'first', 'then', 'node', 'type']);

@@ -15,6 +15,8 @@ export interface ParseContext {
   isOperationDefaults(id: string): boolean;
   /** The primitive of this id, if there is one; to be looked at only. */
   primitive?(id: string): Element | undefined;
+  /** Gives the text of each object as it is configured now. */
+  currentTexts?(): (kind: ObjectKind, id: string) => string | undefined;
   /** Somebody types it as a command: options without a value are mistakes then. */
   readonly typed?: boolean;
 }

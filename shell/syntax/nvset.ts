@@ -4,7 +4,7 @@ import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { ParseContext } from './kind.js';
 import { IDSPEC, SCORE } from './patterns.js';
-import { readRules, writeRule } from './rule.js';
+import { numericScore, readRules, writeRule } from './rule.js';
 import { type PrintOptions, pair } from './text.js';
 import { roleName } from './vocabulary.js';
 
@@ -34,18 +34,23 @@ export const OPERATION_SETS: SetWords = { op_params: 'instance_attributes', op_m
 export const NODE_SETS: SetWords = { attributes: 'instance_attributes', utilization: 'utilization' };
 export const ALERT_SETS: SetWords = { attributes: 'instance_attributes', meta: 'meta_attributes' };
 
-export function writePair(nvpair: Element, { paint, isSecret }: PrintOptions): string {
+export function writePair(nvpair: Element, { paint, isSecret, isReferredTo }: PrintOptions): string {
   const reference = nvpair.get('id-ref');
   const [name, value] = [nvpair.get('name'), nvpair.get('value')];
   if (reference === undefined) {
-    return pair(name ?? '', value !== undefined && isSecret(name ?? '') ? HIDDEN : value, paint);
+    const { id = '' } = nvpair;
+    return (
+      (isReferredTo(id) ? `$${id}:` : '') +
+      pair(name ?? '', value !== undefined && isSecret(name ?? '') ? HIDDEN : value, paint)
+    );
   }
   return name === undefined ? `@${reference}` : `@${reference}:${name}`;
 }
 
 /** What follows the word of a set: references, score, rules, pairs; each with a blank before it. */
 export function writeSetContent(set: Element, writing: PrintOptions): string {
-  let text = '';
+  const { id = '' } = set;
+  let text = writing.isReferredTo(id) ? ` ${pair('$id', id, writing.paint)}` : '';
   const reference = set.get('id-ref');
   if (reference !== undefined)
     text += ` ${pair('$id-ref', reference, { ...writing.paint, value: writing.paint.reference })}`;
@@ -76,7 +81,7 @@ export function writeSets(element: Element, words: SetWords, writing: PrintOptio
 }
 
 const REFERENCE_PAIR = /@([^:]+)(?::(.+))?/;
-const ID_PAIR = /\$([^:=]+)(?::(.+))?=(.*)/;
+const ID_PAIR = /\$([^:=]+)(?::([^=]+))?=(.*)/s;
 const NAME_ONLY = /([^:=]+)/;
 
 export interface PairOptions {
@@ -95,8 +100,9 @@ export function readPairs(reader: Reader, reading: ParseContext, set: string, op
     reader.expect(expectation);
     const { next } = reader;
     if (next === undefined || until.includes(next.toLowerCase())) return pairs;
-    const pair = readPair(reader, reading, options.filled === true, until.length > 0);
+    const pair = readPair(reader, options.filled === true, until.length > 0);
     if (!pair) return pairs;
+    if (ROLE_SETS.includes(set)) respellRole(pair, reading);
     pairs.push(pair);
   }
 }
@@ -109,7 +115,16 @@ function nvpair(attributes: Readonly<Record<string, string | undefined>>): Eleme
   return made;
 }
 
-function readPair(reader: Reader, reading: ParseContext, filled: boolean, bare: boolean): Element | undefined {
+/** Elsewhere, `role` is a parameter or node attribute, whose value is not ours to change. */
+const ROLE_SETS = ['meta_attributes', 'op', 'rsc_defaults', 'op_defaults'];
+
+function respellRole(pair: Element, { vocabulary }: ParseContext): void {
+  const [name, value] = [pair.get('name'), pair.get('value')];
+  if (value !== undefined && (name === 'role' || name === 'target-role'))
+    pair.set('value', roleName(value, vocabulary));
+}
+
+function readPair(reader: Reader, filled: boolean, bare: boolean): Element | undefined {
   const next = reader.next as string;
   const [first] = next;
   if (first === '@') {
@@ -125,8 +140,7 @@ function readPair(reader: Reader, reading: ParseContext, filled: boolean, bare: 
     reader.any(NOTHING);
     const [name, value] = [next.slice(0, equals), next.slice(equals + 1)];
     if (filled && value === '') reader.fail(`Empty value for ${name} is not allowed`, reader.at - 1);
-    const role = name === 'role' || name === 'target-role';
-    return nvpair({ name, value: role ? roleName(value, reading.vocabulary) : value });
+    return nvpair({ name, value });
   }
   const match = bare ? reader.take(NAME_ONLY, NOTHING) : undefined;
   return match && nvpair({ name: match[1] });
@@ -160,11 +174,11 @@ export function readSetContent(
   const set = new Element(element);
   const idspec = reader.next?.startsWith('$') ? reader.take(IDSPEC, NOTHING) : undefined;
   if (idspec) {
-    set.set((idspec[1] as string).slice(1), idspec[2] as string);
+    set.set((idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
     if (set.has('id-ref')) return set;
   }
   const score = reader.next?.endsWith(':') ? reader.take(SCORE, NOTHING) : undefined;
-  if (score) set.set('score', score[1] as string);
+  if (score) set.set('score', numericScore(score[1] as string)?.[1] ?? (score[1] as string));
   for (const rule of readRules(reader, reading)) set.append(rule);
   for (const nvpair of readPairs(reader, reading, element, options)) set.append(nvpair);
   return options.orNothing && set.flat.length === 0 && set.children.length === 0 ? undefined : set;

@@ -3,6 +3,7 @@ import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { ParseContext } from './kind.js';
 import { OPERATION_SETS, readPairs, readSets, writeSets } from './nvset.js';
+import { setOption } from './option.js';
 import { IDSPEC, NAME } from './patterns.js';
 import { description, type PrintOptions, pair } from './text.js';
 
@@ -31,12 +32,12 @@ function writeOperation(op: Element, writing: PrintOptions): string[] {
 
 const OPERATION_NAME: Expectation = { title: '<operation>', complete: (world) => world.operations() };
 
-/** `operations $id=…`, then any number of `op …`; an `operations` element is appended. */
+/** `operations $id=…`, then any number of `op …`; all go into one `operations` element. */
 export function readOperations(reader: Reader, reading: ParseContext, into: Element): void {
-  const operations = into.append(new Element('operations'));
+  const operations = into.child('operations') ?? into.append(new Element('operations'));
   if (reader.keyword('operations')) {
     const idspec = reader.need(IDSPEC, 'Expected $id-ref=<id> or $id=<id>', free('$id=<id>'));
-    operations.set((idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
+    setOption(reader, operations, (idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
   }
   while (reader.keyword('op')) operations.append(readOperation(reader, reading));
 }
@@ -60,7 +61,7 @@ function readOperation(reader: Reader, reading: ParseContext): Element {
     } else {
       const value = nvpair.get('value');
       if (value === undefined) reader.fail(`Expected a value for ${attribute}`);
-      op.set(attribute, value);
+      setOption(reader, op, attribute, value);
     }
   }
   readSets(reader, reading, op, OPERATION_SETS, { implicit: 'op_params' });

@@ -1,8 +1,10 @@
+import { ownId } from '../../cib/references/targets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { MEMBERS } from '../../tools/configuration/elements.js';
 import { assignIds, isValidId, resolveReferences } from '../../tools/configuration/identity.js';
 import { NODE } from '../../tools/configuration/kinds.js';
+import { idsInXpath } from '../../tools/configuration/mentions.js';
 import {
   type CompareObjects,
   type ConfiguredObject,
@@ -12,12 +14,14 @@ import {
   objectsOf,
   REFERENCE,
 } from '../../tools/configuration/objects.js';
+import { areCompeting, OPTION_KINDS } from '../../tools/configuration/precedence.js';
 import { splitWords } from '../grammar/words.js';
+import { isShowable, shownComment } from './comment.js';
 import { equivalenceKey } from './equivalence.js';
 import type { ParseContext } from './kind.js';
 import { syntaxOf } from './kinds.js';
 import { type Paint, PLAIN } from './paint.js';
-import { readObject } from './read.js';
+import { kindOfDefaults, readObject } from './read.js';
 import { sameMeaning } from './sameness.js';
 import type { PrintOptions } from './text.js';
 import { vocabularyOf } from './vocabulary.js';
@@ -34,7 +38,7 @@ export class ConfigurationPrinter {
   readonly objects: readonly ConfiguredObject[];
   private readonly cib: Element;
   private readonly byId = new Map<string, ConfiguredObject>();
-  private ruleReferences: ReadonlySet<string> | undefined;
+  private references: ReadonlySet<string> | undefined;
   private readonly reading: ParseContext;
   private readonly nodes: readonly string[];
   /** Whether equivalent objects are what they were when written and read again. */
@@ -61,9 +65,29 @@ export class ConfigurationPrinter {
     };
   }
 
-  /** Objects in the order in which they are shown: by kind, and then by id unless `among` tells otherwise. */
+  /** Objects in the order in which they are shown: by kind, then by id or `among`. Competing option sets keep theirs. */
   sorted(objects: readonly ConfiguredObject[] = this.objects, among?: CompareObjects): ConfiguredObject[] {
-    return inDisplayOrder(objects, among);
+    const sorted = inDisplayOrder(objects, among);
+    for (const sets of this.competingSets) {
+      const chosen = new Set(sorted);
+      const inOrder = sets.filter((set) => chosen.has(set));
+      const first = sorted.findIndex(({ kind }) => kind === sets[0]?.kind);
+      for (const [at, set] of inOrder.entries()) sorted[first + at] = set;
+    }
+    return sorted;
+  }
+
+  /** For each kind of option set whose order matters: its sets, in that order. */
+  get competingSets(): ConfiguredObject[][] {
+    return OPTION_KINDS.map((each) => this.objects.filter(({ kind }) => kind === each)).filter((sets) =>
+      areCompeting(sets.map(({ element }) => element)),
+    );
+  }
+
+  /** The text of an object of the original CIB. */
+  textOf(original: ConfiguredObject): string {
+    const known = this.byId.get(original.id);
+    return this.text(known?.kind === original.kind ? known : { ...original, element: normalized(original.element) });
   }
 
   /** One command; XML where crm syntax cannot say all there is. */
@@ -71,31 +95,41 @@ export class ConfigurationPrinter {
     const plain = this.expressibleParts(object);
     const same = paint === PLAIN && !this.hasSecrets(object.element);
     const lines = plain && !same ? this.parts(object, paint, this.secret) : plain;
-    if (!lines) return `${paint.keyword('xml')} ${xmlLines(object.element).join(XML_BREAK)}`;
-    return [...commentsOf(object.element), lines.join(BREAK)].join('\n');
+    if (!lines) return `${paint.keyword('xml')} ${this.inSection(object, xmlLines(object.element)).join(XML_BREAK)}`;
+    return [...commentsOf(object.element).map(shownComment), lines.join(BREAK)].join('\n');
+  }
+
+  /** Defaults are shown with their section if they would otherwise be read as those of the other one. */
+  private inSection({ kind, element }: ConfiguredObject, lines: string[]): string[] {
+    if ((kindOfDefaults(element, this.reading) ?? kind) === kind) return lines;
+    return [`<${kind.section}>`, ...lines, `</${kind.section}>`];
   }
 
   private parts({ kind, element }: ConfiguredObject, paint: Paint, secret?: RegExp): string[] | undefined {
     const writing: PrintOptions = {
       paint,
-      isReferredTo: (id) => this.referredRules.has(id),
+      isReferredTo: (id) => this.referredIds.has(id),
       nodeCount: this.nodes.length,
       isSecret: (name) => secret?.test(name) === true,
     };
     return syntaxOf(kind).write(element, writing);
   }
 
-  /** Ids of rules that other rules refer to. */
-  private get referredRules(): ReadonlySet<string> {
-    if (!this.ruleReferences) {
+  /** The ids of parts of objects that other elements refer to. The text must have them. */
+  private get referredIds(): ReadonlySet<string> {
+    if (!this.references) {
       const found = new Set<string>();
-      for (const element of this.cib.walk()) {
-        const reference = element.name === 'rule' ? element.get('id-ref') : undefined;
-        if (reference !== undefined) found.add(reference);
-      }
-      this.ruleReferences = found;
+      collectReferences(this.cib.child('configuration') ?? this.cib, found);
+      this.references = new Set([...found].filter((id) => !this.byId.has(id)));
     }
-    return this.ruleReferences;
+    return this.references;
+  }
+
+  /** Those of one object, without its members. */
+  private referredIn(element: Element): string[] {
+    if (this.referredIds.size === 0) return [];
+    const parts = element.elements().flatMap((child) => (MEMBERS.has(child.name) ? [] : [...child.walk()]));
+    return parts.flatMap((part) => ownId(part) ?? []).filter((id) => this.referredIds.has(id));
   }
 
   private hasSecrets(element: Element): boolean {
@@ -110,10 +144,11 @@ export class ConfigurationPrinter {
     const { kind, id, element } = object;
     const parts = this.parts(object, PLAIN);
     if (!parts || (kind !== NODE && !isValidId(id))) return undefined;
-    const comments = commentsOf(element);
-    if (comments.some((comment) => comment.split('\n').some((line) => !line.trim().startsWith('#')))) return undefined;
+    if (!commentsOf(element).every(isShowable)) return undefined;
     const text = parts.join(' ');
-    return !text.includes('\n') && this.readsBackLikeEquivalents(object, text) ? parts : undefined;
+    return !text.includes('\n') && !text.endsWith('\\') && this.readsBackLikeEquivalents(object, text)
+      ? parts
+      : undefined;
   }
 
   /** Another object has the id of one of its members. */
@@ -126,7 +161,10 @@ export class ConfigurationPrinter {
 
   /** Of objects that are alike, one is tried. */
   private readsBackLikeEquivalents(object: ConfiguredObject, text: string): boolean {
-    const key = this.isAmbiguous(object) ? undefined : equivalenceKey(object.element);
+    const key =
+      this.isAmbiguous(object) || this.referredIn(object.element).length > 0
+        ? undefined
+        : equivalenceKey(object.element);
     if (key === undefined) return this.readsBack(object, text);
     let answer = this.known.get(key);
     if (answer === undefined) this.known.set(key, (answer = this.readsBack(object, text)));
@@ -136,6 +174,7 @@ export class ConfigurationPrinter {
   private readsBack({ kind, element }: ConfiguredObject, text: string): boolean {
     try {
       const draft = readObject(splitWords(text), this.reading);
+      if (this.referredIn(draft.element).length < this.referredIn(element).length) return false;
       for (const child of element.children) if (child.kind === 'comment') draft.element.append(child.clone());
       if (kind.element === 'meta_attributes' || kind.element === 'cluster_property_set') {
         if (!draft.element.get('id')) draft.element.set('id', kind.defaultId as string);
@@ -150,6 +189,14 @@ export class ConfigurationPrinter {
       throw error;
     }
   }
+}
+
+function collectReferences(element: Element, found: Set<string>): void {
+  const { name } = element;
+  const reference = element.get(name === 'acl_permission' ? 'reference' : name === 'obj_ref' ? 'id' : 'id-ref');
+  if (reference) found.add(reference);
+  if (name === 'acl_permission') for (const id of idsInXpath(element.get('xpath') ?? '')) found.add(id);
+  for (const child of element.children) if (child.kind === 'element') collectReferences(child, found);
 }
 
 /** The whole configuration, a command after the other, ending in a newline; '' if there is nothing. */

@@ -1,11 +1,20 @@
 import { CibError, throwAll } from '../../cib/result/error.js';
 import { Comment, Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import { kindOf, type ObjectKind, OP_DEFAULTS, PRIMITIVE, RSC_DEFAULTS } from '../../tools/configuration/kinds.js';
-import type { DraftObject, PlacedDraft } from '../../tools/configuration/objects.js';
+import {
+  FENCING_TOPOLOGY,
+  kindOf,
+  NODE,
+  type ObjectKind,
+  OP_DEFAULTS,
+  PRIMITIVE,
+  RSC_DEFAULTS,
+} from '../../tools/configuration/kinds.js';
+import { type DraftObject, idOf, type PlacedDraft } from '../../tools/configuration/objects.js';
 import { located, SyntaxFault } from '../grammar/fault.js';
 import { Reader } from '../grammar/reader.js';
-import { logicalLines, splitWords, type Word } from '../grammar/words.js';
+import { type LogicalLine, logicalLines, splitWords, type Word } from '../grammar/words.js';
+import { storedComment } from './comment.js';
 import type { ParseContext } from './kind.js';
 import { syntaxOfWord } from './kinds.js';
 import { newMonitor, readMonitor } from './monitor.js';
@@ -35,6 +44,9 @@ function readXml(words: readonly Word[], reading: ParseContext): DraftObject {
     const wrapped = ['rsc_defaults', 'op_defaults'].includes(parsed.name) ? parsed.child('meta_attributes') : parsed;
     const kind = wrapped && (kindOf(wrapped) ?? kindOfDefaults(wrapped, reading));
     if (!kind) throw new CibError('EINVAL', `Element ${parsed.name} not recognized`);
+    if (wrapped !== parsed && parsed.elements().length > 1) {
+      throw new CibError('EINVAL', `Expected one set in ${parsed.name}: write an xml statement for each`);
+    }
     return { kind, element: wrapped };
   } catch (error) {
     if (error instanceof CibError) throw new SyntaxFault(error.message, words, 1);
@@ -43,7 +55,10 @@ function readXml(words: readonly Word[], reading: ParseContext): DraftObject {
 }
 
 /** Sets of defaults are shown without what they are in: it is told by what is there, or by the attributes. */
-function kindOfDefaults(set: Element, { isOperationDefaults, vocabulary }: ParseContext): ObjectKind | undefined {
+export function kindOfDefaults(
+  set: Element,
+  { isOperationDefaults, vocabulary }: ParseContext,
+): ObjectKind | undefined {
   if (set.name !== 'meta_attributes') return undefined;
   const names = [...set.elements('nvpair')].map((nvpair) => nvpair.get('name') ?? '');
   const ofOperations = isOperationDefaults(set.id ?? '') || names.some((name) => vocabulary.opAttributes.has(name));
@@ -58,33 +73,78 @@ function kindOfDefaults(set: Element, { isOperationDefaults, vocabulary }: Parse
 export function readText(text: string, reading: ParseContext, file?: string): PlacedDraft[] {
   const drafts: PlacedDraft[] = [];
   const primitives = new Map<string | undefined, Element>();
+  const monitored = new Set<Element>();
   const errors: CibError[] = [];
-  let comments: string[] = [];
-  for (const line of logicalLines(text)) {
-    if (line.text.startsWith('#')) {
-      comments.push(line.text);
-      continue;
-    }
+  const currentText = reading.currentTexts?.();
+  const statements = statementsIn(text);
+  const nodes = (): string[] => [...new Set([...reading.nodes(), ...nodesIn(statements, reading)])].sort();
+  const context = { ...reading, nodes };
+  for (const statement of statements) {
+    const { line } = statement.line.place(0);
     try {
-      const words = wordsOf(line.text);
+      const words = wordsOf(statement.line.text);
       if (words[0]?.text.toLowerCase() === 'monitor') {
         const element = addMonitor(primitives, words, reading);
-        if (!primitives.has(element.id)) drafts.push({ kind: PRIMITIVE, element, line: line.place(0).line });
+        if (!primitives.has(element.id)) drafts.push({ kind: PRIMITIVE, element, line });
         primitives.set(element.id, element);
+        monitored.add(element);
         continue;
       }
-      const draft = readObject(words, reading);
-      for (const [at, comment] of comments.entries()) draft.element.insert(new Comment(comment), at);
-      comments = [];
-      drafts.push({ ...draft, line: line.place(0).line });
-      if (draft.kind === PRIMITIVE) primitives.set(draft.element.id, draft.element);
+      const { kind, element } = readObject(words, context);
+      for (const [at, comment] of statement.comments.entries()) element.insert(new Comment(storedComment(comment)), at);
+      // Levels without a target also apply to the nodes that the text adds.
+      const hasNewTargets = kind === FENCING_TOPOLOGY && nodes().length > reading.nodes().length;
+      const isUnchanged = !hasNewTargets && isSameText(statement, currentText?.(kind, idOf(kind, element)));
+      drafts.push({ kind, element, line, isUnchanged });
+      if (kind === PRIMITIVE) primitives.set(element.id, element);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      errors.push(located(error, line, file));
+      errors.push(located(error, statement.line, file));
     }
   }
   throwAll(errors);
-  return drafts;
+  return drafts.map((draft) => (monitored.has(draft.element) ? { ...draft, isUnchanged: false } : draft));
+}
+
+interface Statement {
+  readonly comments: readonly string[];
+  readonly line: LogicalLine;
+}
+
+function statementsIn(text: string): Statement[] {
+  const statements: Statement[] = [];
+  const comments: string[] = [];
+  for (const line of logicalLines(text)) {
+    if (line.text.startsWith('#')) comments.push(line.text);
+    else statements.push({ line, comments: /^monitor\s/i.test(line.text) ? [] : comments.splice(0) });
+  }
+  return statements;
+}
+
+/** Apart from indentation and continued lines. */
+function isSameText({ comments, line }: Statement, current: string | undefined): boolean {
+  if (current === undefined) return false;
+  const shown =
+    comments.length === 0
+      ? current
+      : current
+          .split('\n')
+          .map((each) => each.trim())
+          .join('\n');
+  return shown.replace(/\\\n\s*/g, '').trim() === [...comments, line.text].join('\n');
+}
+
+function nodesIn(statements: readonly Statement[], reading: ParseContext): string[] {
+  return statements.flatMap(({ line }) => {
+    try {
+      const draft = /^(node|xml)\s/i.test(line.text) ? readObject(wordsOf(line.text), reading) : undefined;
+      return (draft?.kind === NODE && draft.element.get('uname')) || [];
+    } catch (error) {
+      // The statement is reported in its own turn.
+      if (error instanceof CibError) return [];
+      throw error;
+    }
+  });
 }
 
 /**
@@ -108,8 +168,12 @@ function addMonitor(
   return element;
 }
 
-/** XML is split at blanks only: its quotes are its own. */
+/** XML is one word: its quotes and spaces are its own. */
 function wordsOf(line: string): Word[] {
-  if (!/^xml\s/.test(line)) return splitWords(line);
-  return [...line.matchAll(/\S+/g)].map(({ 0: text, index }) => ({ text, start: index, end: index + text.length }));
+  const start = /^xml\s+/i.exec(line)?.[0].length;
+  if (start === undefined) return splitWords(line);
+  return [
+    { text: 'xml', start: 0, end: 'xml'.length },
+    { text: line.slice(start), start, end: line.length },
+  ];
 }

@@ -1,6 +1,7 @@
 import { OP_DEFAULTS, PRIMITIVE } from '../../tools/configuration/kinds.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
 import type { ParseContext } from './kind.js';
+import { ConfigurationPrinter } from './printer.js';
 import { vocabularyOf } from './vocabulary.js';
 
 /** A text names the same few agents thousands of times, and each search reads directories. */
@@ -26,6 +27,15 @@ export const readingFor = (
   primitive(id) {
     const found = workspace.findResource(id);
     return found?.kind === PRIMITIVE ? found.element : undefined;
+  },
+  currentTexts() {
+    let printer: ConfigurationPrinter | undefined;
+    return (kind, id) => {
+      const object = workspace.findAs(kind, id);
+      if (!object) return undefined;
+      printer ??= new ConfigurationPrinter(workspace.cib);
+      return printer.textOf(object);
+    };
   },
   isOperationDefaults: (id) => workspace.findResource(id)?.kind === OP_DEFAULTS,
 });

@@ -63,6 +63,8 @@ class SetReader {
   private opened = '';
   private sequential = true;
   private requireAll = true;
+  /** The position of an option that no set has taken yet. */
+  private unusedOption: number | undefined;
 
   constructor(
     private readonly words: readonly Word[],
@@ -73,18 +75,24 @@ class SetReader {
   read(): Element[] {
     for (const [at, { text }] of this.words.entries()) {
       if (text === MARK) continue;
-      if (text in CLOSING) this.open(text, at);
+      if (Object.hasOwn(CLOSING, text)) this.open(text, at);
       else if (text === ')' || text === ']') this.close(text, at);
       else if (text.includes('=')) this.attribute(text, at);
       else this.resource(text, at);
     }
     if (this.opened) this.fail('Unmatched opening bracket', this.words.length - 1);
     this.save();
+    this.refuseUnusedOption();
     return this.sets;
   }
 
   private fail(problem: string, at: number): never {
     throw new SyntaxFault(problem, this.words, at, this.qualifier);
+  }
+
+  private refuseUnusedOption(): void {
+    if (this.unusedOption !== undefined)
+      this.fail('Option belongs to no resource set: put it inside the brackets', this.unusedOption);
   }
 
   private open(bracket: string, at: number): void {
@@ -110,6 +118,7 @@ class SetReader {
     if (more.length > 0) this.fail(`Extra = in ${text}`, at);
     if (name !== 'sequential' && name !== 'require-all') this.fail('Unknown attribute', at);
     if (!/^(true|yes|on|1|false|no|off|0)$/i.test(value)) this.fail(`Not a boolean: ${value}`, at);
+    this.unusedOption = at;
     if (name === 'sequential') this.sequential = isYes(value);
     else this.requireAll = isYes(value);
   }
@@ -141,6 +150,7 @@ class SetReader {
     if (!this.sequential) set.set('sequential', 'false');
     if (this.qualification) set.set(this.qualifier, this.qualification);
     this.sets.push(set);
+    this.unusedOption = undefined;
     this.current = new Element('resource_set');
     this.qualification = '';
   }

@@ -2,6 +2,7 @@ import { Element } from '../../cib/xml/element.js';
 import { type Expectation, free, literal, oneOf } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { ParseContext } from './kind.js';
+import { setOption } from './option.js';
 import { IDSPEC, NAME, SCORE } from './patterns.js';
 import { type PrintOptions, pair, scoreOf } from './text.js';
 import { roleName } from './vocabulary.js';
@@ -12,7 +13,8 @@ const DATE_OPERATIONS = ['in_range', 'gt', 'lt', 'date_spec', 'spec', 'in'];
 const DATE_WORDS: Record<string, string> = { in_range: 'in', date_spec: 'spec' };
 const DATE_NAMES: Record<string, string> = { in: 'in_range', spec: 'date_spec' };
 /** `yearsdays` is how crmsh has always spelt it. */
-const DATE_PARTS = 'hours monthdays weekdays yearsdays months weeks years weekyears moon'.split(' ');
+const DATE_PARTS =
+  'hours monthdays weekdays yearsdays months weeks years weekyears moon days yeardays minutes seconds'.split(' ');
 const DATE_BOUNDS = ['start', 'end'];
 
 export function writeRule(rule: Element, writing: PrintOptions): string {
@@ -93,24 +95,26 @@ export function readRules(reader: Reader, reading: ParseContext): Element[] {
 function readRule(reader: Reader, reading: ParseContext): Element {
   const rule = new Element('rule');
   const idspec = reader.take(IDSPEC, free('$id=<id> | $id-ref=<id>'));
-  if (idspec) rule.set((idspec[1] as string).slice(1), idspec[2] as string);
+  if (idspec) rule.set((idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
   const role = reader.take(ROLE, { title: '$role=<role>', complete: () => rolesOf(reading) });
   if (role) rule.set('role', roleName(role[1] as string, reading.vocabulary));
   if (rule.has('id-ref')) return rule;
   if (!OPERATORS.includes(reader.words[reader.at + 1]?.text ?? '')) refuseBareScore(reader);
   const score = reader.take(SCORE, { title: '<score>:', complete: () => [{ text: 'inf:' }, { text: '-inf:' }] });
-  if (score) rule.set(...scoreAttribute(score[1] as string));
-  else rule.set('score', 'INFINITY');
+  rule.set(...scoreAttribute(score?.[1] ?? 'inf'));
+  if (/^[+-]|^[\d.,]+$/.test(rule.get('score-attribute') ?? '')) {
+    reader.fail(`Invalid score '${score?.[1]}': expected an integer, inf, -inf or a node attribute`, reader.at - 1);
+  }
   let join: string | undefined;
   const expressions = [readExpression(reader, reading)];
   for (;;) {
-    const next = reader.take(BOOLEAN, oneOf('and | or', ['and', 'or']))?.[1];
+    const next = reader.take(BOOLEAN, oneOf('and | or', ['and', 'or']))?.[1]?.toLowerCase();
     if (next === undefined) break;
     if (join !== undefined && next !== join) reader.fail(`Mixing bool ops not allowed: ${join} != ${next}`);
     join = next;
     expressions.push(readExpression(reader, reading));
   }
-  if (join && join.toLowerCase() !== 'and') rule.set('boolean-op', join);
+  if (join && join !== 'and') rule.set('boolean-op', join);
   for (const expression of expressions) rule.append(expression);
   return rule;
 }
@@ -124,8 +128,8 @@ export function scoreAttribute(score: string): [name: string, value: string] {
 }
 
 export function numericScore(score: string): [name: 'score', value: string] | undefined {
-  if (!/^[+-]?(inf(inity)?|INF(INITY)?|[0-9]+)$/.test(score)) return undefined;
-  return ['score', score.replace(/inf(inity)?|INF(INITY)?/, 'INFINITY')];
+  if (!/^[+-]?(inf(inity)?|[0-9]+)$/i.test(score)) return undefined;
+  return ['score', score.replace(/inf(inity)?/i, 'INFINITY')];
 }
 
 /** Where a score may stand, say so if the next word is one that lacks its colon, or the space after that. */
@@ -151,13 +155,13 @@ function readExpression(reader: Reader, reading: ParseContext): Element {
   const unary = reader.take(UNARY, oneOf('defined', ['defined', 'not_defined']));
   if (unary) {
     const attribute = reader.need(NAME, 'Expected identifier', ATTRIBUTE)[0];
-    return new Element('expression', { operation: unary[1] as string, attribute });
+    return new Element('expression', { operation: unary[0].toLowerCase(), attribute });
   }
   const attribute = reader.need(NAME, 'Expected identifier', ATTRIBUTE)[0];
   const operator = operatorPattern(reading.vocabulary.expressionTypes);
   const match = reader.need(operator, `Expected ${operator.source}`, oneOf('<operator>', OPERATORS));
-  const expression = new Element('expression', { operation: match[3] as string, attribute });
-  if (match[2]) expression.set('type', match[2]);
+  const expression = new Element('expression', { operation: (match[3] as string).toLowerCase(), attribute });
+  if (match[2]) expression.set('type', match[2].toLowerCase());
   const value = reader.any({
     title: '<value>',
     complete: (world) => (attribute === '#uname' ? world.nodes().map((text) => ({ text })) : []),
@@ -176,7 +180,7 @@ function readDate(reader: Reader): Element {
     problem,
     oneOf('<date operation>', DATE_OPERATIONS),
   );
-  const operation = DATE_NAMES[word[0]] ?? word[0];
+  const operation = DATE_NAMES[word[0].toLowerCase()] ?? word[0].toLowerCase();
   expression.set('operation', operation);
   if (operation === 'lt' || operation === 'gt') {
     return expression.set(operation === 'lt' ? 'end' : 'start', reader.any(free('<date>')));
@@ -192,12 +196,13 @@ function readDateParts(reader: Reader, names: readonly string[], least: number):
     title: '<name>=<value>',
     complete: () => names.map((name) => ({ text: `${name}=`, open: true })),
   };
-  const pairs: [string, string][] = [];
+  const parts = new Element('parts');
   for (;;) {
     const match = reader.take(pattern, expectation);
     if (!match) break;
-    pairs.push([match[1] as string, match[2] ?? '']);
+    setOption(reader, parts, match[1] as string, match[2] ?? '');
   }
+  const pairs = parts.attributes();
   if (pairs.length < least) {
     reader.fail(least === 1 ? 'Expected at least one name-value pair' : `Expected at least ${least} name-value pairs`);
   }

@@ -4,8 +4,8 @@ import type { Paint } from './paint.js';
 /** What writing crm syntax needs to know beyond the element. */
 export interface PrintOptions {
   readonly paint: Paint;
-  /** Another element refers to the rule of this id, so that the id must be shown. */
-  isReferredTo(ruleId: string): boolean;
+  /** Another element refers to this id, so that the id must be shown. */
+  isReferredTo(id: string): boolean;
   /** How many nodes are configured. */
   readonly nodeCount: number;
   /** The value of an attribute of that name is not to be shown. */

@@ -13,6 +13,7 @@ import { REFERENCE } from './objects.js';
 const WITHOUT_ID = new Set([
   'operations',
   'fencing-topology',
+  'lifetime',
   'network',
   'docker',
   'podman',
@@ -79,6 +80,8 @@ export interface TakenIds {
 export function assignIds(made: Element, old: Element | undefined, used: TakenIds): void {
   const counterparts = new Counterparts();
   const suffixes = new Map<string, number>();
+  const given = reserveIds(made, used);
+  if (old && given.size > 1) counterparts.reserve(given);
   const visit = (element: Element, among: Element | undefined, prefix: string): void => {
     const found = among && counterparts.find(element, among);
     const match = found && belongsToSibling(found, element) ? undefined : found;
@@ -93,6 +96,17 @@ export function assignIds(made: Element, old: Element | undefined, used: TakenId
     for (const child of element.children) if (child.kind === 'element') visit(child, match ?? among, below);
   };
   visit(made, old, PREFIX[made.name] ?? '');
+}
+
+/** Keep the ids that a draft spells out from being generated for another element. @returns those ids */
+export function reserveIds(draft: Element, used: TakenIds, given = new Set<string>()): Set<string> {
+  const { id } = draft;
+  if (id && !REFERENCES.has(draft.name)) {
+    given.add(id);
+    used.add(id);
+  }
+  for (const child of draft.children) if (child.kind === 'element') reserveIds(child, used, given);
+  return given;
 }
 
 /** A set with a rule that is put before the plain one must not get its id, which others may refer to. */
@@ -116,6 +130,20 @@ class Counterparts {
   /** By parent and key, last first. */
   private readonly indexes = new Map<Element, Map<string, Element[]>>();
 
+  private reserved: ReadonlySet<string | undefined> | undefined;
+
+  /** Old elements with these ids correspond only to the new ones that name them. */
+  reserve(ids: ReadonlySet<string>): void {
+    this.reserved = ids;
+  }
+
+  private isTaken(candidate: Element | undefined, element: Element): boolean {
+    return (
+      candidate !== undefined &&
+      (this.taken.has(candidate) || (this.reserved?.has(candidate.id) === true && !element.id))
+    );
+  }
+
   take(element: Element): void {
     this.taken.add(element);
   }
@@ -124,10 +152,12 @@ class Counterparts {
     const scans = this.scans.get(among) ?? 0;
     if (scans < MAX_SCANS) {
       this.scans.set(among, scans + 1);
-      return among.elements(element.name).find((candidate) => !this.taken.has(candidate) && agrees(element, candidate));
+      return among
+        .elements(element.name)
+        .find((candidate) => !this.isTaken(candidate, element) && agrees(element, candidate));
     }
     const candidates = this.indexOf(among).get(keyOf(element, element.id || undefined)) ?? [];
-    while (this.taken.has(candidates.at(-1) as Element)) candidates.pop();
+    while (this.isTaken(candidates.at(-1), element)) candidates.pop();
     return candidates.at(-1);
   }
 
@@ -192,7 +222,7 @@ export function resolveReferences(made: Element, find: (id: string) => Element |
   for (const element of made.walk()) {
     const reference = element.get('id-ref');
     const named = reference === undefined ? undefined : find(reference);
-    if (!named) continue;
+    if (!named || named.name === element.name) continue;
     for (const inner of named.walk()) {
       const id = inner === named || inner.name !== element.name ? undefined : inner.get('id');
       if (id === undefined) continue;

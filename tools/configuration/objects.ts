@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { Comment, Element, type Node } from '../../cib/xml/element.js';
 import { CONTAINERS, MEMBERS } from './elements.js';
-import { FENCING_TOPOLOGY, kindOf, OBJECT_KINDS, type ObjectKind } from './kinds.js';
+import { ACL_TARGET, FENCING_TOPOLOGY, kindOf, NODE, OBJECT_KINDS, type ObjectKind } from './kinds.js';
 
 /** An object of the configuration, as commands name it. */
 export interface ConfiguredObject {
@@ -13,6 +13,10 @@ export interface ConfiguredObject {
 /** What tells an object from all others: kinds have their ids to themselves. */
 export const objectKey = ({ kind, id }: ConfiguredObject): string => `${kind.name} ${id}`;
 
+/** Nodes and ACL users may have the id of another object. */
+export const namespaceOf = (kind: ObjectKind): string =>
+  kind === NODE ? 'node' : kind === ACL_TARGET ? 'user' : 'resource';
+
 /** An object that is made or changed: not yet in a CIB, its ids not yet complete. */
 export interface DraftObject {
   readonly kind: ObjectKind;
@@ -22,6 +26,8 @@ export interface DraftObject {
 /** The same, and the line of the text that says so. */
 export interface PlacedDraft extends DraftObject {
   readonly line: number;
+  /** Whether its text is the one that the configured object has. Unknown for XML. */
+  readonly isUnchanged?: boolean;
 }
 
 /** Stands, in a draft, for a resource that is configured on its own and moves into the one being made. */
@@ -63,11 +69,15 @@ export function objectAt(element: Element): ConfiguredObject | undefined {
 
 export function idOf(kind: ObjectKind, element: Element): string {
   if (kind === FENCING_TOPOLOGY) return kind.defaultId as string;
-  return element.get('id') ?? element.get('uname') ?? kind.defaultId ?? '';
+  const own = element.get('id') ?? element.get('uname');
+  // An option set that only refers to another has no id.
+  return own ?? (element.has('id-ref') ? `${kind.name}@${element.get('id-ref')}` : (kind.defaultId ?? ''));
 }
 
+type Defaults = readonly (readonly [name: string, value: string])[];
+
 /** Attributes that say no more than their default, and their defaults. */
-export const DEFAULT_ATTRIBUTES: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
+const DEFAULT_ATTRIBUTES: Readonly<Record<string, Defaults>> = {
   node: [['type', 'normal']],
   resource_set: [
     ['sequential', 'true'],
@@ -76,6 +86,22 @@ export const DEFAULT_ATTRIBUTES: Readonly<Record<string, readonly (readonly [str
   rule: [['boolean-op', 'and']],
   expression: [['type', 'string']],
 };
+
+const isMandatory = (order: Element): boolean =>
+  (order.get('kind') ?? 'Mandatory') === 'Mandatory' && order.get('score') !== '0';
+
+export function defaultAttributesOf(element: Element): Defaults | undefined {
+  const { name, parent } = element;
+  // Without a type, `lt`, `gt`, `lte` and `gte` compare numbers.
+  if (name === 'expression' && /^[lg]t/i.test(element.get('operation') ?? '')) return undefined;
+  // With an explicit `sequential`, only the ends of two sets are ordered. That implies the rest only if it is mandatory.
+  if (name === 'resource_set' && parent?.name === 'rsc_order' && !isMandatory(parent)) {
+    const hasOtherSet = parent.children.some((child) => child !== element && child.kind === 'element');
+    if (hasOtherSet && element.children.length > 1) return [['require-all', 'true']];
+  }
+  return DEFAULT_ATTRIBUTES[name];
+}
+
 /**
  * A CIB in the form that crm syntax is about: no text, no attributes that repeat a default, the
  * resources of a container last, comments starting with `#`. What is in that form already is shared
@@ -83,7 +109,7 @@ export const DEFAULT_ATTRIBUTES: Readonly<Record<string, readonly (readonly [str
  */
 export function normalized(element: Element): Element {
   const { children, flat } = element;
-  const defaults = DEFAULT_ATTRIBUTES[element.name];
+  const defaults = defaultAttributesOf(element);
   if (children.length === 0 && !defaults) return element;
   const own = childrenInOrder(element);
   let inner: Node[] | undefined = own === children ? undefined : [];

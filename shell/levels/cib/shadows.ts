@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { ShadowStore } from '../../../tools/configuration/shadow/store.js';
 import { choice, many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, FILE, free } from '../../grammar/expectation.js';
@@ -79,7 +80,7 @@ export const DELETE = command({
 export const IMPORT = command({
   name: 'import',
   summary: 'Import a CIB file as a shadow copy and switch to it',
-  help: 'The file may be compressed. The name defaults to that of the file.',
+  help: 'The file may be compressed. The name defaults to that of the file. A copy that has been edited is overwritten only if crm runs with --force.',
   examples: ['import /var/lib/pacemaker/pengine/pe-input-12.bz2 problem'],
   grammar: sequence({
     file: word(FILE),
@@ -95,12 +96,27 @@ export const IMPORT = command({
     const text = await contentOf(file, readText);
     const cib = inFile(file, () => parseDocument(text));
     if (cib.name !== 'cib') throw new CibError('EINVAL', `${file}: not a CIB`);
-    await new ShadowStore(shadow, session.env).write(serializePretty(cib), undefined);
+    const store = new ShadowStore(shadow, session.env);
+    if (!session.options.force && (await wouldLoseEdits(store, cib))) {
+      throw new CibError(
+        'EEXIST',
+        `shadow copy ${shadow} has been edited: choose another name, or run crm with --force`,
+      );
+    }
+    await store.write(serializePretty(cib), undefined);
     await session.useShadow(shadow);
     session.temporaryShadow = false;
     return undefined;
   },
 });
+
+async function wouldLoseEdits(store: ShadowStore, imported: Element): Promise<boolean> {
+  // A copy that is missing or unreadable has nothing to lose.
+  const copy = await store.read().catch(() => undefined);
+  const { isSameConfiguration } = await import('../../../cib/merge/configuration.js');
+  if (!copy || isSameConfiguration(copy.cib, imported)) return false;
+  return copy.base ? !isSameConfiguration(copy.base.cib, copy.cib) : copy.isMarked;
+}
 
 async function contentOf(file: string, read: (path: string) => Promise<string>): Promise<string> {
   try {

@@ -1,9 +1,10 @@
 import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { MAX_INPUT_BYTES, tooLarge } from '../../../daemon/host/fs/read.js';
 import { readText as readFile } from '../../../daemon/host/fs/text.js';
-import { NODE, PRIMITIVE } from '../../../tools/configuration/kinds.js';
+import { NODE, PRIMITIVE, PROPERTY } from '../../../tools/configuration/kinds.js';
 import type { PlacedDraft } from '../../../tools/configuration/objects.js';
-import { hanging } from '../../../tools/configuration/workspace/remove.js';
+import { existingOf } from '../../../tools/configuration/workspace/drafts.js';
 import { update } from '../../../tools/configuration/workspace/update.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -12,7 +13,7 @@ import { FILE } from '../../grammar/expectation.js';
 import { physicalLines, typographicQuote } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import { updateKeepingState } from '../../plan/declare.js';
-import { knownState } from '../../plan/maintained.js';
+import { clusterState, keepMaintained, knownState } from '../../plan/maintained.js';
 import type { Session } from '../../session.js';
 import { readText } from '../../syntax/read.js';
 import { maskAsInSnapshot } from '../secrets.js';
@@ -41,8 +42,8 @@ export const LOAD = command({
   summary: 'Load a configuration from a file',
   help:
     'The file contains crm syntax, or XML after `xml`; - is standard input, and HTTP(S) URLs are accepted. ' +
-    '`update` adds and modifies objects. `push` also deletes objects missing from the file, except nodes. ' +
-    '`replace` is like `push`, but does not preserve existing element IDs. Both refuse a file without statements, ' +
+    '`update` adds and modifies objects. `push` also deletes the objects and options missing from the file, except nodes. ' +
+    '`replace` is like `push`, but does not keep the properties that the cluster writes. Both refuse a file without statements, ' +
     'unless crm runs with --force.\n\n' +
     'A file that you wrote with `save` and then edited is merged with the changes made since. `mine` or `theirs` ' +
     'resolves all conflicts. An unedited file is restored as a backup. State that agents keep in the configuration ' +
@@ -103,13 +104,23 @@ async function put(
   await maskAsInSnapshot(session, workspace.base, drafts);
   if (method !== 'update') refuseEmpty(session, drafts, file);
   const part = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
-  const adding = method !== 'replace' && !xml;
-  const { lost, kept } = keepsState
-    ? updateKeepingState(workspace, drafts, part, knownState(workspace), adding)
-    : { lost: update(workspace, drafts, part, () => {}, adding), kept: [] };
-  for (const object of lost) session.say('info', hanging(object));
+  if (method === 'push') keepClusterState(workspace, drafts);
+  const adding = method === 'update' && !xml;
+  const remark = (line: string): void => session.say('info', line);
+  if (!keepsState) return update(workspace, drafts, part, remark, adding);
+  const kept = updateKeepingState(workspace, drafts, part, knownState(workspace), adding, remark);
   if (kept.length > 0) {
     session.say('warning', `agent state is not changed unless you add \`overwrite\`: ${kept.join(', ')}`);
+  }
+}
+
+function keepClusterState(workspace: Workspace, drafts: readonly PlacedDraft[]): void {
+  const done = new Set<Element>();
+  for (const draft of drafts.filter(({ kind }) => kind === PROPERTY)) {
+    const current = existingOf(workspace, draft)?.element;
+    if (!current || done.has(current)) continue;
+    keepMaintained(current, draft.element, clusterState);
+    done.add(current);
   }
 }
 

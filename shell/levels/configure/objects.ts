@@ -100,6 +100,9 @@ async function putDraft(typed: DraftObject, session: Session): Promise<undefined
   const drafts = modernized(typed, workspace.cib.get('validate-with'), (text) => {
     if (!session.options.regression) session.say('warning', text);
   });
+  const { id = '' } = typed.element;
+  if (drafts.length > 1 && workspace.findResource(id))
+    throw new CibError('EEXIST', `${id}: id is already in use`, { object: id });
   for (const draft of drafts) await checkSupport(draft, workspace);
   const cleared = await overridden(typed, session, workspace);
   const createAll = (editor: ConfigurationEditor) =>

@@ -13,7 +13,7 @@ export const RENAME = command({
   async run({ from, to }, session) {
     if (!isValidId(to)) throw new CibError('EINVAL', `${to}: invalid object id`, { object: to });
     const workspace = await session.workspace();
-    const { rename } = await import('../../../tools/configuration/workspace/remove.js');
+    const { rename } = await import('../../../tools/configuration/workspace/rename.js');
     workspace.editInPlace((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));
     const { SECRET } = await import('../../../daemon/agents/secrets.js');
     const parameters = workspace.findResource(to)?.element.elements('instance_attributes') ?? [];

@@ -25,7 +25,7 @@ export function partOf(workspace: Workspace, selectors: readonly string[], secre
   const done = new Set<Element>();
   for (const { element, kind } of chosen) {
     const holder = topmost(element);
-    const top = outermost.get(`${holder.name} ${holder.id}`) ?? holder;
+    const top = holder === element ? element : (outermost.get(`${holder.name} ${holder.id}`) ?? holder);
     if (done.has(top)) continue;
     done.add(top);
     const section =

@@ -4,6 +4,13 @@ import { assignIds } from '../../../tools/configuration/identity.js';
 import { isInterval, sameInterval } from '../../../tools/configuration/interval.js';
 import type { ConfigurationEditor } from '../../../tools/configuration/workspace/configuration.js';
 import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
+import {
+  dropTemplateCopies,
+  overrideKey,
+  ownOperations,
+  templateOperations,
+} from '../../../tools/configuration/workspace/operations.js';
+import { withTemplate } from '../../../tools/configuration/workspace/template.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
@@ -83,9 +90,15 @@ export const TRACE = command({
     const ok = await editNow(session, (workspace) => {
       const resource = primitive(session, workspace, id);
       if (!resource) return false;
-      type = resource.get('type') ?? '';
+      type = withTemplate(workspace, resource)?.get('type') ?? '';
       workspace.edit((editor) => {
-        traceIn(editor, editor.findResource(id)?.element as Element, which, directory);
+        const edited = editor.findResource(id)?.element as Element;
+        traceIn(
+          editor,
+          ownOperations(editor, edited, which.name, (text) => session.say('info', text)),
+          which,
+          directory,
+        );
         return [id];
       });
       return true;
@@ -100,7 +113,8 @@ export const TRACE = command({
   },
 });
 
-function traceIn(editor: ConfigurationEditor, resource: Element, which: Which, directory: string): void {
+function traceIn(editor: ConfigurationEditor, operations: Element, which: Which, directory: string): void {
+  const resource = operations.parent as Element;
   const id = resource.id ?? '';
   const found = operationsOf(resource, which);
   const missing = missingFrom(resource, which);
@@ -111,19 +125,24 @@ function traceIn(editor: ConfigurationEditor, resource: Element, which: Which, d
   if (found.length === 0 && which.name === 'monitor' && which.interval === undefined) {
     throw new CibError('ENXIO', `No monitor operation configured for ${id}`);
   }
-  const operations = resource.child('operations') ?? resource.append(new Element('operations'));
   for (const name of missing)
     found.push(operations.append(new Element('op', { name, interval: which.interval ?? '0' })));
   for (const op of found) {
     // What was changed stands last, as in crmsh.
     op.remove();
     operations.append(op);
-    const set = op.child('instance_attributes') ?? op.append(new Element('instance_attributes'));
+    const set =
+      op.elements('instance_attributes').find((each) => isPrivate(editor, each) && !each.child('rule')) ??
+      op.append(new Element('instance_attributes'));
     setPair(set, SWITCH, '1');
     setPair(set, DIRECTORY, directory);
   }
   assignIds(resource, undefined, editor.ids);
 }
+
+/** It neither refers to another element nor is referred to. */
+const isPrivate = (editor: ConfigurationEditor, element: Element): boolean =>
+  !element.has('id-ref') && editor.referrersOf(element.id ?? '').length === 0;
 
 /** Operations that are to be traced but are not configured. */
 function missingFrom(resource: Element, which: Which): string[] {
@@ -156,7 +175,7 @@ export const UNTRACE = command({
     const ok = await editNow(session, (workspace) => {
       if (!primitive(session, workspace, id)) return false;
       workspace.edit((editor) => {
-        untraceIn(editor.findResource(id)?.element as Element, which);
+        untraceIn(editor, editor.findResource(id)?.element as Element, which);
         return [id];
       });
       return true;
@@ -166,24 +185,29 @@ export const UNTRACE = command({
   },
 });
 
-function untraceIn(resource: Element, which: Which): void {
+function untraceIn(editor: ConfigurationEditor, resource: Element, which: Which): void {
   const found = operationsOf(resource, which);
   if (found.length === 0 && which.name !== undefined) {
     const every = which.interval === undefined ? '' : ` with interval ${which.interval}`;
     throw new CibError('ENXIO', `Operation ${which.name}${every} not found in ${resource.id}`);
   }
   const place = resource.child('operations');
-  for (const op of found) {
-    for (const set of [...op.elements('instance_attributes')]) {
-      for (const pair of [...set.elements('nvpair')]) {
-        if ([SWITCH, DIRECTORY].includes(pair.get('name') ?? '')) pair.remove();
-      }
-      if (set.children.length === 0) set.remove();
+  const isTrace = (pair: Element): boolean =>
+    pair.name === 'nvpair' && [SWITCH, DIRECTORY].includes(pair.get('name') ?? '');
+  const traced = found.filter((op) => op.some(isTrace));
+  const inherited = templateOperations(editor, resource);
+  for (const op of traced) {
+    for (const set of op.elements('instance_attributes')) {
+      for (const pair of set.elements().filter(isTrace)) pair.remove();
+      if (set.children.length === 0 && isPrivate(editor, set)) set.remove();
     }
     op.remove();
-    if (!isIdle(op)) place?.append(op);
+    const isAlike = (other: Element): boolean => overrideKey(other) === overrideKey(op);
+    const hidesInherited = inherited.some(isAlike) && !place?.elements('op').some(isAlike);
+    if (!isIdle(op) || hidesInherited || !isPrivate(editor, op)) place?.append(op);
   }
-  if (place?.children.length === 0) place.remove();
+  dropTemplateCopies(editor, resource, traced);
+  if (place?.children.length === 0 && isPrivate(editor, place)) place.remove();
 }
 
 /** It says nothing: made for the trace alone. */

@@ -1,5 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { ACL_GROUP, ACL_TARGET, type ObjectKind, ROLE, USER } from '../../../tools/configuration/kinds.js';
+import { addTo } from '../../../tools/configuration/lists.js';
 import { type Expectation, free, fromWorld, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { expandShortcut, isShortcut, shortcutOf } from '../acl_shortcut.js';
@@ -115,26 +116,28 @@ function readPermissions(reader: Reader): Element[] {
   if (id) permission.set('id', (id[1] ?? id[2]) as string);
   const about = reader.take(DESCRIPTION, free('description=<text>'));
   if (about) permission.set('description', about[1] as string);
-  const targets = new Map<string, string>();
+  const targets = new Map<string, string[]>();
   for (;;) {
     reader.expect(SPEC);
     const word = reader.next?.split(':', 1)[0] ?? '';
-    if (!reader.next || (!(word in PERMISSION_NAMES) && !isShortcut(word))) break;
+    if (!reader.next || (!Object.hasOwn(PERMISSION_NAMES, word) && !isShortcut(word))) break;
     const [name, value] = splitTarget(reader.next, reader);
     if (value === undefined || value === '') reader.fail('Expected <type>:<spec>');
     reader.any(SPEC);
-    targets.set(PERMISSION_NAMES[name] as string, value);
+    addTo(targets, PERMISSION_NAMES[name] as string, value);
   }
   if (targets.has('attribute') && !targets.has('object-type')) {
     reader.fail('attribute is only valid in combination with tag/object-type');
   }
-  return ['xpath', 'reference', 'object-type'].flatMap((name) => {
-    const value = targets.get(name);
-    if (value === undefined) return [];
-    const made = permission.clone().set(name, value);
-    const attribute = targets.get('attribute');
-    return [name === 'object-type' && attribute !== undefined ? made.set('attribute', attribute) : made];
-  });
+  if (targets.size === 0) reader.fail(`Expected a target after ${kind}, such as xpath:<path> or ref:<id>`);
+  const permissions = ['xpath', 'reference', 'object-type']
+    .flatMap((name) => targets.get(name)?.map((value) => permission.clone().set(name, value)) ?? [])
+    .flatMap((made) => {
+      const attributes = made.has('object-type') ? targets.get('attribute') : undefined;
+      return attributes?.map((attribute) => made.clone().set('attribute', attribute)) ?? made;
+    });
+  for (const further of permissions.slice(1)) further.unset('id');
+  return permissions;
 }
 
 const start = (reader: Reader, element: string): Element =>

@@ -44,9 +44,9 @@ function readSelect(reader: Reader, alert: Element): void {
     const name = reader.any(oneOf('<selector>', SELECTORS));
     if (name === 'attributes' && !reader.keyword('{')) {
       reader.back();
-      return;
+      break;
     }
-    select ??= alert.append(new Element('select'));
+    select ??= alert.child('select') ?? alert.append(new Element('select'));
     const selector = select.append(new Element(`select_${name}`));
     if (name !== 'attributes') continue;
     while (!reader.keyword('}')) {
@@ -54,6 +54,7 @@ function readSelect(reader: Reader, alert: Element): void {
       selector.append(new Element('attribute', { name: attribute }));
     }
   }
+  if (!select) reader.fail('Expected nodes, fencing, resources or attributes { <name> ... } after select');
 }
 
 export const ALERT_SYNTAX: ObjectSyntax = {

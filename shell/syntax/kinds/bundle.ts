@@ -5,6 +5,7 @@ import { free, fromWorld } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { readPairs, readSetContent, writeSetContent } from '../nvset.js';
+import { setOption } from '../option.js';
 import { DESCRIPTION, NAME } from '../patterns.js';
 import { description, type PrintOptions, pair } from '../text.js';
 
@@ -20,14 +21,14 @@ function writePart(child: Element, writing: PrintOptions): string {
   if (CONTAINERS.includes(child.name) || child.name === 'network') {
     for (const [name, value] of child.attributes()) text += ` ${pair(name, value, paint)}`;
   }
-  if (child.name === 'primitive') text += ` ${child.get('id')}`;
+  if (child.name === 'primitive') return `${text} ${child.get('id')}`;
   for (const mapping of MAPPINGS) {
     for (const element of child.elements(mapping)) {
       text += ` ${mapping}`;
       for (const [name, value] of element.attributes()) text += ` ${pair(name, value, paint)}`;
     }
   }
-  return text + writeSetContent(child, writing);
+  return child.name.endsWith('_attributes') ? text + writeSetContent(child, writing) : text;
 }
 
 function readPart(word: string, reader: Reader, reading: ParseContext, bundle: Element): void {
@@ -51,7 +52,7 @@ function readPart(word: string, reader: Reader, reading: ParseContext, bundle: E
   for (const nvpair of pairs) {
     const name = nvpair.get('name') ?? '';
     if (MAPPINGS.includes(name)) into = part.append(new Element(name));
-    else into.set(name, nvpair.get('value') ?? '');
+    else setOption(reader, into, name, nvpair.get('value') ?? '');
   }
 }
 

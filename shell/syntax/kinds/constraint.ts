@@ -140,7 +140,7 @@ export const COLOCATION_SYNTAX: ObjectSyntax = {
     refuseBareScore(reader);
     constraint.set(...scoreAttribute(reader.need(SCORE, 'Expected <score>:', SCORES)[1] as string));
     const attribute = reader.takeLast(/node-attribute=(.+)/);
-    if (attribute) constraint.set('node-attribute', (attribute[1] as string).toLowerCase());
+    if (attribute) constraint.set('node-attribute', attribute[1] as string);
     readSubjects(reader, reading, constraint, ['rsc', 'with-rsc'], 'role');
     reader.expect(NODE_ATTRIBUTE);
     return constraint;
@@ -201,7 +201,7 @@ export const TICKET_SYNTAX: ObjectSyntax = {
     const constraint = start(reader, 'rsc_ticket');
     constraint.set('ticket', reader.need(SCORE, 'Expected <ticket-id>:', TICKETS)[1] as string);
     const policy = reader.takeLast(new RegExp(`loss-policy=(${LOSS_POLICIES.join('|')})`, 'i'));
-    if (policy) constraint.set('loss-policy', policy[1] as string);
+    if (policy) constraint.set('loss-policy', (policy[1] as string).toLowerCase());
     readSubjects(reader, reading, constraint, ['rsc'], 'role');
     reader.expect(assignments({ 'loss-policy': LOSS_POLICIES }));
     return constraint;

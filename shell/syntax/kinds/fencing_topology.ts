@@ -15,7 +15,7 @@ function targetOf(level: Element): string | undefined {
 
 const TARGET = fromWorld('<node>:', (world) => world.nodes().map((node) => `${node}:`));
 const DEVICES = fromWorld('<device>[,<device>]', (world) => world.devices());
-const TARGET_WORDS = /attr:([\w-]+)=([\w-]+)|pattern:(.+)|([^:]+):/i;
+const TARGET_WORDS = /attr:([^=]+)=(.*[^:])|pattern:(.+)|([^:]+):/i;
 
 interface Level {
   readonly target: Readonly<Record<string, string>>;
@@ -52,8 +52,13 @@ export const FENCING_TOPOLOGY_SYNTAX: ObjectSyntax = {
     let target: Omit<Level, 'devices'> | undefined;
     while (!reader.done) {
       const match = reader.take(TARGET_WORDS, TARGET);
-      if (match) target = targetFrom(match);
-      else {
+      if (match) {
+        target = targetFrom(match);
+        reader.expect(DEVICES);
+        const at = reader.at - 1;
+        if (reader.done || reader.take(TARGET_WORDS, TARGET))
+          reader.fail(`Expected a fence device after ${match[0]}`, at);
+      } else {
         const devices = reader.any(DEVICES);
         if (target) levels.push({ ...target, devices });
         else ofAll.push(devices);
@@ -61,6 +66,12 @@ export const FENCING_TOPOLOGY_SYNTAX: ObjectSyntax = {
     }
     reader.expect(TARGET);
     reader.expect(DEVICES);
+    if (ofAll.length > 0 && reading.nodes().length === 0) {
+      reader.fail(
+        `No node is configured that ${ofAll[0]} could fence: expected <node>: or pattern:<regex> before it`,
+        1,
+      );
+    }
     const everywhere = reading
       .nodes()
       .flatMap((node) => ofAll.map((devices) => ({ target: { target: node }, counted: node, devices })));

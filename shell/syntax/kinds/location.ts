@@ -4,6 +4,7 @@ import { assignments, type Expectation, free, fromWorld } from '../../grammar/ex
 import type { Reader } from '../../grammar/reader.js';
 import type { Word } from '../../grammar/words.js';
 import type { ObjectSyntax } from '../kind.js';
+import { setOption } from '../option.js';
 import { NAME, RESOURCE, SCORE } from '../patterns.js';
 import { readResourceSets, separateBrackets, writeResourceSets } from '../resource_set.js';
 import { readRules, refuseBareScore, scoreAttribute, writeRule } from '../rule.js';
@@ -76,13 +77,15 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
     }
     for (let option = reader.take(/\$?([^=]+)=(.*)/, OPTION); option; option = reader.take(/\$?([^=]+)=(.*)/, OPTION)) {
       const [, name = '', value = ''] = option;
-      location.set(name, name === 'role' ? roleName(value, reading.vocabulary) : value);
+      setOption(reader, location, name, name === 'role' ? roleName(value, reading.vocabulary) : value);
     }
     refuseBareScore(reader);
     const score = reader.take(SCORE, SCORE_WORD);
     if (score) {
-      location.set(...scoreAttribute(score[1] as string));
-      location.set(
+      setOption(reader, location, ...scoreAttribute(score[1] as string));
+      setOption(
+        reader,
+        location,
         'node',
         reader.need(
           NAME,
@@ -91,7 +94,7 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
         )[0],
       );
       const role = reader.take(ROLE, free('role=<role>'));
-      if (role) location.set('role', roleName(role[1] as string, reading.vocabulary));
+      if (role) setOption(reader, location, 'role', roleName(role[1] as string, reading.vocabulary));
       return location;
     }
     const rules = readRules(reader, reading);

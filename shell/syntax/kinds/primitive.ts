@@ -39,6 +39,14 @@ const AGENT: Expectation = {
       : world.agents(partial).map((text) => ({ text, open: text.endsWith(':') })),
 };
 
+/** The provider `heartbeat` is not shown, and an edit must keep it even if this host has the agent only elsewhere. */
+function impliedProvider(reading: ParseContext, { id = '' }: Element, type: string): string {
+  const current = reading.primitive?.(id);
+  return current?.get('type') === type && current.get('provider') === 'heartbeat'
+    ? 'heartbeat'
+    : reading.provider(type);
+}
+
 function readAgent(reader: Reader, reading: ParseContext, into: Element): void {
   reader.expect(AGENT);
   if (!reader.next) reader.fail('Expected resource type');
@@ -47,7 +55,7 @@ function readAgent(reader: Reader, reading: ParseContext, into: Element): void {
   if (!type || parts.length > 3) reader.fail('Unknown resource type');
   const standard = parts.length > 1 ? (parts[0] as string) : 'ocf';
   const named = parts.length === 3 ? (parts[1] as string) : '';
-  const provider = named || (standard === 'ocf' && parts.length < 3 ? reading.provider(type) : '');
+  const provider = named || (standard === 'ocf' && parts.length < 3 ? impliedProvider(reading, into, type) : '');
   if (standard === 'ocf' && !provider) reader.fail('Unknown resource type');
   reader.any(AGENT);
   if (standard) into.set('class', standard);

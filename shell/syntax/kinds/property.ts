@@ -4,6 +4,7 @@ import { free } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { readPairs, writePair } from '../nvset.js';
+import { givenTwice } from '../option.js';
 import { IDSPEC, INITIAL_ID } from '../patterns.js';
 import { readRules, writeRule } from '../rule.js';
 import { description, isBare, type PrintOptions } from '../text.js';
@@ -29,7 +30,20 @@ function read(keyword: string, element: string, reader: Reader, reading: ParseCo
   for (const rule of readRules(reader, reading)) set.append(rule);
   const options = reading.typed ? { until: [], filled: true } : {};
   for (const nvpair of readPairs(reader, reading, keyword, options)) set.append(nvpair);
+  if (reading.typed) refuseRepeated(reader, set);
   return set;
+}
+
+/** A file may repeat a name, because the CIB that it was saved from may. */
+function refuseRepeated(reader: Reader, set: Element): void {
+  const values = new Map<string, string>();
+  for (const pair of set.elements('nvpair')) {
+    const [name, value] = [pair.get('name'), pair.get('value')];
+    if (name === undefined || value === undefined) continue;
+    const earlier = values.get(name) ?? value;
+    if (earlier !== value) reader.fail(givenTwice(name, earlier, value));
+    values.set(name, value);
+  }
 }
 
 const syntax = (kind: ObjectKind): ObjectSyntax => ({

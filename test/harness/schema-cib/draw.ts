@@ -2,7 +2,8 @@
 import { CIB } from '../../../cib/schema/grammar/cib.js';
 import type { Pattern, Value } from '../../../cib/schema/grammar/pattern.js';
 import { exists, wordsIn } from '../../../cib/schema/rng.js';
-import type { Version } from '../../../cib/schema/versions.js';
+import { LATEST_SCHEMA, type Version } from '../../../cib/schema/versions.js';
+import { upgrade } from '../../../cib/upgrade/upgrade.js';
 import { Comment, Element } from '../../../cib/xml/element.js';
 import type { Random } from '../../simulator/random.js';
 import { link, UNRESOLVED } from './link.js';
@@ -28,6 +29,8 @@ const REPEATS: Readonly<Record<string, readonly [number, number]>> = {
   op: [0, 1],
   'fencing-topology': [0, 4],
 };
+/** The scheduler never sees such resources. */
+const DROPPED_BY_UPGRADE = ['upstart', 'nagios', 'rkt'];
 const MAX_RULE_DEPTH = 2;
 
 /** The nodes n1 to n3 are online, fencing is off, and nothing runs yet. */
@@ -55,6 +58,12 @@ export function drawCib(random: Random, options: CibOptions = {}): Element {
   const counters = { admin_epoch: '0', epoch: '1', num_updates: '0' };
   const attributes = { 'validate-with': `pacemaker-${version}`, ...counters, 'have-quorum': '1' };
   return new Element('cib', attributes, [configuration, status]);
+}
+
+/** The scheduler needs the latest schema, and some valid uses of `id-ref` cannot be upgraded to it. */
+export async function drawSchedulableCib(random: Random, options: CibOptions = {}): Promise<Element> {
+  const cib = drawCib(random, options);
+  return (await upgrade(cib)).to === LATEST_SCHEMA ? cib : drawSchedulableCib(random, options);
 }
 
 const ruleDepth = (element: Element | null): number => (element?.name === 'rule' ? 1 + ruleDepth(element.parent) : 0);
@@ -111,6 +120,7 @@ class Generator {
   /** Rare forms must not crowd out the usual ones, or every object would have one. */
   private weight(into: Element, pattern: Pattern): number {
     if (pattern.kind === 'ranged' && !exists(pattern.range, this.options.version)) return 0;
+    if (pattern.kind === 'ranged' && 'name' in pattern.of && DROPPED_BY_UPGRADE.includes(pattern.of.name)) return 0;
     if (into.name === 'rule' && pattern.kind === 'use') return ruleDepth(into) < MAX_RULE_DEPTH ? 1 : 0;
     if (into.name === 'nvpair' && into.has('id') && pattern.kind === 'ranged') return 0;
     return isIdRef(pattern) || (into.name === 'rule' && pattern.kind === 'ranged') ? 1 : 8;
@@ -125,7 +135,7 @@ class Generator {
     if (value.kind === 'exactly') return value.word;
     if (value.kind === 'words') {
       const words = [...wordsIn(value.words, options.version), ...(value.or ? ['0', '50', '200', '-50'] : [])];
-      return random.pick(words);
+      return random.pick(words.filter((word) => !DROPPED_BY_UPGRADE.includes(word)));
     }
     const type = value.kind === 'type' ? value.type : undefined;
     if (type === 'IDREF') return UNRESOLVED;

@@ -5,6 +5,7 @@ import { checkAliases } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
 import { checkFailIgnore } from './fail-ignore.js';
 import type { CheckFinding } from './finding.js';
+import { checkIgnored } from './ignored.js';
 import { checkReferences } from './references.js';
 
 export interface CheckOptions {
@@ -32,6 +33,7 @@ export async function check(
     findings.push(
       ...checkNames(object),
       ...checkDurations(object),
+      ...checkIgnored(object),
       ...checkAliases(object),
       ...checkFailIgnore(object),
     );

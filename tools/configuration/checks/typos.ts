@@ -8,24 +8,16 @@ import { nearest } from '../../command/suggest.js';
 import { RESOURCES_AND_TEMPLATES } from '../elements.js';
 import { isInterval } from '../interval.js';
 import { type ConfiguredObject, enclosingObject } from '../objects.js';
-import { type CheckFinding, didYouMean, error, warning } from './finding.js';
+import { type CheckFinding, didYouMean, error } from './finding.js';
 import { isRefused } from './retired.js';
 
 /** Values that the lists of options leave out, but that the cluster takes. */
 const LEGACY_VALUES = ['#default', 'default', 'master', 'slave', 'poweroff'];
-const OPERATION_OPTIONS = ['interval', 'timeout', 'start-delay', 'on-fail', 'enabled', 'record-pending'];
 
 export function checkTypos({ id, element }: ConfiguredObject): CheckFinding[] {
   const pairs = [...element.walk()].filter((each) => each.name === 'nvpair' && enclosingObject(each)?.id === id);
   return pairs.flatMap((pair) => {
     const [name = '', value] = [pair.get('name'), pair.get('value')];
-    const owner = pair.parent?.parent;
-    if (owner?.name === 'op') {
-      // crm syntax passes the options that it does not know to the agent.
-      const near = OPERATION_OPTIONS.includes(name) ? undefined : nearest(name, OPERATION_OPTIONS);
-      const text = `${id}: unknown option '${name}' of ${owner.get('name')}`;
-      return near ? { ...warning(text), hint: didYouMean(near) } : [];
-    }
     const option = optionsIn(pair.parent).find((each) => each.name === name || each.alias === name);
     const hint = option && value !== undefined && !isRefused(pair) ? correction(option, value) : undefined;
     return hint ? { ...error(`${id}: invalid value '${value}' for ${name}`), hint } : [];

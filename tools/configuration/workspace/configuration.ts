@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element, type Node, positionOf } from '../../../cib/xml/element.js';
-import type { ConfiguredObject } from '../objects.js';
+import { NODE, type ObjectKind } from '../kinds.js';
+import { type ConfiguredObject, namespaceOf } from '../objects.js';
 import { type IdIndex, Lookup } from './lookup.js';
 import { spelledAsIn } from './nodes.js';
 import { isIn, perform, type Step } from './steps.js';
@@ -66,6 +67,19 @@ export class Configuration {
   /** The node of this name or id. */
   findNode(id: string): ConfiguredObject | undefined {
     return this.lookup.objects.node(id);
+  }
+
+  /** The object that has this id in the namespace of a kind. */
+  findAs(kind: ObjectKind, id: string): ConfiguredObject | undefined {
+    if (kind === NODE) return this.findNode(id);
+    const first = this.findResource(id);
+    if (!first || first.kind === kind) return first;
+    return this.named(id).find((object) => namespaceOf(object.kind) === namespaceOf(kind));
+  }
+
+  /** The elements that have a name in free text. */
+  mentioning(name: string): Element[] {
+    return this.lookup.mentioning(name);
   }
 
   /** All objects of this id, and the node of this name: a node, an ACL user and a resource may share one. */

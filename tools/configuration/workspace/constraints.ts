@@ -1,6 +1,6 @@
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import { isYes } from '../boolean.js';
-import { makeId } from '../identity.js';
+import { assignIds, makeId } from '../identity.js';
 import { type ConfiguredObject, objectAt } from '../objects.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
@@ -61,9 +61,13 @@ export function renameIn(editor: ConfigurationEditor, { element, resource, refer
   simplify(editor, element);
 }
 
-/** Let a constraint speak of what was in a resource, in its place. It then has sets. */
+/** Let a constraint speak of what was in a resource, in its place: in sets, or else in a copy for each. */
 export function replaceByMembers(editor: ConfigurationEditor, mention: Mention, members: readonly string[]): void {
   const { element, resource } = mention;
+  if (needsPlainForm(element) && !element.child('resource_set')) {
+    copyForEach(editor, mention, members);
+    return;
+  }
   const references = element.child('resource_set') ? mention.references : makeSets(editor, element, resource);
   const successors = members.filter((member) => referencesTo(editor, element, member).length === 0);
   for (const reference of references) {
@@ -73,6 +77,26 @@ export function replaceByMembers(editor: ConfigurationEditor, mention: Mention, 
     }
     dropReference(editor, reference);
   }
+}
+
+/** These options are invalid, or have no effect, in a constraint with sets. */
+const needsPlainForm = (constraint: Element): boolean =>
+  constraint.has('node-attribute') || constraint.has('require-all');
+
+function copyForEach(editor: ConfigurationEditor, mention: Mention, members: readonly string[]): void {
+  const { element, resource, id } = mention;
+  const named = resourcesOf(element);
+  const [first = '', ...others] = members.filter((member) => !named.includes(member));
+  for (const member of others) {
+    const copy = element.clone();
+    for (const part of copy.walk()) part.unset('id');
+    for (const name of REFERENCES) if (copy.get(name) === resource) copy.set(name, member);
+    if (isPointless(copy)) continue;
+    copy.flat.unshift('id', makeId(copy, `${id}-${member}`, editor.ids));
+    assignIds(copy, undefined, editor.ids);
+    editor.changed.add(editor.insert(element.parent as Element, copy).id as string);
+  }
+  renameIn(editor, mention, first);
 }
 
 /** Let a constraint forget a resource. */
@@ -88,7 +112,7 @@ export function isPointless(constraint: Element): boolean {
   const needed = SINGLE.has(constraint.name) ? 1 : 2;
   const resources = new Set<string | undefined>(REFERENCES.flatMap((name) => constraint.get(name) ?? []));
   for (const { id } of referencesOf(constraint)) if (resources.add(id).size >= needed) break;
-  return resources.size < needed;
+  return resources.size < needed && !constraint.elements('resource_set').some((set) => set.has('id-ref'));
 }
 
 /** The members of a constraint's sets, one at a time: there may be thousands, and the first few are enough. */
@@ -119,7 +143,7 @@ const PARTS: Readonly<Record<string, readonly [name: string, about: string][]>> 
     ['with-rsc', 'with-rsc-role'],
   ],
 };
-const SAID_OF_SET = ['action', 'role'];
+const qualifierOf = ({ name }: Element): string => (name === 'rsc_order' ? 'action' : 'role');
 
 /**
  * Have a constraint name each of its resources in a set; that of one has room for more, side by side.
@@ -127,16 +151,19 @@ const SAID_OF_SET = ['action', 'role'];
  */
 function makeSets(editor: ConfigurationEditor, constraint: Element, roomy: string): Element[] {
   const parts = PARTS[constraint.name] ?? [];
+  // In a set the default action is start, but `then-action` defaults to `first-action`.
+  const implied = constraint.get('first-action');
+  // The schema has an ordering's or colocation's lifetime before its sets, and a location's rules after them.
+  const offset = parts.length > 1 ? constraint.children.length : 0;
   return parts.flatMap(([name, about], at) => {
     const resource = constraint.get(name) ?? '';
     const set = new Element('resource_set');
     if (resource === roomy && parts.length > 1) set.set('sequential', 'false');
     const reference = set.append(new Element('resource_ref', { id: resource }));
-    const said = constraint.get(about);
-    if (said !== undefined) set.set(constraint.name === 'rsc_order' ? 'action' : 'role', said);
+    const said = constraint.get(about) ?? implied;
+    if (said !== undefined) set.set(qualifierOf(constraint), said);
     set.set('id', makeId(set, constraint.id ?? '', editor.ids));
-    // Before rules
-    editor.insert(constraint, set, at);
+    editor.insert(constraint, set, offset + at);
     for (const attribute of [name, about]) editor.set(constraint, attribute, undefined);
     return resource === roomy ? [reference] : [];
   });
@@ -148,20 +175,22 @@ function simplify(editor: ConfigurationEditor, constraint: Element): void {
   const [first, second, third] = referencesOf(constraint);
   if (parts?.length !== 2 || !first || !second || third) return;
   const sets = constraint.elements('resource_set');
-  if (!sets.every(isSimple)) return;
+  const isShared = ({ id = '' }: Element): boolean => editor.referrersOf(id).length > 0;
+  if (!sets.every(isSimple) || sets.some(isShared) || needsPlainForm(constraint)) return;
   // In a set, the later one goes where the earlier is.
   const members = constraint.name === 'rsc_colocation' && sets.length === 1 ? [second, first] : [first, second];
   for (const [at, [name, about]] of parts.entries()) {
     const member = members[at] as Element;
     editor.set(constraint, name, member.get('id') ?? '');
-    const said = SAID_OF_SET.map((attribute) => member.parent?.get(attribute)).find((value) => value !== undefined);
+    const isOtherImplied = (constraint.get('first-action') ?? 'start') !== 'start';
+    const said = member.parent?.get(qualifierOf(constraint)) ?? (isOtherImplied ? 'start' : undefined);
     if (said !== undefined) editor.set(constraint, about, said);
   }
   for (const set of sets) editor.detach(set);
 }
 
 function isSimple(set: Element): boolean {
-  const plain = [...set.attributes()].every(([name]) => ['id', 'sequential', ...SAID_OF_SET].includes(name));
+  const plain = [...set.attributes()].every(([name]) => ['id', 'sequential', 'action', 'role'].includes(name));
   const ordered = [...set.elements()].length < 2 || isYes(set.get('sequential') ?? 'true');
   return plain && ordered && [...set.elements()].every(({ name }) => name === 'resource_ref');
 }

@@ -2,6 +2,7 @@ import { targetsOf } from '../../../cib/references/targets.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import type { TakenIds } from '../identity.js';
 import { NODE } from '../kinds.js';
+import { mentionsOf } from '../mentions.js';
 import { type ConfiguredObject, objectAt, objectsOf } from '../objects.js';
 import { nodeNamesIn } from './nodes.js';
 
@@ -10,6 +11,7 @@ export class Lookup {
   private objectIndex: ObjectIndex | undefined;
   private idIndex: IdIndex | undefined;
   private referrerIndex: Buckets<Element> | undefined;
+  private mentionIndex: Buckets<Element> | undefined;
   private readonly pairIndexes = new Map<Element | null, Buckets<Element>>();
   /** For elements that have not changed since they were compared, their equal in another tree. */
   private readonly originals = new Map<Element, Element>();
@@ -46,6 +48,17 @@ export class Lookup {
     return inDocumentOrder(this.referrerIndex.get(id));
   }
 
+  /** The elements that have a name in free text. */
+  mentioning(name: string): Element[] {
+    if (!this.mentionIndex) {
+      this.mentionIndex = new Buckets();
+      for (const element of this.configured()) {
+        for (const each of mentionsOf(element)) this.mentionIndex.add(each, element);
+      }
+    }
+    return this.mentionIndex.get(name);
+  }
+
   /** The first name-value pair of that name in a set. */
   pairIn(set: Element, name: string): Element | undefined {
     let pairs = this.pairIndexes.get(set);
@@ -75,6 +88,7 @@ export class Lookup {
     this.everyNode = undefined;
     this.objectIndex?.add(element);
     this.idIndex?.count(element, 1);
+    if (this.mentionIndex) for (const name of mentionsOf(element)) this.mentionIndex.add(name, element);
     if (this.referrerIndex) for (const target of targetsOf(element)) this.referrerIndex.add(target, element);
     if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.add(element.get('name') ?? '', element);
   }
@@ -85,6 +99,7 @@ export class Lookup {
     this.originals.delete(element);
     this.objectIndex?.delete(element);
     this.idIndex?.count(element, -1);
+    if (this.mentionIndex) for (const name of mentionsOf(element)) this.mentionIndex.delete(name, element);
     if (this.referrerIndex) for (const target of targetsOf(element)) this.referrerIndex.delete(target, element);
     if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.delete(element.get('name') ?? '', element);
   }

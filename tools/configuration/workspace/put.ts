@@ -1,35 +1,51 @@
 import { CibError } from '../../../cib/result/error.js';
-import { Element } from '../../../cib/xml/element.js';
-import { otherNameOf } from '../checks/aliases.js';
-import { ATTRIBUTE_SETS, CONTAINERS, MEMBERS } from '../elements.js';
-import { assignIds, isValidId, makeId, resolveReferences } from '../identity.js';
-import { NODE, type ObjectKind } from '../kinds.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { CONTAINERS, MEMBERS } from '../elements.js';
+import { assignIds, isValidId, resolveReferences } from '../identity.js';
+import { ACL_TARGET, NODE, type ObjectKind } from '../kinds.js';
 import { type ConfiguredObject, type DraftObject, idOf, REFERENCE } from '../objects.js';
+import { isOptions } from '../precedence.js';
+import { addOptions, addToNode } from './add.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, isConstraint, isPointless, renameIn, resourcesOf } from './constraints.js';
 import { keepHidden } from './hidden.js';
-import type { Remark } from './remove.js';
+import { remarkOnPatterns } from './patterns.js';
+import { hanging, type Remark, removeObjects } from './remove.js';
 
-/** Sets of options are added to, not made anew. */
-const MERGED = new Set(['cluster_property_set', 'meta_attributes']);
-export const isOptions = ({ element }: ObjectKind): boolean => MERGED.has(element);
+/** Whether the same text defines an object, which then stays as it is written. */
+type IsStated = (object: ConfiguredObject) => boolean;
 
 /**
  * Make the object of a draft. Options and nodes that exist are added to; any other id must be free.
  * @param remark takes what else changed
  * @returns the id
  */
-export function create(editor: ConfigurationEditor, { kind, element }: DraftObject, remark: Remark = silently): string {
+export function create(
+  editor: ConfigurationEditor,
+  { kind, element }: DraftObject,
+  remark: Remark = silently,
+  isStated?: IsStated,
+): string {
   const id = checkedId(kind, element);
   keepHidden(editor, element);
   resolveReferences(element, (named) => editor.findResource(named)?.element);
-  if (MERGED.has(kind.element)) return addOptions(editor, { kind, element }, id, remark);
-  const node = kind === NODE ? editor.findNode(id) : undefined;
-  if (node) return addToNode(editor, node, element);
-  const existing = kind === NODE ? undefined : editor.findResource(id);
+  const existing = editor.findAs(kind, id);
+  if (isOptions(kind) && (!existing || existing.kind === kind)) {
+    addOptions(
+      editor,
+      existing?.element ?? editor.insert(editor.section(kind.section), element.cloneShallow()),
+      element,
+      remark,
+    );
+    return id;
+  }
+  if (existing?.kind === NODE) {
+    addToNode(editor, existing, element);
+    return existing.id;
+  }
   if (existing) throw idTaken(kind, id, existing);
   assignIds(element, undefined, editor.ids);
-  return place(editor, { kind, element }, { parent: editor.section(kind.section), remark });
+  return place(editor, { kind, element }, { parent: editor.section(kind.section), remark, isStated });
 }
 
 /** Put a draft in the place of the object it is a new version of. */
@@ -38,14 +54,15 @@ export function replace(
   draft: DraftObject,
   existing: ConfiguredObject,
   remark: Remark = silently,
+  isStated?: IsStated,
 ): string {
   const { element } = existing;
   const parent = element.parent as Element;
   resolveReferences(draft.element, (named) => editor.findResource(named)?.element);
-  if (MERGED.has(draft.kind.element) && draft.element.get('id') === undefined) draft.element.set('id', existing.id);
+  if (isOptions(draft.kind) && !draft.element.has('id-ref')) draft.element.set('id', existing.id);
   if (draft.kind === NODE && !draft.element.has('id')) draft.element.flat.unshift('id', existing.id);
   assignIds(draft.element, element, editor.ids);
-  return place(editor, draft, { parent, old: element, remark });
+  return place(editor, draft, { parent, old: element, remark, isStated });
 }
 
 function idTaken(kind: ObjectKind, id: string, existing: ConfiguredObject): CibError {
@@ -55,8 +72,9 @@ function idTaken(kind: ObjectKind, id: string, existing: ConfiguredObject): CibE
 
 function checkedId(kind: ObjectKind, element: Element): string {
   const id = idOf(kind, element);
-  if (kind !== NODE && !isValidId(id)) throw new CibError('EINVAL', `${id}: invalid object id`, { object: id });
-  if (MERGED.has(kind.element)) element.set('id', id);
+  if (kind === NODE || (kind === ACL_TARGET && id !== '') || (element.has('id-ref') && !element.id)) return id;
+  if (!isValidId(id)) throw new CibError('EINVAL', `${id}: invalid object id`, { object: id });
+  if (isOptions(kind)) element.set('id', id);
   return id;
 }
 
@@ -67,10 +85,12 @@ interface Spot {
   /** What stood there, if anything. */
   readonly old?: Element;
   readonly remark: Remark;
+  readonly isStated: IsStated | undefined;
 }
 
 /** Insert a complete element, in the place of an old one if there is one. */
-function place(editor: ConfigurationEditor, { kind, element }: DraftObject, { parent, old, remark }: Spot): string {
+function place(editor: ConfigurationEditor, { kind, element }: DraftObject, spot: Spot): string {
+  const { parent, old } = spot;
   const id = idOf(kind, element);
   if (isConstraint(element)) checkConstraint(editor, id, element);
   const held = new Set([...(old?.elements() ?? [])].map((child) => child.id));
@@ -79,7 +99,7 @@ function place(editor: ConfigurationEditor, { kind, element }: DraftObject, { pa
     editor.swap(old, element);
     releaseMembers(editor, old, members);
   } else editor.insert(parent, element);
-  for (const member of members) if (!held.has(member)) redirectConstraints(editor, member, id, remark);
+  for (const member of members) if (!held.has(member)) redirectConstraints(editor, member, id, spot);
   return id;
 }
 
@@ -149,76 +169,21 @@ export function releaseMembers(editor: ConfigurationEditor, old: Element, kept: 
 }
 
 /** What was said of a resource holds for the container that it has gone into. */
-function redirectConstraints(editor: ConfigurationEditor, member: string, container: string, remark: Remark): void {
+function redirectConstraints(
+  editor: ConfigurationEditor,
+  member: string,
+  container: string,
+  { remark, isStated }: Spot,
+): void {
   for (const constraint of constraintsOn(editor, member)) {
     const { kind, element, id } = constraint;
-    if (id === container) continue;
+    if (id === container || isStated?.(constraint)) continue;
     renameIn(editor, constraint, container);
-    if (isPointless(element)) editor.detach(element);
-    else remark(`modified ${kind.name}:${id} from ${member} to ${container}`);
     editor.changed.add(id);
+    if (isPointless(element)) {
+      removeObjects(editor, [constraint], remark);
+      remark(hanging(constraint));
+    } else remark(`modified ${kind.name}:${id} from ${member} to ${container}`);
   }
-}
-
-function addOptions(
-  editor: ConfigurationEditor,
-  { kind, element: draft }: DraftObject,
-  id: string,
-  remark: Remark,
-): string {
-  const found = editor.findResource(id);
-  if (found && found.kind !== kind) throw idTaken(kind, id, found);
-  const set = found?.element ?? editor.insert(editor.section(kind.section), new Element(kind.element, { id }));
-  for (const [name, value] of draft.attributes()) if (name !== 'id') editor.set(set, name, value);
-  // A set has one rule at most.
-  if (draft.child('rule')) for (const rule of set.elements('rule')) editor.detach(rule);
-  for (const child of draft.children) {
-    if (child.kind !== 'element') editor.insert(set, child.clone());
-    else if (child.name === 'nvpair') setPair(editor, set, child, id);
-    else editor.insert(set, withIds(editor, child, id));
-  }
-  if (set.name === 'cluster_property_set') setOtherNames(editor, set, draft, remark);
-  return id;
-}
-
-/** A property that is already set under its other name gets the new value there too. */
-function setOtherNames(editor: ConfigurationEditor, set: Element, draft: Element, remark: Remark): void {
-  const given = new Map(draft.elements('nvpair').map((pair) => [pair.get('name') ?? '', pair.get('value')]));
-  for (const [name, value] of given) {
-    const other = otherNameOf(name);
-    const pair = other === undefined || given.has(other) ? undefined : editor.pairIn(set, other);
-    if (!pair || value === undefined || pair.get('value') === value) continue;
-    editor.set(pair, 'value', value);
-    remark(`${other} is another name of ${name}, and was set to ${value} too`);
-  }
-}
-
-/** A copy of a part of an object, with ids made from the object's. */
-function withIds(editor: ConfigurationEditor, part: Element, prefix: string): Element {
-  const copy = part.clone();
-  assignIds(new Element('holder', { id: prefix }, [copy]), undefined, editor.ids);
-  copy.remove();
-  return copy;
-}
-
-function setPair(editor: ConfigurationEditor, set: Element, nvpair: Element, prefix: string): void {
-  const [name, value] = [nvpair.get('name'), nvpair.get('value')];
-  const same = name === undefined || value === undefined ? undefined : editor.pairIn(set, name);
-  if (same) {
-    editor.set(same, 'value', value);
-    return;
-  }
-  const copy = nvpair.clone();
-  if (!copy.has('id') && !copy.has('id-ref')) copy.flat.unshift('id', makeId(copy, prefix, editor.ids));
-  editor.insert(set, copy);
-}
-
-/** Attributes given for a node that exists are added to those it has. */
-function addToNode(editor: ConfigurationEditor, { element: node, id }: ConfiguredObject, draft: Element): string {
-  for (const set of draft.elements()) {
-    const existing = ATTRIBUTE_SETS.has(set.name) ? node.child(set.name) : undefined;
-    if (!existing) editor.insert(node, withIds(editor, set, node.get('uname') ?? id));
-    else for (const nvpair of set.elements('nvpair')) setPair(editor, existing, nvpair, existing.get('id') ?? id);
-  }
-  return id;
+  remarkOnPatterns(editor, member, container, remark);
 }

@@ -1,15 +1,14 @@
-import { retarget } from '../../../cib/references/targets.js';
-import { CibError } from '../../../cib/result/error.js';
-import { type Element, positionOf } from '../../../cib/xml/element.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES_AND_TEMPLATES } from '../elements.js';
 import { kindOf, TEMPLATE } from '../kinds.js';
-import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, objectAt } from '../objects.js';
+import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, objectAt, topmost } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { constraintsOn, forgetIn, isPointless, renameIn, replaceByMembers } from './constraints.js';
+import { constraintsOn, forgetIn, isConstraint, isPointless, renameIn, replaceByMembers } from './constraints.js';
 import { deleteThrough, referableIds } from './dependants.js';
+import { remarkOnPatterns } from './patterns.js';
 
 /** What else happened, a line each. */
-export type Remark = (text: string) => void;
+export type Remark = (text: string, about?: ConfiguredObject) => void;
 
 /**
  * Remove objects, and what hangs on them: containers left empty, constraints and tags that have no
@@ -17,22 +16,65 @@ export type Remark = (text: string) => void;
  * @throws CibError `ENXIO` if one does not exist
  */
 export function remove(editor: ConfigurationEditor, ids: readonly string[], remark: Remark): void {
-  const found: ConfiguredObject[] = [];
-  const doomed = new Set(ids);
-  for (const id of ids) {
+  const objects = ids.map((id) => {
     const object = editor.find(id);
     if (!object) throw noSuchObject(id);
+    return object;
+  });
+  removeObjects(editor, objects, remark);
+}
+
+/**
+ * As `remove`, where an id is not enough: a node, a user and a resource may share one.
+ * @param allGone these objects, and those that the same edit removes later
+ */
+export function removeObjects(
+  editor: ConfigurationEditor,
+  objects: readonly ConfiguredObject[],
+  remark: Remark,
+  allGone = objects,
+): void {
+  const found: ConfiguredObject[] = [];
+  const doomed = new Set(allGone.map(({ element }) => element));
+  for (const object of objects) {
     for (const user of object.kind === TEMPLATE ? usersOf(editor, object.id) : []) {
-      if (doomed.has(user.id)) continue;
+      if (doomed.has(user.element)) continue;
       remark(hanging(user));
-      doomed.add(user.id);
+      doomed.add(user.element);
       found.push(user);
     }
     found.push(object);
   }
   // What contains goes before what it contains, which then stands on its own for a moment.
   const ordered = inDisplayOrder(found).reverse();
-  for (const object of ordered) removeWithEmptyParents(editor, object, remark);
+  for (const object of ordered) {
+    const survivors = idsOf(membersOf(object.element).filter((member) => !doomed.has(member)));
+    if (survivors.length > 0) remarkOnInherited(editor, object, survivors, remark);
+    removeWithEmptyParents(editor, object, remark);
+  }
+}
+
+/** Meta attributes by which a container decides whether and where its members run. */
+const PLACING = ['target-role', 'is-managed', 'maintenance', 'resource-stickiness', 'priority', 'migration-threshold'];
+
+/** Report what the members of a deleted container lose with it. */
+function remarkOnInherited(
+  editor: ConfigurationEditor,
+  container: ConfiguredObject,
+  members: readonly string[],
+  remark: Remark,
+): void {
+  const { element, id } = container;
+  const pairsIn = (name: string): Element[] => element.elements(name).flatMap((set) => set.elements('nvpair'));
+  const lost = [
+    ...pairsIn('meta_attributes')
+      .filter((pair) => PLACING.includes(pair.get('name') ?? '') && pair.get('value') !== 'Started')
+      .map((pair) => `${pair.get('name')}=${pair.get('value')}`),
+    ...pairsIn('instance_attributes').map((pair) => `parameter ${pair.get('name') ?? pair.get('id-ref')}`),
+    ...editor.referrersOf(id).flatMap(({ parent }) => (parent?.name === 'tag' ? `tag ${parent.id}` : [])),
+  ];
+  if (lost.length > 0) remark(`the members of ${describe(container)} no longer inherit ${lost.join(', ')}`);
+  for (const member of members) remarkOnPatterns(editor, topmost(element).id ?? id, member, remark);
 }
 
 export const describe = ({ kind, id }: Pick<ConfiguredObject, 'kind' | 'id'>): string => `${kind.name}:${id}`;
@@ -67,7 +109,7 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
   const { element, id } = object;
   const members = membersOf(element);
   for (const member of members) editor.insert(editor.section('resources'), member);
-  const related = RESOURCES_AND_TEMPLATES.has(element.name) ? constraintsOn(editor, id) : [];
+  const related = RESOURCES_AND_TEMPLATES.has(element.name) || element.name === 'tag' ? constraintsOn(editor, id) : [];
   const goneIds = referableIds(element);
   editor.detach(element);
   editor.gone(id);
@@ -81,9 +123,9 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
     editor.changed.add(constraint.id);
     if (isPointless(constraint.element)) {
       removeOne(editor, constraint, remark);
-      remark(hanging(constraint));
-    } else if (heirs.length === 0) remark(`constraint ${describe(constraint)} updated`);
-    else remark(`modified ${describe(constraint)} from ${id} to ${heirs.join(' ')}`);
+      remark(hanging(constraint), constraint);
+    } else if (heirs.length === 0) remark(`constraint ${describe(constraint)} updated`, constraint);
+    else remark(`modified ${describe(constraint)} from ${id} to ${heirs.join(' ')}`, constraint);
   }
   dropReferences(editor, goneIds, remark);
 }
@@ -97,67 +139,22 @@ function dropReferences(editor: ConfigurationEditor, ids: readonly string[], rem
   const { removed, holders } = deleteThrough(editor, [], ids);
   for (const [id, element] of removed) {
     editor.gone(id);
-    remark(`hanging ${kindOf(element)?.name ?? element.name}:${id} deleted`);
+    remark(`hanging ${kindOf(element)?.name ?? element.name}:${id} deleted`, objectAt(element));
   }
   for (const holder of [...holders.values()].flat()) {
     const object = enclosingObject(holder);
-    if (object) editor.changed.add(object.id);
+    if (!object) continue;
+    editor.changed.add(object.id);
+    if (isConstraint(object.element)) remark(`constraint ${describe(object)} updated`, object);
+    if (holder.name === 'fencing-level') {
+      const target =
+        holder.get('target') ??
+        holder.get('target-pattern') ??
+        `${holder.get('target-attribute')}=${holder.get('target-value')}`;
+      remark(
+        `fencing level ${holder.get('index')} of ${target} now succeeds with only ${holder.get('devices')}`,
+        object,
+      );
+    }
   }
 }
-
-/** Give an object another id, wherever it is referred to. @returns ids of what changed */
-export function rename(editor: ConfigurationEditor, from: string, to: string, remark: Remark): string[] {
-  if (editor.ids.has(to)) throw new CibError('EEXIST', `${to}: id is already in use`, { object: to });
-  const object = editor.find(from);
-  if (!object) throw noSuchObject(from);
-  if (object.kind.name === 'node') throw new CibError('EINVAL', 'cannot rename nodes');
-  const changed = [to];
-  // Told in the order in which they stand in the configuration.
-  const constraints = constraintsOn(editor, from)
-    .map((constraint) => ({ constraint, place: positionOf(constraint.element) }))
-    .sort((a, b) => a.place - b.place);
-  for (const { constraint } of constraints) {
-    renameIn(editor, constraint, to);
-    remark(`modified ${describe(constraint)} from ${from} to ${to}`);
-    changed.push(renameRelocation(editor, constraint, from, to));
-  }
-  for (const referrer of referableIds(object.element).includes(from) ? editor.referrersOf(from) : []) {
-    const wanted = referrer.cloneShallow();
-    retarget(wanted, from, to);
-    for (const [name, value] of wanted.attributes()) editor.set(referrer, name, value);
-    changed.push(enclosingObject(referrer)?.id ?? to);
-  }
-  editor.set(object.element, 'id', to);
-  editor.gone(from);
-  editor.renamed.push([from, to]);
-  return changed;
-}
-
-/**
- * The ids of a move or ban contain the resource's, and later moves, `clear` and the expiry find them by that.
- * @returns the constraint's id afterwards
- */
-function renameRelocation(
-  editor: ConfigurationEditor,
-  { element, id }: ConfiguredObject,
-  from: string,
-  to: string,
-): string {
-  const renamed = (own = ''): string | undefined => {
-    const ban = `cli-ban-${from}-on-`;
-    if (own.startsWith(ban)) return `cli-ban-${to}-on-${own.slice(ban.length)}`;
-    const prefix = MOVE_PREFIXES.find((each) => own === each + from);
-    return prefix && prefix + to;
-  };
-  const newId = renamed(id);
-  if (newId === undefined || editor.ids.has(newId)) return id;
-  for (const part of [...element.walk()]) {
-    const wanted = renamed(part.id);
-    if (wanted !== undefined && !editor.ids.has(wanted)) editor.set(part, 'id', wanted);
-  }
-  editor.gone(id);
-  editor.renamed.push([id, newId]);
-  return newId;
-}
-
-const MOVE_PREFIXES = ['cli-prefer-', 'cli-prefer-rule-', 'cli-prefer-expr-', 'cli-prefer-lifetime-end-'];

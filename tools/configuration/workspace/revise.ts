@@ -1,4 +1,5 @@
 /** Takes back a text that was shown and then edited. */
+
 import { REFERENCE_ELEMENTS, retarget } from '../../../cib/references/targets.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
 import { isValidId } from '../identity.js';
@@ -6,7 +7,9 @@ import { NODE } from '../kinds.js';
 import { type ConfiguredObject, type DraftObject, objectKey, type PlacedDraft, REFERENCE } from '../objects.js';
 import type { Configuration } from './configuration.js';
 import { referableIds } from './dependants.js';
-import { describe, rename } from './remove.js';
+import { existingOf } from './drafts.js';
+import { describe } from './remove.js';
+import { rename } from './rename.js';
 import { objectsByKey, updateThrough } from './update.js';
 import type { Workspace } from './workspace.js';
 
@@ -25,14 +28,17 @@ export function revise(
   const remarks: string[] = [];
   workspace.edit((editor) => {
     let renamed: string[] = [];
+    let drafts = edited;
     if (renaming) {
       const { from, to } = renaming;
       remarks.push(`renamed ${describe(from)} to ${to}`);
       renamed = rename(editor, from.id, to, (text) => remarks.push(text));
       if (referableIds(from.element).includes(from.id)) for (const { element } of edited) follow(element, from.id, to);
+      // Bans and a remote node may have been renamed with it, and their old statements must not bring them back.
+      drafts = edited.filter((draft) => !draft.isUnchanged || existingOf(editor, draft));
     }
     const rest = part.filter((object) => !renaming || objectKey(object) !== objectKey(renaming.from));
-    const outcome = updateThrough(editor, edited, rest, false);
+    const outcome = updateThrough(editor, drafts, rest, { isFresh: true });
     for (const text of outcome.remarks) remarks.push(text);
     return [...renamed, ...outcome.changed];
   });

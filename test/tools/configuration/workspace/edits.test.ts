@@ -256,7 +256,7 @@ t.test('what is loaded as an update adds to sets of options, and keeps the ids o
   });
   for (const [method, kept] of [
     ['update', true],
-    ['push', true],
+    ['push', false],
     ['replace', false],
   ] as const) {
     const { run, output } = bench(directory);

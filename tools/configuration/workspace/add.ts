@@ -1,0 +1,126 @@
+/** Statements that add to an existing option set or node instead of replacing it. */
+import { CibError } from '../../../cib/result/error.js';
+import { Element, equal } from '../../../cib/xml/element.js';
+import { isYes } from '../boolean.js';
+import { otherNameOf } from '../checks/aliases.js';
+import { assignIds, makeId } from '../identity.js';
+import { type ConfiguredObject, commentsOf, normalized } from '../objects.js';
+import type { ConfigurationEditor } from './configuration.js';
+import type { Remark } from './remove.js';
+
+export function addOptions(editor: ConfigurationEditor, set: Element, draft: Element, remark: Remark): void {
+  const { id = '' } = set;
+  for (const [name, value] of draft.attributes()) editor.set(set, name, value);
+  if (draft.child('rule')) {
+    const named = new Set(draft.elements('nvpair').map(nameOf));
+    const others = set.child('rule')
+      ? []
+      : set
+          .elements('nvpair')
+          .map(nameOf)
+          .filter((name) => !named.has(name));
+    if (others.length > 0) remark(`the rule also applies to the other options of ${id}: ${others.join(', ')}`);
+    // A set has one rule at most.
+    for (const rule of set.elements('rule')) editor.detach(rule);
+  }
+  const comments = new Set(commentsOf(draft).length > 0 ? commentsOf(normalized(set)) : []);
+  const done = new Set<Element>();
+  for (const child of draft.children) {
+    if (child.kind !== 'element') {
+      if (!comments.has(child.text)) editor.insert(set, child.clone());
+    } else if (child.name === 'nvpair') setPair(editor, set, child, done);
+    else editor.insert(set, withIds(editor, child, id));
+  }
+  if (set.name === 'cluster_property_set') setOtherNames(editor, set, draft, remark);
+}
+
+const nameOf = (pair: Element): string | undefined => pair.get('name');
+
+/** A property that is already set under its other name gets the new value there too. */
+function setOtherNames(editor: ConfigurationEditor, set: Element, draft: Element, remark: Remark): void {
+  const given = new Map(draft.elements('nvpair').map((pair) => [pair.get('name') ?? '', pair.get('value')]));
+  for (const [name, value] of given) {
+    const other = otherNameOf(name);
+    const pair = other === undefined || given.has(other) ? undefined : editor.pairIn(set, other);
+    if (!pair || value === undefined || pair.get('value') === value) continue;
+    editor.set(pair, 'value', value);
+    remark(`${other} is another name of ${name}, and was set to ${value} too`);
+  }
+}
+
+/** A copy of a part of an object, with ids made from the object's. */
+function withIds(editor: ConfigurationEditor, part: Element, prefix: string): Element {
+  const copy = part.clone();
+  assignIds(new Element('holder', { id: prefix }, [copy]), undefined, editor.ids);
+  copy.remove();
+  return copy;
+}
+
+/** @param done the pairs that the statement has set so far: a name that it repeats is stored twice, as it was saved */
+function setPair(editor: ConfigurationEditor, set: Element, given: Element, done = new Set<Element>()): void {
+  const [name, value, reference] = [nameOf(given), given.get('value'), given.get('id-ref')];
+  const isFree = (pair: Element): boolean =>
+    !done.has(pair) && nameOf(pair) === name && pair.get('id-ref') === reference;
+  const first = editor.pairIn(set, name ?? '');
+  const same = !first || isFree(first) ? first : set.elements('nvpair').find(isFree);
+  if (same && (value !== undefined || !same.has('value'))) {
+    editor.set(same, 'value', value);
+    if (given.id && editor.referrersOf(same.id ?? '').length === 0) editor.set(same, 'id', given.id);
+    done.add(same);
+    return;
+  }
+  const copy = given.clone();
+  if (!copy.has('id') && !copy.has('id-ref')) copy.flat.unshift('id', makeId(copy, set.id ?? '', editor.ids));
+  done.add(editor.insert(set, copy));
+}
+
+/** Attributes go into the node's set that has the same rule and score, or into a new one. */
+export function addToNode(editor: ConfigurationEditor, { element: node, id }: ConfiguredObject, draft: Element): void {
+  const [name = id, given = name] = [node.get('uname'), draft.get('uname')];
+  if (given !== name && given !== id) {
+    throw new CibError('EEXIST', `Cannot create node ${given}: node ${name} has the ID '${id}'`, { object: id });
+  }
+  for (const [each, value] of draft.attributes()) if (each !== 'id' && each !== 'uname') editor.set(node, each, value);
+  const done = new Set<Element>();
+  for (const set of draft.elements()) {
+    const alike = node
+      .elements(set.name)
+      .filter((each) => (!set.id || each.id === set.id) && equal(conditionOf(each), conditionOf(set)));
+    if (alike.length === 0) editor.insert(node, withIds(editor, set, name));
+    for (const pair of set.elements('nvpair')) {
+      const having = alike.filter((each) => editor.pairIn(each, nameOf(pair) ?? ''));
+      for (const each of having.length > 0 ? having : alike.slice(0, 1)) setPair(editor, each, pair, done);
+    }
+  }
+}
+
+/** A set without its pairs and ids. */
+function conditionOf(set: Element): Element {
+  const condition = set.cloneShallow();
+  for (const rule of set.elements('rule')) condition.append(normalized(rule).clone());
+  for (const part of condition.walk()) part.unset('id');
+  return condition;
+}
+
+/** A node stays in standby or maintenance mode unless its new version has that attribute. */
+export function keepNodeState(editor: ConfigurationEditor, old: Element, node: Element, remark: Remark): void {
+  const isPlain = (set: Element): boolean => !set.child('rule') && !set.has('id-ref');
+  const pairsOf = (owner: Element): Element[] =>
+    owner
+      .elements('instance_attributes')
+      .filter(isPlain)
+      .flatMap((set) => set.elements('nvpair'));
+  for (const name of ['standby', 'maintenance']) {
+    const pair = pairsOf(old).findLast((each) => nameOf(each) === name);
+    if (!pair || !isYes(pair.get('value') ?? '') || pairsOf(node).some((each) => nameOf(each) === name)) continue;
+    const uname = node.get('uname') ?? '';
+    const set =
+      node.elements('instance_attributes').find(isPlain) ??
+      editor.insert(node, withIds(editor, new Element('instance_attributes'), uname));
+    editor.insert(
+      set,
+      withIds(editor, new Element('nvpair', { name, value: pair.get('value') as string }), set.id ?? uname),
+    );
+    remark(`node ${uname} keeps ${name}=${pair.get('value')}; to end that, set ${name}=off`);
+  }
+}

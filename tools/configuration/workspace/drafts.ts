@@ -1,0 +1,128 @@
+/** Turns the statements of a text into one draft for each object. */
+
+import { canonicalValue } from '../../../cib/merge/equivalence.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element, equal, type Node } from '../../../cib/xml/element.js';
+import { CONTAINERS, MEMBERS } from '../elements.js';
+import { kindOf, NODE, type ObjectKind } from '../kinds.js';
+import { addTo } from '../lists.js';
+import {
+  type ConfiguredObject,
+  commentsOf,
+  type DraftObject,
+  idOf,
+  namespaceOf,
+  normalized,
+  type PlacedDraft,
+  REFERENCE,
+} from '../objects.js';
+import { isOptions } from '../precedence.js';
+import type { Configuration } from './configuration.js';
+import type { Remark } from './remove.js';
+
+/** No two objects of a configuration have the same. */
+export const keyOf = ({ kind, id }: Pick<ConfiguredObject, 'kind' | 'id'>): string => `${namespaceOf(kind)}: ${id}`;
+
+/** The object that a draft is a new version of. */
+export const existingOf = (
+  configuration: Configuration,
+  { kind, element }: DraftObject,
+): ConfiguredObject | undefined => configuration.findAs(kind, idOf(kind, element));
+
+interface Source {
+  readonly configuration: Configuration;
+  /** The text was just printed from this configuration, so whatever differs from it was edited. */
+  readonly isFresh: boolean;
+  readonly remark: Remark;
+}
+
+/**
+ * Statements on the same option set are merged, and the members inside an XML container become drafts of their own.
+ * @throws CibError `EEXIST` if any other object has two statements
+ */
+export function draftsByKey(source: Source, written: readonly PlacedDraft[]): Map<string, PlacedDraft> {
+  const { configuration } = source;
+  const drafts = new Map<string, PlacedDraft>();
+  const additions = new Map<string, Element[]>();
+  for (const draft of written) {
+    const { kind, element, line } = draft;
+    // A node may be given by its name alone.
+    const id = (kind === NODE && existingOf(configuration, draft)?.id) || idOf(kind, element);
+    const key = keyOf({ kind, id });
+    const earlier = drafts.get(key);
+    if (earlier && !canMerge(earlier, draft)) throw new CibError('EEXIST', `Duplicate ${key}`, { line });
+    if (earlier) addTo(additions, key, element);
+    else drafts.set(key, compared(configuration, draft));
+  }
+  for (const [key, later] of additions) drafts.set(key, merged(drafts.get(key) as PlacedDraft, later));
+  for (const draft of [...drafts.values()]) separateMembers(source, draft, drafts);
+  return drafts;
+}
+
+function canMerge(first: DraftObject, second: DraftObject): boolean {
+  const [a, b] = [first.element.child('rule'), second.element.child('rule')];
+  const hasSameRule = a && b ? equal(a, b) : a === b;
+  return (
+    isOptions(first.kind) &&
+    first.kind === second.kind &&
+    hasSameRule &&
+    first.element.get('score') === second.element.get('score')
+  );
+}
+
+/** As at the prompt, the later value of an option replaces the earlier one. */
+function merged(first: PlacedDraft, later: readonly Element[]): PlacedDraft {
+  const children = new Map<unknown, Node>();
+  for (const child of [first.element, ...later].flatMap((set) => set.children)) {
+    const key = child.kind === 'element' && `${child.name} ${child.get('name') ?? child.get('id-ref')}`;
+    children.set(key || child, child);
+  }
+  return {
+    ...first,
+    element: new Element(first.element.name, first.element.flat, [...children.values()]),
+    isUnchanged: false,
+  };
+}
+
+/** `show` has the member of an XML container twice. Its own statement counts, unless only the XML is known to be edited. */
+function separateMembers(source: Source, { element, line }: PlacedDraft, drafts: Map<string, PlacedDraft>): void {
+  const { configuration, isFresh, remark } = source;
+  if (!CONTAINERS.has(element.name)) return;
+  for (const [at, child] of element.children.entries()) {
+    if (child.kind !== 'element' || !MEMBERS.has(child.name) || !child.id) continue;
+    const [kind, id] = [kindOf(child) as ObjectKind, child.id];
+    const reference = new Element(REFERENCE, { id });
+    [element.children[at], reference.parent, child.parent] = [reference, element, null];
+    const member = compared(configuration, { kind, element: child, line });
+    const own = drafts.get(keyOf({ kind, id }));
+    separateMembers(source, member, drafts);
+    if (!own || (isFresh && own.isUnchanged && !member.isUnchanged)) drafts.set(keyOf({ kind, id }), member);
+    else if (!(isFresh && member.isUnchanged) && settingsOf(own.element) !== settingsOf(child)) {
+      remark(`${id} differs from its copy in the XML of ${element.id}; using its own statement on line ${own.line}`);
+    }
+  }
+}
+
+/** The attributes of a resource and the ids of its members, whatever their form. */
+function settingsOf(element: Element): string {
+  const own = element
+    .attributeNames()
+    .flatMap((name) => (name === 'id' ? [] : `${name}=${canonicalValue(element, name)}`));
+  const members = element.elements().filter(({ name }) => name === REFERENCE || MEMBERS.has(name));
+  const parts = element.elements().filter(({ name }) => name !== REFERENCE && !MEMBERS.has(name));
+  return [...own.sort(), ...parts.map(settingsOf), ...members.map(({ id }) => id)].join('\0');
+}
+
+function compared(configuration: Configuration, draft: PlacedDraft): PlacedDraft {
+  const existing = draft.isUnchanged === undefined && existingOf(configuration, draft);
+  return existing ? { ...draft, isUnchanged: isSameXml(normalized(existing.element), draft.element) } : draft;
+}
+
+/** Printing moves comments, and changes their white space. */
+function isSameXml(a: Element, b: Element): boolean {
+  if (equal(a, b)) return true;
+  const comments = (element: Element): string => commentsOf(element).join(' ').replace(/\s+/g, ' ');
+  const [left, right] = [a.elements(), b.elements()];
+  if (left.length !== right.length || !equal(a.cloneShallow(), b.cloneShallow())) return false;
+  return comments(a) === comments(b) && left.every((child, at) => isSameXml(child, right[at] as Element));
+}

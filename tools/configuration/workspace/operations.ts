@@ -1,0 +1,74 @@
+/** Operations that a primitive takes from a template or shares by `id-ref`, for commands that change one of them. */
+import { Element, equal } from '../../../cib/xml/element.js';
+import { assignIds } from '../identity.js';
+import type { Configuration, ConfigurationEditor } from './configuration.js';
+import type { Remark } from './remove.js';
+
+/** An operation of a primitive hides all of its template's that have the same key. */
+export function overrideKey(op: Element): string {
+  const role = op.get('role')?.replace('Master', 'Promoted') ?? 'Started';
+  return `${op.get('name')} ${/^(started|unpromoted|slave)$/i.test(role) ? '' : role}`;
+}
+
+const templateListOf = (configuration: Configuration, primitive: Element): Element | undefined =>
+  configuration.findResource(primitive.get('template') ?? '')?.element.child('operations');
+
+export const templateOperations = (configuration: Configuration, primitive: Element): Element[] =>
+  templateListOf(configuration, primitive)?.elements('op') ?? [];
+
+function withoutIds(op: Element): Element {
+  const copy = op.clone();
+  for (const part of copy.walk()) part.unset('id');
+  return copy;
+}
+
+/**
+ * Give a primitive its own copies of the operations that it inherits or shares, without changing their effect.
+ * Changes the elements directly, and leaves the primitive's copies without ids.
+ * @param name only the inherited operations of this name
+ * @returns its `operations` element
+ */
+export function ownOperations(
+  editor: ConfigurationEditor,
+  primitive: Element,
+  name: string | undefined,
+  remark: Remark,
+): Element {
+  unshare(editor, primitive, remark);
+  const list = primitive.child('operations') ?? primitive.append(new Element('operations'));
+  for (const referrer of editor.referrersOf(list.id ?? '')) {
+    if (referrer.name === 'operations') unshare(editor, referrer.parent as Element, remark);
+  }
+  const hidden = new Set(list.elements('op').map(overrideKey));
+  for (const op of templateOperations(editor, primitive)) {
+    if (!hidden.has(overrideKey(op)) && (name === undefined || op.get('name') === name)) list.append(withoutIds(op));
+  }
+  return list;
+}
+
+function unshare(editor: ConfigurationEditor, resource: Element, remark: Remark): void {
+  const own = resource.child('operations');
+  const reference = (own ?? templateListOf(editor, resource))?.get('id-ref');
+  if (reference === undefined) return;
+  const shared = [...editor.cib.walk()].find(({ name, id }) => name === 'operations' && id === reference);
+  const list = own ?? resource.append(new Element('operations'));
+  const copies = shared?.elements('op').map(withoutIds) ?? [];
+  list.unset('id-ref');
+  for (const ignored of list.elements('op')) ignored.remove();
+  for (const copy of copies) list.append(copy);
+  assignIds(resource, undefined, editor.ids);
+  remark(`${resource.id} now has its own copy of the shared operations ${reference}`);
+}
+
+/** Remove those of these operations that only repeat the template's, so that the primitive follows it again. */
+export function dropTemplateCopies(configuration: Configuration, primitive: Element, among: readonly Element[]): void {
+  const [own, inherited] = [
+    primitive.child('operations')?.elements('op') ?? [],
+    templateOperations(configuration, primitive),
+  ];
+  for (const key of new Set(among.map(overrideKey))) {
+    const [copies = [], originals = []] = [own, inherited].map((ops) => ops.filter((op) => overrideKey(op) === key));
+    const isCopied = (op: Element): boolean => copies.some((copy) => equal(withoutIds(copy), withoutIds(op)));
+    if (copies.length === originals.length && originals.every(isCopied)) for (const copy of copies) copy.remove();
+  }
+}

@@ -1,0 +1,16 @@
+import { posixPattern } from '../../../cib/posix/pattern.js';
+import { ANY_RESOURCE } from '../mentions.js';
+import type { Configuration } from './configuration.js';
+import type { Remark } from './remove.js';
+
+/** A location's pattern is matched against the id of the outermost resource. Report where a new one changes the result. */
+export function remarkOnPatterns(configuration: Configuration, from: string, to: string, remark: Remark): void {
+  for (const location of configuration.mentioning(ANY_RESOURCE)) {
+    const pattern = location.get('rsc-pattern') ?? '';
+    const regex = posixPattern(pattern.replace(/^!/, ''));
+    const matches = (id: string): boolean => Boolean(regex?.exec(id)) !== pattern.startsWith('!');
+    if (matches(from) === matches(to)) continue;
+    const [matched, other] = matches(from) ? [from, to] : [to, from];
+    remark(`placement may change: the pattern of location:${location.id} matches ${matched}, but not ${other}`);
+  }
+}

@@ -1,0 +1,118 @@
+import { retarget } from '../../../cib/references/targets.js';
+import { CibError } from '../../../cib/result/error.js';
+import { type Element, positionOf } from '../../../cib/xml/element.js';
+import { RESOURCES } from '../elements.js';
+import { nodeAttributeOf } from '../mentions.js';
+import { type ConfiguredObject, enclosingObject, noSuchObject } from '../objects.js';
+import type { ConfigurationEditor } from './configuration.js';
+import { constraintsOn, renameIn } from './constraints.js';
+import { referableIds } from './dependants.js';
+import { remarkOnPatterns } from './patterns.js';
+import { describe, type Remark } from './remove.js';
+import { withTemplate } from './template.js';
+
+/** Give an object another id, wherever it is referred to. @returns ids of what changed */
+export function rename(editor: ConfigurationEditor, from: string, to: string, remark: Remark): string[] {
+  if (editor.ids.has(to)) throw new CibError('EEXIST', `${to}: id is already in use`, { object: to });
+  const object = editor.find(from);
+  if (!object) throw noSuchObject(from);
+  if (object.kind.name === 'node') throw new CibError('EINVAL', 'cannot rename nodes');
+  const changed = [to];
+  // Told in the order in which they stand in the configuration.
+  const constraints = constraintsOn(editor, from)
+    .map((constraint) => ({ constraint, place: positionOf(constraint.element) }))
+    .sort((a, b) => a.place - b.place);
+  for (const { constraint } of constraints) {
+    renameIn(editor, constraint, to);
+    remark(`modified ${describe(constraint)} from ${from} to ${to}`);
+    changed.push(renameRelocation(editor, constraint, from, to));
+  }
+  for (const referrer of referableIds(object.element).includes(from) ? editor.referrersOf(from) : []) {
+    const wanted = referrer.cloneShallow();
+    retarget(wanted, from, to);
+    for (const [name, value] of wanted.attributes()) editor.set(referrer, name, value);
+    changed.push(enclosingObject(referrer)?.id ?? to);
+  }
+  if (RESOURCES.has(object.element.name)) for (const id of renameMentions(editor, object, to, remark)) changed.push(id);
+  editor.set(object.element, 'id', to);
+  editor.gone(from);
+  editor.renamed.push([from, to]);
+  return changed;
+}
+
+/** Follow the uses of a resource's id that are not references, or report them. @returns ids of what changed */
+function renameMentions(
+  editor: ConfigurationEditor,
+  { id: from, element }: ConfiguredObject,
+  to: string,
+  remark: Remark,
+): string[] {
+  if (element.parent?.name === 'resources') remarkOnPatterns(editor, from, to, remark);
+  const whole = withTemplate(editor, element) ?? element;
+  const isRemote = whole.get('type') === 'remote' && whole.get('provider') === 'pacemaker';
+  const changed: string[] = [];
+  for (const mention of editor.mentioning(from)) {
+    const [owner, attribute] = [enclosingObject(mention), nodeAttributeOf(mention)];
+    const namesNode = attribute !== undefined || mention.get('name')?.startsWith('pcmk_host_');
+    if (!owner || (namesNode && !isRemote)) continue;
+    if (attribute === undefined) {
+      remark(`${describe(owner)} still names ${from} in ${mention.get('name') ?? 'an XPath expression'}`);
+      continue;
+    }
+    editor.set(mention, attribute, to);
+    remark(`modified ${describe(owner)} from node ${from} to ${to}`);
+    changed.push(renameBanOn(editor, owner, from, to));
+  }
+  if (isRemote) renameRemoteNode(editor, whole, to, remark);
+  return changed;
+}
+
+/** A remote node has the name of its connection. */
+function renameRemoteNode(editor: ConfigurationEditor, connection: Element, to: string, remark: Remark): void {
+  const { id: from = '' } = connection;
+  const node = editor.findNode(from)?.element;
+  if (node?.get('type') === 'remote') {
+    for (const name of ['id', 'uname']) editor.set(node, name, to);
+    remark(`renamed node ${from} to ${to}`);
+  }
+  if (!connection.some((pair) => pair.name === 'nvpair' && ['server', 'addr'].includes(pair.get('name') ?? ''))) {
+    remark(`${to} now connects to the host ${to}; to keep the old one, set server=${from}`);
+  }
+}
+
+/** `clear` finds a ban by the node in its id. @returns the id afterwards */
+function renameBanOn(editor: ConfigurationEditor, { id, element }: ConfiguredObject, from: string, to: string): string {
+  const prefix = `cli-ban-${element.get('rsc')}-on-`;
+  if (id !== prefix + from || editor.ids.has(prefix + to)) return id;
+  rename(editor, id, prefix + to, () => {});
+  return prefix + to;
+}
+
+/**
+ * The ids of a move or ban contain the resource's, and later moves, `clear` and the expiry find them by that.
+ * @returns the constraint's id afterwards
+ */
+function renameRelocation(
+  editor: ConfigurationEditor,
+  { element, id }: ConfiguredObject,
+  from: string,
+  to: string,
+): string {
+  const renamed = (own = ''): string | undefined => {
+    const ban = `cli-ban-${from}-on-`;
+    if (own.startsWith(ban)) return `cli-ban-${to}-on-${own.slice(ban.length)}`;
+    const prefix = MOVE_PREFIXES.find((each) => own === each + from);
+    return prefix && prefix + to;
+  };
+  const newId = renamed(id);
+  if (newId === undefined || editor.ids.has(newId)) return id;
+  for (const part of [...element.walk()]) {
+    const wanted = renamed(part.id);
+    if (wanted !== undefined && !editor.ids.has(wanted)) editor.set(part, 'id', wanted);
+  }
+  editor.gone(id);
+  editor.renamed.push([id, newId]);
+  return newId;
+}
+
+const MOVE_PREFIXES = ['cli-prefer-', 'cli-prefer-rule-', 'cli-prefer-expr-', 'cli-prefer-lifetime-end-'];
