@@ -203,23 +203,24 @@ interface Remains {
   readonly nodes: Record<string, { readonly stopped: string[]; readonly files: Record<string, string> }>;
 }
 
-t.test('what release 0.4.0 began is finished', async (t) => {
-  const fixture = join(repository(import.meta.dirname), 'test/golden/stores/operations-7bf8c117.json');
-  for (const operation of OPERATIONS) {
-    const { options, standby, patched, nodes }: Remains = JSON.parse(readFileSync(fixture, 'utf8'))[operation.name];
-    const cluster = clusterFor(operation);
-    const { node, output } = cluster.site.shell;
-    for (const [name, value] of Object.entries(options)) cluster.options.set(name, value);
-    for (const name of standby) cluster.standby.add(name);
-    cluster.patched.push(...patched);
-    cluster.react();
-    cluster.writeCib(node('host'));
-    for (const [name, { stopped, files }] of Object.entries(nodes)) {
-      for (const unit of stopped) node(name).services.set(unit, { active: false, enabled: true });
-      for (const [path, text] of Object.entries(files)) node(name).files.set(path, Buffer.from(text));
+for (const release of ['7bf8c117', 'd352b256'])
+  t.test(`what release ${release} began is finished`, async (t) => {
+    const fixture = join(repository(import.meta.dirname), `test/golden/stores/operations-${release}.json`);
+    for (const operation of OPERATIONS) {
+      const { options, standby, patched, nodes }: Remains = JSON.parse(readFileSync(fixture, 'utf8'))[operation.name];
+      const cluster = clusterFor(operation);
+      const { node, output } = cluster.site.shell;
+      for (const [name, value] of Object.entries(options)) cluster.options.set(name, value);
+      for (const name of standby) cluster.standby.add(name);
+      cluster.patched.push(...patched);
+      cluster.react();
+      cluster.writeCib(node('host'));
+      for (const [name, { stopped, files }] of Object.entries(nodes)) {
+        for (const unit of stopped) node(name).services.set(unit, { active: false, enabled: true });
+        for (const [path, text] of Object.entries(files)) node(name).files.set(path, Buffer.from(text));
+      }
+      t.equal(await run(cluster, operation), undefined);
+      t.match(output(), 'Resuming');
+      t.doesNotThrow(() => checkResult(cluster, operation), operation.name);
     }
-    t.equal(await run(cluster, operation), undefined);
-    t.match(output(), 'Resuming');
-    t.doesNotThrow(() => checkResult(cluster, operation), operation.name);
-  }
-});
+  });
