@@ -136,7 +136,8 @@ export class NodeOperations {
   /** The DC does not probe a resource that has been deleted, so it would never learn that one has started. */
   private probeAfter(actions: readonly ResourceAction[]): void {
     for (const [index, action] of actions.entries()) {
-      const userData = writeKey({ action: index, transition: -1, expected: Exit.notRunning, term: NO_TERM });
+      // With transition -1, the DC would count a running resource as an injected failure.
+      const userData = writeKey({ action: index, transition: 0, expected: Exit.notRunning, term: NO_TERM });
       const probe = { ...action, node: this.place, action: 'monitor', startDelay: 0, userData };
       this.log(
         'notice',

@@ -49,6 +49,18 @@ export const SURVIVORS: Readonly<Record<string, Scenario>> = {
   'a resource that is deleted during its start is stopped, although the executor dies': deleteDuringStart('executor'),
   'a resource that is deleted during its start is stopped, although the controller dies':
     deleteDuringStart('controller'),
+  'a start that succeeds without its executor does not count as a failure': {
+    features: { ...FEATURES, resourceDefaults: { 'migration-threshold': '1' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [, busy] = rolesOf(site);
+      await place(run, 'a', busy);
+      await restartSlowly(run, 'a', busy.name);
+      faults.kill(busy, 'executor', 0);
+      await run.pass(60_000);
+      assert.deepEqual(site.reality.places('a'), [busy.name]);
+    },
+  },
   'a migration that outlives its executor leaves no second copy': {
     features: { ...FEATURES, hasVm: true },
     async play(run) {
