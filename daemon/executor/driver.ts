@@ -65,7 +65,7 @@ export class ExecutorDriver implements Service {
     this.machine = runMachine(this.core, options.clock, (effect) => this.perform(effect));
   }
 
-  /** Takes over the agents of a previous executor. Must precede the first request. */
+  /** Watches agents that no run waits for. Those of a previous executor must precede the first request. */
   adopt(survivors: readonly SurvivingAgent[]): void {
     const { clock, log } = this.options;
     for (const survivor of survivors) {
@@ -282,7 +282,7 @@ export class ExecutorDriver implements Service {
 }
 
 const describeSurvivor = ({ action: { action, resource, agent } }: Survivor): string =>
-  `the ${action} of ${resource || agent.type} that the previous executor began`;
+  `the agent of an earlier ${action} of ${resource || agent.type}`;
 
 const KINDS: ReadonlySet<string> = new Set<ExecutorRequest['kind']>([
   'listen',

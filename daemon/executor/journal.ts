@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
 import { uptime } from 'node:os';
 import { join } from 'node:path';
-import type { RunningOperation } from '../agents/execute.js';
+import type { Execution, RunningOperation } from '../agents/execute.js';
 import type { Environment } from '../agents/name.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
 import type { Log } from '../host/logging/log.js';
@@ -24,6 +24,8 @@ interface Entry extends Partial<AgentProcess> {
  * Monitors get none, and nothing is synced: a reboot ends all agents.
  */
 export class ActionJournal {
+  /** An action has ended although its agent has not exited: it is blocked in a system call, such as a mount. */
+  onAbandoned = (_agent: SurvivingAgent): void => {};
   private readonly boot: string;
   private readonly prefix = `${process.pid}-${startOf(process.pid)}`;
   private lastEntry = 0;
@@ -64,9 +66,17 @@ export class ActionJournal {
     if (!hasLastingEffect(action)) return start();
     const file = this.nextFile();
     this.append(file, { boot: this.boot, action });
-    const running = start((pid) => this.append(file, { pid, start: startOf(pid) }));
-    const remove = (): void => attempt(() => unlinkSync(file));
-    running.ended.then(remove, remove);
+    let spawned: Partial<AgentProcess> = {};
+    const running = start((pid) => {
+      spawned = { pid, start: startOf(pid) };
+      this.append(file, spawned);
+    });
+    const end = ({ status }: Partial<Execution> = {}): void => {
+      const agent = status === 'timeout' ? survivorOf({ ...spawned, action }, file) : undefined;
+      if (agent?.isRunning()) this.onAbandoned(agent);
+      else attempt(() => unlinkSync(file));
+    };
+    running.ended.then(end, () => end());
     return running;
   }
 

@@ -118,6 +118,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     const journal = new ActionJournal(`${directory}/actions`, env, log);
     const agents = hostAgents(env, { devices, units, nodes }, journal);
     const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: systemClock, log });
+    journal.onAbandoned = (agent) => driver.adopt([agent]);
     driver.adopt(journal.open());
     const close = await open(settings, driver, directory);
     return async () => {

@@ -4,7 +4,7 @@ import { isRemoteNode, type ResourceAction } from '../clients/executor/executor.
 import { earliest } from '../host/machine.js';
 import type { RunResult } from './core.js';
 
-/** An action that a previous executor began and did not see end. Its agent may still be running. */
+/** An action whose agent may still be running: it has outlived a previous executor, or a SIGKILL from this one. */
 export interface Survivor {
   readonly action: ResourceAction;
   /** Until its timeout; negative if that has passed. */
@@ -20,6 +20,7 @@ const EXIT_TIMEOUT_MS = 5000;
  * up on would restart a healthy resource on another node.
  */
 const PROBE_HOLD_MS = 30_000;
+const STARTING_ACTIONS: readonly string[] = ['start', 'migrate_from'];
 const STOPPED: readonly number[] = [Exit.notRunning, Exit.notInstalled, Exit.invalidParameter];
 
 /** Whether an action can change a service even after the executor has exited. */
@@ -31,6 +32,11 @@ export class Survivors {
   private readonly awaited = new Map<Survivor, { readonly until: number; readonly mayKill: boolean }>();
   /** They have outlasted their timeout, and cannot or must not be killed. */
   private readonly overdue = new Set<Survivor>();
+  /**
+   * The resources whose start may have been cut short, as by SIGPIPE at the agent's next output. Their service may still
+   * be coming up, so they need a stop like after any failed start.
+   */
+  private readonly unconfirmed = new Set<string>();
   private holdsProbesUntil: number | undefined;
 
   get deadline(): number | undefined {
@@ -40,6 +46,7 @@ export class Survivors {
   }
 
   add(survivor: Survivor, now: number): void {
+    if (STARTING_ACTIONS.includes(survivor.action.action)) this.unconfirmed.add(survivor.action.resource);
     this.holdsProbesUntil = now + PROBE_HOLD_MS;
     this.awaited.set(survivor, { until: now + survivor.timeLeftMs, mayKill: survivor.isIdentified });
   }
@@ -74,14 +81,23 @@ export class Survivors {
     return Math.max(this.holdsProbesUntil ?? 0, ...own.map(([, { until }]) => until + EXIT_TIMEOUT_MS)) - now;
   }
 
-  /** A resource does not count as stopped while an overdue agent may yet start it. */
+  /** A resource does not count as stopped while an overdue agent, or what an agent has left behind, may yet start it. */
   judge(request: ResourceAction, outcome: RunResult): RunResult {
-    if (this.overdue.size === 0 || !concerns(this.overdue, request)) return outcome;
-    const isStopped = isProbe(request.action, request.interval)
-      ? STOPPED.includes(outcome.exitStatus)
-      : request.action === 'stop' && outcome.exitStatus === Exit.ok;
-    const exitReason = 'An agent of the previous executor is still running';
-    return isStopped ? { ...outcome, status: 'error', exitStatus: Exit.error, exitReason } : outcome;
+    if (this.overdue.size === 0 && this.unconfirmed.size === 0) return outcome;
+    const failure = (exitReason: string): RunResult => ({
+      ...outcome,
+      status: 'error',
+      exitStatus: Exit.error,
+      exitReason,
+    });
+    const isSuccess = outcome.status === 'done' && outcome.exitStatus === Exit.ok;
+    const findsNothing = isProbe(request.action, request.interval) && STOPPED.includes(outcome.exitStatus);
+    if ((findsNothing || (isSuccess && request.action === 'stop')) && concerns(this.overdue, request))
+      return failure('An earlier agent is still running');
+    if (isSuccess && request.action !== 'notify') this.unconfirmed.delete(request.resource);
+    // An agent that is missing or misconfigured would fail the stop, too, and so get the node fenced.
+    const isInDoubt = findsNothing && outcome.exitStatus === Exit.notRunning && this.unconfirmed.has(request.resource);
+    return isInDoubt ? failure('An earlier start did not complete') : outcome;
   }
 }
 

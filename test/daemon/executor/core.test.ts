@@ -243,6 +243,24 @@ t.test('a surviving agent holds all probes, and after its timeout nothing counts
   }
 });
 
+t.test('after a lost start, a probe fails until the resource has been stopped or found running', async (t) => {
+  for (const confirmation of ['stop', 'monitor']) {
+    const core = new ExecutorCore();
+    const survivor = { action: action('start'), timeLeftMs: 1000, isIdentified: true };
+    let call = 0;
+    const run = (name: string, exitStatus: number) => {
+      core.step({ kind: 'execute', call: ++call, client: CLIENT, action: action(name), options: {} }, 0);
+      const outcome = { status: 'done', exitStatus, exitReason: '', output: '' } as const;
+      const [effect] = core.step({ kind: 'ended', run: call, outcome, startedAt: 1, endedAt: 1 }, 0);
+      return effect?.kind === 'tell' && effect.result.exitStatus;
+    };
+    core.step({ kind: 'survivor-found', survivor }, 0);
+    core.step({ kind: 'survivor-exited', survivor }, 0);
+    t.same([run('monitor', 7), run('notify', 0), run('monitor', 7), run('monitor', 5)], [1, 0, 1, 5]);
+    t.same([run(confirmation, 0), run('monitor', 7)], [0, 7]);
+  }
+});
+
 t.test('an action that ends after its client has gone is listed as unreported', async (t) => {
   const core = new ExecutorCore();
   const outcome = { status: 'done', exitStatus: 0, exitReason: '', output: '' } as const;

@@ -18,6 +18,7 @@ start)
   while [ -e ocf ]; do sleep 0.1; done &
   echo $! >pid; mv pid service
   while [ -e hold ]; do sleep 0.05; done
+  [ ! -e verbose ] || echo 'Waiting for the service'
   touch started ;;
 monitor) [ -e started ] || exit 7 ;;
 esac
@@ -96,8 +97,19 @@ t.test('a surviving agent is killed at its timeout, with its process group', asy
   await crashDuringStart(3000);
   const { execute, result } = await launch();
   await execute('monitor');
-  t.match(await result, { status: 'done', exitStatus: 7 });
+  t.match(await result, { status: 'error', exitStatus: 1 });
   await eventually('the group has exited', () => !isServiceRunning());
+});
+
+t.test('a start that dies of its closed output does not leave its service counted as stopped', async (t) => {
+  const { at, launch, crashDuringStart, isServiceRunning } = setUp(t);
+  await crashDuringStart();
+  writeFileSync(at('verbose'), '');
+  rmSync(at('hold'));
+  const { execute, result } = await launch();
+  await execute('monitor');
+  t.match(await result, { status: 'error', exitStatus: 1 });
+  t.ok(isServiceRunning());
 });
 
 t.test('the service of a start that has ended without an executor keeps running', async (t) => {
