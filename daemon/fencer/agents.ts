@@ -10,6 +10,7 @@ import { revealSecrets } from '../agents/secrets.js';
 import type { DeviceResult } from '../clients/fencer/fencer.js';
 import type { Log } from '../host/logging/log.js';
 import { startProgram } from '../host/processes/program.js';
+import type { AgentRecords } from './agent-records.js';
 import { type AgentTraits, traitsOf } from './device.js';
 import type { AgentRun } from './local.js';
 
@@ -22,7 +23,7 @@ const fileOf = (agent: string, env: Environment): string | undefined =>
   agentFile({ standard: 'stonith', type: agent.startsWith('fence_') ? agent : LEGACY }, env);
 
 /** Fence agents of this host. */
-export function hostFenceAgents(env: Environment, log: Log) {
+export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecords) {
   const agentEnvironment = daemonEnvironment(env, 'pacemaker-fenced');
   return {
     async run({ device, agent, parameters, timeout }: AgentRun): Promise<DeviceResult> {
@@ -36,7 +37,13 @@ export function hostFenceAgents(env: Environment, log: Log) {
       if (!agent.startsWith('fence_')) known.set('plugin', agent);
       // Parameters go to standard input, so that `ps` does not show passwords.
       const options = { env: agentEnvironment, timeout, input: fenceInput(known), limits: agentLimits(env) };
-      const ended = await startProgram(file, [], options).ended;
+      let removeRecord: (() => void) | undefined;
+      const onSpawn = (pid: number): void => {
+        // An interrupted `on` would leave its target off.
+        if (parameters['action'] !== 'on') removeRecord = records?.add(pid);
+      };
+      const ended = await startProgram(file, [], { ...options, onSpawn }).ended;
+      removeRecord?.();
       for (const line of ended.stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))
         log('warning', `${agent} stderr: [ ${line} ]`);
       const output = ended.stdout;

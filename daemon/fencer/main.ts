@@ -16,6 +16,7 @@ import { prepareReset } from '../host/processes/reset.js';
 import { systemClock as clock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
 import { serve } from '../ipc/service.js';
+import { AgentRecords } from './agent-records.js';
 import { hostFenceAgents } from './agents.js';
 import { FencerDriver } from './driver.js';
 import { equivalentRequests } from './permission.js';
@@ -27,10 +28,12 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log, standAlone }, lifetime) => {
     const { env } = process;
     log('notice', 'Starting Pacemaker fencer');
+    const records = new AgentRecords(`${runDirectories(env)[0]}/fence-agents`, log);
+    records.killOrphans();
     await prepareReset();
     const engine = standAlone ? { METRONOME_ENGINE: 'alone' } : {};
     const membership = await untilThere(() => openMembership({ ...env, ...engine }, clock), clock);
-    const { run, describe } = hostFenceAgents(env, log);
+    const { run, describe } = hostFenceAgents(env, log, records);
     const driver = await FencerDriver.start({
       ...{ membership, clock, log, run, describe, random: Math.random, uuid: () => crypto.randomUUID() },
       followsCib: !standAlone,
@@ -51,6 +54,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
       log('info', 'Shutting down fencer');
       close();
       driver.stop();
+      records.killOrphans();
     };
   });
 
