@@ -1,7 +1,9 @@
 /** A fencing is still under way when its target is ready to join again. */
 import assert from 'node:assert/strict';
-import type { Features } from '../features.js';
+import { REMOTE } from '../configuration.js';
+import { type Features, PLAIN } from '../features.js';
 import type { Machine } from '../machine.js';
+import { move, remove } from '../operator.js';
 import type { Run } from '../run.js';
 import { rolesOf, type Scenario } from './steps.js';
 
@@ -49,6 +51,35 @@ const pauseDuringFencing = (device: Features['device'], untilPause: (run: Run) =
 });
 
 export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
+  // docs/limits.md lists this limit.
+  'a remote node that has reconnected is fenced when the node that saw it fail rejoins': {
+    features: {
+      remote: 'movable',
+      device: { pcmk_delay_base: '10s' },
+      options: { ...PLAIN.options, 'batch-limit': 1 },
+    },
+    violation: /healthy far was fenced/,
+    async play(run) {
+      const { site, faults } = run;
+      const [dc] = rolesOf(site);
+      void site.change(site.dc, move(REMOTE, dc));
+      await run.pass(10_000);
+      void site.change(site.dc, remove('rsc_location', `move-${REMOTE}`));
+      await run.pass(10_000);
+      faults.crash(REMOTE);
+      await run.pass(2000);
+      site.remote.boot();
+      site.switchFaults.failing = 1;
+      faults.cutOff([dc]);
+      await run.until('another node has connected', () => site.remote.host !== dc.name);
+      await run.pass(5000);
+      assert.equal(site.reality.of(REMOTE).size, 0, 'nothing starts there before the lost node is fenced');
+      faults.cutOff([]);
+      await run.pass(40_000);
+      site.switchFaults.failing = 0;
+      await run.pass(60_000);
+    },
+  },
   'a host that is paused during a fencing delay spares a target that has rejoined': pauseDuringFencing(
     { pcmk_delay_base: '8s' },
     (run) => run.pass(4000),
