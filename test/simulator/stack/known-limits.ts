@@ -8,11 +8,15 @@ export const KNOWN_LIMITS = {
   lostDestination: 'can start on its old node again, if its destination fails',
   movingDevice: 'A fence device without stickiness can move twice while a node is probed',
   deletedBlock: 'also removes its `on-fail=block`, so its node is fenced',
+  oldRemoteFailure: 'that failure still gets the remote node fenced',
 } as const;
 
 interface Begun {
   readonly node: string;
   readonly request: ResourceAction;
+  readonly at: number;
+  readonly boot: ReturnType<Site['bootOf']>;
+  readonly controller: object | undefined;
   /** The nodes that its controller counted as joined. */
   readonly peers: readonly string[];
 }
@@ -40,7 +44,8 @@ export class KnownLimits {
     if (request.interval > 0) return;
     const controller = this.controllerFor(node);
     const peers = controller?.nodes.all().filter((peer) => peer.controller === 'joined') ?? [];
-    this.begun.push({ node, request, peers: peers.map(({ name }) => name) });
+    const [at, boot] = [this.site.timeline.now, this.site.bootOf(node)];
+    this.begun.push({ node, request, at, boot, controller, peers: peers.map(({ name }) => name) });
   }
 
   operatorActs(request: Request): void {
@@ -54,6 +59,7 @@ export class KnownLimits {
     const [, resource, place] = /^healthy (\S+) restarts on (\w+)$/.exec(violation) ?? [];
     if (resource && place) return this.explainRestart(resource, place);
     const [, fenced] = /^healthy (\w+) was fenced$/.exec(violation) ?? [];
+    if (fenced && this.hasOldRemoteFailure(fenced)) return KNOWN_LIMITS.oldRemoteFailure;
     return fenced && this.hasLostBlock(fenced) ? KNOWN_LIMITS.deletedBlock : undefined;
   }
 
@@ -69,6 +75,21 @@ export class KnownLimits {
     if (stop.peers.some((peer) => !this.site.machineOf(peer))) return KNOWN_LIMITS.lostDestination;
     const isProbing = this.begun.slice(this.begun.indexOf(stop)).some(isProbe);
     return stop.request.agent.standard === 'stonith' && isProbing ? KNOWN_LIMITS.movingDevice : undefined;
+  }
+
+  /** Its previous boot was never fenced, that boot's controller still runs, and this boot was only probed by others. */
+  private hasOldRemoteFailure(node: string): boolean {
+    const { site } = this;
+    const actions = this.begun.filter((each) => each.node === node);
+    const old = actions.findLast(({ boot }) => boot !== site.bootOf(node));
+    if (!site.remotes.has(node) || !old?.controller) return false;
+    const since = actions.slice(actions.indexOf(old) + 1);
+    return (
+      !site.power.switched.some(({ target, at }) => target === node && at > old.at && at < site.timeline.now) &&
+      site.nodelist.some(({ name }) => this.controllerFor(name) === old.controller) &&
+      since.length > 0 &&
+      since.every((each) => isProbe(each) && each.controller !== old.controller)
+    );
   }
 
   private hasLostBlock(node: string): boolean {

@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { REMOTE } from '../configuration.js';
 import { type Features, PLAIN } from '../features.js';
+import { KNOWN_LIMITS } from '../known-limits.js';
 import type { Machine } from '../machine.js';
 import { move, remove } from '../operator.js';
 import type { Run } from '../run.js';
-import { rolesOf, type Scenario } from './steps.js';
+import { after, rolesOf, type Scenario } from './steps.js';
 
 const ORDER = /Requesting that (\w+) perform 'reboot'/;
 
@@ -58,6 +59,7 @@ export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
       device: { pcmk_delay_base: '10s' },
       options: { ...PLAIN.options, 'batch-limit': 1 },
     },
+    limit: KNOWN_LIMITS.oldRemoteFailure,
     violation: /healthy far was fenced/,
     async play(run) {
       const { site, faults } = run;
@@ -75,9 +77,10 @@ export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
       await run.pass(5000);
       assert.equal(site.reality.of(REMOTE).size, 0, 'nothing starts there before the lost node is fenced');
       faults.cutOff([]);
-      await run.pass(40_000);
-      site.switchFaults.failing = 0;
-      await run.pass(60_000);
+      after(site, /Requesting fencing \(reboot\) targeting node far/, () => {
+        site.switchFaults.failing = 0;
+      });
+      await run.pass(100_000);
     },
   },
   'a host that is paused during a fencing delay spares a target that has rejoined': pauseDuringFencing(
