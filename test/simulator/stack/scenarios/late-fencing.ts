@@ -68,6 +68,8 @@ export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
       await run.pass(10_000);
       void site.change(site.dc, remove('rsc_location', `move-${REMOTE}`));
       await run.pass(10_000);
+      // The migration is over, so it justifies no fencing.
+      run.oracle.fencing.recovered();
       faults.crash(REMOTE);
       await run.pass(2000);
       site.remote.boot();
