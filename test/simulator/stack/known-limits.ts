@@ -28,6 +28,8 @@ export class KnownLimits {
   private readonly begun: Begun[] = [];
   /** By `NODE RESOURCE`, whether the last stop has failed. */
   private readonly failedStops = new Map<string, boolean>();
+  /** By `NODE BOOT`, the controller of its last action or monitor. */
+  private readonly lastControllers = new Map<string, object | undefined>();
   private readonly deleted = new Set<string>();
 
   constructor(private readonly site: Site) {
@@ -41,8 +43,9 @@ export class KnownLimits {
   }
 
   actionBegins(node: string, request: ResourceAction): void {
-    if (request.interval > 0) return;
     const controller = this.controllerFor(node);
+    this.lastControllers.set(`${node} ${this.site.bootOf(node)}`, controller);
+    if (request.interval > 0) return;
     const peers = controller?.nodes.all().filter((peer) => peer.controller === 'joined') ?? [];
     const [at, boot] = [this.site.timeline.now, this.site.bootOf(node)];
     this.begun.push({ node, request, at, boot, controller, peers: peers.map(({ name }) => name) });
@@ -82,13 +85,14 @@ export class KnownLimits {
     const { site } = this;
     const actions = this.begun.filter((each) => each.node === node);
     const old = actions.findLast(({ boot }) => boot !== site.bootOf(node));
-    if (!site.remotes.has(node) || !old?.controller) return false;
+    const witness = this.lastControllers.get(`${node} ${old?.boot}`);
+    if (!site.remotes.has(node) || !old || !witness) return false;
     const since = actions.slice(actions.indexOf(old) + 1);
     return (
       !site.power.switched.some(({ target, at }) => target === node && at > old.at && at < site.timeline.now) &&
-      site.nodelist.some(({ name }) => this.controllerFor(name) === old.controller) &&
+      site.nodelist.some(({ name }) => this.controllerFor(name) === witness) &&
       since.length > 0 &&
-      since.every((each) => isProbe(each) && each.controller !== old.controller)
+      since.every((each) => isProbe(each) && each.controller !== witness)
     );
   }
 
