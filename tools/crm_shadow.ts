@@ -19,6 +19,7 @@ import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { configuredSecrets } from './configuration/crm-conf.js';
 import { impactText } from './configuration/impact/impact.js';
+import { maskedPatch } from './configuration/secrets.js';
 import { type Shadow, ShadowStore } from './configuration/shadow/store.js';
 
 /** What a query or command on a shadow copy has to show. */
@@ -333,7 +334,10 @@ function edit(run: Run): CommandResult<Value> {
 
 async function showDiff(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
-  const patch: Patchset = diff(await run.real(query), await run.read());
+  const patch: Patchset = maskedPatch(
+    diff(await run.real(query), await run.read()),
+    configuredSecrets(run.context.env),
+  );
   if (patch.changes.length === 0) return { value: { shows: 'diff', instance: run.instance } };
   const patchset = serializePretty(writePatchset(patch));
   // Like diff(1): an exit status other than 0 tells that there is a difference.

@@ -1,8 +1,165 @@
-/** Replaces a secret value in any output. */
+/** The one rule for what is a secret: on screen, and in logs, reports and snapshots. */
+import type { Element, Node } from '../xml/element.js';
+
+/** Replaces a secret in any output. */
 export const HIDDEN = '******';
 
-/** The default of crm's `core.obscure_pattern`, and all that the daemons mask. */
-export const SECRET_NAMES = /^passw/;
+const SECRET_WORDS =
+  /passw|passphrase|secret|(?:token|cookie|community|hexadecimal_kg)$|(?<![a-z])(?:pass|pwd)$|(?:api|access|auth)[_-]?key$/;
+/** Node attributes whose names contain the ID of a resource, and parameters that only locate a secret. */
+const HARMLESS = /(?:master|fail-count|last-failure)-(?!passw(?:or)?d$)|.*[_-](?:file|path|dir|script)$/;
 
-export const maskedValue = (name: string, value: string, secret: RegExp | undefined): string =>
-  secret?.test(name) ? HIDDEN : value;
+/** Names whose whole value is a secret. */
+export const SECRET_NAMES = new RegExp(`^passw|^(?!${HARMLESS.source}).*(?:${SECRET_WORDS.source})`, 'i');
+
+export const secretNamesWith = (patterns: readonly RegExp[]): RegExp =>
+  new RegExp([SECRET_NAMES, ...patterns].map(({ source }) => source).join('|'), 'i');
+
+/** A secret within a longer value. */
+export interface SecretPart {
+  /** The name, option or URL user that precedes it. */
+  readonly label: string;
+  readonly start: number;
+  readonly text: string;
+}
+
+const MAY_HAVE_PARTS = /[=:\s]/;
+/** `name=`, `name: `, `"name":` and `--name `. */
+const LABEL = /(?<![\w.-])(?:([\w.-]+)(?:[ \t]+=[ \t]*|=|["']:[ \t]*|:[ \t]+)|(--[\w-]+)[ \t]+(?!-))/g;
+const CREDENTIALS = /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)|(\bBearer +)([^\s"']+)/g;
+/** Net-SNMP's options for the community and the passphrases, in parameters such as `trap_options`. */
+const SNMP_OPTION = /(?<!\S)(-[cAX])[ \t]*/g;
+const SNMP_PARAMETER = /(?:trap|snmp)_options$/;
+const QUOTED = /"((?:\\.|[^"\\])*)"|'([^']*)'/y;
+/** The extent of an unquoted secret, by the character before its label. */
+const EXTENTS: Readonly<Record<string, RegExp>> = {
+  '': /(?:,,|[^\s,;&]|[;&](?![\w .-]{1,64}=))*/y,
+  ',': /(?:,,|[^\s,])*/y,
+  ';': /[^;\n]*/y,
+  '?': /[^\s&]*/y,
+  '&': /[^\s&]*/y,
+  '"': /[^"\n]*/y,
+  "'": /[^'\n]*/y,
+};
+const WORD = /(?:\\.|[^\s,;&]|[,;&](?![\w.-]+=))*/y;
+
+function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
+  pattern.lastIndex = at;
+  return pattern.exec(text);
+}
+
+function labelledParts(value: string, labels: RegExp, isSecret: (label: string) => boolean): SecretPart[] {
+  const parts: SecretPart[] = [];
+  let end = 0;
+  for (const { 0: head, 1: name, 2: option = '', index } of value.matchAll(labels)) {
+    const [label, start] = [name ?? option, index + head.length];
+    if (index < end || !isSecret(label)) continue;
+    const quoted = matchAt(QUOTED, value, start);
+    const extent = (!label.startsWith('-') && EXTENTS[value.charAt(index - 1)]) || WORD;
+    const text = quoted?.[1] ?? quoted?.[2] ?? matchAt(extent, value, start)?.[0] ?? '';
+    if (text !== '') parts.push({ label, start: quoted ? start + 1 : start, text });
+    end = start + text.length;
+  }
+  return parts;
+}
+
+/** The secrets in a URL, connection string, option list or command line, in order. */
+export function secretParts(name: string, value: string): SecretPart[] {
+  if (!MAY_HAVE_PARTS.test(value)) return [];
+  const credentials = [...value.matchAll(CREDENTIALS)].map((match) => {
+    const [label = '', text = ''] = match.slice(1).filter(Boolean);
+    return { label, start: match.index + label.length, text };
+  });
+  const found = [
+    ...labelledParts(value, LABEL, (label) => SECRET_NAMES.test(label)),
+    ...(SNMP_PARAMETER.test(name) ? labelledParts(value, SNMP_OPTION, () => true) : []),
+    ...credentials,
+  ];
+  const parts: SecretPart[] = [];
+  for (const part of found.sort((a, b) => a.start - b.start)) {
+    const last = parts.at(-1);
+    if (!last || endOf(last) <= part.start) parts.push(part);
+    else parts[parts.length - 1] = { ...last, text: value.slice(last.start, Math.max(endOf(last), endOf(part))) };
+  }
+  return parts;
+}
+
+const endOf = ({ start, text }: SecretPart): number => start + text.length;
+
+export function replaceSecretParts(name: string, value: string, replace: (part: SecretPart) => string): string {
+  let [result, end] = ['', 0];
+  for (const part of secretParts(name, value)) {
+    result += value.slice(end, part.start) + replace(part);
+    end = endOf(part);
+  }
+  return result + value.slice(end);
+}
+
+export const hasMaskedPart = (name: string, value: string): boolean =>
+  value.includes(HIDDEN) && secretParts(name, value).some(({ text }) => text === HIDDEN);
+
+export const withMaskedParts = (name: string, value: string): string => replaceSecretParts(name, value, () => HIDDEN);
+
+const isWholeSecret = (name: string, secret: RegExp): boolean => name !== '' && secret.test(name);
+
+/** @param secret the names whose whole value is masked; undefined turns masking off */
+export function maskedValue(name: string, value: string, secret: RegExp | undefined): string {
+  if (!secret) return value;
+  return isWholeSecret(name, secret) ? HIDDEN : withMaskedParts(name, value);
+}
+
+/** All that `maskedValue` would replace, so that it can be found in other text. */
+export function secretsOf(name: string, value: string, secret: RegExp): SecretPart[] {
+  const parts = isWholeSecret(name, secret) ? [{ label: name, start: 0, text: value }] : secretParts(name, value);
+  return parts.filter(({ text }) => text !== '' && text !== HIDDEN);
+}
+
+const nameOf = (element: Element, attribute: string): string => (attribute === 'value' && element.get('name')) || '';
+
+export const maskedAttribute = (
+  element: Element,
+  attribute: string,
+  value: string,
+  secret: RegExp | undefined,
+): string => maskedValue(nameOf(element, attribute), value, secret);
+
+/** An XML attribute or comment. */
+export interface Field {
+  readonly element: Element;
+  readonly attribute: string;
+  /** For the value of a name-value pair, its name; otherwise empty. */
+  readonly name: string;
+  readonly value: string;
+  set(value: string): void;
+}
+
+/** The fields of a tree for which `holds` is true. */
+export function fieldsOf(root: Element, holds: (name: string, value: string) => boolean, found: Field[] = []): Field[] {
+  for (let at = 0; at < root.flat.length; at += 2) {
+    const attribute = root.flat[at] as string;
+    const value = root.flat[at + 1] as string;
+    const name = nameOf(root, attribute);
+    if (attribute !== 'id' && holds(name, value))
+      found.push({ element: root, attribute, name, value, set: (text) => void root.set(attribute, text) });
+  }
+  for (const child of root.children) {
+    if (child.kind === 'element') fieldsOf(child, holds, found);
+    else if (child.kind === 'comment' && holds('', child.text)) {
+      const set = (text: string) => {
+        child.text = text;
+      };
+      found.push({ element: root, attribute: 'comment', name: '', value: child.text, set });
+    }
+  }
+  return found;
+}
+
+export const secretFields = (root: Element, secret: RegExp | undefined): Field[] =>
+  secret ? fieldsOf(root, (name, value) => maskedValue(name, value, secret) !== value) : [];
+
+export function maskedCopy<Kind extends Node>(node: Kind, secret: RegExp | undefined): Kind {
+  const copy = node.clone();
+  if (copy.kind !== 'element') copy.text = maskedValue('', copy.text, secret);
+  else for (const { name, value, set } of secretFields(copy, secret)) set(maskedValue(name, value, secret));
+  return copy as Kind;
+}

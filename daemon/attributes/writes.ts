@@ -1,3 +1,4 @@
+import { maskedValue, SECRET_NAMES } from '../../cib/options/secrets.js';
 import type { AttributeSetType } from '../clients/attributes/attributes.js';
 import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
@@ -145,7 +146,7 @@ export class Writes {
       const nodeId = remote ? node : this.nodeId(node);
       if (nodeId !== undefined) written.push({ nodeId, setType, setId, name, value });
       else {
-        const shown = `${name}[${node}]='${value ?? '(unset)'}'`;
+        const shown = `${name}[${node}]='${maskedValue(name, value ?? '(unset)', SECRET_NAMES)}'`;
         this.log('notice', `Cannot write ${shown} to CIB because the node's ID is unknown (will retry if learned)`);
       }
     }

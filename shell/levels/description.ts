@@ -1,4 +1,4 @@
-import { HIDDEN } from '../../cib/options/secrets.js';
+import { maskedCopy } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { ConfiguredObject } from '../../tools/configuration/objects.js';
 import { ELEMENTS, Elements } from '../answer/elements.js';
@@ -39,8 +39,7 @@ export const described = (
   secret?: RegExp,
 ): Described => ({
   objects: objects.map((object) => {
-    const element = object.element.clone();
-    if (secret) hide(element, secret);
+    const element = maskedCopy(object.element, secret);
     return { id: object.id, kind: object.kind.name, text: printer.text(object), definition: new Elements([element]) };
   }),
 });
@@ -49,14 +48,6 @@ export const described = (
 export const describedCib = (cib: Element, text: string): Described => ({
   objects: [{ id: 'cib', kind: 'xml', text, definition: new Elements([cib]) }],
 });
-
-/** Make the values of attributes of such names unreadable. */
-export function hide(root: Element, secret: RegExp): void {
-  for (const element of root.walk()) {
-    if (element.name !== 'nvpair' || !element.has('value')) continue;
-    if (secret.test(element.get('name') ?? '')) element.set('value', HIDDEN);
-  }
-}
 
 /** What commands that show a configuration are as XML: the elements themselves. */
 export const definitions = ({ objects }: Described): Element[] =>

@@ -1,8 +1,9 @@
+import { secretFields, secretsOf } from '../../cib/options/secrets.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { ObjectChange } from '../../tools/configuration/changes.js';
-import { MEMBERS } from '../../tools/configuration/elements.js';
 import type { ConfiguredObject } from '../../tools/configuration/objects.js';
 import { objectKey } from '../../tools/configuration/objects.js';
+import { ownerOf } from '../../tools/configuration/workspace/hidden.js';
 import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
 import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
@@ -96,10 +97,13 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
 
 /** A line for each new value that the mask hides. */
 function changedSecrets(was: ConfiguredObject, is: ConfiguredObject, secret: RegExp): string[] {
-  const valuesIn = (element: Element, values = new Map<string, string>()): Map<string, string> => {
-    const name = (element.name === 'nvpair' && element.get('name')) || '';
-    if (name && secret.test(name)) values.set(name, `${values.get(name)}\0${element.get('value')}`);
-    for (const child of element.elements()) if (!MEMBERS.has(child.name)) valuesIn(child, values);
+  const valuesIn = (object: Element): Map<string, string> => {
+    const values = new Map<string, string>();
+    for (const { element, attribute, name, value } of secretFields(object, secret)) {
+      const label = name || `${element.name} ${attribute}`;
+      const texts = secretsOf(name, value, secret).map(({ text }) => text);
+      if (ownerOf(element).id === object.id) values.set(label, [values.get(label), ...texts].join('\0'));
+    }
     return values;
   };
   const earlier = valuesIn(was.element);

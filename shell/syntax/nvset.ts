@@ -1,4 +1,3 @@
-import { HIDDEN } from '../../cib/options/secrets.js';
 import { Element } from '../../cib/xml/element.js';
 import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
@@ -34,15 +33,12 @@ export const OPERATION_SETS: SetWords = { op_params: 'instance_attributes', op_m
 export const NODE_SETS: SetWords = { attributes: 'instance_attributes', utilization: 'utilization' };
 export const ALERT_SETS: SetWords = { attributes: 'instance_attributes', meta: 'meta_attributes' };
 
-export function writePair(nvpair: Element, { paint, isSecret, isReferredTo }: PrintOptions): string {
+export function writePair(nvpair: Element, { paint, isReferredTo }: PrintOptions): string {
   const reference = nvpair.get('id-ref');
   const [name, value] = [nvpair.get('name'), nvpair.get('value')];
   if (reference === undefined) {
     const { id = '' } = nvpair;
-    return (
-      (isReferredTo(id) ? `$${id}:` : '') +
-      pair(name ?? '', value !== undefined && isSecret(name ?? '') ? HIDDEN : value, paint)
-    );
+    return (isReferredTo(id) ? `$${id}:` : '') + pair(name ?? '', value, paint);
   }
   return name === undefined ? `@${reference}` : `@${reference}:${name}`;
 }

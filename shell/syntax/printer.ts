@@ -1,3 +1,4 @@
+import { maskedCopy, secretFields } from '../../cib/options/secrets.js';
 import { ownId } from '../../cib/references/targets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -92,9 +93,16 @@ export class ConfigurationPrinter {
 
   /** One command; XML where crm syntax cannot say all there is. */
   text(object: ConfiguredObject, paint: Paint = PLAIN): string {
-    const plain = this.expressibleParts(object);
-    const same = paint === PLAIN && !this.hasSecrets(object.element);
-    const lines = plain && !same ? this.parts(object, paint, this.secret) : plain;
+    if (secretFields(object.element, this.secret).length === 0) return this.written(object, object, paint);
+    const element = maskedCopy(object.element, this.secret);
+    // XML is indented by its depth.
+    element.parent = object.element.parent;
+    return this.written({ ...object, element }, object, paint);
+  }
+
+  private written(object: ConfiguredObject, original: ConfiguredObject, paint: Paint): string {
+    const plain = this.expressibleParts(original);
+    const lines = plain && (paint !== PLAIN || object !== original) ? this.parts(object, paint) : plain;
     if (!lines) return `${paint.keyword('xml')} ${this.inSection(object, xmlLines(object.element)).join(XML_BREAK)}`;
     return [...commentsOf(object.element).map(shownComment), lines.join(BREAK)].join('\n');
   }
@@ -105,12 +113,11 @@ export class ConfigurationPrinter {
     return [`<${kind.section}>`, ...lines, `</${kind.section}>`];
   }
 
-  private parts({ kind, element }: ConfiguredObject, paint: Paint, secret?: RegExp): string[] | undefined {
+  private parts({ kind, element }: ConfiguredObject, paint: Paint): string[] | undefined {
     const writing: PrintOptions = {
       paint,
       isReferredTo: (id) => this.referredIds.has(id),
       nodeCount: this.nodes.length,
-      isSecret: (name) => secret?.test(name) === true,
     };
     return syntaxOf(kind).write(element, writing);
   }
@@ -130,13 +137,6 @@ export class ConfigurationPrinter {
     if (this.referredIds.size === 0) return [];
     const parts = element.elements().flatMap((child) => (MEMBERS.has(child.name) ? [] : [...child.walk()]));
     return parts.flatMap((part) => ownId(part) ?? []).filter((id) => this.referredIds.has(id));
-  }
-
-  private hasSecrets(element: Element): boolean {
-    const { secret } = this;
-    if (!secret) return false;
-    if (element.name === 'nvpair') return secret.test(element.get('name') ?? '');
-    return element.children.some((child) => child.kind === 'element' && this.hasSecrets(child));
   }
 
   /** The parts of the command, if the object, written and read again, is what it was. */

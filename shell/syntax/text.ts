@@ -8,8 +8,6 @@ export interface PrintOptions {
   isReferredTo(id: string): boolean;
   /** How many nodes are configured. */
   readonly nodeCount: number;
-  /** The value of an attribute of that name is not to be shown. */
-  isSecret(name: string): boolean;
 }
 
 /** Nearly every word is ASCII, for which the classes of Unicode need not be looked at. */

@@ -1,7 +1,7 @@
 /** crm's preference files, and the one preference that pcs, crm_shadow and the web UI follow too. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { SECRET_NAMES } from '../../cib/options/secrets.js';
+import { secretNamesWith } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import { readValues } from '../command/sections.js';
 import { glob } from './glob.js';
@@ -22,7 +22,7 @@ export const userFile = (env: Environment): string => env['CRM_CONFIG_FILE'] || 
 /** The names that the default, the system's file or the user's file declares secret. */
 export function configuredSecrets(env: Environment = process.env): RegExp {
   const patterns = [systemFile(env), userFile(env)].flatMap((file) => (file ? patternsIn(file) : []));
-  return new RegExp([SECRET_NAMES, ...patterns.map(glob)].map(({ source }) => source).join('|'));
+  return secretNamesWith(patterns.map(glob));
 }
 
 function patternsIn(file: string): string[] {

@@ -1,9 +1,15 @@
 /** Masks secret values in recorded command lines and patchsets. */
 
-import { HIDDEN } from '../../cib/options/secrets.js';
-import type { Element } from '../../cib/xml/element.js';
+import {
+  HIDDEN,
+  maskedAttribute,
+  maskedCopy,
+  maskedValue,
+  secretFields,
+  secretsOf,
+} from '../../cib/options/secrets.js';
+import type { PatchChange, Patchset } from '../../cib/patch/patchset.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import { serialize } from '../../cib/xml/serialize.js';
 import type { JournalEntry } from '../../daemon/clients/cib/client.js';
 
 /** A name can also follow a short option without a space, or end a path or an ID. */
@@ -16,8 +22,13 @@ function isSecretName(word: string, secret: RegExp): boolean {
  * Drops all that can be the value of a secret. Recorded commands have lost their quotes, so the end of a value is
  * unknown. In XML and in the options of Pacemaker's tools, the value can also come before the name.
  */
-export function maskedLine(line: string, secret: RegExp | undefined): string {
-  const found = secret && [...line.matchAll(/[\w.-]+/g)].find(([word]) => isSecretName(word, secret));
+export function maskedLine(original: string, secret: RegExp | undefined): string {
+  if (!secret) return original;
+  // Corosync's token is a timeout.
+  const others = original.replace(/(\btotem\b.*)\btoken[ =]\d+\b/, '$1');
+  if (others !== original && maskedLine(others, secret) === others) return original;
+  const line = maskedValue(/\b\w+_options\b/.exec(original)?.[0] ?? '', original, secret);
+  const found = [...line.matchAll(/[\w.-]+/g)].find(([word]) => isSecretName(word, secret));
   if (!found) return line;
   const end = (found.index ?? 0) + found[0].length;
   const unordered = line.slice(0, end).search(/^(?:crm_|cibadmin|attrd_updater)/.test(line) ? / -/ : /<\w/);
@@ -29,31 +40,23 @@ export function maskedLine(line: string, secret: RegExp | undefined): string {
 export function maskedEntry(entry: JournalEntry, secret: RegExp | undefined): JournalEntry {
   if (entry.command === undefined || !secret) return entry;
   let command = maskedLine(entry.command, secret);
+  // Parsing every patch of a long journal would be slow.
   const names = [...entry.patch.matchAll(/ name="([^"]*)"/g)];
-  if (command === entry.command && names.some(([, name = '']) => secret.test(name))) {
-    for (const pair of parseXml(entry.patch).walk()) {
-      const value = pair.name === 'nvpair' && secret.test(pair.get('name') ?? '') && pair.get('value');
-      if (value) command = command.replaceAll(value, HIDDEN);
-    }
-  }
+  if (command === entry.command && names.some(([, name = '']) => secret.test(name) || name.endsWith('_options')))
+    for (const { name, value } of secretFields(parseXml(entry.patch), secret))
+      for (const { text } of secretsOf(name, value, secret)) command = command.replaceAll(text, HIDDEN);
   return { ...entry, command };
 }
 
-/**
- * Masks the output of `describePatchset`, which has only new values.
- * @param after the CIB that the patchset leads to
- */
-export function maskedPatch(lines: readonly string[], after: Element, secret: RegExp | undefined): string[] {
-  const pairs = [...after.walk()].filter((each) => each.name === 'nvpair' && secret?.test(each.get('name') ?? ''));
-  const forms = pairs.flatMap((pair) => {
-    const [path, value] = [`nvpair[@id='${pair.id}']:  `, pair.get('value')];
-    if (value === undefined) return [];
-    const modified = [path, `${path}@name=${pair.get('name')}, `].map((head) =>
-      [value, HIDDEN].map((shown) => `${head}@value=${shown}`),
+/** A patchset for display only. */
+export function maskedPatch(patch: Patchset, secret: RegExp | undefined): Patchset {
+  const masked = (change: PatchChange): PatchChange => {
+    if (change.operation === 'create') return { ...change, node: maskedCopy(change.node, secret) };
+    if (change.operation !== 'modify') return change;
+    const attributes = change.attributes.map(({ name, value }) =>
+      value === undefined ? { name } : { name, value: maskedAttribute(change.result, name, value, secret) },
     );
-    return [...modified, [pair, pair.clone().set('value', HIDDEN)].map((each) => serialize(each))];
-  });
-  return lines.map((line) =>
-    forms.reduce((text, [plain = '', masked = '']) => text.replace(plain, () => masked), line),
-  );
+    return { ...change, attributes, result: maskedCopy(change.result, secret) };
+  };
+  return { ...patch, changes: patch.changes.map(masked) };
 }

@@ -8,8 +8,8 @@ import { type AgentName, agentText, type Environment } from '../../daemon/agents
 import { readMetadata } from '../../daemon/agents/read.js';
 import { agentOf } from '../configuration/checks/agents.js';
 import { configuredSecrets } from '../configuration/crm-conf.js';
+import { maskedCib } from '../configuration/masked-cib.js';
 import type { SetupContext } from '../hosts/context.js';
-import { maskedCib } from './masking.js';
 import { votesOf } from './start.js';
 
 const PARALLEL_AGENTS = 4;

@@ -115,5 +115,5 @@ function changesOf({ base, cib }: Edits): string[] {
     return copy;
   };
   const { changes } = diff(comparable(base), comparable(cib));
-  return maskedPatch(describePatchset({ changes }), cib, configuredSecrets());
+  return describePatchset(maskedPatch({ changes }, configuredSecrets()));
 }

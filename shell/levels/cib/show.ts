@@ -1,3 +1,4 @@
+import { maskedCopy } from '../../../cib/options/secrets.js';
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -28,9 +29,9 @@ export const SHOW = command({
   async run({ xml, revision }, session): Promise<{ value: string | Described }> {
     const cib = revision === undefined ? await currentOf(session) : await pastOf(session, revision);
     const secret = await secretNames(session);
-    const text = () => (xml ? serializePretty(cib) : showAll(cib, secret));
+    const text = () => (xml ? serializePretty(maskedCopy(cib, secret)) : showAll(cib, secret));
     if (!session.answer) return { value: text() };
-    if (xml) return { value: describedCib(cib, text()) };
+    if (xml) return { value: describedCib(maskedCopy(cib, secret), text()) };
     const printer = new ConfigurationPrinter(cib, secret);
     return { value: described(printer, printer.sorted(), secret) };
   },
@@ -73,16 +74,15 @@ export const DIFF = command({
       const text = planText(await planOf(before, after, await secretNames(session)), session.console.paint);
       return { value: text.split('\n').slice(0, -1) };
     }
-    const lines = describePatchset(diff(before, after, { ignoreVersion: true }));
-    return { value: maskedPatch(lines, after, await secretNames(session)) };
+    const patch = diff(before, after, { ignoreVersion: true });
+    return { value: describePatchset(maskedPatch(patch, await secretNames(session))) };
   },
   output: list('line', text(), 'Lines that describe the patchset'),
   render: { text: (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('') },
 });
 
-async function shadowPatch(session: Session): Promise<string> {
-  const text = await crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
-  return maskedPatch([text], await currentOf(session), await secretNames(session)).join('');
+function shadowPatch(session: Session): Promise<string> {
+  return crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
 }
 
 function withoutStatus(cib: Element): Element {

@@ -111,7 +111,7 @@ async function applied(session: Session, { file, plan, test, selectors }: Apply)
   }
   const found = await (await import('../../drafts/saved.js')).findSaved(session, file);
   if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
-  const changes = await planOf(workspace.base, workspace.cib);
+  const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
   return plan ? planned(session, workspace, changes, gate) : committed(session, workspace, changes, gate);
 }
 

@@ -23,7 +23,7 @@ export const CHANGES = command({
     const { base, cib } = await (await import('../../following.js')).pendingCommit(session);
     const secret = await secretNames(session);
     if (form === 'xml') {
-      return { value: { patch: maskedPatch(describePatchset(diff(base, cib, { ignoreVersion: true })), cib, secret) } };
+      return { value: { patch: describePatchset(maskedPatch(diff(base, cib, { ignoreVersion: true }), secret)) } };
     }
     return { value: { changes: await planOf(base, cib, secret) } };
   },

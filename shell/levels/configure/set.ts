@@ -1,4 +1,4 @@
-import { HIDDEN } from '../../../cib/options/secrets.js';
+import { HIDDEN, hasMaskedPart } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { sameInterval } from '../../../tools/configuration/interval.js';
@@ -44,7 +44,8 @@ export const SET = command({
     if (rest.length < 1 || rest.length > 3) {
       throw new CibError('EINVAL', `Invalid path: "${path}"; Valid path: "id.[op_type.][interval.]name"`);
     }
-    if (value === HIDDEN) throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
+    if (value === HIDDEN || hasMaskedPart('', value))
+      throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
     const workspace = await session.workspace();
     workspace.editInPlace((editor) => {
       const object = editor.find(id);

@@ -1,8 +1,8 @@
+import { maskedCopy } from '../../../cib/options/secrets.js';
 import { Element } from '../../../cib/xml/element.js';
 import { normalized, objectKey, objectsOf, topmost } from '../../../tools/configuration/objects.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { xmlLines } from '../../syntax/xml_text.js';
-import { hide } from '../description.js';
 import { selectShown } from './selection.js';
 
 /** Sections that every CIB has. */
@@ -32,9 +32,8 @@ export function partOf(workspace: Workspace, selectors: readonly string[], secre
       kind.section === ''
         ? configuration
         : (configuration.child(kind.section) ?? configuration.append(new Element(kind.section)));
-    section.append(top.clone());
+    section.append(maskedCopy(top, secret));
   }
-  if (secret) hide(configuration, secret);
   const cib = workspace.cib.cloneShallow();
   cib.append(configuration);
   return cib;

@@ -1,4 +1,4 @@
-import { HIDDEN } from '../../../cib/options/secrets.js';
+import { HIDDEN, hasMaskedPart, maskedCopy } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { versionOf } from '../../../cib/schema/versions.js';
 import { Comment, Element, type Node } from '../../../cib/xml/element.js';
@@ -26,7 +26,6 @@ import type { Expectation } from '../../grammar/expectation.js';
 import { scanWords, type Word } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { hide } from '../description.js';
 import { secretNames } from '../secrets.js';
 
 const ACTIONS = ['show', 'set', 'delete', 'edit'] as const;
@@ -67,7 +66,8 @@ const GRAMMAR: Grammar<XpathRequest> = {
     const assignment = assignmentFor(expression);
     do {
       const [, name = '', value = ''] = reader.need(/([A-Za-z_][\w.-]*)=(.*)/s, 'Expected <name>=<value>', assignment);
-      if (value === HIDDEN) reader.fail('Expected the real value, not its placeholder', reader.at - 1);
+      if (value === HIDDEN || hasMaskedPart('', value))
+        reader.fail('Expected the real value, not its placeholder', reader.at - 1);
       attributes.set(name, value);
     } while (!reader.done);
     reader.expect(assignment);
@@ -145,8 +145,7 @@ export const XPATH = command({
 /** The value of an expression such as `count(//op)`, in a configuration whose secrets are masked. */
 async function scalarIn(cib: Element, expression: string, secret: RegExp | undefined): Promise<string | undefined> {
   if (isPlain(expression) || select(cib, expression).length > 0) return undefined;
-  const masked = cib.clone();
-  if (secret) hide(masked, secret);
+  const masked = maskedCopy(cib, secret);
   return (await import('../../../cib/xpath/engine.js')).scalarOf(masked, expression);
 }
 
@@ -175,9 +174,8 @@ function pathTo(match: XpathMatch): string {
 }
 
 function shown(match: XpathMatch, secret: RegExp | undefined): string {
-  if (match.kind === 'comment' || match.kind === 'text') return match.text;
-  const copy = match.kind === 'element' ? match.clone() : match.element.cloneShallow();
-  if (secret) hide(copy, secret);
+  if (match.kind === 'comment' || match.kind === 'text') return maskedCopy(match, secret).text;
+  const copy = maskedCopy(match.kind === 'element' ? match : match.element.cloneShallow(), secret);
   return match.kind === 'element' ? serializePretty(copy).trimEnd() : (copy.get(match.name) ?? '');
 }
 

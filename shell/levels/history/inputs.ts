@@ -15,6 +15,7 @@ import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { askTool, runTool } from '../../tool.js';
 import { CONFIGURATION, type Described, definitions, described } from '../description.js';
+import { secretNames } from '../secrets.js';
 import { explorerOf } from './state.js';
 import { PE } from './transitions.js';
 
@@ -32,7 +33,7 @@ async function rendered(session: Session, which: string, status: boolean): Promi
   const input = await inputOf(session, which);
   if (!status) {
     const { showAll } = await import('../../syntax/printer.js');
-    return showAll(parseDocument(input));
+    return showAll(parseDocument(input), await secretNames(session));
   }
   return onCib(session, input, async (cib) => {
     const { output, status, complaints } = await runTool(session, 'crm_mon', ['-1'], { cib });
@@ -46,8 +47,9 @@ async function describedInput(session: Session, which: string, status: boolean):
   const input = await inputOf(session, which);
   if (!status) {
     const { ConfigurationPrinter } = await import('../../syntax/printer.js');
-    const printer = new ConfigurationPrinter(parseDocument(input));
-    return described(printer, printer.sorted());
+    const secret = await secretNames(session);
+    const printer = new ConfigurationPrinter(parseDocument(input), secret);
+    return described(printer, printer.sorted(), secret);
   }
   return onCib(
     session,

@@ -19,7 +19,7 @@ function asked(word: string | undefined, decode: (word: string) => GatherOptions
 export const REPORT = command({
   name: 'report',
   summary: 'Collect logs and state of all nodes into an archive',
-  help: `Collects logs for a time range, the CIB, cluster status, scheduler inputs and system information. \`history\` reads the report. It contains secrets unless you choose to hide them.
+  help: `Collects logs for a time range, the CIB, cluster status, scheduler inputs and system information. \`history\` reads the report. Passwords and other secrets are masked, unless report.sanitize_rule is empty.
 
 ${optionsHelp(REPORT_OPTIONS)}`,
   examples: [

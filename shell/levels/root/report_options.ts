@@ -25,7 +25,7 @@ export const REPORT_OPTIONS = {
     flags: ['-p'],
     value: 'PATTERN',
     many: true,
-    summary: 'pattern of parameter names to treat as secret (passw.*)',
+    summary: 'pattern of further parameter names to treat as secret',
   },
   lines: { flags: ['-L'], value: 'PATTERN', many: true, summary: 'pattern of log lines to analyze (errors, warnings)' },
   quick: { flags: ['-Q'], summary: 'skip the slow steps' },

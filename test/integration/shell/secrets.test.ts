@@ -1,7 +1,10 @@
 /** Plants a password by every route on a lab, and searches every output that `configure show` is a model for. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { SECRET_NAMES } from '../../../cib/options/secrets.js';
+import { readText } from '../../../daemon/host/fs/text.js';
 import { openHistory } from '../../../shell/terminal/history.js';
 import { startLab } from '../../harness/lab-shell.js';
 
@@ -23,28 +26,62 @@ const ROUTES = [
   'crm node attribute node1 set password hunter11',
   'attrd_updater -n password -U hunter14; crm node status-attr node1 set password hunter15',
   'crm -F resource param a set token hunter16; crm_attribute -N node1 -n token -v hunter17',
+  'attrd_updater -n db_password -U hunter18; attrd_updater -n dsn -U db://me:hunter19@db/',
+  'crm -F configure load update $T/embedded.crm',
+  'crm -F resource param b set url https://me:hunter20@db/',
+  'pcs alert create path=/bin/true id=mail options password=hunter21; pcs alert recipient add mail value=root options api_key=hunter22',
   'crm cib new s; crm -c s resource param a set password hunter12; crm resource param a set password hunter13',
 ];
+
+const EMBEDDED = `# old password: hunter30
+primitive b ocf:metronome:Dummy params options="user=app,pass=hunter31,vers=3.0" erlang_cookie=hunter32 args="--password hunter33"
+bundle box docker image=db options="-e DB_PASSWORD=hunter34" meta target-role=Stopped
+alert snmp /bin/true attributes trap_community=hunter35 trap_options="-A hunter36" to "https://chat.example/in?token=hunter37"
+`;
 
 const COMMANDS = [
   ...['configure show', 'configure show xml', 'configure blame a', 'cib log 100', 'cib log a', 'cib status s'],
   ...['-c s cib diff', 'cib commit s', 'history incidents', 'history why a', 'cib diff $FIRST', 'resource why a'],
+  ...[
+    'cib show',
+    'cib show xml',
+    'history show live',
+    'configure apply $T/changed.crm --plan',
+    'snapshot - configured',
+  ],
 ];
 
 t.test('no output has a password', async (t) => {
   const { directory, lab, sh } = await startLab(t, 1);
   writeFileSync(join(directory, 'load.crm'), 'primitive a ocf:metronome:Dummy params password=hunter9\n');
+  writeFileSync(join(directory, 'embedded.crm'), EMBEDDED);
   mkdirSync(join(directory, '.config/crm'), { recursive: true });
   writeFileSync(join(directory, '.config/crm/crm.conf'), '[core]\nobscure_pattern = passw* tok*\n');
   await sh('crm configure property stonith-enabled=false');
   const first = (await sh('crm cib log 1')).output.split(' ')[0];
   for (const route of ROUTES) t.match(await sh(`${route}; crm_resource --wait`), { status: 0 }, route);
   t.match((await sh('cibadmin -Q')).output, 'hunter13');
+  await sh('crm configure save $T/saved.crm; sed s/hunter/hunter0/g $T/saved.crm >$T/changed.crm');
   for (const command of COMMANDS) {
     const { output } = await sh(`FIRST=${first}; crm ${command} || true; crm -o json ${command} || true`);
     t.match(output, /\ba\b/, `${command} names the resource`);
     t.notMatch(output, PASSWORD, command);
   }
+  for (const command of [
+    'crm configure blame b',
+    'CIB_shadow=s crm_shadow --diff || true; CIB_shadow=s crm_shadow --diff --output-as=xml || true',
+  ]) {
+    const { output } = await sh(command);
+    t.match(output, '******', command);
+    t.notMatch(output, PASSWORD, command);
+  }
+  t.match(await sh('crm report -S -Q -d $T/report'), { status: 0 });
+  const report = readdirSync(join(directory, 'report'), { recursive: true }).map(
+    (name) => `${directory}/report/${name}`,
+  );
+  t.match(report.join(), /cib\.xml/);
+  t.match(report.join(), /pe-input/);
+  for (const file of report.filter((path) => statSync(path).isFile())) t.notMatch(await readText(file), PASSWORD, file);
   const dryRun = await sh('pcs resource clone a --dry-run');
   t.match(dryRun.output, '******');
   t.notMatch(dryRun.output, PASSWORD, 'pcs --dry-run');
@@ -56,7 +93,7 @@ t.test('no output has a password', async (t) => {
   const key = JSON.stringify({ key: /[\w-]+$/.exec(hash)?.[0] });
   const login = await fetch(`${origin}/page/login`, { method: 'POST', headers, body: key });
   headers.cookie = login.headers.get('set-cookie')?.split(';')[0] ?? '';
-  for (const path of ['state', 'history', 'configured?id=a', 'why?resource=a', 'health']) {
+  for (const path of ['state', 'history', 'configured?id=a', 'configured?id=b', 'why?resource=a', 'health']) {
     const response = await fetch(`${origin}/page/${path}`, { headers });
     t.equal(response.status, 200, path);
     t.notMatch(await response.text(), PASSWORD, path);
@@ -71,7 +108,7 @@ t.test('no output has a password', async (t) => {
 
 t.test("the shell's history file leaves out lines with a password", async (t) => {
   const home = t.testdir();
-  const history = openHistory({ XDG_DATA_HOME: home }, /^passw|^tok/);
+  const history = openHistory({ XDG_DATA_HOME: home }, SECRET_NAMES);
   for (const line of [
     ...ROUTES.filter((route) => PASSWORD.test(route) && !route.includes('hunter6')),
     'secret a set key hunter',

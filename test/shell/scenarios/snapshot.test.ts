@@ -41,6 +41,47 @@ t.test('masking hides the secrets and their digests, and changes no decision', a
   t.match(await laptop.step(`configure ${service('c', 'params urll=1')}`), { ok: false, said: 'urll' });
 });
 
+const MOUNT = service('a', 'params x="password=hunter1,vers=3.0"');
+const EMBEDDED = `${POWER}
+# password: hunter2
+${MOUNT}
+bundle box docker image=db options="-e DB_PASSWORD=hunter3"
+alert chat /bin/true to "https://chat.example/?token=hunter4" to "https://chat.example/?token=hunter5"`;
+
+t.test('a mask hides no change beside the secret', async (t) => {
+  const directory = t.testdir();
+  const node = await clusterOf(directory, EMBEDDED);
+  start(node);
+  await node.run(`snapshot ${directory}/snapshot.xml configured`);
+  const cib = readFileSync(`${directory}/snapshot.xml`, 'utf8');
+  t.notMatch(cib, 'hunter');
+  const plan = async (snapshot: string, text: string) => {
+    const laptop = await clusterOf(directory, '', { cib: snapshot });
+    return (await laptop.step(`configure apply ${laptop.write('wanted.crm', text)} --plan`)).said;
+  };
+  t.equal(await plan(cib, EMBEDDED), 'Nothing to change.\n');
+  t.match(await plan(cib, EMBEDDED.replace('3.0', '2.1')), 'password=******,vers=2.1');
+  const older = cib.replace('password=******,vers=3.0', '******').replace('PASSWORD=******', 'PASSWORD=hunter3');
+  t.equal(await plan(older, EMBEDDED), 'Nothing to change.\n', 'older snapshots mask whole values, and no bundles');
+});
+
+t.test('masked text that is edited and loaded keeps the stored secrets', async (t) => {
+  const node = await clusterOf(t.testdir(), EMBEDDED);
+  const { said } = await node.step('configure show');
+  t.notMatch(said, 'hunter');
+  t.match(await node.step(`configure load replace ${node.write('shown.crm', said.replace('vers=3.0', 'vers=2.1'))}`), {
+    ok: true,
+  });
+  for (const kept of ['password=hunter1,vers=2.1', 'hunter2', 'hunter3', /hunter4.*hunter5/s])
+    t.match(node.saved(), kept);
+  t.match(await node.step(`configure ${service('c', 'params x="pass=******"')}`), {
+    ok: false,
+    said: 'a part of x is hidden',
+  });
+  const changed = node.write('wanted.crm', EMBEDDED.replace('hunter1,vers=3.0', 'hunter9,vers=2.1'));
+  t.match((await node.step(`configure apply ${changed} --plan`)).said, /~ primitive a\n.*x has a new value/);
+});
+
 t.test('format 1 opens whole', async (t) => {
   const [directory, cib] = [t.testdir(), readPage('test/golden/snapshot-1.xml')];
   const { step, test } = await clusterOf(directory, '', { cib, options: { settings: [] } });

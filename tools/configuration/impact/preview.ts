@@ -35,7 +35,7 @@ export async function preview(
   if (changes.length === 0) return { cib, changes: [], impact: { effects: [], interrupts: false } };
   return {
     cib,
-    changes: maskedPatch(describePatchset({ changes }), cib, configuredSecrets()),
+    changes: describePatchset(maskedPatch({ changes }, configuredSecrets())),
     impact: await predict(base, cib, now, installed),
   };
 }

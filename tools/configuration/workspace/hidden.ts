@@ -1,7 +1,16 @@
-import { HIDDEN } from '../../../cib/options/secrets.js';
+import {
+  type Field,
+  fieldsOf,
+  HIDDEN,
+  hasMaskedPart,
+  replaceSecretParts,
+  secretParts,
+  withMaskedParts,
+} from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
+import { MEMBERS } from '../elements.js';
 import { addTo } from '../lists.js';
 import type { Configuration } from './configuration.js';
 
@@ -11,6 +20,7 @@ import type { Configuration } from './configuration.js';
  * @throws CibError `EINVAL`, naming the attribute, if none is stored there
  */
 export function keepHidden(configuration: Configuration, draft: Element): void {
+  keepHiddenParts(configuration, draft);
   const indexes = new Map<Element, StoredPairs>();
   for (const pair of draft.walk()) {
     if (pair.name !== 'nvpair' || pair.get('value') !== HIDDEN) continue;
@@ -27,12 +37,53 @@ export function keepHidden(configuration: Configuration, draft: Element): void {
   }
 }
 
-const PARTS = new Set(['nvpair', 'instance_attributes', 'meta_attributes', 'utilization', 'operations', 'op']);
+/** The same for secrets within longer values, whose other parts may have been edited. */
+function keepHiddenParts(configuration: Configuration, draft: Element): void {
+  const owners = new Set(fieldsOf(draft, hasMaskedPart).map(({ element }) => ownerOf(element)));
+  for (const owner of owners) {
+    const id = owner.id ?? owner.get('uname') ?? '';
+    const stored = configuration.find(id)?.element;
+    const originals = stored && fieldsWithParts(stored);
+    for (const [key, fields] of fieldsWithParts(owner))
+      for (const field of fields) {
+        const { name, value, attribute } = field;
+        const parts = secretParts(name, originalOf(field, fields, originals?.get(key) ?? [])?.value ?? '');
+        const restored = replaceSecretParts(name, value, ({ label, text }) => {
+          const at = parts.findIndex((part) => part.label === label);
+          const [original] = at < 0 ? [] : parts.splice(at, 1);
+          if (text !== HIDDEN) return text;
+          if (original) return original.text;
+          const problem = `a part of ${name || attribute} is hidden (${HIDDEN}), and matches no stored value`;
+          throw new CibError('EINVAL', `${id}: ${problem}: specify the whole value`);
+        });
+        field.set(restored);
+      }
+  }
+}
+
+function fieldsWithParts(owner: Element): ReadonlyMap<string, readonly Field[]> {
+  const fields = new Map<string, Field[]>();
+  for (const field of fieldsOf(owner, (name, value) => secretParts(name, value).length > 0))
+    if (ownerOf(field.element) === owner)
+      addTo(fields, `${field.element.name} ${field.attribute} ${field.name}`, field);
+  return fields;
+}
+
+/** The only stored field, or the one that is shown like this. Equal ones are matched by ID, or else in order. */
+function originalOf(field: Field, drafted: readonly Field[], stored: readonly Field[]): Field | undefined {
+  if (stored.length === 1) return stored[0];
+  const isAlike = ({ name, value }: Field) => withMaskedParts(name, value) === withMaskedParts(name, field.value);
+  const [before, after] = [stored.filter(isAlike), drafted.filter(isAlike)];
+  const named = before.filter(({ element }) => element.id === field.element.id);
+  if (named.length === 1) return named[0];
+  return before.length === after.length ? before[after.indexOf(field)] : undefined;
+}
 
 /** The object that an attribute is of. */
-function ownerOf(pair: Element): Element {
+export function ownerOf(pair: Element): Element {
   let owner = pair;
-  while (owner.parent && PARTS.has(owner.name)) owner = owner.parent;
+  while (owner.parent && !MEMBERS.has(owner.name) && owner.parent.parent?.name !== 'configuration')
+    owner = owner.parent;
   return owner;
 }
 

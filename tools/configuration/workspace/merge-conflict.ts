@@ -1,6 +1,6 @@
 import type { Conflict, ConflictKind, Side } from '../../../cib/merge/conflict.js';
 import { isHolder } from '../../../cib/merge/table.js';
-import { HIDDEN } from '../../../cib/options/secrets.js';
+import { maskedAttribute, maskedValue } from '../../../cib/options/secrets.js';
 import { REFERENCE_ELEMENTS } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -120,7 +120,7 @@ function subjectOf({ element, subject, path, attribute }: Conflict): string {
 /** A side's single value, if the conflict is about one. */
 export function valueText(conflict: Conflict, side: Side, secret?: RegExp): string | undefined {
   if (typeof side !== 'string') return undefined;
-  return conflict.attribute === 'value' && isSecret(conflict.element, secret) ? HIDDEN : side;
+  return maskedAttribute(conflict.element, conflict.attribute ?? '', side, secret);
 }
 
 function reasonOf({ kind, referrer }: Conflict): string {
@@ -133,10 +133,8 @@ const REASONS: Partial<Record<ConflictKind, string>> = {
   access: '; together they could grant access that neither grants',
 };
 
-const isSecret = (pair: Element, secret: RegExp | undefined): boolean => secret?.test(pair.get('name') ?? '') === true;
-
 const settingText = (pair: Element, secret: RegExp | undefined): string =>
-  `${pair.get('name')}=${isSecret(pair, secret) ? HIDDEN : (pair.get('value') ?? '')}`;
+  `${pair.get('name')}=${maskedAttribute(pair, 'value', pair.get('value') ?? '', secret)}`;
 
 /** An element on one line, without generated ids: `[type=Dummy state=/run/a op[name=monitor interval=10s]]`. */
 function summary(element: Element, secret: RegExp | undefined): string {
@@ -146,6 +144,8 @@ function summary(element: Element, secret: RegExp | undefined): string {
     return [REFERENCE_ELEMENTS.has(part.name) ? (part.id ?? '') : label(part) + summary(part, secret)];
   };
   const label = (part: Element): string => (MEMBERS.has(part.name) ? (part.id ?? '') : part.name);
-  const attributes = element.attributes().flatMap(([name, value]) => (name === 'id' ? [] : `${name}=${value}`));
+  const attributes = element
+    .attributes()
+    .flatMap(([name, value]) => (name === 'id' ? [] : `${name}=${maskedValue('', value, secret)}`));
   return `[${[...attributes, ...element.elements().flatMap(words)].join(' ')}]`;
 }

@@ -140,15 +140,17 @@ async function hideSecrets(context: ReportContext, files: Files, { hidden }: Rep
     context.say('warning', 'Using "-s" option can replace sensitive data');
     return;
   }
+  const hideInCib = (text: string) => mask.hideInCib(text, context.now().getTime());
   // Older inputs and traces can have secrets even if the CIB has none now.
   for (const [path, content] of files) {
     if (isText(path)) {
       const text = content.toString('utf8');
-      const masked = isTrace(path) ? maskedTrace(hidden, cibs.join('\n'), text) : mask.hide(text);
+      const hide = /^\s*<cib\b/.test(text) ? hideInCib : mask.hide;
+      const masked = isTrace(path) ? maskedTrace(hidden, cibs.join('\n'), text) : await hide(text);
       if (masked !== text) files.set(path, Buffer.from(masked));
     } else if (path.endsWith('.bz2')) {
       try {
-        files.set(path, await maskedInput(path, content, mask.hide));
+        files.set(path, await maskedInput(path, content, hideInCib));
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         files.delete(path);
@@ -159,10 +161,10 @@ async function hideSecrets(context: ReportContext, files: Files, { hidden }: Rep
 }
 
 /** Saved inputs are compressed. @throws CibError `EIO` if one cannot be read: it must not go out as it is */
-async function maskedInput(path: string, content: Buffer, hide: (text: string) => string) {
+async function maskedInput(path: string, content: Buffer, hide: (text: string) => Promise<string>) {
   const { pack, unpack } = await import('../../../daemon/host/fs/packing.js');
   const text = Buffer.from(unpack('bzip2', content, path)).toString('utf8');
-  const masked = hide(text);
+  const masked = await hide(text);
   return masked === text ? content : Buffer.from(pack('bzip2', Buffer.from(masked), path));
 }
 

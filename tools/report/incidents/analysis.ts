@@ -1,5 +1,7 @@
 /** From evidence to interruptions and incidents. Scheduler inputs are read and replayed only as they are needed. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { maskedValue } from '../../../cib/options/secrets.js';
 import { Causes } from './causes/causes.js';
 import { causeKey, failureText } from './causes/trace.js';
 import { detectionMs } from './detection.js';
@@ -58,8 +60,8 @@ export class Analysis {
     this.transitions = new Transitions(evidence.facts);
     this.replays = new Replays(evidence, this.transitions);
     const { outages, transitions, replays } = this;
-    const isSecret = (name: string): boolean => secrets?.test(name) === true;
-    this.causes = new Causes({ evidence, transitions, replays, outages, restarts, isSecret });
+    const masked = (name: string, value: string): string => maskedValue(name, value, secrets);
+    this.causes = new Causes({ evidence, transitions, replays, outages, restarts, masked });
     this.fencing = fencingSpans(evidence.facts.filter(({ kind }) => kind !== 'action'));
     const operations = ofKind(evidence.facts, 'action').filter(({ isIsolated }) => !isIsolated);
     this.operations = new Map(operations.map((each) => [each, operationSpan(each)]));

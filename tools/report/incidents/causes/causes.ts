@@ -44,7 +44,7 @@ export interface Context {
   readonly outages: readonly Outage[];
   readonly restarts: readonly Restart[];
   /** Whether the value of an attribute must not be shown. */
-  isSecret(name: string): boolean;
+  masked(name: string, value: string): string;
 }
 
 /** Of the cluster's own actions that follow from each other. */
@@ -231,12 +231,12 @@ export class Causes {
     const { at } = turn.transition;
     if (name === 'shutdown' && value !== undefined && value !== '0')
       return this.nodes.shutdown(node, at + CLOCK_ERROR_MS);
-    const shown = this.context.isSecret(name) ? HIDDEN : value;
+    const shown = value && this.context.masked(name, value);
     const text = `attribute ${name} of ${node} was ${value === undefined ? 'deleted' : `set to ${shown}`}`;
     if (value === undefined && this.nodes.hasStarted(node, turn.before.now, at))
       return extend(this.nodes.join(node, at), text);
     const fact = ofKind(this.events, 'attribute').findLast((each) => {
-      const isSame = each.value === value || (value !== undefined && each.value === HIDDEN);
+      const isSame = each.value === value || (value !== undefined && each.value?.includes(HIDDEN));
       return each.target === node && each.name === name && isSame && each.at <= at + CLOCK_ERROR_MS;
     });
     // An agent sets its promotion score, also as a part of a start or stop.

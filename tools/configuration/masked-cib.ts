@@ -5,34 +5,39 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { calculateDigests, type DigestQuery } from '../../cib/cluster/operations/digest.js';
 import { unpack } from '../../cib/cluster/unpack.js';
-import { HIDDEN } from '../../cib/options/secrets.js';
+import {
+  type Field,
+  fieldsOf,
+  HIDDEN,
+  hasMaskedPart,
+  maskedValue,
+  secretFields,
+  secretsOf,
+  withMaskedParts,
+} from '../../cib/options/secrets.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import { SECRET } from '../../daemon/agents/secrets.js';
 import { UNFENCING_TASK } from '../../daemon/scheduler/actions/fence.js';
+import { ownerOf } from './workspace/hidden.js';
 
-/** Wider than what `show` masks, because the file leaves the cluster. */
-const SECRET_NAME = /passw|passphrase|secret|token$|(?:^|[_-])(?:pass|pwd)$|(?:api|access)[_-]?key$|^community$/i;
-/** A connection string or a URL with a password. */
-const SECRET_VALUE = /passw\w*\s*=|:\/\/[^\s/:@]*:[^\s/@]+@/i;
-/** The names of these node attributes contain the ID of a resource. */
-const ABOUT_RESOURCE = /^(?:master|fail-count|last-failure)-/;
+/** Older snapshots masked the whole of such a value. */
+const FORMERLY_MASKED = /passw\w*\s*=|:\/\/[^\s/:@]*:[^\s/@]+@/i;
 
-/** @param configured the names that the user's preferences declare secret */
+/** @param names of the parameters whose whole value is a secret */
 export async function maskedCib(
   original: Element,
-  configured: RegExp,
+  names: RegExp,
   now: number,
 ): Promise<{ cib: Element; count: number }> {
   const cib = original.clone();
   const secrets: string[] = [];
-  for (const element of cib.walk()) {
-    const [name = '', value] = [element.get('name'), element.get('value')];
-    if (!value || value === SECRET || ABOUT_RESOURCE.test(name)) continue;
-    if (!SECRET_NAME.test(name) && !configured.test(name) && !SECRET_VALUE.test(value)) continue;
-    secrets.push(value);
-    element.set('value', HIDDEN);
+  for (const { name, value, set } of secretFields(cib, names)) {
+    if (value === '' || value === SECRET) continue;
+    secrets.push(...secretsOf(name, value, names).map(({ text }) => text));
+    set(maskedValue(name, value, names));
   }
+  if (secrets.length === 0) return { cib, count: 0 };
   const unpacked = async (root: Element): Promise<Cluster> => unpack((await upgradeConfigured(root)).root, { now });
   const clusters = [await unpacked(original), await unpacked(cib)];
   for (const state of cib.child('status')?.elements('node_state') ?? []) {
@@ -40,7 +45,7 @@ export async function maskedCib(
       const reason = element.get('exit-reason');
       if (reason && secrets.some((secret) => reason.includes(secret))) element.set('exit-reason', HIDDEN);
     }
-    if (secrets.length > 0) replaceDigests(state, clusters);
+    replaceDigests(state, clusters);
   }
   return { cib, count: secrets.length };
 }
@@ -86,17 +91,18 @@ function replaceDigests(state: Element, clusters: readonly Cluster[]): void {
 
 /** Gives objects from a file the masks that a snapshot has, so that their real passwords are no change. */
 export function keepMasks(snapshot: Element, objects: readonly Element[]): void {
-  const keyOf = (element: Element): string => {
-    let owner = element.parent;
-    while (owner?.parent && !['primitive', 'template', 'alert', 'node', 'cluster_property_set'].includes(owner.name))
-      owner = owner.parent;
-    return `${owner?.get('uname') ?? owner?.id} ${element.get('name') ?? element.name}`;
-  };
-  const hidden = [...snapshot.walk()].filter((element) => element.get('value') === HIDDEN);
-  const masked = new Set(hidden.map(keyOf));
-  for (const element of objects.flatMap((object) => [...object.walk()])) {
-    const value = element.get('value');
-    if (value && masked.has(keyOf(element)) && (element.has('name') || SECRET_VALUE.test(value)))
-      element.set('value', HIDDEN);
+  const keysOf = (holds: (name: string, value: string) => boolean) => new Set(fieldsOf(snapshot, holds).map(keyOf));
+  const [whole, partial] = [keysOf((_, value) => value === HIDDEN), keysOf(hasMaskedPart)];
+  for (const field of objects.flatMap((object) => fieldsOf(object, (_, value) => value !== ''))) {
+    const { name, value, set } = field;
+    const key = keyOf(field);
+    if (whole.has(key) && (name !== '' || FORMERLY_MASKED.test(value))) set(HIDDEN);
+    else if (partial.has(key)) set(withMaskedParts(name, value));
   }
+}
+
+/** The same for an object in a CIB and in a file, which need not have the IDs of its parts. */
+function keyOf({ element, attribute, name }: Field): string {
+  const owner = ownerOf(element);
+  return `${owner.get('uname') ?? owner.id} ${element.name} ${attribute} ${name}`;
 }

@@ -1,0 +1,38 @@
+import t from 'tap';
+import { HIDDEN, maskedValue, SECRET_NAMES } from '../../../cib/options/secrets.js';
+
+t.test('secret names', async (t) => {
+  const secret =
+    'passwd db_password monpassword secret_key API_TOKEN test_pass erlang_cookie trap_community hexadecimal_kg';
+  const plain = 'bypass erlang_cookie_file smb_passdb_backend master-secrets fail-count-passwd#start_0 token_timeout';
+  t.same(
+    `${secret} ${plain}`.split(' ').filter((name) => SECRET_NAMES.test(name)),
+    secret.split(' '),
+  );
+});
+
+/** The secrets are «marked». */
+const VALUES = [
+  'password=«x»,vers=3.0',
+  'user=a,pass=«x,,y;z»,ro',
+  '-o secret=«x»,name=b -v',
+  '-e MYSQL_ROOT_PASSWORD=«x,y» -e URL=mysql://u:«p@ss»@db/ -e "DB_PASS=«a b»" -e A=b',
+  `--password «x,y» --api-key='«a "b»' --ask-pass --verbose`,
+  'Server=db;Pwd=«a b»;Port=1',
+  'host=db password = «x» port=1',
+  'https://chat.example:8443/in?token=«x»&room=a@b',
+  '{"user":"a","password":"«x\\"y»"}',
+  '-H "Authorization: Bearer «x.y»"',
+  '# old password: «x»',
+  '-v 3 -a SHA -A «x» -X "«a b»" -c«y»',
+  'password= user=a',
+  'secret1:1;secret2:2',
+];
+
+t.test('only the secret part of a longer value is masked', async (t) => {
+  for (const marked of VALUES) {
+    const expected = marked.replace(/«.*?»/g, HIDDEN);
+    for (const value of [marked.replace(/[«»]/g, ''), expected])
+      t.equal(maskedValue('trap_options', value, SECRET_NAMES), expected);
+  }
+});
