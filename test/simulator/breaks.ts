@@ -254,6 +254,7 @@ export const BREAKS: readonly Break[] = [
     from: '!settings.followsCib',
     to: 'true',
     violation: /counts as fenced, but runs/,
+    seed: 455,
   },
   {
     name: 'an operation fails while its agent runs',
@@ -272,6 +273,24 @@ export const BREAKS: readonly Break[] = [
     from: 'switchesOff(command) && device.agent',
     to: 'false && device.agent',
     violation: /healthy \w+ was fenced/,
+  },
+  {
+    name: 'a stall counts as the silence of all fencers',
+    story: 'stack',
+    scenario: 'fencing a live node succeeds with a token of 30 s',
+    file: 'daemon/fencer/core.js',
+    from: 'get heartbeatDeadline() {',
+    to: 'get heartbeatDeadline() { if (this.delivery.isInDoubt) return this.peers.deadline;',
+    violation: /the request succeeds/,
+  },
+  {
+    name: 'the DC reboots a node that is being switched off',
+    story: 'stack',
+    scenario: 'the DC does not reboot a node that an operator is switching off',
+    file: `${CONTROLLER}/dc/fencing.js`,
+    from: "other.action === 'off'",
+    to: 'false',
+    violation: /the target is fenced once/,
   },
   {
     name: 'a hung fencer is awaited for ever',

@@ -11,7 +11,7 @@ import type { DcHost } from './host.js';
 interface Attempt {
   readonly action: GraphAction;
   readonly request: FencingRequest;
-  /** False while it waits for an equal action that a former DC or an operator requested. */
+  /** False while it waits for an equal action, or an `off`, that a former DC or an operator requested. */
   isSent: boolean;
 }
 
@@ -57,8 +57,10 @@ export class FencingRequests {
     const { ledger } = this.host;
     // Its owner names the boot of an unseen target if it learns that before its first order.
     const mayCount = (other: FencingAction) => other.boot === UNSEEN_BOOT || ledger.isConclusive(other);
+    // A reboot would turn a node on again that an operator is switching off.
+    const suffices = (other: FencingAction) => other.action === action || other.action === 'off';
     // Unfencing would undo the pending action.
-    const isAwaited = (other: FencingAction) => action === 'on' || (other.action === action && mayCount(other));
+    const isAwaited = (other: FencingAction) => action === 'on' || (suffices(other) && mayCount(other));
     return ledger.pendingFor(target).some(isAwaited);
   }
 

@@ -29,6 +29,13 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
     [parameter(any, random.below(100)), standby(anyNode(), true)],
   ] as const);
   return {
+    ...(configuration.levels.length > 0 &&
+      configuration.fenceAgentMs.metadata > 0 && {
+        'its fencer restarts, and gets a request at once': () => {
+          faults.kill(node, 'fencer', 0);
+          soon(() => faults.fence(anyNode(), 0, node), 1500);
+        },
+      }),
     'an operator reconsiders during a slow operation, and the DC may be lost': () => {
       faults.slowDownOne(() => {
         soon(() => (random.chance(0.8) ? site.change(site.dc, changeOfMind) : refresh(site, any)), 1000);

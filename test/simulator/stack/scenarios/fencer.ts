@@ -10,6 +10,7 @@ import type { Machine } from '../machine.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { OUTLETS } from '../outlets.js';
 import type { Run } from '../run.js';
+import { LAB_TIMINGS } from '../timings.js';
 import { keepFencerDown, place, rolesOf, type Scenario } from './steps.js';
 
 const fencerOf = ({ site }: Run, { id }: Member) => site.machines.get(id)?.processes.get('fencer');
@@ -34,6 +35,24 @@ function reportUnwatched({ site }: Run, victim: Member): void {
 
 const untilRecovered = (run: Run, lost: Member, deadline = OUTAGE_DEADLINE_MS): Promise<unknown> =>
   run.until('a runs again', () => run.site.reality.places('a').some((node) => node !== lost.name), deadline);
+
+/** @param answerDelay milliseconds from the node's death until the device confirms it; the stall lasts 66 s */
+const switchOffLiveNode = (answerDelay: number): Scenario => ({
+  features: { timings: { ...LAB_TIMINGS, token: 30_000 } },
+  async play(run) {
+    const [dc, , victim] = rolesOf(run.site);
+    run.faults.rebootsFencedNodes = false;
+    run.site.power.answerDelay = answerDelay;
+    run.oracle.fencing.requested(victim.name);
+    let result: string | undefined;
+    void connectFencer(run, dc).then(async (fencer) => {
+      result = (await fencer.fence({ target: victim.name, action: 'off', timeout: answerDelay + 20_000 })).state;
+    });
+    await run.pass(150_000);
+    assert.equal(result, 'success', 'the request succeeds');
+    assert.equal(run.site.power.switched.length, 1, 'the target is fenced once');
+  },
+});
 
 export const FENCER: Readonly<Record<string, Scenario>> = {
   'watchdog fencing succeeds if its target has booted into Corosync alone': {
@@ -174,6 +193,8 @@ export const FENCER: Readonly<Record<string, Scenario>> = {
       assert.equal(site.power.switched.length, 1, 'the target is fenced once');
     },
   },
+  'fencing a live node succeeds with a token of 30 s': switchOffLiveNode(1000),
+  'the DC does not reboot a node that an operator is switching off': switchOffLiveNode(70_000),
   'a node with two power supplies loses both at once': {
     features: { levels: [OUTLETS] },
     async play(run) {
