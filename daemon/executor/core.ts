@@ -152,6 +152,11 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     );
   }
 
+  /** Whether the next executor must still learn of this agent after its exit. */
+  needsRecordOf(survivor: Survivor): boolean {
+    return this.survivors.isUnconfirmed(survivor);
+  }
+
   get awaitsSurvivors(): boolean {
     return this.survivors.deadline !== undefined;
   }

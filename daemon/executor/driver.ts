@@ -58,6 +58,8 @@ export class ExecutorDriver implements Service {
   private readonly runs = new Map<number, RunningOperation>();
   private readonly requests = new Map<number, (found: boolean) => void>();
   private readonly survivors = new Set<SurvivingAgent>();
+  /** Survivors that have exited, and still have a record. */
+  private readonly exited = new Set<SurvivingAgent>();
   private lastNumber = 0;
   private lastAlert = 0;
 
@@ -84,8 +86,17 @@ export class ExecutorDriver implements Service {
     for (const survivor of this.survivors) {
       if (survivor.isRunning()) continue;
       this.survivors.delete(survivor);
-      survivor.release();
+      this.exited.add(survivor);
       this.machine.post({ kind: 'survivor-exited', survivor });
+    }
+    this.releaseRecords();
+  }
+
+  private releaseRecords(): void {
+    for (const survivor of this.exited) {
+      if (this.core.needsRecordOf(survivor)) continue;
+      this.exited.delete(survivor);
+      survivor.release();
     }
   }
 
@@ -277,6 +288,7 @@ export class ExecutorDriver implements Service {
       const outcome = { status, exitStatus: exit, exitReason: printable(reason, MAX_REASON_LENGTH), output };
       this.checkSurvivors();
       this.machine.post({ kind: 'ended', run, outcome, startedAt, endedAt: seconds(clock.now()) });
+      this.releaseRecords();
     });
   }
 }

@@ -22,6 +22,7 @@ const EXIT_TIMEOUT_MS = 5000;
 const PROBE_HOLD_MS = 30_000;
 const STARTING_ACTIONS: readonly string[] = ['start', 'migrate_from'];
 const STOPPED: readonly number[] = [Exit.notRunning, Exit.notInstalled, Exit.invalidParameter];
+const ACTIVE: readonly number[] = [Exit.ok, Exit.runningPromoted, Exit.degraded, Exit.degradedPromoted];
 
 /** Whether an action can change a service even after the executor has exited. */
 export const hasLastingEffect = ({ action, interval, agent }: ResourceAction): boolean =>
@@ -54,6 +55,10 @@ export class Survivors {
   remove(survivor: Survivor): void {
     this.awaited.delete(survivor);
     this.overdue.delete(survivor);
+  }
+
+  isUnconfirmed({ action: { action, resource } }: Survivor): boolean {
+    return STARTING_ACTIONS.includes(action) && this.unconfirmed.has(resource);
   }
 
   /** Applies their timeouts. @returns those to kill */
@@ -94,10 +99,14 @@ export class Survivors {
     const findsNothing = isProbe(request.action, request.interval) && STOPPED.includes(outcome.exitStatus);
     if ((findsNothing || (isSuccess && request.action === 'stop')) && concerns(this.overdue, request))
       return failure('An earlier agent is still running');
-    if (isSuccess && request.action !== 'notify') this.unconfirmed.delete(request.resource);
     // An agent that is missing or misconfigured would fail the stop, too, and so get the node fenced.
     const isInDoubt = findsNothing && outcome.exitStatus === Exit.notRunning && this.unconfirmed.has(request.resource);
-    return isInDoubt ? failure('An earlier start did not complete') : outcome;
+    if (isInDoubt) return failure('An earlier start did not complete');
+    const findsService = request.action === 'monitor' && ACTIVE.includes(outcome.exitStatus);
+    // Once the DC may start the resource elsewhere, a failed probe here would only restart that healthy copy.
+    if (findsNothing || findsService || (isSuccess && request.action !== 'notify'))
+      this.unconfirmed.delete(request.resource);
+    return outcome;
   }
 }
 

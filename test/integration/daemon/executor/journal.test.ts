@@ -1,9 +1,13 @@
+import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import t from 'tap';
 import { alreadyEnded } from '../../../../daemon/agents/execute.js';
-import type { SurvivingAgent } from '../../../../daemon/executor/driver.js';
+import type { ExecutorEvent } from '../../../../daemon/clients/executor/live.js';
+import { ExecutorDriver, type SurvivingAgent } from '../../../../daemon/executor/driver.js';
 import { ActionJournal } from '../../../../daemon/executor/journal.js';
+import { systemClock } from '../../../../daemon/host/time/clock.js';
+import type { Caller } from '../../../../daemon/ipc/service.js';
 
 const START = {
   ...{ resource: 'r', agent: { standard: 'ocf', provider: 'test', type: 'Mount' }, action: 'start' },
@@ -30,4 +34,51 @@ t.test('an agent that outlasts its SIGKILL is a survivor, for this executor and 
   await Promise.all([once(agent, 'exit'), agent.kill()]);
   await timeOut();
   t.same(states(), [false, false], 'an agent that has exited adds none');
+});
+
+/** Starts an executor on a journal. @returns a function that gives the reported exit status for an agent's own */
+function respawn(directory: string): (action: string, exit: number) => Promise<number> {
+  const unused = (): never => assert.fail('Unexpected call');
+  const driver = new ExecutorDriver({
+    agents: {
+      start: ({ userData }) => alreadyEnded({ status: 'done', exit: Number(userData) }),
+      metadata: unused,
+      alert: unused,
+      executorOf: unused,
+    },
+    clock: systemClock,
+    log() {},
+  });
+  driver.adopt(new ActionJournal(directory, { METRONOME_DIR: directory }, () => {}).open());
+  return (action, exit) =>
+    new Promise((resolve) => {
+      const send = (event: ExecutorEvent) => event.kind === 'result' && resolve(event.result.exitStatus);
+      const caller = { privileged: true, send } as unknown as Caller;
+      driver.request({ kind: 'listen' }, caller);
+      driver.request({ kind: 'execute', action: { ...START, action, userData: String(exit) }, options: {} }, caller);
+    });
+}
+
+function loseStart(directory: string): void {
+  const journal = new ActionJournal(directory, { METRONOME_DIR: directory }, () => {});
+  journal.track(START, () => ({ ended: new Promise(() => {}), kill() {} }));
+}
+
+t.test('a lost start needs a stop, however often the executor respawns', async (t) => {
+  const directory = t.testdir();
+  loseStart(directory);
+  t.equal(await respawn(directory)('monitor', 7), 1);
+  t.equal(await respawn(directory)('monitor', 7), 1, 'after a second crash');
+  t.equal(await respawn(directory)('stop', 0), 0);
+  t.equal(await respawn(directory)('monitor', 7), 7);
+});
+
+t.test('a lost start fails no later probe once the DC has been given the state', async (t) => {
+  const directory = t.testdir();
+  for (const exit of [0, 2, 5, 8, 190, 191]) {
+    loseStart(directory);
+    const run = respawn(directory);
+    const reported = [await run('monitor', exit), await run('monitor', 7), await respawn(directory)('monitor', 7)];
+    t.same(reported, [exit, 7, 7], `exit status ${exit}`);
+  }
 });
