@@ -96,7 +96,7 @@ export const BREAKS: readonly Break[] = [
     from: "this.machine.post({ kind: 'survivor-found', survivor });",
     to: '',
     violation: /runs on \w+ and/,
-    seed: 23,
+    seed: 49,
   },
   {
     name: 'a lost result is not followed by a probe',
