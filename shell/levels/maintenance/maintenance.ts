@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isYes } from '../../../tools/configuration/boolean.js';
+import { overridesOf } from '../../../tools/configuration/settings/overrides.js';
 import { ownPairs } from '../../../tools/configuration/workspace/meta.js';
 import { withTemplate } from '../../../tools/configuration/workspace/template.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
@@ -25,6 +26,9 @@ async function switchAll(session: Session, value: string): Promise<boolean> {
   return editNow(session, async (workspace) => {
     const draft = readObject(plainWords(['property', `maintenance-mode=${value}`]), await session.readingOf(workspace));
     workspace.edit((editor) => [create(editor, draft)]);
+    const owner = workspace.cib.child('configuration')?.child('crm_config') as Element;
+    const setting = { owner, kind: 'cluster_property_set', name: 'maintenance-mode', value };
+    for (const text of overridesOf(setting)) session.say('warning', text);
     return true;
   });
 }

@@ -36,6 +36,9 @@ export function overridesOf(setting: Setting): string[] {
     ...[...own.filter(disagrees), ...(isMeta ? maintenanceOver(setting) : [])].map((each) =>
       overrideText(owner, name, each),
     ),
+    ...(value !== undefined && own.every(({ set }) => hasRule(set)) ? own : [])
+      .filter((each) => !disagrees(each))
+      .map(({ set }) => `${name} of ${nameOf(owner)} has this value only while the rule of set ${set.id} applies`),
     ...members.flatMap((member) =>
       reachableDefinitions(member, kind, name)
         .filter(disagrees)

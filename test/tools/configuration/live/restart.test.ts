@@ -97,3 +97,20 @@ t.test('a user who may only write target-role can stop a resource during its res
     });
   }
 });
+
+t.test('another edit of the resource during its restart leaves no hold', async (t) => {
+  for (const line of [
+    'pcs resource meta a priority=1',
+    'pcs resource group add g a',
+    'crm resource meta a set priority 1',
+    'crm configure monitor a 10s',
+    'crm configure filter "sed s/300s/200s/" a',
+    'crm configure filter "sed \'s/target-role/priority=1 target-role/\'" a',
+  ]) {
+    const cluster = clusterOf(ORDERED);
+    const before = cluster.configuration;
+    t.match(await cluster.run('crm resource restart a', meanwhile(cluster, line)), { status: 0 }, line);
+    t.not(cluster.configuration, before);
+    t.notMatch(cluster.configuration, 'target-role"');
+  }
+});
