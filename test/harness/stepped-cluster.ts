@@ -63,6 +63,8 @@ export class SteppedCluster {
   /** By `TASK ID`. */
   readonly seconds = new Map<string, number>();
   readonly failing = new Set<string>();
+  /** Those of `running` whose resource a change has removed. */
+  readonly orphaned = new Set<string>();
   onStart: ((id: string) => void) | undefined;
   private readonly cib: Cib;
   private time = 1e12;
@@ -126,7 +128,13 @@ export class SteppedCluster {
 
   async call(request: Request): Promise<Reply> {
     const { output, version } = await perform(this.cib, request, fileEnvironment(this.time, [], undefined));
-    if (request.operation !== 'query' && this.inFlight.length === 0) this.dispatch();
+    if (request.operation !== 'query') {
+      for (const place of this.running) {
+        if (!this.root.some(({ name, id }) => name === 'primitive' && place.startsWith(`${id}@`)))
+          this.orphaned.add(place);
+      }
+      if (this.inFlight.length === 0) this.dispatch();
+    }
     return { output: output?.clone(), version };
   }
 

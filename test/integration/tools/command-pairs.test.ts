@@ -113,6 +113,8 @@ async function check(race: Race): Promise<string[] | undefined> {
   const outcomes = await interleave(cluster, race);
   if (!outcomes) return undefined;
   cluster.finish();
+  // The scheduler does not order the stop of an orphan before the start under its new name.
+  for (const place of cluster.orphaned) faults.push(`${place} was removed while it was active`);
   const initial = { name: 'a', isEnabled: role !== 'Stopped', node: 'n1' };
   const done = verbs.filter((_, index) => outcomes[index]?.status === 0);
   const later = outcomes[1]?.status === 0 ? [verbs[1]] : [];
