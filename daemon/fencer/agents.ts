@@ -26,7 +26,7 @@ const fileOf = (agent: string, env: Environment): string | undefined =>
 export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecords) {
   const agentEnvironment = daemonEnvironment(env, 'pacemaker-fenced');
   return {
-    async run({ device, agent, parameters, timeout }: AgentRun): Promise<DeviceResult> {
+    async run({ device, agent, action, parameters, timeout }: AgentRun): Promise<DeviceResult> {
       const file = fileOf(agent, env);
       if (file === undefined || !existsSync(file)) {
         return { status: 'notInstalled', exitStatus: 5, reason: `Fence agent ${agent} is not installed`, output: '' };
@@ -40,7 +40,7 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
       let removeRecord: (() => void) | undefined;
       const onSpawn = (pid: number): void => {
         // An interrupted `on` would leave its target off.
-        if (parameters['action'] !== 'on') removeRecord = records?.add(pid);
+        if (action !== 'on') removeRecord = records?.add(pid);
       };
       const ended = await startProgram(file, [], { ...options, onSpawn }).ended;
       removeRecord?.();

@@ -32,6 +32,8 @@ export interface AgentRun {
   readonly run: number;
   readonly device: string;
   readonly agent: string;
+  /** As requested. `parameters` has the agent's name for it. */
+  readonly action: string;
   readonly parameters: Readonly<Record<string, string>>;
   /** Milliseconds. */
   readonly timeout: number;
@@ -295,7 +297,7 @@ export class LocalDevices {
       return;
     }
     this.output.effect({
-      ...{ kind: 'run', run, device: device.id, agent: device.agent },
+      ...{ kind: 'run', run, device: device.id, agent: device.agent, action },
       parameters,
       timeout: command.deviceTimeout * 1000 - (now - command.startedAt),
     });

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { AgentRecords } from '../../../daemon/fencer/agent-records.js';
 import { hostFenceAgents } from '../../../daemon/fencer/agents.js';
 
 const METADATA = `echo '<resource-agent><actions><action name="reboot"/></actions></resource-agent>'`;
@@ -36,7 +37,18 @@ t.test('an empty answer is not cached', async (t) => {
 t.test('an agent knows that the fencer runs it, and does not run without its secrets', async (t) => {
   const agent = install('fence_echo', 'echo $PCMK_service; cat /dev/stdin');
   const run = (plug: string) =>
-    agents.run({ kind: 'run', run: 1, device: 'd', agent, parameters: { plug }, timeout: 60_000 });
+    agents.run({ kind: 'run', run: 1, device: 'd', agent, action: 'off', parameters: { plug }, timeout: 60_000 });
   t.match(await run('a\nb'), { output: 'pacemaker-fenced\nplug=a b\n' });
   t.match(await run('lrm://'), { status: 'noSecrets' });
+});
+
+t.test('an `on` is spared at shutdown under any name, and no other action is', async (t) => {
+  const records = new AgentRecords(join(directory, 'records'), () => {});
+  const added = t.capture(records, 'add', records.add);
+  const { run } = hostFenceAgents({ METRONOME_FENCE_AGENTS: directory }, () => {}, records);
+  const common = { kind: 'run', run: 1, device: 'd', agent: install('fence_renamed', ':'), timeout: 60_000 } as const;
+  await run({ ...common, action: 'on', parameters: { action: 'enable' } });
+  t.equal(added().length, 0, 'pcmk_on_action=enable');
+  await run({ ...common, action: 'off', parameters: { action: 'on' } });
+  t.equal(added().length, 1, 'pcmk_off_action=on');
 });
