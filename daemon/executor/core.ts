@@ -11,7 +11,7 @@ import {
 import { Heap } from '../host/heap.js';
 import { invariant } from '../host/invariant.js';
 import { earliest, type Machine, type Tick } from '../host/machine.js';
-import { hasLastingEffect, type Survivor, Survivors } from './survivors.js';
+import { concerns, hasLastingEffect, reportsStopped, type Survivor, Survivors } from './survivors.js';
 
 /** How one run of an agent ended. */
 export interface RunResult {
@@ -137,6 +137,8 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private readonly survivors = new Survivors();
   /** By resource, the last action, if it has lost its executor or its client. */
   private readonly interrupted = new Map<string, ResourceAction>();
+  /** The runs during which a surviving agent of their resource may have exited. */
+  private readonly overlapped = new Set<number>();
   private lastRun = 0;
   private effects: CoreEffect[] = [];
 
@@ -212,6 +214,8 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
         return;
       case 'survivor-exited':
         this.survivors.remove(event.survivor);
+        for (const [run, { running }] of this.byRun)
+          if (running && concerns([event.survivor], running.call.action)) this.overlapped.add(run);
         return;
       case 'register':
         this.register(event.resource, event.agent, now);
@@ -330,8 +334,14 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     const call = resource?.running?.call;
     invariant(resource && call, 'a run ends once, and its resource is kept until then');
     resource.running = undefined;
+    const isOverlapped = this.overlapped.delete(event.run);
     if (call.cancelled) {
       this.tell(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
+      return;
+    }
+    // The survivor may have started the service after this agent had checked it. A failure would get the node fenced.
+    if (isOverlapped && !resource.forgotten && reportsStopped(call.action, event.outcome)) {
+      resource.queue.unshift(call);
       return;
     }
     if (this.interrupted.get(resource.id) !== call.action && resource.queue.length === 0)

@@ -28,6 +28,11 @@ const ACTIVE: readonly number[] = [Exit.ok, Exit.runningPromoted, Exit.degraded,
 export const hasLastingEffect = ({ action, interval, agent }: ResourceAction): boolean =>
   interval === 0 && action !== 'monitor' && agent.standard !== 'stonith' && !isRemoteNode(agent);
 
+export const reportsStopped = ({ action, interval }: ResourceAction, { status, exitStatus }: RunResult): boolean =>
+  isProbe(action, interval)
+    ? STOPPED.includes(exitStatus)
+    : action === 'stop' && status === 'done' && exitStatus === Exit.ok;
+
 /** Decides what waits for the agents of a previous executor, and which results are not trusted while they run. */
 export class Survivors {
   private readonly awaited = new Map<Survivor, { readonly until: number; readonly mayKill: boolean }>();
@@ -97,7 +102,7 @@ export class Survivors {
     });
     const isSuccess = outcome.status === 'done' && outcome.exitStatus === Exit.ok;
     const findsNothing = isProbe(request.action, request.interval) && STOPPED.includes(outcome.exitStatus);
-    if ((findsNothing || (isSuccess && request.action === 'stop')) && concerns(this.overdue, request))
+    if (reportsStopped(request, outcome) && concerns(this.overdue, request))
       return failure('An earlier agent is still running');
     // An agent that is missing or misconfigured would fail the stop, too, and so get the node fenced.
     const isInDoubt = findsNothing && outcome.exitStatus === Exit.notRunning && this.unconfirmed.has(request.resource);
@@ -111,7 +116,7 @@ export class Survivors {
 }
 
 /** The process of an init script does not name its resource. */
-const concerns = (survivors: Iterable<Survivor>, { resource, agent }: ResourceAction): boolean =>
+export const concerns = (survivors: Iterable<Survivor>, { resource, agent }: ResourceAction): boolean =>
   [...survivors].some(({ action }) =>
     action.resource ? action.resource === resource : action.agent.type === agent.type,
   );

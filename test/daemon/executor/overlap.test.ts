@@ -1,0 +1,29 @@
+import t from 'tap';
+import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
+import { ExecutorCore } from '../../../daemon/executor/core.js';
+
+const actionOf = (resource: string, action: string): ResourceAction => ({
+  ...{ resource, action, agent: { standard: 'ocf', provider: 'heartbeat', type: 'Filesystem' } },
+  ...{ interval: 0, timeout: 20_000, startDelay: 0, parameters: {}, userData: '' },
+});
+
+for (const [resource, action, exitStatus, isRepeated] of [
+  ['fs', 'stop', 0, true],
+  ['fs', 'monitor', 7, true],
+  ['fs', 'stop', 1, false],
+  ['fs', 'monitor', 0, false],
+  ['other', 'stop', 0, false],
+] as const)
+  t.test(`an unkillable start of fs exits during a ${action} of ${resource} that returns ${exitStatus}`, async (t) => {
+    const core = new ExecutorCore();
+    const survivor = { action: actionOf('fs', 'start'), timeLeftMs: 0, isIdentified: true };
+    const outcome = { status: 'done', exitStatus, exitReason: '', output: '' } as const;
+    const end = (run: number) =>
+      core.step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 2 }, 8000).map(({ kind }) => kind);
+    core.step({ kind: 'survivor-found', survivor }, 0);
+    core.step({ kind: 'tick' }, 5000);
+    core.step({ kind: 'execute', client: 1, call: 1, options: {}, action: actionOf(resource, action) }, 6000);
+    core.step({ kind: 'survivor-exited', survivor }, 7000);
+    t.same(end(1), [isRepeated ? 'run' : 'tell']);
+    if (isRepeated) t.same(end(2), ['tell']);
+  });
