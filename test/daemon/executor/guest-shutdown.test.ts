@@ -20,6 +20,7 @@ for (const [resource, action, state, expected] of CASES) {
     let requestShutdown = () => {};
     const guest: Partial<RemoteExecutor> = {
       onResult() {},
+      onQueued() {},
       onClosed() {},
       onShutdown: (listener) => (requestShutdown = listener),
       close: () => outcomes.push('disconnected'),
