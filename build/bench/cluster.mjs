@@ -7,7 +7,7 @@
  *   soak [--minutes 30]                 memory, descriptors, threads and files under constant change
  *   scrape                              crm_exporter with 1,000 resources
  *
- * With --ref BIN_DIR,BIN_DIR, `growth` and `scrape` also measure those builds.
+ * With --ref BIN_DIR,BIN_DIR, `growth` and `scrape` also measure those builds. `load` takes one, instead of Pacemaker.
  * The default is `failover load`. All but `failover` need root, corosync and pacemaker.
  */
 import { spawnSync } from 'node:child_process';

@@ -277,11 +277,11 @@ export const BREAKS: readonly Break[] = [
   {
     name: 'a stall counts as the silence of all fencers',
     story: 'stack',
-    scenario: 'fencing a live node succeeds with a token of 30 s',
     file: 'daemon/fencer/core.js',
     from: 'get heartbeatDeadline() {',
     to: 'get heartbeatDeadline() { if (this.delivery.isInDoubt) return this.peers.deadline;',
-    violation: /the request succeeds/,
+    violation: /by a working device has failed/,
+    seed: 37,
   },
   {
     name: 'the DC reboots a node that is being switched off',

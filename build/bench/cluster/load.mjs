@@ -1,4 +1,4 @@
-/** Three nodes with many resources: ours, then Pacemaker. */
+/** Three nodes with many resources: ours, then Pacemaker or the build of --ref. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { inNamespace } from '../../../dist/js/test/harness/namespace.js';
 import { median, options, printRow, until } from './common.mjs';
@@ -56,7 +56,7 @@ async function measure(stack) {
 
 if (inNamespace(NEEDED)) {
   const ours = await withStack(OURS, 3, measure);
-  const theirs = await withStack(PACEMAKER, 3, measure);
-  printRow(`${COUNT} resources on Corosync`, ['ours', 'Pacemaker', 'ratio']);
+  const theirs = await withStack(options.ref || PACEMAKER, 3, measure);
+  printRow(`${COUNT} resources on Corosync`, ['ours', options.ref ? 'reference' : 'Pacemaker', 'ratio']);
   for (const [name, figure] of Object.entries(ours)) printRow(name, [figure, theirs[name], figure / theirs[name]]);
 }
