@@ -62,19 +62,15 @@ export const execute = (agent: AgentReference, operation: Operation, env: Enviro
 
 /** Begin an operation of an agent that is a program: of an OCF agent, or an init script. */
 export function startOperation(agent: AgentReference, operation: Operation, env: Environment): RunningOperation {
-  const standard = agent.standard.toLowerCase() === 'service' ? serviceClass(agent.type, env) : agent.standard;
+  const standard = standardOf(agent, env);
   const kind = standard.toLowerCase();
   if (kind !== 'ocf' && kind !== 'lsb') {
     const reason = `Manual execution of the ${standard} standard is unsupported`;
     return alreadyEnded({ status: 'error', exit: UNIMPLEMENTED, reason });
   }
   const action = kind === 'lsb' && operation.action === 'monitor' ? 'status' : operation.action;
-  const known = agentFile({ standard: kind, type: agent.type, provider: agent.provider ?? '' }, env);
-  const file = known ?? (kind === 'lsb' ? join('/etc/init.d', agent.type) : agent.type);
-  if (known === undefined) {
-    const problem = kind === 'ocf' ? ocfProblemOf(agent, env) : problemOf(file);
-    if (problem !== undefined) return alreadyEnded(refused(file, problem));
-  }
+  const { file, problem } = locate(kind, agent, env);
+  if (problem !== undefined) return alreadyEnded(refused(file, problem));
   const program = startProgram(file, [action], {
     env: kind === 'ocf' ? { ...env, ...ocfVariables(agent, operation, env) } : env,
     timeout: operation.timeoutMs,
@@ -96,6 +92,22 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
     kill: program.kill,
   };
 }
+
+/** The result of every operation of an OCF agent or init script that is not installed; otherwise undefined. */
+export function missingAgentResult(agent: AgentReference, env: Environment): Execution | undefined {
+  const { file, problem } = locate(standardOf(agent, env).toLowerCase(), agent, env);
+  return problem !== undefined && MISSING.has(problem) ? refused(file, problem) : undefined;
+}
+
+function locate(kind: string, agent: AgentReference, env: Environment): { file: string; problem?: string | undefined } {
+  const known = agentFile({ standard: kind, type: agent.type, provider: agent.provider ?? '' }, env);
+  if (known !== undefined) return { file: known };
+  const file = kind === 'lsb' ? join('/etc/init.d', agent.type) : agent.type;
+  return { file, problem: kind === 'ocf' ? ocfProblemOf(agent, env) : problemOf(file) };
+}
+
+const standardOf = ({ standard, type }: AgentReference, env: Environment): string =>
+  standard.toLowerCase() === 'service' ? serviceClass(type, env) : standard;
 
 /** What a `service` is on this host. One that is missing is a missing init script: not installed. */
 export const serviceClass = (type: string, env: Environment): 'lsb' | 'systemd' =>

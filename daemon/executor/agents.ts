@@ -5,7 +5,13 @@ import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import { agentLimits, daemonEnvironment } from '../agents/environment.js';
-import { alreadyEnded, type RunningOperation, serviceClass, startOperation } from '../agents/execute.js';
+import {
+  alreadyEnded,
+  missingAgentResult,
+  type RunningOperation,
+  serviceClass,
+  startOperation,
+} from '../agents/execute.js';
 import type { Environment } from '../agents/name.js';
 import { agentName } from '../agents/name.js';
 import { readMetadata } from '../agents/read.js';
@@ -65,8 +71,9 @@ function startProgramAgent(
   const parameters = new Map(Object.entries(action.parameters));
   const unreadable = revealSecrets(parameters, resource, action.action, env);
   // The scheduler takes "invalid parameter" from a probe for "stopped", but the agent has not looked.
+  // Without the agent, the stop after a failed probe would fail too, and get the node fenced.
   if (unreadable && isProbe(action.action, action.interval))
-    return alreadyEnded({ ...unreadable, status: 'noSecrets', exit: Exit.error });
+    return alreadyEnded(missingAgentResult(agent, env) ?? { ...unreadable, status: 'noSecrets', exit: Exit.error });
   if (unreadable) return alreadyEnded(unreadable);
   const operation = {
     action: action.action,
