@@ -340,8 +340,9 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       return;
     }
     // The survivor may have started the service after this agent had checked it. A failure would get the node fenced.
-    if (isOverlapped && !resource.forgotten && reportsStopped(call.action, event.outcome)) {
-      resource.queue.unshift(call);
+    if (isOverlapped && reportsStopped(call.action, event.outcome)) {
+      // Not through the queue: a call that has begun outlasts a cleanup or a change of agent.
+      this.run(resource, call, now);
       return;
     }
     if (this.interrupted.get(resource.id) !== call.action && resource.queue.length === 0)
@@ -424,10 +425,14 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     resource.queue.splice(resource.queue.indexOf(next), 1);
     invariant(!next.cancelled && !resource.forgotten, 'a cancelled action never runs');
     invariant(sameAgent(next.action.agent, resource.agent), 'an action runs with the registered agent');
-    next.startedAt = now;
-    resource.running = { run: ++this.lastRun, call: next };
+    this.run(resource, next, now);
+  }
+
+  private run(resource: Resource, call: Call, now: number): void {
+    call.startedAt = now;
+    resource.running = { run: ++this.lastRun, call };
     this.byRun.set(this.lastRun, resource);
-    this.effects.push({ kind: 'run', run: this.lastRun, call: next.call, action: next.action });
+    this.effects.push({ kind: 'run', run: this.lastRun, call: call.call, action: call.action });
   }
 }
 

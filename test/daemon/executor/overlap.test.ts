@@ -27,3 +27,23 @@ for (const [resource, action, exitStatus, isRepeated] of [
     t.same(end(1), [isRepeated ? 'run' : 'tell']);
     if (isRepeated) t.same(end(2), ['tell']);
   });
+
+for (const [name, event] of [
+  ['is cleaned up', { kind: 'forget', resource: 'fs' }],
+  ['gets another agent', { kind: 'register', resource: 'fs', agent: { standard: 'systemd', type: 'srv.mount' } }],
+] as const)
+  t.test(`an overlapped stop is repeated although its resource ${name}`, async (t) => {
+    const core = new ExecutorCore();
+    const survivor = { action: actionOf('fs', 'start'), timeLeftMs: 0, isIdentified: true };
+    const action = actionOf('fs', 'stop');
+    const outcome = { status: 'done', exitStatus: 0, exitReason: '', output: '' } as const;
+    const end = (run: number) => core.step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 2 }, 8000);
+    core.step({ kind: 'survivor-found', survivor }, 0);
+    core.step({ kind: 'tick' }, 5000);
+    core.step({ kind: 'execute', client: 1, call: 1, options: {}, action }, 6000);
+    core.step(event, 6500);
+    core.step({ kind: 'survivor-exited', survivor }, 7000);
+    t.same(end(1), [{ kind: 'run', run: 2, call: 1, action }]);
+    t.match(end(2), [{ kind: 'tell', result: outcome }]);
+    t.same(core.agentOf('fs'), event.kind === 'register' ? event.agent : undefined);
+  });
