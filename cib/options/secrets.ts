@@ -30,10 +30,11 @@ const CREDENTIALS = /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)|(\bBearer +)([^\s"']+)/g;
 /** Net-SNMP's options for the community and the passphrases, in parameters such as `trap_options`. */
 const SNMP_OPTION = /(?<!\S)(-[cAX])[ \t]*/g;
 const SNMP_PARAMETER = /(?:trap|snmp)_options$/;
-const QUOTED = /"((?:\\.|[^"\\])*)"|'([^']*)'/y;
+/** ODBC quotes with braces. */
+const QUOTED = /"((?:\\.|[^"\\])*)"|'([^']*)'|\{((?:\}\}|[^}]){1,256})\}(?=;|$)/y;
 /** The extent of an unquoted secret, by the character before its label. */
 const EXTENTS: Readonly<Record<string, RegExp>> = {
-  '': /(?:,,|[^\s,;&]|[;&](?![\w .-]{1,64}=))*/y,
+  '': /[^;=\n]*(?=;[\w .-]{1,64}=)|(?:,,|[^\s,;&]|[;&](?![\w .-]{1,64}=))*/y,
   ',': /(?:,,|[^\s,])*/y,
   ';': /[^;\n]*/y,
   '?': /[^\s&]*/y,
@@ -55,8 +56,9 @@ function labelledParts(value: string, labels: RegExp, isSecret: (label: string) 
     const [label, start] = [name ?? option, index + head.length];
     if (index < end || !isSecret(label)) continue;
     const quoted = matchAt(QUOTED, value, start);
-    const extent = (!label.startsWith('-') && EXTENTS[value.charAt(index - 1)]) || WORD;
-    const text = quoted?.[1] ?? quoted?.[2] ?? matchAt(extent, value, start)?.[0] ?? '';
+    const separator = value.endsWith('; ', index) ? ';' : value.charAt(index - 1);
+    const extent = (!label.startsWith('-') && EXTENTS[separator]) || WORD;
+    const text = quoted?.[1] ?? quoted?.[2] ?? quoted?.[3] ?? matchAt(extent, value, start)?.[0] ?? '';
     if (text !== '') parts.push({ label, start: quoted ? start + 1 : start, text });
     end = start + text.length;
   }

@@ -11,72 +11,86 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { MEMBERS } from '../elements.js';
+import { kindOf } from '../kinds.js';
 import { addTo } from '../lists.js';
 import type { Configuration } from './configuration.js';
 
 /**
- * Put the values that are stored back where a text only has what was shown for them.
+ * Replace the masks in a text by the stored secrets.
  * @param draft an object as the text has it
- * @throws CibError `EINVAL`, naming the attribute, if none is stored there
+ * @throws CibError `EINVAL`, naming the attribute, unless a mask stands for exactly one stored value
  */
 export function keepHidden(configuration: Configuration, draft: Element): void {
-  keepHiddenParts(configuration, draft);
-  const indexes = new Map<Element, StoredPairs>();
-  for (const pair of draft.walk()) {
-    if (pair.name !== 'nvpair' || pair.get('value') !== HIDDEN) continue;
-    const owner = ownerOf(pair);
-    const id = owner.id ?? owner.get('uname') ?? '';
-    const stored = configuration.find(id)?.element;
-    if (stored && !indexes.has(stored)) indexes.set(stored, pairsOf(stored));
-    const value = stored && storedValue(indexes.get(stored)?.get(keyOf(pair)) ?? [], pair);
-    if (value === undefined) {
-      const problem = `the value of ${pair.get('name')} is hidden (${HIDDEN}), and none is stored: specify its value`;
-      throw new CibError('EINVAL', `${id === '' ? pathOf(owner) : id}: ${problem}`);
-    }
-    pair.set('value', value);
+  for (const owner of new Set(fieldsOf(draft, isMasked).map(({ element }) => ownerOf(element)))) {
+    const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? ''];
+    const stored = kind ? configuration.findAs(kind, id) : configuration.findResource(id);
+    const originals = stored && fieldsByKey(stored.element);
+    for (const [key, fields] of fieldsByKey(owner))
+      for (const field of fields.filter(({ name, value }) => isMasked(name, value)))
+        field.set(restored(field, originalOf(field, fields, originals?.get(key) ?? []), id || pathOf(owner)));
   }
 }
 
-/** The same for secrets within longer values, whose other parts may have been edited. */
-function keepHiddenParts(configuration: Configuration, draft: Element): void {
-  const owners = new Set(fieldsOf(draft, hasMaskedPart).map(({ element }) => ownerOf(element)));
-  for (const owner of owners) {
-    const id = owner.id ?? owner.get('uname') ?? '';
-    const stored = configuration.find(id)?.element;
-    const originals = stored && fieldsWithParts(stored);
-    for (const [key, fields] of fieldsWithParts(owner))
-      for (const field of fields) {
-        const { name, value, attribute } = field;
-        const parts = secretParts(name, originalOf(field, fields, originals?.get(key) ?? [])?.value ?? '');
-        const restored = replaceSecretParts(name, value, ({ label, text }) => {
-          const at = parts.findIndex((part) => part.label === label);
-          const [original] = at < 0 ? [] : parts.splice(at, 1);
-          if (text !== HIDDEN) return text;
-          if (original) return original.text;
-          const problem = `a part of ${name || attribute} is hidden (${HIDDEN}), and matches no stored value`;
-          throw new CibError('EINVAL', `${id}: ${problem}: specify the whole value`);
-        });
-        field.set(restored);
-      }
-  }
+const isMasked = (name: string, value: string): boolean =>
+  (name !== '' && value === HIDDEN) || hasMaskedPart(name, value);
+
+/** The rest of a value with masked parts may have been edited. */
+function restored({ name, value, attribute }: Field, original: Field | undefined, place: string): string {
+  const fail = (what: string): never => {
+    const problem = `${what} of ${name || attribute} is hidden (${HIDDEN}), and matches no single stored value`;
+    throw new CibError('EINVAL', `${place}: ${problem}: specify the whole value`);
+  };
+  if (value === HIDDEN) return original?.value ?? fail('the value');
+  const parts = secretParts(name, original?.value ?? '');
+  return replaceSecretParts(name, value, ({ label, text }) => {
+    const at = parts.findIndex((part) => part.label === label);
+    const [stored] = at < 0 ? [] : parts.splice(at, 1);
+    return text === HIDDEN ? (stored?.text ?? fail('a part')) : text;
+  });
 }
 
-function fieldsWithParts(owner: Element): ReadonlyMap<string, readonly Field[]> {
+/** The fields that can hold a secret, without those of a container's members. */
+function fieldsByKey(owner: Element): ReadonlyMap<string, readonly Field[]> {
   const fields = new Map<string, Field[]>();
-  for (const field of fieldsOf(owner, (name, value) => secretParts(name, value).length > 0))
-    if (ownerOf(field.element) === owner)
-      addTo(fields, `${field.element.name} ${field.attribute} ${field.name}`, field);
+  for (const field of fieldsOf(owner, (name, value) => name !== '' || secretParts(name, value).length > 0))
+    if (ownerOf(field.element) === owner) addTo(fields, keyOf(field), field);
   return fields;
 }
 
-/** The only stored field, or the one that is shown like this. Equal ones are matched by ID, or else in order. */
+/** For a pair: its name, the kind of its set, and the operation that it belongs to. */
+function keyOf({ element, attribute, name }: Field): string {
+  if (name !== '') return JSON.stringify([name, element.parent?.name, element.parent?.parent?.get('name')]);
+  return attribute === 'comment' ? attribute : `${element.name} ${attribute}`;
+}
+
+/** Several stored values are told apart by ID, or else by their visible text and scope, or else by their order. */
 function originalOf(field: Field, drafted: readonly Field[], stored: readonly Field[]): Field | undefined {
-  if (stored.length === 1) return stored[0];
-  const isAlike = ({ name, value }: Field) => withMaskedParts(name, value) === withMaskedParts(name, field.value);
+  const agree = (fields: readonly Field[]): boolean => new Set(fields.map(({ value }) => value)).size === 1;
+  if (agree(stored)) return stored[0];
+  for (const idOf of [({ element }: Field) => element.id, ({ element }: Field) => element.parent?.id]) {
+    const named = stored.filter((other) => idOf(other) === idOf(field));
+    if (agree(named)) return named[0];
+  }
+  const visibleText = ({ name, value }: Field): string => (field.value === HIDDEN ? '' : withMaskedParts(name, value));
+  const tests = [visibleText, scopeOf].map((trait) => (other: Field) => trait(other) === trait(field));
+  const unedited = tests.filter((test) => stored.some(test));
+  const isAlike = (other: Field): boolean => unedited.every((test) => test(other));
   const [before, after] = [stored.filter(isAlike), drafted.filter(isAlike)];
-  const named = before.filter(({ element }) => element.id === field.element.id);
-  if (named.length === 1) return named[0];
-  return before.length === after.length ? before[after.indexOf(field)] : undefined;
+  if (agree(before)) return before[0];
+  return unedited.length === tests.length && before.length === after.length ? before[after.indexOf(field)] : undefined;
+}
+
+/** Where a pair applies: the score and rule of its set, and its operation or alert recipient. */
+function scopeOf({ element: { parent: set }, name }: Field): string {
+  if (name === '' || !set) return '';
+  const rule = [...(set.child('rule')?.walk() ?? [])].map((part) =>
+    part
+      .attributes()
+      .filter(([attribute, value]) => attribute !== 'id' && attribute !== 'score' && value !== 'and')
+      .sort(),
+  );
+  const holder = ['interval', 'role', 'value'].map((each) => withMaskedParts('', set.parent?.get(each) ?? ''));
+  return JSON.stringify([set.get('score'), rule, holder]);
 }
 
 /** The object that an attribute is of. */
@@ -85,26 +99,4 @@ export function ownerOf(pair: Element): Element {
   while (owner.parent && !MEMBERS.has(owner.name) && owner.parent.parent?.name !== 'configuration')
     owner = owner.parent;
   return owner;
-}
-
-type StoredPairs = ReadonlyMap<string, readonly Element[]>;
-
-/** The name of a pair, the kind of its set, and the operation that it belongs to. */
-const keyOf = (pair: Element): string =>
-  JSON.stringify([pair.get('name'), pair.parent?.name, pair.parent?.parent?.get('name')]);
-
-function pairsOf(stored: Element): StoredPairs {
-  const pairs = new Map<string, Element[]>();
-  for (const pair of stored.walk()) {
-    if (pair.name === 'nvpair' && pair.has('value')) addTo(pairs, keyOf(pair), pair);
-  }
-  return pairs;
-}
-
-/** The value that the stored pairs of the same key agree on; otherwise that of the set with the same id. */
-function storedValue(same: readonly Element[], pair: Element): string | undefined {
-  const values = new Set(same.map((other) => other.get('value')));
-  if (values.size === 1) return same[0]?.get('value');
-  const place = pair.parent?.id;
-  return place === undefined ? undefined : same.find((other) => other.parent?.id === place)?.get('value');
 }

@@ -1,0 +1,42 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { bench } from '../../../shell/harness.js';
+
+const on = (node: string, pair: string): string => `params rule #uname eq ${node} ${pair}`;
+const primitive = (...sets: string[]): string => `primitive d Dummy ${sets.join(' ')}`;
+
+/** The edited text is loaded with masks for its secrets (S1, S2), and must get exactly those back. */
+const CASES: Record<string, [stored: string, edited?: string]> = {
+  'a node with the name of a resource': [
+    'node 9: d attributes token=S1\nprimitive d Dummy params token=S2',
+    'node d attributes token=S1',
+  ],
+  'a group and its member': ['primitive d Dummy params token=S1\ngroup dg d params token=S2'],
+  'two recipients': ['alert al /bin/true to { a attributes token=S1 } to { b attributes token=S2 }'],
+  'a secret for each node': [primitive(on('a', 'token=S1'), on('b', 'token=S2'))],
+  'sets that look the same': [primitive('params o="pass=S1"', 'params o="pass=S2"')],
+  'reordered sets': [
+    primitive(on('a', 'o="pass=S1"'), on('b', 'o="pass=S2"')),
+    primitive(on('b', 'o="pass=S2"'), on('a', 'o="pass=S1"')),
+  ],
+  'a deleted set': [primitive(on('a', 'token=S1'), on('b', 'token=S2')), primitive(on('b', 'token=S2'))],
+};
+
+for (const [title, [stored, edited = stored]] of Object.entries(CASES)) {
+  t.test(`masks keep their own secrets: ${title}`, async (t) => {
+    const directory = t.testdir();
+    const { run, output } = bench(directory);
+    const file = join(directory, 'text.crm');
+    const savedAfter = async (text: string): Promise<string> => {
+      writeFileSync(file, text);
+      await run(`load update ${file}`, `save ${file}.saved`);
+      return readFileSync(`${file}.saved`, 'utf8');
+    };
+    await run('configure');
+    t.match(await savedAfter(stored), /S2/);
+    const restored = await savedAfter(edited.replace(/S\d/g, '******'));
+    t.notMatch(output(), /is hidden/);
+    t.equal(restored, await savedAfter(edited));
+  });
+}
