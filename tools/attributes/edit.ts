@@ -88,7 +88,8 @@ async function readOwner(client: CibClient, place: AttributeLocation): Promise<E
 }
 
 /**
- * Delete an attribute. If several match, they are listed and nothing is deleted, which is no error.
+ * Delete an attribute. Of several matches, those under a rule stay. If that leaves several, they are listed and
+ * nothing is deleted, which is no error.
  * @throws CibError `ENXIO` if there is none, and those of the request
  */
 export async function deleteAttribute(
@@ -99,7 +100,8 @@ export async function deleteAttribute(
 ): Promise<void> {
   let { id } = selection;
   if (id === undefined) {
-    const found = await findAttributes(client, place, selection);
+    const matches = await findAttributes(client, place, selection);
+    const found = matches.length > 1 ? withoutScheduled(await readOwner(client, place), matches) : matches;
     if (found.length > 1) return noteMatches(found, selection, log);
     id = found[0]?.id;
   }

@@ -3,8 +3,9 @@ import { topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
+import { withoutScheduled } from '../../configuration/settings/assign.js';
 import type { ResourceJob } from '../job.js';
-import { changeElement } from './element.js';
+import { changeElement, findConfigured } from './element.js';
 import { endingHolds } from './holds.js';
 import { search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
@@ -21,7 +22,7 @@ export async function deleteCommand(job: ResourceJob): Promise<undefined> {
 
 /** Delete the attribute of the request. @throws CibError `ENXIO` if the last that should have it has it not */
 export async function deleteAttribute(
-  job: Pick<ResourceJob, 'client' | 'report' | 'request'>,
+  job: Pick<ResourceJob, 'client' | 'report' | 'request' | 'cib'>,
   resource: Resource,
 ): Promise<undefined> {
   const { client, report, request } = job;
@@ -31,16 +32,17 @@ export async function deleteAttribute(
   if (pairId === undefined && !force) await search(job, topResource(resource).id, { name });
   const targets = attribute.set === 'meta_attributes' ? await targetsOf(resource, change, 'delete') : [resource];
   let failure: CibError | undefined;
-  for (const target of targets) failure = await deleteOf(change, target);
+  for (const target of targets) failure = await deleteOf(change, target, job.cib);
   if (failure) throw failure;
 }
 
 /** @returns why it could not be deleted. @throws CibError `ENOTUNIQ` if there is more than one */
-async function deleteOf(change: AttributeChange, target: Resource): Promise<CibError | undefined> {
+async function deleteOf(change: AttributeChange, target: Resource, cib: Element): Promise<CibError | undefined> {
   const { client, report, attribute } = change;
   const { pairId, setId, name } = attribute;
   const id = withoutInstance(target.id);
-  const [found, ...others] = await search(change, id, attribute);
+  const matches = await search(change, id, attribute);
+  const [found, ...others] = matches.length > 1 ? withoutScheduled(findConfigured(cib, target), matches) : matches;
   if (others.length > 0) throw new CibError('ENOTUNIQ');
   if (!found) return new CibError('ENXIO');
   const input = new Element('nvpair', { id: pairId ?? found.id ?? '', name });
