@@ -12,6 +12,12 @@ const MARK = /^(.+)\.held-for-([a-z]+-\d+)-was-([A-Za-z]+)$/;
 /** Earlier releases added a set of their own, which had a pair with this id. */
 const LEGACY_ID = /^(.+-(?:restart|stop-before-removal)(?:-\d+)?)-target-role(?:-\d+)?$/;
 
+/** The score of a hold on one node: -INFINITY in a spelling that no other command writes, so that a later ban stays. */
+export const HELD_SCORE = '-1000000';
+
+export const isHoldingBan = (constraint: Element | undefined): boolean =>
+  constraint?.id?.startsWith('cli-ban-') === true && constraint.some((part) => part.get('score') === HELD_SCORE);
+
 /** Whether XML text may contain a hold. */
 export const mentionsHold = (text: string): boolean => /\.held-for-|-stop-before-removal/.test(text);
 
@@ -80,4 +86,10 @@ export function withoutHolds(cib: Element, isChosen: (pair: Element) => boolean,
 export function withoutEndedHolds(before: Element, after: Element): Element {
   const remaining = new Set(holdsIn(after).map(({ id }) => id));
   return withoutHolds(before, ({ id }) => !remaining.has(id));
+}
+
+/** A copy without the holds that have ended since it was made. If they were restored, no command would release them. */
+export function withoutStaleHolds(copy: Element, current: Element): Element {
+  const inForce = new Set(holdsIn(current).map(tokenOf));
+  return withoutHolds(copy, (pair) => isHeld(pair) && !inForce.has(tokenOf(pair)));
 }

@@ -1,3 +1,4 @@
+import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { forced } from '../../../daemon/clients/cib/forced.js';
@@ -108,14 +109,15 @@ async function commitShadow(
 
 async function replace(session: Session, shadow: Shadow, client: CibClient, words: CommitWords): Promise<Committed> {
   const { base: current } = await Workspace.open(client);
-  const overwritten = isInteractive(session, words) ? overwrittenBy(shadow.cib, shadow.base?.cib, current) : [];
+  const cib = withoutStaleHolds(shadow.cib, current);
+  const overwritten = isInteractive(session, words) ? overwrittenBy(cib, shadow.base?.cib, current) : [];
   if (overwritten.length > 0) {
     session.narrate(`This replaces the configuration and overwrites ${overwritten.join(', ')}.\n`);
     const isRequested = words.mode === 'replace' || !shadow.base;
     if (!isRequested && !(await session.ask('Do you want to overwrite these newer changes?'))) throw cancelled();
   }
   const reviewer = await reviewerFor(session, { force: words.force, test: words.test, logsImpact: true });
-  if (shadow.cib.child('configuration')) await new Review(client, reviewer).run(replacing(current, shadow.cib));
+  if (cib.child('configuration')) await new Review(client, reviewer).run(replacing(current, cib));
   return commitByReplace(shadow, client, { ...words, removal: reviewer.removal });
 }
 

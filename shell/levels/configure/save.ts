@@ -1,6 +1,8 @@
 import { statSync } from 'node:fs';
+import { isHeld, withoutHolds } from '../../../cib/merge/holds.js';
 import { fromFileError } from '../../../cib/result/error.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { text as textShape } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
@@ -31,7 +33,7 @@ export const SAVE = command({
     },
   },
   async run({ selectors, file }, session) {
-    const workspace = await session.workspace();
+    const workspace = unheld(await session.workspace());
     const xml = selectors[0] === 'xml';
     const text = xml
       ? (await import('./xml.js')).xmlOf(workspace, selectors.slice(1))
@@ -51,6 +53,14 @@ export const SAVE = command({
   },
   output: textShape('The file contents'),
 });
+
+/** In a file, the temporary stop of a restart or removal would become permanent. */
+function unheld(workspace: Workspace): Workspace {
+  const cib = withoutHolds(workspace.cib, isHeld);
+  if (cib === workspace.cib) return workspace;
+  if (!workspace.isChanged) return new Workspace(cib);
+  return Workspace.resumed(withoutHolds(workspace.base, isHeld), cib, [...workspace.changed]);
+}
 
 /** Only the prompt asks: a script that runs on a terminal must not stop for a question. */
 async function mayWrite(session: Session, file: string): Promise<boolean> {

@@ -1,3 +1,4 @@
+import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -61,14 +62,15 @@ export async function commitByReplace(shadow: Shadow, client: CibClient, request
   const isUsable = !shadow.damage && shadow.cib.child('configuration') !== undefined;
   const branch = isUsable ? await Branch.open(shadow, client) : undefined;
   const { base: current } = await Workspace.open(client);
+  const cib = withoutStaleHolds(shadow.cib, current);
   const replacement: Request = {
     operation: 'replace',
     section: whole ? undefined : 'configuration',
-    input: whole ? shadow.cib : shadow.cib.child('configuration'),
+    input: whole ? cib : cib.child('configuration'),
     confirmWithin,
     note: { ...request.note, shadow: shadow.store.name },
   };
-  const edits = replacing(current, shadow.cib);
+  const edits = replacing(current, cib);
   // A whole CIB brings its own status, and its version would be outdated after a stop.
   const version =
     isUsable && !whole && (await needsStop(client, edits, request.removal))
@@ -76,7 +78,7 @@ export async function commitByReplace(shadow: Shadow, client: CibClient, request
       : (await client.call(replacement)).version;
   const revision = !version || String(version.epoch) === current.get('epoch') ? undefined : revisionOf(version);
   const warnings = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];
-  const overwritten = overwrittenBy(shadow.cib, branch?.base.cib, current);
+  const overwritten = overwrittenBy(cib, branch?.base.cib, current);
   if (overwritten.length > 0) {
     warnings.push(`overwrote ${branch ? 'newer changes to' : "the cluster's version of"} ${overwritten.join(', ')}`);
     if (client.backend === 'live') warnings.push(`to revert this commit: crm cib undo ${revision}`);

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { holdsIn, withoutStaleHolds } from '../../../cib/merge/holds.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -128,15 +129,20 @@ function readCib(file: string): Element {
 const OLD = 103;
 
 /** @param scope the part that is replaced, if not all */
-export function replace(context: PcsContext, file: string, scope: string | undefined): Promise<void> {
-  const push = (on: PcsContext): Promise<void> => replaceNow(on, file, scope);
+export async function replace(context: PcsContext, file: string, scope: string | undefined): Promise<void> {
+  const cib = readCib(file);
+  const hasHolds = holdsIn(cib).length > 0;
+  const source = hasHolds
+    ? ['--xml-text', serialize(withoutStaleHolds(cib, await queryCib(context)))]
+    : ['--xml-file', file];
+  const push = (on: PcsContext): Promise<void> => replaceNow(on, source, scope);
   // A whole CIB brings its own status, and its version would be outdated after a stop.
   return scope === 'configuration' || scope === 'resources' ? pushInOrder(context, push) : push(context);
 }
 
-async function replaceNow(context: PcsContext, file: string, scope: string | undefined): Promise<void> {
+async function replaceNow(context: PcsContext, source: readonly string[], scope: string | undefined): Promise<void> {
   const part = scope === undefined ? [] : [`--scope=${scope}`];
-  const { status, output, complaints } = await runTool(context, 'cibadmin', ['--replace', '--xml-file', file, ...part]);
+  const { status, output, complaints } = await runTool(context, 'cibadmin', ['--replace', ...source, ...part]);
   if (status === 0) return;
   if (status === OLD) {
     throw new Refused(

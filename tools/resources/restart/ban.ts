@@ -1,16 +1,12 @@
 /** Stops the instances of a clone or bundle on one node, by a ban that `crm resource clear` also removes. */
+import { HELD_SCORE, isHoldingBan } from '../../../cib/merge/holds.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
 import type { HoldMethod } from '../../configuration/live/hold.js';
 import { banIds, constraintFor, locationsIn, type Preference } from '../locations/constrain.js';
 
-/** -INFINITY in a spelling that no other command writes, so that a later ban changes the constraint and stays. */
-const HELD_SCORE = '-1000000';
-
 export function byBan(ban: Preference): HoldMethod {
   const ids = banIds(ban.resource, ban.node);
   const banIn = (cib: Element): Element | undefined => locationsIn(cib).find(({ id }) => id === ids.constraint);
-  const isTemporary = (constraint: Element | undefined): boolean =>
-    constraint?.some((part) => part.get('score') === HELD_SCORE) === true;
   const withBan = (cib: Element, constraint: Element | undefined): Element => {
     const copy = cib.clone();
     const [old, section] = [banIn(copy), copy.child('configuration')?.child('constraints')];
@@ -22,11 +18,11 @@ export function byBan(ban: Preference): HoldMethod {
   let replaced: Element | undefined;
   return {
     add(cib) {
-      replaced = isTemporary(banIn(cib)) ? undefined : banIn(cib);
+      replaced = isHoldingBan(banIn(cib)) ? undefined : banIn(cib);
       return withBan(cib, constraintFor(cib, ban, ids, HELD_SCORE));
     },
     isInForce: (cib) => banIn(cib) !== undefined,
-    remove: (cib) => (isTemporary(banIn(cib)) ? withBan(cib, replaced) : cib),
+    remove: (cib) => (isHoldingBan(banIn(cib)) ? withBan(cib, replaced) : cib),
     remedy: () => `crm resource clear ${ban.resource}`,
   };
 }

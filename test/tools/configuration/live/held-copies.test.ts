@@ -1,0 +1,59 @@
+/** A copy of the configuration that was made during a restart does not stop the resources when it is restored. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { serialize } from '../../../../cib/xml/serialize.js';
+import { meta, primitive } from '../../../harness/cib.js';
+import { onlineCib, SteppedCluster } from '../../../harness/stepped-cluster.js';
+import { bench } from '../../../shell/harness.js';
+
+const directory = t.testdir();
+const file = join(directory, 'copy');
+const resources = primitive('a', meta('a', { 'target-role': 'Started' })) + primitive('b');
+
+async function restarted(whileHeld: (cluster: SteppedCluster) => Promise<unknown>): Promise<SteppedCluster> {
+  const cluster = new SteppedCluster(directory, onlineCib({ resources }));
+  let interruption: Promise<unknown> | undefined;
+  const step = async (): Promise<void> => {
+    if (cluster.configuration.includes('STOPPED')) interruption ??= whileHeld(cluster);
+    await interruption;
+  };
+  t.match(await cluster.run('crm resource restart a b', { step }), { status: 0 });
+  return cluster;
+}
+
+for (const [save, restore] of [
+  [`crm configure save ${file}`, `crm configure load update ${file}`],
+  [`crm configure save xml ${file}`, `crm configure load xml replace ${file}`],
+  [`pcs cluster cib ${file}`, `pcs cluster cib-push ${file} --config`],
+  [`pcs cluster cib ${file} scope=resources`, `pcs cluster cib-push ${file} scope=resources`],
+] as const) {
+  const cluster = await restarted((held) => held.run(save));
+  t.match(await cluster.run(restore), { status: 0 }, restore);
+  cluster.finish();
+  t.equal(cluster.running.size, 2, restore);
+}
+
+const pushed = await restarted(async (held) => {
+  await held.run(`pcs cluster cib ${file}`);
+  await held.run(`pcs cluster cib-push ${file} --config`);
+  t.match(held.configuration, /STOPPED/, 'a hold that is still in force stays');
+  await held.run(`pcs -f ${file} resource disable a`);
+});
+await pushed.run(`pcs cluster cib-push ${file} --config`);
+pushed.finish();
+t.match([...pushed.running].join(), /^b@n\d$/, 'a stop in the copy takes effect');
+
+for (const [name, mode] of [
+  ['restored', ''],
+  ['replaced', 'replace'],
+]) {
+  const crm = (line: string) => bench(directory, { env: { CIB_file: file, CIB_shadow_dir: directory } }).run(line);
+  const { root } = await restarted(async (held) => {
+    writeFileSync(file, serialize(held.root));
+    t.ok(await crm(`cib new ${name}`));
+  });
+  writeFileSync(file, serialize(root));
+  t.ok(await crm(`cib commit ${name} ${mode}`));
+  t.notMatch(readFileSync(file, 'utf8'), /STOPPED/, `a shadow copy is ${name}`);
+}
