@@ -5,6 +5,8 @@ export interface Sections {
   readonly nodes?: string;
   readonly resources?: string;
   readonly constraints?: string;
+  /** The `rsc_defaults` and `op_defaults` elements. */
+  readonly defaults?: string;
   readonly acls?: string;
   readonly status?: string;
 }
@@ -15,12 +17,13 @@ export const cibWith = ({
   nodes = '',
   resources = '',
   constraints = '',
+  defaults = '',
   acls,
   status = '',
 }: Sections): string =>
   `<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0"><configuration>
     <crm_config>${crm_config}</crm_config><nodes>${nodes}</nodes><resources>${resources}</resources>
-    <constraints>${constraints}</constraints>${acls === undefined ? '' : `<acls>${acls}</acls>`}</configuration><status>${status}</status></cib>`;
+    <constraints>${constraints}</constraints>${defaults}${acls === undefined ? '' : `<acls>${acls}</acls>`}</configuration><status>${status}</status></cib>`;
 
 /** A primitive that needs no agent. */
 export const primitive = (id: string, inside = '', attributes = ''): string =>

@@ -3,6 +3,7 @@ import { type Version, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { MASTER, PROPERTY } from '../../../tools/configuration/kinds.js';
 import type { DraftObject } from '../../../tools/configuration/objects.js';
+import { isOptions } from '../../../tools/configuration/precedence.js';
 import type { ConfigurationEditor } from '../../../tools/configuration/workspace/configuration.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { type Grammar, optional } from '../../grammar/argument.js';
@@ -93,9 +94,10 @@ const asClone = (words: readonly string[]): string =>
 
 async function putDraft(typed: DraftObject, session: Session): Promise<undefined> {
   const workspace = await session.workspace();
-  const [{ create }, { modernized }] = await Promise.all([
+  const [{ create }, { modernized }, { overridesOfSet }] = await Promise.all([
     import('../../../tools/configuration/workspace/put.js'),
     import('../../../tools/configuration/workspace/modern.js'),
+    import('../../../tools/configuration/settings/overrides.js'),
   ]);
   const drafts = modernized(typed, workspace.cib.get('validate-with'), (text) => {
     if (!session.options.regression) session.say('warning', text);
@@ -106,7 +108,14 @@ async function putDraft(typed: DraftObject, session: Session): Promise<undefined
   for (const draft of drafts) await checkSupport(draft, workspace);
   const cleared = await overridden(typed, session, workspace);
   const createAll = (editor: ConfigurationEditor) =>
-    drafts.map((draft) => create(editor, draft, (remark) => session.say('info', remark)));
+    drafts.map((draft) => {
+      const pairs = isOptions(draft.kind) ? draft.element.elements('nvpair') : [];
+      const id = create(editor, draft, (remark) => session.say('info', remark));
+      const set = pairs.length > 0 ? editor.findAs(draft.kind, id)?.element : undefined;
+      const values = pairs.map((pair) => [pair.get('name') ?? '', pair.get('value') ?? ''] as const);
+      for (const text of set ? overridesOfSet(set, values) : []) session.say('warning', text);
+      return id;
+    });
   if (cleared.length === 0) workspace.editInPlace(createAll);
   else workspace.edit((editor) => [...clearRedundant(editor, cleared), ...createAll(editor)]);
   return undefined;

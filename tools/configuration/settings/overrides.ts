@@ -1,5 +1,7 @@
 /** Finds what keeps a value that a command has set from being the effective one, now or while a rule applies. */
+
 import { canonicalValue, restoresDefault } from '../../../cib/merge/equivalence.js';
+import { isHoldingBan, TARGET_ROLE } from '../../../cib/merge/holds.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -7,7 +9,8 @@ import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { findElements } from '../../../daemon/clients/cib/find.js';
 import { RESOURCES } from '../elements.js';
-import { ancestorNamed, type Definition, hasRule, reachableDefinitions } from './precedence.js';
+import { topmost } from '../objects.js';
+import { ancestorNamed, type Definition, hasRule, rankedSets, reachableDefinitions } from './precedence.js';
 
 const META = 'meta_attributes';
 
@@ -44,7 +47,34 @@ export function overridesOf(setting: Setting): string[] {
         .filter(disagrees)
         .map((each) => overrideText(member, name, each)),
     ),
+    ...(isMeta && name === TARGET_ROLE && value?.toLowerCase() !== 'stopped' ? restartBans(owner) : []),
   ];
+}
+
+/** The same for values in a set that the user chose. Its rule is intended, so only stronger sets count. */
+export function overridesOfSet(set: Element, values: Iterable<readonly [name: string, value: string]>): string[] {
+  const [owner, kind] = [set.parent as Element, set.name];
+  const ranked = rankedSets(owner, kind);
+  const stronger = ranked.slice(0, ranked.indexOf(set));
+  return [...values].flatMap(([name, value]) => {
+    if (value === '') return [];
+    return reachableDefinitions(owner, kind, name, stronger)
+      .filter(({ pair }) => !agrees({ owner, kind, name, value }, pair))
+      .map((each) => overrideText(owner, name, each));
+  });
+}
+
+/** A restart on one node holds a clone or bundle by a ban, which target-role does not end. */
+function restartBans(resource: Element): string[] {
+  const { id, name } = topmost(resource);
+  if (name === 'primitive' || name === 'group') return [];
+  const locations = ancestorNamed(resource, 'configuration')?.child('constraints')?.elements('rsc_location') ?? [];
+  return locations
+    .filter((ban) => ban.get('rsc') === id && isHoldingBan(ban))
+    .map((ban) => {
+      const node = ban.get('node') ?? ban.child('rule')?.child('expression')?.get('value');
+      return `${id} is banned from ${node} by an unfinished restart (\`crm_resource --clear -r ${id} -N ${node}\` removes the ban)`;
+    });
 }
 
 /** The same, with the status: a transient node attribute overrides a permanent one. */

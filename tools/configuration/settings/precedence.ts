@@ -39,8 +39,13 @@ export const nameOfPair = (entry: Element): string | undefined =>
   entry.get('name') ?? resolveReference(entry, {})?.get('name');
 
 /** The first definition whose rule applies is the effective one. */
-export const definitionsOf = (owner: Element, kind: string, name: string): Definition[] =>
-  rankedSets(owner, kind).flatMap((set) =>
+export const definitionsOf = (
+  owner: Element,
+  kind: string,
+  name: string,
+  sets = rankedSets(owner, kind),
+): Definition[] =>
+  sets.flatMap((set) =>
     set.elements('nvpair').flatMap((entry) => {
       const pair = resolveReference(entry, {});
       if (nameOfPair(entry) !== name || !pair?.has('value')) return [];
@@ -49,7 +54,7 @@ export const definitionsOf = (owner: Element, kind: string, name: string): Defin
   );
 
 /** The definitions that can take effect: up to the first without a rule. */
-export function reachableDefinitions(owner: Element, kind: string, name: string): Definition[] {
-  const all = definitionsOf(owner, kind, name);
+export function reachableDefinitions(owner: Element, kind: string, name: string, sets?: Element[]): Definition[] {
+  const all = definitionsOf(owner, kind, name, sets);
   return all.slice(0, all.findIndex(({ set }) => !hasRule(set)) + 1 || undefined);
 }

@@ -1,7 +1,9 @@
 import { Element } from '../../../cib/xml/element.js';
+import { overridesOfSet } from '../../configuration/settings/overrides.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement } from '../editing/elements.js';
 import { cleaned, freeId, setValue, shortLabel } from '../editing/nvset.js';
+import { warnOfOverrides } from '../editing/overrides.js';
 import { checkMeta } from '../resource/meta.js';
 import { type Allowed, checkRule } from '../rules/check.js';
 import { appendRule } from '../rules/make.js';
@@ -86,6 +88,7 @@ export async function createSet(
     for (const [name, value] of options) if (value !== '') set.set(name, value);
     if (rule) appendRule(editor, set, rule);
     for (const [name, value] of values) setValue(editor, set, name, value, shortLabel(name));
+    for (const text of overridesOfSet(set, values)) reports.warning(text);
     return [set.id ?? ''];
   });
   warn(context);
@@ -135,6 +138,7 @@ export async function updateSet(context: PcsContext, defaults: Defaults, id: str
     if (!set) return [];
     checkValues(context, defaults, values, aboutAgents(set.child('rule')));
     for (const [name, value] of values) setValue(editor, set, name, value, shortLabel(name));
+    for (const text of overridesOfSet(set, values)) context.reports.warning(text);
     return [id];
   });
   warn(context);
@@ -163,4 +167,6 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
     return [set.id ?? ''];
   });
   await context.commit(workspace);
+  const element = workspace.cib.child('configuration')?.child(defaults.section);
+  await warnOfOverrides(context, [{ element }], 'meta_attributes', values);
 }

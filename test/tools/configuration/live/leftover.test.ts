@@ -1,8 +1,10 @@
 /** The usual commands work on the hold of a killed command. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
+import { primitive } from '../../../harness/cib.js';
 import { repository } from '../../../harness/repository.js';
 import { onlineCib, SteppedCluster } from '../../../harness/stepped-cluster.js';
 
@@ -56,4 +58,24 @@ t.test('a tool that knows nothing of holds finds one pair, and its value stays',
     await cluster.run('crm resource restart b', { step });
     t.equal(cluster.configuration, wanted, value);
   }
+});
+
+t.test('after a killed restart on one node, a start names the command that removes the ban', async (t) => {
+  const cluster = new SteppedCluster(directory, onlineCib({ resources: `<clone id="c">${primitive('p')}</clone>` }));
+  const step = async (): Promise<void> => {
+    if (cluster.actions.length > 0) throw new CibError('ENOTCONN');
+  };
+  await cluster.run('crm_resource --restart -r c -N n1', { step });
+  for (const line of [
+    'crm resource start c',
+    'pcs resource enable p',
+    'crm_resource -r c -m -p target-role -v Started',
+  ]) {
+    t.match(await cluster.run(line), { status: 0, output: /`crm_resource --clear -r c -N n1`/ }, line);
+  }
+  await cluster.run('crm_resource --clear -r c -N n1');
+  cluster.finish();
+  t.equal(cluster.running.size, 2);
+  await cluster.run('crm_resource --ban -r c -N n1');
+  t.notMatch((await cluster.run('crm resource start c')).output, /restart/, "an administrator's ban is no hold");
 });
