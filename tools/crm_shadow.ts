@@ -32,7 +32,7 @@ interface Value {
   readonly content?: string;
   /** Lines of the difference to the cluster's CIB, for people. */
   readonly diff?: readonly string[];
-  /** The same as a patchset, for programs. */
+  /** The same as a patchset that programs can apply, so its secrets are not masked. */
   readonly patchset?: string;
   /** Remarks for people only. */
   readonly notes?: readonly string[];
@@ -334,14 +334,12 @@ function edit(run: Run): CommandResult<Value> {
 
 async function showDiff(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
-  const patch: Patchset = maskedPatch(
-    diff(await run.real(query), await run.read()),
-    configuredSecrets(run.context.env),
-  );
+  const patch: Patchset = diff(await run.real(query), await run.read());
   if (patch.changes.length === 0) return { value: { shows: 'diff', instance: run.instance } };
   const patchset = serializePretty(writePatchset(patch));
+  const lines = describePatchset(maskedPatch(patch, configuredSecrets(run.context.env)));
   // Like diff(1): an exit status other than 0 tells that there is a difference.
-  return { value: { shows: 'diff', instance: run.instance, diff: describePatchset(patch), patchset }, exit: 'ERROR' };
+  return { value: { shows: 'diff', instance: run.instance, diff: lines, patchset }, exit: 'ERROR' };
 }
 
 const RUNNERS: Record<ShadowCommand, (run: Run) => CommandResult<Value> | Promise<CommandResult<Value>>> = {

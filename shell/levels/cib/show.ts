@@ -1,4 +1,3 @@
-import { maskedCopy } from '../../../cib/options/secrets.js';
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -29,9 +28,10 @@ export const SHOW = command({
   async run({ xml, revision }, session): Promise<{ value: string | Described }> {
     const cib = revision === undefined ? await currentOf(session) : await pastOf(session, revision);
     const secret = await secretNames(session);
-    const text = () => (xml ? serializePretty(maskedCopy(cib, secret)) : showAll(cib, secret));
+    // The XML is not masked: cibadmin would store the masks.
+    const text = () => (xml ? serializePretty(cib) : showAll(cib, secret));
     if (!session.answer) return { value: text() };
-    if (xml) return { value: describedCib(maskedCopy(cib, secret), text()) };
+    if (xml) return { value: describedCib(cib, text()) };
     const printer = new ConfigurationPrinter(cib, secret);
     return { value: described(printer, printer.sorted(), secret) };
   },

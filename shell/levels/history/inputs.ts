@@ -29,11 +29,11 @@ async function inputOf(session: Session, which: string): Promise<string> {
 }
 
 /** The configuration or status of a transition, as text. */
-async function rendered(session: Session, which: string, status: boolean): Promise<string> {
+async function rendered(session: Session, which: string, status: boolean, secret?: RegExp): Promise<string> {
   const input = await inputOf(session, which);
   if (!status) {
     const { showAll } = await import('../../syntax/printer.js');
-    return showAll(parseDocument(input), await secretNames(session));
+    return showAll(parseDocument(input), secret);
   }
   return onCib(session, input, async (cib) => {
     const { output, status, complaints } = await runTool(session, 'crm_mon', ['-1'], { cib });
@@ -47,9 +47,8 @@ async function describedInput(session: Session, which: string, status: boolean):
   const input = await inputOf(session, which);
   if (!status) {
     const { ConfigurationPrinter } = await import('../../syntax/printer.js');
-    const secret = await secretNames(session);
-    const printer = new ConfigurationPrinter(parseDocument(input), secret);
-    return described(printer, printer.sorted(), secret);
+    const printer = new ConfigurationPrinter(parseDocument(input));
+    return described(printer, printer.sorted());
   }
   return onCib(
     session,
@@ -107,9 +106,10 @@ const comparing = (name: 'diff' | 'wdiff', program: string, args: (a: string, b:
     grammar: sequence({ one: word(PE), other: word(PE), status: statusToo }),
     skill: 'administrator',
     async run({ one, other, status }, session) {
+      const secret = await secretNames(session);
       // In turn, since the first may collect the logs from all nodes.
       const texts: string[] = [];
-      for (const which of [one, other]) texts.push(await rendered(session, which, status.has('status')));
+      for (const which of [one, other]) texts.push(await rendered(session, which, status.has('status'), secret));
       const directory = mkdtempSync(join(tmpdir(), 'crm-diff-'));
       try {
         const files = texts.map((text, at) => {

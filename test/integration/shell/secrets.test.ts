@@ -42,13 +42,7 @@ alert snmp /bin/true attributes trap_community=hunter35 trap_options="-A hunter3
 const COMMANDS = [
   ...['configure show', 'configure show xml', 'configure blame a', 'cib log 100', 'cib log a', 'cib status s'],
   ...['-c s cib diff', 'cib commit s', 'history incidents', 'history why a', 'cib diff $FIRST', 'resource why a'],
-  ...[
-    'cib show',
-    'cib show xml',
-    'history show live',
-    'configure apply $T/changed.crm --plan',
-    'snapshot - configured',
-  ],
+  ...['cib show', 'configure apply $T/changed.crm --plan', 'snapshot - configured'],
 ];
 
 t.test('no output has a password', async (t) => {
@@ -67,13 +61,21 @@ t.test('no output has a password', async (t) => {
     t.match(output, /\ba\b/, `${command} names the resource`);
     t.notMatch(output, PASSWORD, command);
   }
-  for (const command of [
-    'crm configure blame b',
-    'CIB_shadow=s crm_shadow --diff || true; CIB_shadow=s crm_shadow --diff --output-as=xml || true',
-  ]) {
+  for (const command of ['crm configure blame b', 'CIB_shadow=s crm_shadow --diff || true']) {
     const { output } = await sh(command);
     t.match(output, '******', command);
     t.notMatch(output, PASSWORD, command);
+  }
+  for (const command of [
+    'crm cib show xml',
+    'crm -o xml cib show xml',
+    'crm history show live',
+    'crm -o xml history show live',
+    'CIB_shadow=s crm_shadow --diff --output-as=xml || true',
+  ]) {
+    const { output } = await sh(command);
+    t.match(output, PASSWORD, `${command} can be restored`);
+    t.notMatch(output, '******', command);
   }
   t.match(await sh('crm report -S -Q -d $T/report'), { status: 0 });
   const report = readdirSync(join(directory, 'report'), { recursive: true }).map(
