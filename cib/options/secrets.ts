@@ -24,9 +24,12 @@ export interface SecretPart {
 }
 
 const MAY_HAVE_PARTS = /[=:\s]/;
-/** `name=`, `name: `, `"name":` and `--name `. */
-const LABEL = /(?<![\w.-])(?:([\w.-]+)(?:[ \t]+=[ \t]*|=|["']:[ \t]*|:[ \t]+)|(--[\w-]+)[ \t]+(?!-))/g;
-const CREDENTIALS = /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)|(\bBearer +)([^\s"']+)/g;
+/** `name=`, `name: `, `"name":` and `--name `. After `name= `, a further assignment or option is not the value. */
+const LABEL =
+  /(?<![\w.-])(?:([\w.-]+)(?:[ \t]+=[ \t]*|=(?:[ \t]+(?![\s-]|[\w.-]+=[^\s=,;]))?|["']:[ \t]*|:[ \t]+)|(--[\w-]+)[ \t]+(?!-))/g;
+/** A URL's password may contain `/`, unless it reads as a port and a path. */
+const CREDENTIALS =
+  /(:\/\/(?!\[)[^\s/:@]*:)([^\s/]+|(?!\d+[/?,;])[^\s@]{1,256}(?:@[^\s/]*)?)(?=@)|(\bBearer +)([^\s"']+)/g;
 /** Net-SNMP's options for the community and the passphrases, in parameters such as `trap_options`. */
 const SNMP_OPTION = /(?<!\S)(-[cAX])[ \t]*/g;
 const SNMP_PARAMETER = /(?:trap|snmp)_options$/;

@@ -30,6 +30,13 @@ const VALUES = [
   '# old password: «x»',
   '-v 3 -a SHA -A «x» -X "«a b»" -c«y»',
   'password= user=a',
+  'password=  user=a',
+  '-e PASSWORD= -e A=b',
+  'host= password=  «x» port=1',
+  'user=a,password= «eA==»,ro',
+  'db://me:«a/b»@db/x@y',
+  'db://me:«/a/b@c»@db:1/x',
+  'http://[::1]:80/a@b db://a:1,b:2/x?user=a@b',
   'secret1:1;secret2:2',
 ];
 

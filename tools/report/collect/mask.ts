@@ -36,9 +36,16 @@ function maskedMarkup(markup: string, secret: RegExp): string {
   return masked.children[0] ? serialize(masked.children[0]) : openTag(masked);
 }
 
-/** Matches these secrets as plain text, XML and JSON have them. */
+/** Matches these secrets as plain text, crm syntax, XML and JSON have them. */
 function patternOf(secrets: readonly string[]): RegExp {
-  const forms = new Set(secrets.flatMap((text) => [text, escapeAttribute(text), JSON.stringify(text).slice(1, -1)]));
+  const forms = new Set(
+    secrets.flatMap((text) => [
+      text,
+      text.replaceAll('"', '\\"'),
+      escapeAttribute(text),
+      JSON.stringify(text).slice(1, -1),
+    ]),
+  );
   const sourceOf = (form: string): string => {
     const literal = form.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
     return form.length < MIN_DISTINCT_LENGTH ? `(?<!\\w)${literal}(?!\\w)` : literal;
@@ -79,10 +86,12 @@ export function maskFor(rules: readonly string[], cib: string, isAllRaw = false)
   const hideRaw = (text: string): string => (everywhere ? text.replace(everywhere, HIDDEN) : text);
   const hide = (text: string): string =>
     hideRaw(
-      text
-        .split(MARKUP)
-        .map((part, at) => (at % 2 === 1 ? maskedMarkup(part, secret) : hideInLines(part)))
-        .join(''),
+      hideInLines(
+        text
+          .split(MARKUP)
+          .map((part, at) => (at % 2 === 1 ? maskedMarkup(part, secret) : part))
+          .join(''),
+      ),
     );
   return {
     needed: found.length > 0,
