@@ -106,6 +106,8 @@ export class Session implements SetupContext {
   /** What the command line asks for, and the user's options. */
   options: ShellOptions;
   private client: Promise<CibClient> | undefined;
+  /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
+  readonly onCommit = new Map<string, () => void>();
   private space: Workspace | undefined;
   private lastConflict: StagedConflict | undefined;
   private following: Promise<unknown> = Promise.resolve();
@@ -317,6 +319,7 @@ export class Session implements SetupContext {
   }
 
   dropWorkspace(): void {
+    this.onCommit.clear();
     this.space = undefined;
     this.commitFailed = false;
   }

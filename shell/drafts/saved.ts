@@ -22,6 +22,8 @@ export interface SavedFile {
   readonly base: Element;
   /** That configuration with the file's edits as they were last staged. They may have been committed since. */
   readonly staged?: Element | undefined;
+  /** The session that staged them went on to commit, although it may have reverted some of them first. */
+  readonly hasCommitted?: boolean | undefined;
   /** Of the text as it was saved; absent once an edited version has been loaded. */
   readonly digest?: string | undefined;
 }
@@ -47,6 +49,16 @@ export async function rememberSaved(session: Session, file: string, saved: Saved
   recent.set(workspace, (recent.get(workspace) ?? new Map()).set(key, saved));
   const record = stateFile('saved', key, session.env);
   if (record === undefined) return;
+  writeRecord(session, record, file, { ...saved, hasCommitted: false });
+  if (!saved.staged) session.onCommit.delete(record);
+  else
+    session.onCommit.set(record, () => {
+      // Another session may have saved the file again.
+      if (readRecord(record)?.time === saved.time) writeRecord(session, record, file, { ...saved, hasCommitted: true });
+    });
+}
+
+function writeRecord(session: Session, record: string, file: string, saved: SavedFile): void {
   const { base, staged } = saved;
   const fields = { ...saved, format: STORE_FORMAT, base: serialize(base), staged: staged && serialize(staged) };
   try {
@@ -85,9 +97,9 @@ export async function findSaved(
 
 function readRecord(record: string | undefined): SavedFile | undefined {
   try {
-    const { format, time, base, staged, digest } = JSON.parse(readFileSync(record ?? '', 'utf8'));
+    const { format, time, base, staged, digest, hasCommitted } = JSON.parse(readFileSync(record ?? '', 'utf8'));
     if (format > STORE_FORMAT) return undefined;
-    return { time, digest, base: parseXml(base), staged: staged && parseXml(staged) };
+    return { time, digest, hasCommitted, base: parseXml(base), staged: staged && parseXml(staged) };
   } catch {
     // It is missing or damaged, so the revision is unknown.
     return undefined;

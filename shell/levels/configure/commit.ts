@@ -41,6 +41,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
     await tell(session, error);
     return false;
   }
+  for (const callback of session.onCommit.values()) callback();
   session.dropWorkspace();
   if (workspace.isResumed) await forgetDraft(session);
   if (version) sayDeadline(session, request);

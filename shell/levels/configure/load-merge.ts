@@ -60,14 +60,16 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<voi
 }
 
 /** Edits that were committed are part of the base, so that the file can be edited and loaded again. */
-async function baseOf(session: Session, { base, staged }: SavedFile, current: Element): Promise<Element> {
+async function baseOf(session: Session, { base, staged, hasCommitted }: SavedFile, current: Element): Promise<Element> {
   if (!staged) return base;
   const client = await session.cib();
   const wouldChange = async (edits: Edits, prefer: Party): Promise<boolean> =>
     changedObjects(current, (await new Reconciler(client, edits, { prefer }).merge(current)).cib).length > 0;
   // A commit is atomic: if any of the edits is in effect, the missing ones were reverted afterwards.
+  // Without a commit, that edit was made separately.
   const isCommitted =
-    !(await wouldChange({ base, cib: staged }, 'mine')) || (await wouldChange({ base: staged, cib: base }, 'theirs'));
+    !(await wouldChange({ base, cib: staged }, 'mine')) ||
+    (hasCommitted && (await wouldChange({ base: staged, cib: base }, 'theirs')));
   return isCommitted ? editable(base, staged) : base;
 }
 

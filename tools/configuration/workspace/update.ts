@@ -147,6 +147,9 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
     editor.detach(object.element);
   }
   for (const draft of drafts) release(editor, draft);
+  const former = drafts
+    .flatMap((draft) => (isOptions(draft.kind) && existingOf(editor, draft)) || [])
+    .sort((a, b) => positionOf(a.element) - positionOf(b.element));
   const changed: string[] = [];
   const errors: CibError[] = [];
   for (const draft of drafts.toSorted((a, b) => a.kind.rank - b.kind.rank)) {
@@ -158,11 +161,11 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
     }
   }
   throwAll(errors);
-  for (const kind of OPTION_KINDS)
-    putInOrder(
-      editor,
-      drafts.filter((draft) => draft.kind === kind),
-    );
+  for (const kind of OPTION_KINDS) {
+    const setsOf = (objects: readonly DraftObject[]): Element[] =>
+      objects.flatMap((each) => (each.kind === kind && existingOf(editor, each)?.element) || []);
+    putInOrder(editor, wantedOrder(setsOf(drafts), setsOf(former), update));
+  }
   for (const id of changed) editor.changed.delete(id);
   removeObjects(
     editor,
@@ -183,9 +186,25 @@ function isInPlace(editor: ConfigurationEditor, draft: PlacedDraft): boolean {
   return members.length === draft.element.elements(REFERENCE).length;
 }
 
-/** Option sets that compete get the order of their statements. */
-function putInOrder(editor: ConfigurationEditor, drafts: readonly DraftObject[]): void {
-  const sets = drafts.flatMap((draft) => existingOf(editor, draft)?.element ?? []);
+/**
+ * The order of the statements. Earlier versions saved option sets sorted by id, so a file's order may be
+ * unintended: a difference is reported, and an update that only adds keeps the order of the existing sets.
+ */
+function wantedOrder(stated: Element[], former: readonly Element[], { adding, remark }: Update): Element[] {
+  const existing = new Set(former);
+  const restated = stated.filter((set) => existing.has(set));
+  if (restated.every((set, at) => set === former[at]) || !areCompeting(former)) return stated;
+  const [was, is] = [former, restated].map((sets) => sets.map((set) => set.id ?? set.get('id-ref')).join(' '));
+  if (!adding) {
+    remark(`the order of the option sets changes from ${was} to ${is}, which can change the effective values`);
+    return stated;
+  }
+  remark(`the option sets ${was} keep their order; to reorder them, use \`edit\``);
+  let next = 0;
+  return stated.map((set) => (existing.has(set) ? (former[next++] as Element) : set));
+}
+
+function putInOrder(editor: ConfigurationEditor, sets: readonly Element[]): void {
   if (!areCompeting(sets)) return;
   const section = sets[0]?.parent as Element;
   const positions = sets.map(positionOf).sort((a, b) => a - b);

@@ -108,6 +108,19 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     has: /id="y".*id="x"/,
     says: /order of the sets: y x/,
   },
+  'an update from a sorted file keeps the order of defaults': {
+    given: ['rsc_defaults y: priority=2', 'rsc_defaults x: priority=1'],
+    file: ['rsc_defaults w: priority=0', 'rsc_defaults x: priority=1', 'rsc_defaults y: priority=3'],
+    has: /id="w".*id="y".*id="x"/,
+    says: /y x keep their order/,
+  },
+  'push reports a new order of defaults': {
+    given: ['rsc_defaults y: priority=2', 'rsc_defaults x: priority=1'],
+    file: ['rsc_defaults x: priority=1', 'rsc_defaults y: priority=3'],
+    run: ['load push FILE'],
+    has: /id="x".*id="y"/,
+    says: /from y x to x y/,
+  },
   'diff shows a changed secret': {
     given: ['primitive p lsb:x password=one'],
     run: ['commit', 'set p.password two', 'diff'],
@@ -200,6 +213,17 @@ t.test('a saved file reverts its edit, although another of its edits was reverte
   writeFileSync(file, text);
   t.ok(await run(`configure load update ${file}`));
   t.match(saved(), '10.0.0.1');
+});
+
+t.test('a discarded load can be repeated after one of its edits was made by hand', async (t) => {
+  const directory = t.testdir();
+  const [{ run, saved }, file] = [bench(directory), join(directory, 'saved.crm')];
+  await run(`configure save ${file}`);
+  writeFileSync(file, `${readFileSync(file, 'utf8').replace('10.0.0.1', '10.0.0.2')}rsc_defaults priority=1\n`);
+  t.ok(await run('configure', `load update ${file}`, 'refresh', 'rsc_defaults priority=1', 'commit'));
+  t.match(saved(), '10.0.0.1');
+  t.ok(await run(`load update ${file}`, 'commit'));
+  t.match(saved(), '10.0.0.2');
 });
 
 t.test('cib import does not overwrite an edited copy', async (t) => {
