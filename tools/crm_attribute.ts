@@ -113,6 +113,7 @@ function requestOf(args: Args<Name>, env: Readonly<Record<string, string | undef
     pattern: args.value('pattern'),
     value: args.value('update'),
     default: args.value('default'),
+    quiet: args.has('quiet'),
     node: args.value('node'),
     type: section?.name === 'utilization' ? 'nodes' : section?.value,
     setName: args.value('set-name'),

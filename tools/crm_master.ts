@@ -53,6 +53,7 @@ export const crmMaster = command({
       value: args.value('update') ?? 'INFINITY',
       name: `master-${resource}`,
       id: args.value('id'),
+      quiet: args.has('quiet'),
       node: args.value('node'),
       // Given even where it is the default, so that it is never taken for a cluster option.
       type: args.value('lifetime') ?? 'forever',

@@ -53,15 +53,16 @@ export const crmStandby = command({
   examples: [{ text: 'Put web1 in standby', command: 'crm_standby --node web1 --update on' }],
   async run(args, context): Promise<CommandResult<ScriptReport>> {
     const given = args.last('query', 'update', 'delete', 'on', 'off');
+    const quiet = args.has('quiet');
     const request: AttributeRequest = {
       command: given?.name === 'delete' ? 'delete' : given && given.name !== 'query' ? 'update' : 'query',
       value: given?.value ?? given?.name,
       name: 'standby',
       id: args.value('id'),
+      quiet,
       node: args.value('node') || 'localhost',
       type: args.value('lifetime'),
     };
-    const quiet = args.has('quiet');
     const perform = (change: Partial<AttributeRequest> = {}) => performAttribute({ ...request, ...change }, context);
     if (request.type !== undefined) return together([await perform()], quiet);
     switch (request.command) {

@@ -4,7 +4,7 @@ import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { findElements } from '../../daemon/clients/cib/find.js';
 import { setForModify, withoutScheduled } from '../configuration/settings/assign.js';
-import { findReadable, overridesIn } from '../configuration/settings/overrides.js';
+import { findReadable, overridesIn, overridesOf } from '../configuration/settings/overrides.js';
 import { definitionsOf } from '../configuration/settings/precedence.js';
 import {
   type AttributeLocation,
@@ -76,6 +76,21 @@ export async function updateAttribute(
   const hasRivals = definitionsOf(owner, kind, name).some((each) => each.pair.id !== found[0]?.id);
   const changed = (hasRivals && (await readOwner(client, place))) || owner.cloneShallow();
   for (const text of await overridesIn(client, { owner: changed, kind, name, value })) log.error(`warning: ${text}`);
+}
+
+/** Of several matches of a name, the one that an update would write, if there is one. Warns of rules that override it. */
+export async function preferUnconditional(
+  client: CibClient,
+  place: AttributeLocation,
+  matches: Element[],
+  log: Log,
+): Promise<Element[]> {
+  const owner = matches.length > 1 ? await readOwner(client, place) : undefined;
+  const [pair, ...others] = withoutScheduled(owner, matches);
+  if (!owner || !pair || others.length > 0) return matches;
+  const setting = { owner, kind: setElement(place), name: pair.get('name') ?? '', value: pair.get('value') };
+  for (const text of overridesOf(setting)) log.error(`warning: ${text}`);
+  return [pair];
 }
 
 /** The node or section, inside its configuration if it has references to that. */

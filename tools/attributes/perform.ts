@@ -7,7 +7,7 @@ import type { CommandResult } from '../command/command.js';
 import type { Context } from '../command/context.js';
 import type { Attribute } from './attribute.js';
 import { connect, Failure } from './client.js';
-import { deleteAttribute, findAttributes, type Log, updateAttribute } from './edit.js';
+import { deleteAttribute, findAttributes, type Log, preferUnconditional, updateAttribute } from './edit.js';
 import { findNode, targetNode } from './node.js';
 import type { AttributeLocation, Selection } from './place.js';
 
@@ -22,6 +22,8 @@ export interface AttributeRequest {
   readonly value?: string | undefined;
   /** Found by a query if there is no such attribute. */
   readonly default?: string | undefined;
+  /** A query prints only the value, so its caller expects a single one. */
+  readonly quiet?: boolean;
   readonly node?: string | undefined;
   /** Section, or lifetime of a node attribute: `forever` or `reboot`. */
   readonly type?: string | undefined;
@@ -53,7 +55,7 @@ export async function performAttribute(
   try {
     const client = await connect(context, PROGRAM);
     const job = await prepare(client, request, context);
-    if (request.command === 'query') attributes.push(...(await find(job)));
+    if (request.command === 'query') attributes.push(...(await find(job, log)));
     else if (!(await tellManager(job, context)))
       await (request.command === 'update' ? update(job, log) : remove(job, log));
     return { value: { attributes, notes }, errors };
@@ -149,7 +151,7 @@ function checked<T extends { readonly request: AttributeRequest }>(job: T): T {
   return job;
 }
 
-async function find({ client, request, scope, place, selection }: Job): Promise<Attribute[]> {
+async function find({ client, request, scope, place, selection }: Job, log: Log): Promise<Attribute[]> {
   const { pattern, id } = request;
   let found: Element[];
   try {
@@ -158,6 +160,7 @@ async function find({ client, request, scope, place, selection }: Job): Promise<
     if (!(error instanceof CibError) || error.code !== 'ENXIO' || request.default === undefined) throw error;
     return [{ scope, id, name: request.name ?? pattern, value: request.default }];
   }
+  if (request.quiet && request.name !== undefined) found = await preferUnconditional(client, place, found, log);
   const matches = pattern === undefined ? () => true : matcher(pattern);
   const pairs = found.filter((pair) => matches(pair.get('name')));
   // A single attribute that does not match is no error, unlike several that do not.

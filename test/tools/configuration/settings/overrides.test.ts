@@ -86,3 +86,15 @@ t.test('a value that was set beside a rule can be deleted again', async (t) => {
     t.match(cluster.configuration, /value="1"/, 'the value under the rule stays');
   }
 });
+
+t.test('a quiet query prints only the value that was set beside a rule', async (t) => {
+  const nodes = `<node id="n1" uname="n1">${scheduled('instance_attributes', 'later', { standby: 'on' })}</node>`;
+  const cluster = new SteppedCluster(directory, onlineCib({ nodes, status: '' }));
+  const query = 'crm_attribute -N n1 -n standby -G';
+  t.same(await cluster.run(`${query} -q`), { status: 0, output: 'on\n' });
+  await cluster.run('crm_attribute -N n1 -n standby -v off');
+  for (const line of [`${query} -q`, 'crm_standby -N n1 -G -q']) {
+    t.match(await cluster.run(line), { status: 0, output: /^off\nwarning: .* whenever its rule applies\n$/ }, line);
+  }
+  t.match(await cluster.run(query), { output: /value=on\n.*value=off\n/ });
+});
