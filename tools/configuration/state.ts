@@ -16,6 +16,8 @@ export async function currentState(client: CibClient, now: Date): Promise<{ cib:
 
 export interface Presence {
   readonly nodes: Set<string>;
+  /** Those of the nodes on which a part of it has failed. */
+  readonly failedOn: Set<string>;
   /** It is blocked after a failure, such as a failed stop with `on-fail=block`. */
   isBlocked: boolean;
 }
@@ -26,8 +28,9 @@ export function activeResources(cluster: Cluster): Map<string, Presence> {
   for (const resource of cluster.resources.flatMap((top) => [...within(top)])) {
     const id = resource.xml.id ?? resource.id;
     for (const { primitive, place, state } of instancesWithin(resource)) {
-      const presence = active.get(id) ?? { nodes: new Set(), isBlocked: false };
+      const presence = active.get(id) ?? { nodes: new Set(), failedOn: new Set(), isBlocked: false };
       presence.nodes.add(place.name);
+      if (state === 'failed') presence.failedOn.add(place.name);
       presence.isBlocked ||= primitive.blocked && state === 'failed';
       active.set(id, presence);
     }

@@ -63,5 +63,7 @@ async function start(session: Session, ids: readonly string[]): Promise<string[]
   if (ids.length === 0) return [];
   session.say('info', `ordering ${ids.join(', ')} to start`);
   const active = (await setMeta(session, ids, 'target-role', 'Started')) ? await activeWhenIdle(session) : undefined;
-  return ids.filter((id) => !active?.has(id)).map((id) => `${id} did not start: see \`crm resource why ${id}\``);
+  const works = (presence?: Presence): boolean =>
+    presence !== undefined && presence.nodes.size > presence.failedOn.size;
+  return ids.filter((id) => !works(active?.get(id))).map((id) => `${id} did not start: see \`crm resource why ${id}\``);
 }

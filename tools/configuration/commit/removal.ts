@@ -96,8 +96,12 @@ export class OrderedRemoval {
   unheld(cib: Element, source = cib): Element {
     if (this.client.backend !== 'live' || holdsIn(source).length === 0) return cib;
     const keyOf = (pair: Element): string | undefined => tokenOf(pair) ?? pair.id;
-    const taken = new Set(holdersIn(source, removedIds(this.original)).flatMap(holdsIn).map(keyOf));
-    return withoutHolds(this.hold.without(cib), (pair) => taken.has(keyOf(pair)));
+    const ownerOf = (pair: Element): string | undefined => pair.parent?.parent?.id;
+    const taken = new Set(holdersIn(source, removedIds(this.original)).flatMap(holdsIn));
+    // A token survives a rename, but the other resources of the same command have it too.
+    const keys = new Set([...taken].map(keyOf));
+    const others = new Set(holdsIn(source).flatMap((pair) => (taken.has(pair) ? [] : [ownerOf(pair)])));
+    return withoutHolds(this.hold.without(cib), (pair) => keys.has(keyOf(pair)) && !others.has(ownerOf(pair)));
   }
 
   /**

@@ -4,7 +4,14 @@ import { Element, positionOf } from '../../../cib/xml/element.js';
 import { RESOURCES } from '../elements.js';
 import { withStatus } from '../impact/edits.js';
 import { holderOf } from '../settings/assign.js';
-import { hasRule, isPlainSet, rankedSets, rankOf, reachableDefinitions } from '../settings/precedence.js';
+import {
+  type Definition,
+  hasRule,
+  isPlainSet,
+  rankedSets,
+  rankOf,
+  reachableDefinitions,
+} from '../settings/precedence.js';
 import { freeId } from '../workspace/meta.js';
 
 const META = 'meta_attributes';
@@ -40,9 +47,13 @@ export function heldCopy(cib: Element, ids: readonly string[], token = 'preview-
   const used = new Set(all.flatMap(({ id }) => id ?? []));
   const shared = new Set(all.flatMap((each) => each.get('id-ref') ?? []));
   const isPrivate = ({ id = '' }: Element): boolean => !shared.has(id);
+  // The mark changes the pair's id, which would break an ACL's reference to it.
+  const referenced = new Set(all.map((each) => each.get('reference')));
+  const canMark = ({ isOwn, set, pair }: Definition): boolean =>
+    isOwn && isPlainSet(set) && [set, pair].every(isPrivate) && !referenced.has(pair.id) && canBeHeld(pair);
   for (const resource of new Set(holders.flatMap(unstoppedIn))) {
     const [first] = reachableDefinitions(resource, META, TARGET_ROLE);
-    if (first?.isOwn && isPlainSet(first.set) && [first.set, first.pair].every(isPrivate) && canBeHeld(first.pair)) {
+    if (first && canMark(first)) {
       markHeld(first.pair, token, false);
       continue;
     }

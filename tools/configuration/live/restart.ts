@@ -117,8 +117,10 @@ function notStopped({ ids, on }: Plan, cluster: Cluster): string[] {
 function notBack({ ids, affected, before }: Plan, cluster: Cluster): Problem[] {
   const [then, now] = [activeResources(before), activeResources(cluster)];
   return affected.flatMap((id) => {
-    const [had, has] = [then.get(id)?.nodes.size ?? 1, now.get(id)?.nodes.size ?? 0];
-    if (has >= had && !now.get(id)?.isBlocked) return [];
+    const presence = now.get(id);
+    const had = then.get(id)?.nodes.size ?? 1;
+    const has = presence ? presence.nodes.size - presence.failedOn.size : 0;
+    if (has >= had && !presence?.isBlocked) return [];
     const [resource] = instancesNamed(cluster, id);
     const isGone = !resource || resource.removed;
     if (isGone || isDisabled(resource)) {

@@ -114,3 +114,54 @@ t.test('another edit of the resource during its restart leaves no hold', async (
     t.notMatch(cluster.configuration, 'target-role"');
   }
 });
+
+t.test('removing one resource of a restart leaves the others held', async (t) => {
+  for (const line of ['pcs resource delete other', 'crm configure rename other new']) {
+    const cluster = clusterOf({
+      resources: ['a', 'b', 'c', 'other'].map((id) => primitive(id)).join(''),
+      constraints: '<rsc_order id="ab" first="a" then="b"/><rsc_order id="bc" first="b" then="c"/>',
+    });
+    const removal = meanwhile(cluster, line);
+    await cluster.run('crm resource restart a other', {
+      step: async (kind) => (cluster.actions.includes('stop other') ? removal.step?.(kind) : undefined),
+    });
+    cluster.finish();
+    t.ok(cluster.actions.includes('stop a'), line);
+    t.notMatch(cluster.configuration, /target-role|id="other"/);
+  }
+});
+
+t.test('an instance that awaits fencing after a failed start is not back', async (t) => {
+  const cluster = clusterOf({
+    crm_config: '',
+    resources: `<primitive id="fence" class="stonith" type="fence_dummy"/>${primitive('a', SLOW.replace('timeout="300s"', 'on-fail="fence"'))}`,
+    constraints: '<rsc_location id="l" rsc="a" node="n1" score="-INFINITY"/>',
+  });
+  cluster.failing.add('start a');
+  t.match(await cluster.run('crm resource restart a'), { status: 1, output: /a did not start again/ });
+});
+
+t.test('the restart of a stopped resource fails if its start does', async (t) => {
+  const operations = SLOW.replace('timeout="300s"', 'on-fail="block"');
+  const cluster = clusterOf({ resources: primitive('a', meta('a', { 'target-role': 'Stopped' }) + operations) });
+  cluster.failing.add('start a');
+  t.match(await cluster.run('crm resource restart a'), { status: 1, output: /a did not start/ });
+});
+
+t.test('a restart succeeds if the start fails on one node and works on the next', async (t) => {
+  const cluster = clusterOf({ resources: primitive('a') });
+  cluster.onStart = () => cluster.failing.delete('start a') || cluster.failing.add('start a');
+  t.match(await cluster.run('crm resource restart a'), { status: 0 });
+  t.same(cluster.actions, ['stop a', 'start a', 'stop a', 'start a']);
+});
+
+t.test('a hold keeps the id of a pair that an ACL refers to', async (t) => {
+  const cluster = clusterOf({
+    resources: primitive('a', meta('a', { 'target-role': 'Started' })),
+    acls: '<acl_role id="r"><acl_permission id="r1" kind="write" reference="a-meta-target-role"/></acl_role>',
+  });
+  const before = cluster.configuration;
+  t.match(await cluster.run('crm resource restart a'), { status: 0 });
+  t.same(cluster.actions, ['stop a', 'start a']);
+  t.equal(cluster.configuration, before);
+});
