@@ -7,7 +7,7 @@ import { Configuration } from './configuration.js';
 import { documentationOf } from './documented.js';
 import { bringBack, crashDaemon, FAULTS } from './faults.js';
 import { OPERATIONS } from './operations.js';
-import { compare, type Difference } from './oracle.js';
+import { compare, type Difference, type Limits } from './oracle.js';
 import type { Profile } from './profile.js';
 import type { Day, Draw, Step } from './step.js';
 
@@ -45,10 +45,18 @@ function drawStep(day: Day, number: number): Step {
   return (hasQuorum ? draw : bringBack)(day) ?? drawStep(day, number);
 }
 
+/** Under `stop-orphan-resources=false`, a deleted service is meant to keep running. Its placement is still compared. */
+function limitsOf({ configuration, options }: Day, name: string): Limits {
+  const isKept =
+    options['stop-orphan-resources'] === 'false' && !configuration.services.some((each) => each.name === name);
+  const { length } = configuration.nodes;
+  return isKept ? { active: length, promoted: length } : configuration.limitsOf(name);
+}
+
 async function playSteps(day: Day, ours: Cluster, log: string[]): Promise<Result> {
   const { reference, configuration } = day;
   const onBoth = (work: (cluster: Cluster) => Promise<void>) => Promise.all([reference, ours].map(work));
-  const difference = () => compare(reference.observe(), ours.observe(), configuration.limitsOf);
+  const difference = () => compare(reference.observe(), ours.observe(), (name) => limitsOf(day, name));
   for (let number = 0; number <= STEPS; number++) {
     const { text, act, minSeconds } = drawStep(day, number);
     log.push(`${new Date().toISOString()} ${number}. ${text}`);
