@@ -100,8 +100,11 @@ export function replaceSecretParts(name: string, value: string, replace: (part: 
   return result + value.slice(end);
 }
 
+/** Finds a mask in a part. Text that a user adds next to a mask can read as more of the secret. */
+export const MASK = /(?<!\*)\*{6}(?!\*)/;
+
 export const hasMaskedPart = (name: string, value: string): boolean =>
-  value.includes(HIDDEN) && secretParts(name, value).some(({ text }) => text === HIDDEN);
+  value.includes(HIDDEN) && secretParts(name, value).some(({ text }) => MASK.test(text));
 
 export const withMaskedParts = (name: string, value: string): string => replaceSecretParts(name, value, () => HIDDEN);
 

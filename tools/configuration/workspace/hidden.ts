@@ -3,6 +3,7 @@ import {
   fieldsOf,
   HIDDEN,
   hasMaskedPart,
+  MASK,
   replaceSecretParts,
   secretParts,
   withMaskedParts,
@@ -25,9 +26,12 @@ export function keepHidden(configuration: Configuration, draft: Element): void {
     const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? ''];
     const stored = kind ? configuration.findAs(kind, id) : configuration.findResource(id);
     const originals = stored && fieldsByKey(stored.element);
-    for (const [key, fields] of fieldsByKey(owner))
+    for (const [key, fields] of fieldsByKey(owner)) {
+      // A new comment may quote masked output.
+      if (key === 'comment' && !originals?.has(key)) continue;
       for (const field of fields.filter(({ name, value }) => isMasked(name, value)))
         field.set(restored(field, originalOf(field, fields, originals?.get(key) ?? []), id || pathOf(owner)));
+    }
   }
 }
 
@@ -42,10 +46,14 @@ function restored({ name, value, attribute }: Field, original: Field | undefined
   };
   if (value === HIDDEN) return original?.value ?? fail('the value');
   const parts = secretParts(name, original?.value ?? '');
+  // Only their order tells apart the secrets that share a label, and an edit may have changed it.
+  const isEdited = withMaskedParts(name, value) !== withMaskedParts(name, original?.value ?? '');
+  const ambiguous = parts.filter((a) => isEdited && parts.some((b) => a.label === b.label && a.text !== b.text));
   return replaceSecretParts(name, value, ({ label, text }) => {
     const at = parts.findIndex((part) => part.label === label);
     const [stored] = at < 0 ? [] : parts.splice(at, 1);
-    return text === HIDDEN ? (stored?.text ?? fail('a part')) : text;
+    if (!MASK.test(text) || text === stored?.text) return text;
+    return stored && !ambiguous.includes(stored) ? text.replace(MASK, () => stored.text) : fail('a part');
   });
 }
 

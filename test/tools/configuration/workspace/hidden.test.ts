@@ -20,6 +20,12 @@ const CASES: Record<string, [stored: string, edited?: string]> = {
     primitive(on('a', 'o="pass=S1"'), on('b', 'o="pass=S2"')),
     primitive(on('b', 'o="pass=S2"'), on('a', 'o="pass=S1"')),
   ],
+  'text added right after a mask': [
+    primitive('params a="-o password=S1" b="Pwd=S2"'),
+    primitive('params a="-o password=S1,ro" b="Pwd=S2;"'),
+  ],
+  'two URLs with the same user': [primitive('params urls="db://u:S1@a db://u:S2@b"')],
+  'a comment with a mask': [primitive('params token=S2'), `# was token=******\n${primitive('params token=S2')}`],
   'a deleted set': [primitive(on('a', 'token=S1'), on('b', 'token=S2')), primitive(on('b', 'token=S2'))],
 };
 
@@ -38,5 +44,15 @@ for (const [title, [stored, edited = stored]] of Object.entries(CASES)) {
     const restored = await savedAfter(edited.replace(/S\d/g, '******'));
     t.notMatch(output(), /is hidden/);
     t.equal(restored, await savedAfter(edited));
+  });
+}
+
+for (const urls of ['db://u:******@b', 'db://u:******@b db://u:******@a']) {
+  t.test(`an edited value with two secrets under one label is refused: ${urls}`, async (t) => {
+    const directory = t.testdir({ 'text.crm': primitive(`params urls="${urls}"`) });
+    const { run, output } = bench(directory);
+    await run('configure', primitive('params urls="db://u:S1@a db://u:S2@b"'));
+    await run(`load update ${join(directory, 'text.crm')}`);
+    t.match(output(), /a part of urls is hidden/);
   });
 }
