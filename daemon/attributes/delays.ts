@@ -64,7 +64,13 @@ export class Delays {
     this.running = [];
     for (const { name, node, previous, value, leftMs, maxLeftMs } of all) {
       const hasRestarted = told.some(({ isFresh, host }) => isFresh && isSameName(host, node));
-      if (hasRestarted || this.find(name, node) || table.get(name)?.values.get(node)?.value !== value) continue;
+      // The values of a restarted node's former run are deleted at once.
+      if (
+        (hasRestarted && value === undefined) ||
+        this.find(name, node) ||
+        table.get(name)?.values.get(node)?.value !== value
+      )
+        continue;
       this.running.push({ name, node, previous, until: now + leftMs, latest: now + maxLeftMs });
     }
   }

@@ -8,7 +8,7 @@ import { Role } from '../model/role.js';
 import { findNode, findNodeBy } from '../nodes.js';
 import { requireStop } from '../required-actions.js';
 import { addRunning } from '../running.js';
-import { Execution, Exit, endedWith, type HistoryOperation } from './operation.js';
+import { Execution, Exit, endedWith, type HistoryOperation, intervalOf } from './operation.js';
 import { followsMigration, MIGRATION_SOURCE } from './order.js';
 
 const operationsOn = (cluster: Cluster, id: string, node: string): IterableIterator<Element> | readonly Element[] =>
@@ -76,6 +76,21 @@ function changedAfter({ cluster, id }: Resource, node: string, entry: Element): 
 function foundStoppedAfter({ cluster, id }: Resource, node: string, entry: Element): boolean {
   const monitor = only(operationsOn(cluster, id, node), (other) => other.get('operation') === 'monitor');
   return monitor !== undefined && endedWith(monitor, Exit.notRunning) && followsMigration(monitor, entry, cluster);
+}
+
+/**
+ * A later probe has replaced the record of the migration's second half, as after a crash of that node's controller.
+ * The migration would otherwise count as unfinished, and the resource be restarted.
+ */
+function foundRunningAfter({ cluster, id }: Resource, node: string, entry: Element): boolean {
+  if (!cluster.safeguards) return false;
+  return [...operationsOn(cluster, id, node)].some(
+    (other) =>
+      other.get('operation') === 'monitor' &&
+      intervalOf(other) === 0 &&
+      endedWith(other, Exit.ok) &&
+      followsMigration(other, entry, cluster),
+  );
 }
 
 /** The state on a node is newer than the migration. */
@@ -152,7 +167,7 @@ export function afterMigrateTo(operation: HistoryOperation): void {
   const { cluster } = resource;
   const sourceChanged = changedAfter(resource, route.source, xml);
   const from = migrateFrom(operation, route);
-  if (from && sourceChanged) return;
+  if (sourceChanged && (from || foundRunningAfter(resource, route.target, xml))) return;
   const execution = from ? int32(from.get('op-status'), Execution.pending) : Execution.pending;
   const exit = from ? int32(from.get('rc-code'), Exit.ok) : Exit.ok;
   const targetChanged = outdatedOn(resource, route.target, xml, from);

@@ -1,4 +1,5 @@
 /** The differences that docs/differences.md lists, and how each shows in a day. Any other difference fails the day. */
+import { REMOTE } from './configuration.js';
 import type { Difference, Observation } from './oracle.js';
 
 export interface Finding {
@@ -29,6 +30,11 @@ export const DOCUMENTED: readonly Documented[] = [
       /^kill -9 pacemaker-(?:controld|based|execd) /.test(step) &&
       (theirs.fenced.length > 0 || !theirs.isSettled) &&
       ours.fenced.length + ours.interrupted.length === 0,
+  },
+  {
+    quote: 'When another cluster node takes over a connection, the former host stays connected',
+    explains: ({ step, theirs, ours }) =>
+      theirs.fencedAlive.includes(REMOTE) && ours.interrupted.length === 0 && step === `${ours.fenced} is cut off`,
   },
   {
     quote: 'When quorum returns, resources start at once',

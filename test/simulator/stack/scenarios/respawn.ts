@@ -19,6 +19,18 @@ const crashWhileIdle = (daemon: Daemon, nodes: number): Scenario => ({
 });
 
 export const RESPAWN: Readonly<Record<string, Scenario>> = {
+  'a resource that has migrated is not restarted when the executor of its new node crashes': {
+    features: { hasVm: true },
+    async play(run) {
+      const { site, faults, oracle } = run;
+      const [, source, target] = rolesOf(site);
+      for (const node of [source, target]) await place(run, 'vm', node);
+      oracle.restarts.forbid((_, resource) => resource === 'vm');
+      faults.kill(target, 'executor', 0);
+      await run.pass(30_000);
+      assert.deepEqual(site.reality.places('vm'), [target.name]);
+    },
+  },
   ...Object.fromEntries(
     DAEMONS.map((daemon) => [
       `an idle DC is not fenced for a crash of its ${daemon} daemon`,
