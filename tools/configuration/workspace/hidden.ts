@@ -5,7 +5,9 @@ import {
   hasMaskedPart,
   MASK,
   replaceSecretParts,
+  SECRET_NAMES,
   secretParts,
+  secretsOf,
   withMaskedParts,
 } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -22,21 +24,26 @@ import type { Configuration } from './configuration.js';
  * @throws CibError `EINVAL`, naming the attribute, unless a mask stands for exactly one stored value
  */
 export function keepHidden(configuration: Configuration, draft: Element): void {
-  for (const owner of new Set(fieldsOf(draft, isMasked).map(({ element }) => ownerOf(element)))) {
+  for (const owner of new Set(fieldsOf(draft, (_, value) => MASK.test(value)).map(({ element }) => ownerOf(element)))) {
     const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? ''];
     const stored = kind ? configuration.findAs(kind, id) : configuration.findResource(id);
     const originals = stored && fieldsByKey(stored.element);
     for (const [key, fields] of fieldsByKey(owner)) {
       // A new comment may quote masked output.
       if (key === 'comment' && !originals?.has(key)) continue;
-      for (const field of fields.filter(({ name, value }) => isMasked(name, value)))
-        field.set(restored(field, originalOf(field, fields, originals?.get(key) ?? []), id || pathOf(owner)));
+      const candidates = originals?.get(key) ?? [];
+      // An edit may have removed the label by which a mask is recognised.
+      const hadSecret = key !== 'comment' && candidates.some(hasSecret);
+      for (const field of fields.filter(({ name, value }) => isMasked(name, value) || (hadSecret && MASK.test(value))))
+        field.set(restored(field, originalOf(field, fields, candidates), id || pathOf(owner)));
     }
   }
 }
 
 const isMasked = (name: string, value: string): boolean =>
   (name !== '' && value === HIDDEN) || hasMaskedPart(name, value);
+
+const hasSecret = ({ name, value }: Field): boolean => secretsOf(name, value, SECRET_NAMES).length > 0;
 
 /** The rest of a value with masked parts may have been edited. */
 function restored({ name, value, attribute }: Field, original: Field | undefined, place: string): string {
@@ -45,22 +52,26 @@ function restored({ name, value, attribute }: Field, original: Field | undefined
     throw new CibError('EINVAL', `${place}: ${problem}: specify the whole value`);
   };
   if (value === HIDDEN) return original?.value ?? fail('the value');
+  if (original && value === withMaskedParts(name, original.value)) return original.value;
   const parts = secretParts(name, original?.value ?? '');
   // Only their order tells apart the secrets that share a label, and an edit may have changed it.
   const isEdited = withMaskedParts(name, value) !== withMaskedParts(name, original?.value ?? '');
   const ambiguous = parts.filter((a) => isEdited && parts.some((b) => a.label === b.label && a.text !== b.text));
-  return replaceSecretParts(name, value, ({ label, text }) => {
+  const result = replaceSecretParts(name, value, ({ label, text }) => {
     const at = parts.findIndex((part) => part.label === label);
     const [stored] = at < 0 ? [] : parts.splice(at, 1);
     if (!MASK.test(text) || text === stored?.text) return text;
     return stored && !ambiguous.includes(stored) ? text.replace(MASK, () => stored.text) : fail('a part');
   });
+  return MASK.test(result) && !MASK.test(original?.value ?? '') ? fail('a part') : result;
 }
 
 /** The fields that can hold a secret, without those of a container's members. */
 function fieldsByKey(owner: Element): ReadonlyMap<string, readonly Field[]> {
   const fields = new Map<string, Field[]>();
-  for (const field of fieldsOf(owner, (name, value) => name !== '' || secretParts(name, value).length > 0))
+  const canHoldSecret = ({ name, value, attribute }: Field): boolean =>
+    name !== '' || secretParts(name, value).length > 0 || (attribute !== 'comment' && MASK.test(value));
+  for (const field of fieldsOf(owner, () => true).filter(canHoldSecret))
     if (ownerOf(field.element) === owner) addTo(fields, keyOf(field), field);
   return fields;
 }
@@ -77,7 +88,7 @@ function originalOf(field: Field, drafted: readonly Field[], stored: readonly Fi
   if (agree(stored)) return stored[0];
   for (const idOf of [({ element }: Field) => element.id, ({ element }: Field) => element.parent?.id]) {
     const named = stored.filter((other) => idOf(other) === idOf(field));
-    if (agree(named)) return named[0];
+    if (agree(named) && !hasPositionalId(field.element)) return named[0];
   }
   const visibleText = ({ name, value }: Field): string => (field.value === HIDDEN ? '' : withMaskedParts(name, value));
   const tests = [visibleText, scopeOf].map((trait) => (other: Field) => trait(other) === trait(field));
@@ -87,6 +98,11 @@ function originalOf(field: Field, drafted: readonly Field[], stored: readonly Fi
   if (agree(before)) return before[0];
   return unedited.length === tests.length && before.length === after.length ? before[after.indexOf(field)] : undefined;
 }
+
+/** The parser numbers an alert's recipients, so their IDs shift when one is added, moved or deleted. */
+const hasPositionalId = ({ name, parent }: Element): boolean =>
+  name === 'recipient' &&
+  parent?.elements(name).every(({ id }, at) => id === `${parent.id}-recipient-${at + 1}`) === true;
 
 /** Where a pair applies: the score and rule of its set, and its operation or alert recipient. */
 function scopeOf({ element: { parent: set }, name }: Field): string {

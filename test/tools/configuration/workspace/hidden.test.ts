@@ -5,6 +5,8 @@ import { bench } from '../../../shell/harness.js';
 
 const on = (node: string, pair: string): string => `params rule #uname eq ${node} ${pair}`;
 const primitive = (...sets: string[]): string => `primitive d Dummy ${sets.join(' ')}`;
+const alertXml = (...numbers: number[]): string =>
+  `xml <alert id="al" path="/bin/true">${numbers.map((n) => `<recipient id="r${n}" value="db://u:S${n}@a"/>`).join('')}</alert>`;
 
 /** The edited text is loaded with masks for its secrets (S1, S2), and must get exactly those back. */
 const CASES: Record<string, [stored: string, edited?: string]> = {
@@ -14,6 +16,20 @@ const CASES: Record<string, [stored: string, edited?: string]> = {
   ],
   'a group and its member': ['primitive d Dummy params token=S1\ngroup dg d params token=S2'],
   'two recipients': ['alert al /bin/true to { a attributes token=S1 } to { b attributes token=S2 }'],
+  'a deleted recipient': ['alert al /bin/true to db://u:S1@a to db://u:S2@b', 'alert al /bin/true to db://u:S2@b'],
+  'reordered recipients': [
+    'alert al /bin/true to db://u:S1@a to db://u:S2@b',
+    'alert al /bin/true to db://u:S2@b to db://u:S1@a',
+  ],
+  'reordered recipients with their own ids': [alertXml(1, 2), alertXml(2, 1)],
+  'a deleted recipient with attributes': [
+    'alert al /bin/true to { a attributes token=S1 } to { b attributes token=S2 }',
+    'alert al /bin/true to { b attributes token=S2 }',
+  ],
+  'asterisks that are no mask': [
+    `# token=S1\n${primitive('params token=S2 banner=x')}`,
+    `# ****** web\n# token=S1\n${primitive('params token=S2 banner="****** x"')}`,
+  ],
   'a secret for each node': [primitive(on('a', 'token=S1'), on('b', 'token=S2'))],
   'sets that look the same': [primitive('params o="pass=S1"', 'params o="pass=S2"')],
   'reordered sets': [
@@ -56,3 +72,26 @@ for (const urls of ['db://u:******@b', 'db://u:******@b db://u:******@a']) {
     t.match(output(), /a part of urls is hidden/);
   });
 }
+
+for (const [stored, edited] of [
+  ['o="PASSWORD=S1 TOKEN=S2 run"', 'o="cd x; PASSWORD=****** TOKEN=****** run"'],
+  ['o="run --password S1"', 'o="run -p ******"'],
+  ['o="run --password S1 --token S2"', 'o="run -p ****** --token ******"'],
+  ['passwd=S1', 'passwd="****** "'],
+]) {
+  t.test(`a mask that would overwrite a secret is refused: ${edited}`, async (t) => {
+    const directory = t.testdir({ 'text.crm': primitive(`params ${edited}`) });
+    const { run, output } = bench(directory);
+    await run('configure', primitive(`params ${stored}`));
+    await run(`load update ${join(directory, 'text.crm')}`);
+    t.match(output(), /a part of \w+ is hidden/);
+  });
+}
+
+t.test('a mask that covers two overlapping secrets keeps them', async (t) => {
+  const file = join(t.testdir({ 'text.crm': primitive('params o="db://u:******"') }), 'text.crm');
+  const { run } = bench(t.testdirName);
+  await run('configure', primitive('params o="db://u:S1@h?password=a@b"'));
+  await run(`load update ${file}`, `save ${file}.saved`);
+  t.match(readFileSync(`${file}.saved`, 'utf8'), 'db://u:S1@h?password=a@b');
+});
