@@ -82,13 +82,16 @@ function foundStoppedAfter({ cluster, id }: Resource, node: string, entry: Eleme
  * A later probe has replaced the record of the migration's second half, as after a crash of that node's controller.
  * The migration would otherwise count as unfinished, and the resource be restarted.
  */
-function foundRunningAfter({ cluster, id }: Resource, node: string, entry: Element): boolean {
+function foundRunningAfter(resource: Resource, node: string, entry: Element): boolean {
+  const { cluster, id } = resource;
   if (!cluster.safeguards) return false;
   return [...operationsOn(cluster, id, node)].some(
     (other) =>
       other.get('operation') === 'monitor' &&
       intervalOf(other) === 0 &&
       endedWith(other, Exit.ok) &&
+      // An old probe stays as the last failure, and the order of two former DCs' terms is unknown.
+      !changedAfter(resource, node, other) &&
       followsMigration(other, entry, cluster),
   );
 }

@@ -51,3 +51,18 @@ t.test('a remote source is not taken for lost because its history is unpacked la
   const stops = synapses.filter(({ action }) => action.key === 'vm_stop_0').map(({ action }) => action.node?.name);
   t.notOk(stops.includes('n2'));
 });
+
+t.test("a probe from before the target's last stop does not finish a migration", async (t) => {
+  const during = (transition: number, term: string, node: string): string =>
+    `on_node="${node}" transition-magic="0:0;1:${transition}:0:${term}"`;
+  const source =
+    entry('vm_migrate_to_0', 'migrate_to', 5, 0, `migrate_source="n1" migrate_target="n2" ${during(5, 'b', 'n1')}`) +
+    entry('vm_last_0', 'stop', 6, 0, during(6, 'b', 'n1'));
+  const stop = entry('vm_last_0', 'stop', 2, 0, during(2, 'b', 'n2'));
+  const probe = entry('vm_last_failure_0', 'monitor', 1, 0, during(1, 'a', 'n2')).replace(':0:term', ':7:term');
+  for (const target of [stop, probe + stop]) {
+    const cib = parseXml(cibOf(state(1, true, source) + state(2, true, target)));
+    const synapses = schedule(cib, { now: 1e12, safeguards: true }).graph?.synapses ?? [];
+    t.ok(synapses.some(({ action }) => action.key === 'vm_stop_0' && action.node?.name === 'n2'));
+  }
+});
