@@ -162,3 +162,11 @@ t.test('a primary whose demotion is blocked may be promoted', async (t) => {
   t.match(await test(scenario('')), { ok: true });
   t.match(await test(scenario('fail demote of db')), { ok: false, said: 'where it may be active' });
 });
+
+t.test('a resource is not apart from an instance whose stop is blocked', async (t) => {
+  const clone = [service('fs', 'op stop on-fail=block'), 'clone fss fs', 'location off fss rule -inf: defined off'];
+  const { test } = await running(t, [POWER, ...clone, service('a'), 'location l a inf: node1']);
+  const events = 'scenario "blocked"\nfail stop of fs on node1\nattribute node1 off=1';
+  for (const expectation of ['a started apart from fs', 'fs started apart from a'])
+    t.match(await test(`${events}\nexpect ${expectation}`), { ok: false, said: 'where it may be active' });
+});

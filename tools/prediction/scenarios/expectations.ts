@@ -67,9 +67,11 @@ function violationOf(
       return nodes.length === condition.count ? undefined : state;
     case 'with':
     case 'apart': {
-      const odd = placesOf(progress, condition.resource).find((other) =>
-        nodes.some((node) => other.nodes.includes(node) !== (condition.kind === 'with')),
-      );
+      const odd = placesOf(progress, condition.resource).find((other) => {
+        if (condition.kind === 'with') return nodes.some((node) => !other.nodes.includes(node));
+        const doubtful = nodesOf(doubtfulIn(progress, other.service, condition.resource.role));
+        return [...other.nodes, ...doubtful].some((node) => possible.includes(node));
+      });
       return odd && `${state}; ${stateText(progress, odd.service)}`;
     }
   }
