@@ -147,7 +147,7 @@ const isPrivate = (editor: ConfigurationEditor, element: Element): boolean =>
 /** Operations that are to be traced but are not configured. */
 function missingFrom(resource: Element, which: Which): string[] {
   if (which.name !== undefined) return operationsOf(resource, which).length > 0 ? [] : [which.name];
-  const promotable = isPromotable(resource) || (resource.parent !== null && isPromotable(resource.parent));
+  const promotable = [resource, resource.parent, resource.parent?.parent].some((each) => each && isPromotable(each));
   const names = ['start', 'stop', ...(promotable ? ['promote', 'demote'] : [])];
   return names.filter((name) => operationsOf(resource, { name, interval: undefined }).length === 0);
 }

@@ -224,3 +224,11 @@ t.test('a new primitive gets what its agent advises, if that is wanted', async (
     ['true', 'true'],
   );
 });
+
+t.test('a member of a promotable group is also traced when it is promoted or demoted', async (t) => {
+  const { run, saved } = clusterBench(t.testdir());
+  await run('configure', 'clone gs g meta promotable=true', 'commit force', 'cd ..');
+  t.ok(await run('resource trace a'));
+  const traced = found(saved(), 'nvpair', { name: 'trace_ra' }).map((pair) => pair.parent?.parent?.get('name'));
+  t.same(traced.filter((name) => name !== 'monitor').sort(), ['demote', 'promote', 'start', 'stop']);
+});
