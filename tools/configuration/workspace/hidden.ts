@@ -4,6 +4,7 @@ import {
   HIDDEN,
   hasMaskedPart,
   MASK,
+  maskedValue,
   replaceSecretParts,
   SECRET_NAMES,
   secretParts,
@@ -28,12 +29,14 @@ export function keepHidden(configuration: Configuration, draft: Element): void {
     const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? ''];
     const stored = kind ? configuration.findAs(kind, id) : configuration.findResource(id);
     const originals = stored && fieldsByKey(stored.element);
-    for (const [key, fields] of fieldsByKey(owner)) {
+    const drafted = fieldsByKey(owner);
+    const dropsSecret = [...(originals ?? [])].some(([key, fields]) => !drafted.has(key) && fields.some(hasSecret));
+    for (const [key, fields] of drafted) {
       // A new comment may quote masked output.
       if (key === 'comment' && !originals?.has(key)) continue;
       const candidates = originals?.get(key) ?? [];
-      // An edit may have removed the label by which a mask is recognised.
-      const hadSecret = key !== 'comment' && candidates.some(hasSecret);
+      // An edit may have removed the label by which a mask is recognised, or moved the mask to another name.
+      const hadSecret = key !== 'comment' && (dropsSecret || candidates.some(hasSecret));
       for (const field of fields.filter(({ name, value }) => isMasked(name, value) || (hadSecret && MASK.test(value))))
         field.set(restored(field, originalOf(field, fields, candidates), id || pathOf(owner)));
     }
@@ -90,13 +93,28 @@ function originalOf(field: Field, drafted: readonly Field[], stored: readonly Fi
     const named = stored.filter((other) => idOf(other) === idOf(field));
     if (agree(named) && !hasPositionalId(field.element)) return named[0];
   }
+  if (!stored.some((other) => scopeOf(other) === scopeOf(field))) return undefined;
   const visibleText = ({ name, value }: Field): string => (field.value === HIDDEN ? '' : withMaskedParts(name, value));
   const tests = [visibleText, scopeOf].map((trait) => (other: Field) => trait(other) === trait(field));
   const unedited = tests.filter((test) => stored.some(test));
   const isAlike = (other: Field): boolean => unedited.every((test) => test(other));
   const [before, after] = [stored.filter(isAlike), drafted.filter(isAlike)];
-  if (agree(before)) return before[0];
-  return unedited.length === tests.length && before.length === after.length ? before[after.indexOf(field)] : undefined;
+  const isInOrder = unedited.length === tests.length && before.length === after.length;
+  if (!agree(before) && !isInOrder) return undefined;
+  const match = before[agree(before) ? 0 : after.indexOf(field)];
+  // A setting such as a user name that was stored only beside another secret makes the match ambiguous.
+  const own = stored.filter(({ value }) => value === match?.value).flatMap(settingsBeside);
+  const all = stored.flatMap(settingsBeside);
+  return settingsBeside(field).some((setting) => all.includes(setting) && !own.includes(setting)) ? undefined : match;
+}
+
+/** The visible settings of the alert recipient, or else the set, that holds a field. */
+function settingsBeside({ element, name }: Field): string[] {
+  const set = name === '' ? undefined : element.parent;
+  const holder = [element, set?.parent].find((each) => each?.name === 'recipient') ?? set;
+  return (holder ? fieldsOf(holder, () => true) : [])
+    .filter((field) => field.name !== '' || field.attribute === 'description')
+    .map((field) => `${field.name}=${maskedValue(field.name, field.value, SECRET_NAMES)}`);
 }
 
 /** The parser numbers an alert's recipients, so their IDs shift when one is added, moved or deleted. */

@@ -42,6 +42,10 @@ const CASES: Record<string, [stored: string, edited?: string]> = {
   ],
   'two URLs with the same user': [primitive('params urls="db://u:S1@a db://u:S2@b"')],
   'a comment with a mask': [primitive('params token=S2'), `# was token=******\n${primitive('params token=S2')}`],
+  'an edit beside a secret': [
+    primitive('params 2: user=a passwd=S1', 'params 1: user=b passwd=S2'),
+    primitive('params 2: user=c passwd=S1 port=1', 'params 1: user=b passwd=S2'),
+  ],
   'a deleted set': [primitive(on('a', 'token=S1'), on('b', 'token=S2')), primitive(on('b', 'token=S2'))],
 };
 
@@ -78,6 +82,8 @@ for (const [stored, edited] of [
   ['o="run --password S1"', 'o="run -p ******"'],
   ['o="run --password S1 --token S2"', 'o="run -p ****** --token ******"'],
   ['passwd=S1', 'passwd="****** "'],
+  ['passwd=S1', 'password="****** "'],
+  ['o="run --password S1"', 'args="run -p ******"'],
 ]) {
   t.test(`a mask that would overwrite a secret is refused: ${edited}`, async (t) => {
     const directory = t.testdir({ 'text.crm': primitive(`params ${edited}`) });
@@ -85,6 +91,41 @@ for (const [stored, edited] of [
     await run('configure', primitive(`params ${stored}`));
     await run(`load update ${join(directory, 'text.crm')}`);
     t.match(output(), /a part of \w+ is hidden/);
+  });
+}
+
+const swapped = (head: string, a: string, b: string): [string, string] => [`${head} ${a} ${b}`, `${head} ${b} ${a}`];
+
+const AMBIGUOUS: Record<string, [stored: string, edited: string]> = {
+  'swapped scores': [
+    primitive('params 2: user=a passwd=S1', 'params 1: user=b passwd=S2'),
+    primitive('params 1: user=a passwd=S1 port=1', 'params 2: user=b passwd=S2 port=1'),
+  ],
+  'swapped sets': swapped(primitive(), 'params user=a passwd=S1', 'params user=b passwd=S2'),
+  'swapped recipients': swapped('alert al /bin/true', 'to x://u:S1@h description=a', 'to x://u:S2@h description=b'),
+  'swapped recipients with attributes': swapped(
+    'alert al /bin/true',
+    'to { x://u:S1@h attributes room=a }',
+    'to { x://u:S2@h attributes room=b }',
+  ),
+  'swapped recipients with secret attributes': swapped(
+    'alert al /bin/true',
+    'to { h description=a attributes token=S1 }',
+    'to { h description=b attributes token=S2 }',
+  ),
+  'an edited rule and value': [
+    primitive(on('a', 'o="pass=S1,ro=1"'), on('b', 'o="pass=S2"')),
+    primitive(on('c', 'o="pass=S1"'), on('b', 'o="pass=S2"')),
+  ],
+};
+
+for (const [title, [stored, edited]] of Object.entries(AMBIGUOUS)) {
+  t.test(`a mask that may stand for either of two secrets is refused: ${title}`, async (t) => {
+    const directory = t.testdir({ 'text.crm': edited.replace(/S\d/g, '******') });
+    const { run, output } = bench(directory);
+    t.ok(await run('configure', stored));
+    await run(`load update ${join(directory, 'text.crm')}`);
+    t.match(output(), /is hidden/);
   });
 }
 
