@@ -85,13 +85,18 @@ function foundStoppedAfter({ cluster, id }: Resource, node: string, entry: Eleme
 function foundRunningAfter(resource: Resource, node: string, entry: Element): boolean {
   const { cluster, id } = resource;
   if (!cluster.safeguards) return false;
-  return [...operationsOn(cluster, id, node)].some(
+  const operations = [...operationsOn(cluster, id, node)];
+  const stoppedBefore = operations.filter(
+    (other) => endedWith(other, Exit.notRunning) && !followsMigration(other, entry, cluster),
+  );
+  return operations.some(
     (other) =>
       other.get('operation') === 'monitor' &&
       intervalOf(other) === 0 &&
       endedWith(other, Exit.ok) &&
       // An old probe stays as the last failure, and the order of two former DCs' terms is unknown.
       !changedAfter(resource, node, other) &&
+      !stoppedBefore.some((stopped) => followsMigration(stopped, other, cluster)) &&
       followsMigration(other, entry, cluster),
   );
 }

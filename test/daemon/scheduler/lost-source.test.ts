@@ -60,7 +60,8 @@ t.test("a probe from before the target's last stop does not finish a migration",
     entry('vm_last_0', 'stop', 6, 0, during(6, 'b', 'n1'));
   const stop = entry('vm_last_0', 'stop', 2, 0, during(2, 'b', 'n2'));
   const probe = entry('vm_last_failure_0', 'monitor', 1, 0, during(1, 'a', 'n2')).replace(':0:term', ':7:term');
-  for (const target of [stop, probe + stop]) {
+  const foundStopped = entry('vm_last_0', 'monitor', 2, 7, during(2, 'b', 'n2'));
+  for (const target of [stop, probe + stop, foundStopped, probe + foundStopped]) {
     const cib = parseXml(cibOf(state(1, true, source) + state(2, true, target)));
     const synapses = schedule(cib, { now: 1e12, safeguards: true }).graph?.synapses ?? [];
     t.ok(synapses.some(({ action }) => action.key === 'vm_stop_0' && action.node?.name === 'n2'));
