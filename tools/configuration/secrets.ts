@@ -37,7 +37,8 @@ export function maskedLine(original: string, secret: RegExp | undefined): string
 }
 
 /** A command can select a pair without its name, so the values that it wrote are masked too. */
-export function maskedEntry(entry: JournalEntry, secret: RegExp | undefined): JournalEntry {
+export function maskedEntry(original: JournalEntry, secret: RegExp | undefined): JournalEntry {
+  const entry = original.comment ? { ...original, comment: maskedValue('', original.comment, secret) } : original;
   if (entry.command === undefined || !secret) return entry;
   let command = maskedLine(entry.command, secret);
   // Parsing every patch of a long journal would be slow.

@@ -14,7 +14,7 @@ import {
   type Span,
   stepOf,
 } from './downtime.js';
-import { beginOf, type Evidence, type Operation, ofKind, type Transition } from './evidence.js';
+import { beginOf, type Evidence, type Fact, type Operation, ofKind, type Transition } from './evidence.js';
 import { type Cause, type Incident, type Interruption, timeText } from './incident.js';
 import { isOrdered, type Outage, outagesIn } from './outages.js';
 import { newIdOf } from './renames.js';
@@ -30,6 +30,14 @@ const NEVER = Number.POSITIVE_INFINITY;
 const isMigration = ({ onset, end }: Outage): boolean =>
   onset.kind === 'action' && onset.action === 'migrate_to' && end?.action === 'migrate_from';
 
+/** Agents and users write free text, which may quote a secret. */
+function maskedFact(fact: Fact, secrets: RegExp | undefined): Fact {
+  if (fact.kind === 'action' && fact.reason) return { ...fact, reason: maskedValue('', fact.reason, secrets) };
+  if (fact.kind === 'configuration' && fact.comment)
+    return { ...fact, comment: maskedValue('', fact.comment, secrets) };
+  return fact;
+}
+
 /** An outage in the light of the configuration at its time. */
 interface Finding {
   readonly outage: Outage;
@@ -40,6 +48,7 @@ interface Finding {
 
 /** Calls of its methods must not overlap. */
 export class Analysis {
+  private readonly evidence: Evidence;
   private readonly outages: readonly Outage[];
   private readonly transitions: Transitions;
   private readonly replays: Replays;
@@ -51,10 +60,9 @@ export class Analysis {
   private readonly neighbourhoods = new Map<Transition | undefined, (resource: string) => Neighbourhood>();
 
   /** @param secrets the names of the attributes whose values are masked */
-  constructor(
-    private readonly evidence: Evidence,
-    secrets?: RegExp,
-  ) {
+  constructor(unmasked: Evidence, secrets?: RegExp) {
+    const evidence: Evidence = { ...unmasked, facts: unmasked.facts.map((fact) => maskedFact(fact, secrets)) };
+    this.evidence = evidence;
     const restarts = restartsIn(evidence);
     this.outages = outagesIn(evidence, restarts);
     this.transitions = new Transitions(evidence.facts);

@@ -1,5 +1,6 @@
 /** Situations that the recorded reports do not have, as made-up facts. */
 import t from 'tap';
+import { SECRET_NAMES } from '../../../../cib/options/secrets.js';
 import { parseDocument } from '../../../../cib/xml/parse.js';
 import type { ClusterEvent } from '../../../../daemon/host/logging/events.js';
 import type { Input } from '../../../../daemon/simulation/causes/difference.js';
@@ -33,11 +34,11 @@ const fencing = (begin: number, end: number, node: string, target: string, succe
   ];
 };
 
-function analyse(facts: readonly Fact[], more: Partial<Evidence> = {}): Analysis {
+function analyse(facts: readonly Fact[], more: Partial<Evidence> = {}, secrets?: RegExp): Analysis {
   const inputs = { of: async () => undefined, beforeLogs: async () => undefined };
   const rest = { inputs, nodesWithoutLog: [], unobservedNodes: [], present: undefined, hosts: new Map() };
   const sorted = [operation(1, 'a', 'start'), ...facts].sort((a, b) => a.at - b.at);
-  return new Analysis({ facts: survivorsView(sorted), detectionMs: 3000, forgotten: [], ...rest, ...more });
+  return new Analysis({ facts: survivorsView(sorted), detectionMs: 3000, forgotten: [], ...rest, ...more }, secrets);
 }
 
 const presentWith = (standing: Partial<Standing>): Inventory =>
@@ -73,6 +74,20 @@ t.test('failed fencing explains why a resource is still down', async (t) => {
     [found?.change, found?.chain, found?.downtime],
     ['stop', ['web was running on a', 'fencing of a failed'], undefined],
   );
+});
+
+t.test('secrets in exit reasons are masked, unless masking is off', async (t) => {
+  const reason = 'login with password=S1 failed';
+  const facts = [
+    operation(10, 'a', 'monitor', 'web', { ...FAILED_MONITOR, reason }),
+    operation(12, 'a', 'start', 'web', { failed: true, result: 'Error', reason }),
+  ];
+  const analysis = analyse(facts, {}, SECRET_NAMES);
+  for (const result of [await why(analysis), await analysis.incidents()]) {
+    t.match(JSON.stringify(result), 'login with password=****** failed');
+    t.notMatch(JSON.stringify(result), 'S1');
+  }
+  t.match(JSON.stringify(await why(analyse(facts))), reason);
 });
 
 t.test('these interrupt no service', async (t) => {
@@ -405,4 +420,28 @@ t.test('a second copy is named, and its recovery is not planned', async (t) => {
   t.match(await analyse(facts, { inputs }).incidents(), [
     { planned: false, cause: { text: 'web was found active on 2 nodes: a, c' } },
   ]);
+});
+
+t.test("a secret in a commit's comment is masked", async (t) => {
+  const stopped = '<meta_attributes id="m"><nvpair id="role" name="target-role" value="Stopped"/></meta_attributes>';
+  const started = `<lrm_resource id="web" ${AGENT}><lrm_rsc_op id="web_last_0" operation="start" interval="0"
+    call-id="1" rc-code="0" op-status="0" transition-key="1:1:0:dc" transition-magic="0:0;1:1:0:dc"
+    op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>`;
+  const [before, after] = ['', stopped].map((meta, epoch) => {
+    const input = inputWith(`<primitive id="web" ${AGENT}>${meta}</primitive>`, '', started);
+    input.cib.set('epoch', String(epoch));
+    return input;
+  });
+  const inputs = { of: async ({ at }: Fact) => (at < 9000 ? before : after), beforeLogs: async () => undefined };
+  const commit = fact(8, 'a', {
+    kind: 'configuration',
+    version: '0.1.0',
+    user: 'root',
+    client: 'crm',
+    comment: 'new password=S1',
+  });
+  const facts = [transition(5), commit, transition(9), operation(11, 'a', 'stop')];
+  const found = await why(analyse(facts, { inputs }, SECRET_NAMES));
+  t.equal(found?.cause.comment, 'new password=******');
+  t.notMatch(JSON.stringify(found), 'S1');
 });
