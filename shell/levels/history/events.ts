@@ -1,9 +1,10 @@
-import type { Explorer } from '../../../tools/report/history/explorer.js';
 import { storyLine, type ToldEvent } from '../../../tools/report/history/story.js';
 import { anything, byName, either, LINES, list, maybe, object, text } from '../../answer/shape.js';
 import { many, nothing, word } from '../../grammar/argument.js';
 import { type CommandResult, command, type Message } from '../../level.js';
+import type { Session } from '../../session.js';
 import { NODE, RESOURCE } from '../arguments.js';
+import { secretNames } from '../secrets.js';
 import { currentExplorer } from './state.js';
 
 /** Commands that tell what happened: as one story where daemons have written it down, else as lines of logs. */
@@ -14,8 +15,9 @@ const TOLERABLE = 1000;
 /** Lines of logs are text, events are data. */
 type Told = readonly (string | ToldEvent)[];
 
-async function tell(explorer: Explorer, kind?: 'node' | 'resource', names: readonly string[] = []) {
-  const story = await explorer.story(kind, names);
+async function tell(session: Session, kind?: 'node' | 'resource', names: readonly string[] = []) {
+  const explorer = await currentExplorer(session);
+  const story = await explorer.story(kind, names, await secretNames(session));
   if (!story) {
     const lines = await (kind === 'resource' ? explorer.resourceEvents(names) : explorer.events(kind, names));
     return { value: lines, messages: silence(lines, names) };
@@ -59,7 +61,7 @@ export const EVENTS = command({
   help: 'Merges the events of all nodes: membership changes, transitions and their causes, action results, fencing and configuration changes. `detail 1` shows more.',
   grammar: nothing,
   skill: 'administrator',
-  run: async (_, session): Promise<CommandResult<Told>> => tell(await currentExplorer(session)),
+  run: async (_, session): Promise<CommandResult<Told>> => tell(session),
   ...asStory,
 });
 
@@ -69,7 +71,7 @@ export const NODE_EVENTS = command({
   help: 'Names may be regular expressions.',
   grammar: many(word(NODE), 1),
   skill: 'administrator',
-  run: async (names, session): Promise<CommandResult<Told>> => tell(await currentExplorer(session), 'node', names),
+  run: async (names, session): Promise<CommandResult<Told>> => tell(session, 'node', names),
   ...asStory,
 });
 
@@ -79,6 +81,6 @@ export const RESOURCE_EVENTS = command({
   help: 'A group or clone includes its members.',
   grammar: many(word(RESOURCE), 1),
   skill: 'administrator',
-  run: async (ids, session): Promise<CommandResult<Told>> => tell(await currentExplorer(session), 'resource', ids),
+  run: async (ids, session): Promise<CommandResult<Told>> => tell(session, 'resource', ids),
   ...asStory,
 });

@@ -15,6 +15,7 @@ import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { askTool, showTool } from '../../tool.js';
+import { secretNames } from '../secrets.js';
 import { explorerOf, isChosen } from './state.js';
 
 /** Commands on the transitions that a report has, and their saved inputs. */
@@ -236,7 +237,7 @@ async function show(session: Session, explorer: Explorer, transition: Transition
     ...told(transition),
     actions: Object.fromEntries(actions ?? []),
     events:
-      (await explorer.storyOf(transition))?.map(storyLine) ??
+      (await explorer.storyOf(transition, await secretNames(session)))?.map(storyLine) ??
       (await explorer.during(transition, () => explorer.events())),
     ...(simulation ? { simulation: new Elements(simulation) } : {}),
   };

@@ -79,7 +79,7 @@ export class Explorer {
    * others. Undefined where no node has such a log.
    * @param names of nodes or resources, or regular expressions
    */
-  async story(kind?: 'node' | 'resource', names: readonly string[] = []): Promise<Story | undefined> {
+  async story(kind?: 'node' | 'resource', names: readonly string[] = [], secrets?: RegExp): Promise<Story | undefined> {
     const { report, detail } = this;
     if (report.events.size === 0) return undefined;
     const lines = await (kind === 'resource' ? this.resourceEvents(names) : this.events(kind, names));
@@ -90,13 +90,14 @@ export class Explorer {
       year: report.year,
       from: this.from,
       to: this.to,
+      secrets,
     });
     return { ...story, events: story.events.filter(({ text }) => this.isShown(text)) };
   }
 
   /** From its beginning to its end; undefined where its coordinator has not written that down. */
-  async storyOf({ node, file, start }: Transition): Promise<readonly ToldEvent[] | undefined> {
-    const events = (await this.story())?.events ?? [];
+  async storyOf({ node, file, start }: Transition, secrets?: RegExp): Promise<readonly ToldEvent[] | undefined> {
+    const events = (await this.story(undefined, [], secrets))?.events ?? [];
     const isIt = ({ nodes, kind, time, event }: ToldEvent) =>
       kind === 'transition' &&
       nodes[0] === node &&

@@ -1,3 +1,4 @@
+import { maskedValue } from '../../../cib/options/secrets.js';
 import type { ClusterEvent, EventRecord } from '../../../daemon/host/logging/events.js';
 import { lineTime } from '../collect/logs.js';
 import { namePattern } from './patterns.js';
@@ -39,13 +40,25 @@ interface Choice {
   /** Seconds since 1970. */
   readonly from: number | undefined;
   readonly to: number | undefined;
+  /** The names of secrets; undefined turns masking off. */
+  readonly secrets?: RegExp | undefined;
+}
+
+/** An agent's exit reason and output may quote a secret. */
+function maskedEvent<Event extends ClusterEvent>(event: Event, secrets: RegExp | undefined): Event {
+  const texts = Object.entries(event).flatMap(([key, value]) =>
+    ['reason', 'output', 'comment'].includes(key) && typeof value === 'string'
+      ? [[key, maskedValue('', value, secrets)]]
+      : [],
+  );
+  return { ...event, ...Object.fromEntries(texts) };
 }
 
 /** @param lines of logs for people, which tell of the time before a node had another */
 export function tellStory(
   logs: ReadonlyMap<string, readonly EventRecord[]>,
   lines: readonly string[],
-  { kind, names, isDetailed, year, from = 0, to = Number.POSITIVE_INFINITY }: Choice,
+  { kind, names, isDetailed, year, secrets, from = 0, to = Number.POSITIVE_INFINITY }: Choice,
 ): Story {
   const { entries, clocks } = timelineOf(logs);
   const patterns = names.map(namePattern);
@@ -57,7 +70,8 @@ export function tellStory(
     const second = Math.floor(at / 1000);
     return second >= Math.floor(from) && second <= to && (isDetailed || isNoteworthy(event)) && isMeant(event, node);
   });
-  const told = chosen.map(({ nodes, event }): ToldEvent => {
+  const told = chosen.map(({ nodes, event: unmasked }): ToldEvent => {
+    const event = maskedEvent(unmasked, secrets);
     const { time, node: _, program, kind: what, ...data } = event;
     return { time, nodes, text: eventText(event), kind: what, event: { program, ...data } };
   });

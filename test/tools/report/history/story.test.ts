@@ -6,6 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
+import { SECRET_NAMES } from '../../../../cib/options/secrets.js';
 import type { EventRecord } from '../../../../daemon/host/logging/events.js';
 import { tellStory } from '../../../../tools/report/history/story.js';
 import { readEvents } from '../../../../tools/report/history/timeline.js';
@@ -45,4 +46,19 @@ t.test('what is asked for, and lines of the time before there were events', asyn
   ];
   const told = tellStory(logs, lines, all).events.map(({ text }) => text);
   t.same([told[0], told.at(-1), told.includes(lines[1] as string)], [lines[0], lines[2], false]);
+});
+
+t.test("secrets in an agent's exit reason and output are masked", async (t) => {
+  const failures = [...logs.values()]
+    .flat()
+    .flatMap((event) =>
+      event.kind === 'action'
+        ? [{ ...event, failed: true, reason: 'bad password=hunter1', output: 'db://u:hunter2@h' }]
+        : [],
+    );
+  const shown = (secrets?: RegExp): string =>
+    JSON.stringify(tellStory(new Map([['node1', failures]]), [], { ...all, secrets }));
+  t.match(shown(), 'hunter1');
+  t.match(shown(SECRET_NAMES), '(bad password=******)');
+  t.notMatch(shown(SECRET_NAMES), 'hunter');
 });
