@@ -2,7 +2,6 @@ import {
   type Field,
   fieldsOf,
   HIDDEN,
-  hasMaskedPart,
   MASK,
   maskedValue,
   replaceSecretParts,
@@ -20,33 +19,36 @@ import { addTo } from '../lists.js';
 import type { Configuration } from './configuration.js';
 
 /**
- * Replace the masks in a text by the stored secrets.
+ * Replace the masks in a text by the stored secrets. Where an object has different values under one name, a mask is
+ * restored only by an explicit ID, or if its set, operation or alert recipient is unedited.
  * @param draft an object as the text has it
  * @throws CibError `EINVAL`, naming the attribute, unless a mask stands for exactly one stored value
  */
 export function keepHidden(configuration: Configuration, draft: Element): void {
+  const changes: [Field, string][] = [];
   for (const owner of new Set(fieldsOf(draft, (_, value) => MASK.test(value)).map(({ element }) => ownerOf(element)))) {
     const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? ''];
     const stored = kind ? configuration.findAs(kind, id) : configuration.findResource(id);
     const originals = stored && fieldsByKey(stored.element);
     const drafted = fieldsByKey(owner);
-    const dropsSecret = [...(originals ?? [])].some(([key, fields]) => !drafted.has(key) && fields.some(hasSecret));
+    const contexts = contextsFor(owner);
     for (const [key, fields] of drafted) {
       // A new comment may quote masked output.
       if (key === 'comment' && !originals?.has(key)) continue;
       const candidates = originals?.get(key) ?? [];
-      // An edit may have removed the label by which a mask is recognised, or moved the mask to another name.
-      const hadSecret = key !== 'comment' && (dropsSecret || candidates.some(hasSecret));
-      for (const field of fields.filter(({ name, value }) => isMasked(name, value) || (hadSecret && MASK.test(value))))
-        field.set(restored(field, originalOf(field, fields, candidates), id || pathOf(owner)));
+      // A snapshot stores masks, so there is nothing to restore.
+      if (candidates.length > 0 && candidates.every(isStoredMask)) continue;
+      const matches = originalsOf(fields, candidates, contexts);
+      for (const [at, field] of fields.entries())
+        if (MASK.test(field.value)) changes.push([field, restored(field, matches[at], id || pathOf(owner))]);
     }
   }
+  // Contexts are compared as the text has them, so nothing is restored earlier.
+  for (const [field, value] of changes) field.set(value);
 }
 
-const isMasked = (name: string, value: string): boolean =>
-  (name !== '' && value === HIDDEN) || hasMaskedPart(name, value);
-
-const hasSecret = ({ name, value }: Field): boolean => secretsOf(name, value, SECRET_NAMES).length > 0;
+const isStoredMask = ({ name, value }: Field): boolean =>
+  MASK.test(value) && secretsOf(name, value, SECRET_NAMES).length === 0;
 
 /** The rest of a value with masked parts may have been edited. */
 function restored({ name, value, attribute }: Field, original: Field | undefined, place: string): string {
@@ -66,7 +68,7 @@ function restored({ name, value, attribute }: Field, original: Field | undefined
     if (!MASK.test(text) || text === stored?.text) return text;
     return stored && !ambiguous.includes(stored) ? text.replace(MASK, () => stored.text) : fail('a part');
   });
-  return MASK.test(result) && !MASK.test(original?.value ?? '') ? fail('a part') : result;
+  return result.split(MASK).length > (original?.value ?? '').split(MASK).length ? fail('a part') : result;
 }
 
 /** The fields that can hold a secret, without those of a container's members. */
@@ -85,36 +87,32 @@ function keyOf({ element, attribute, name }: Field): string {
   return attribute === 'comment' ? attribute : `${element.name} ${attribute}`;
 }
 
-/** Several stored values are told apart by ID, or else by their visible text and scope, or else by their order. */
-function originalOf(field: Field, drafted: readonly Field[], stored: readonly Field[]): Field | undefined {
-  const agree = (fields: readonly Field[]): boolean => new Set(fields.map(({ value }) => value)).size === 1;
-  if (agree(stored)) return stored[0];
-  for (const idOf of [({ element }: Field) => element.id, ({ element }: Field) => element.parent?.id]) {
-    const named = stored.filter((other) => idOf(other) === idOf(field));
-    if (agree(named) && !hasPositionalId(field.element)) return named[0];
-  }
-  if (!stored.some((other) => scopeOf(other) === scopeOf(field))) return undefined;
-  const visibleText = ({ name, value }: Field): string => (field.value === HIDDEN ? '' : withMaskedParts(name, value));
-  const tests = [visibleText, scopeOf].map((trait) => (other: Field) => trait(other) === trait(field));
-  const unedited = tests.filter((test) => stored.some(test));
-  const isAlike = (other: Field): boolean => unedited.every((test) => test(other));
-  const [before, after] = [stored.filter(isAlike), drafted.filter(isAlike)];
-  const isInOrder = unedited.length === tests.length && before.length === after.length;
-  if (!agree(before) && !isInOrder) return undefined;
-  const match = before[agree(before) ? 0 : after.indexOf(field)];
-  // A setting such as a user name that was stored only beside another secret makes the match ambiguous.
-  const own = stored.filter(({ value }) => value === match?.value).flatMap(settingsBeside);
-  const all = stored.flatMap(settingsBeside);
-  return settingsBeside(field).some((setting) => all.includes(setting) && !own.includes(setting)) ? undefined : match;
+/** The stored field that each drafted field of one key stands for, if that is certain. */
+function originalsOf(drafted: readonly Field[], stored: readonly Field[], contexts: Contexts): (Field | undefined)[] {
+  if (stored.every(({ value }) => value === stored[0]?.value)) return drafted.map(() => stored[0]);
+  const [before, after] = [stored.map(contexts.stored), drafted.map(contexts.drafted)];
+  const isUnedited = before.length === after.length && before.every((context, at) => context === after[at]);
+  const byId = unambiguous(stored, ({ element }) => element.id);
+  const bySet = unambiguous(stored, ({ element }) => element.parent?.id);
+  const byContext = unambiguous(stored, (_, at) => before[at]);
+  return drafted.map(({ element, attribute }, at) => {
+    const hasOwnId = attribute !== 'comment' && !hasPositionalId(element);
+    const named = hasOwnId ? (byId.get(element.id) ?? bySet.get(element.parent?.id)) : undefined;
+    return named ?? (isUnedited ? stored[at] : byContext.get(after[at]));
+  });
 }
 
-/** The visible settings of the alert recipient, or else the set, that holds a field. */
-function settingsBeside({ element, name }: Field): string[] {
-  const set = name === '' ? undefined : element.parent;
-  const holder = [element, set?.parent].find((each) => each?.name === 'recipient') ?? set;
-  return (holder ? fieldsOf(holder, () => true) : [])
-    .filter((field) => field.name !== '' || field.attribute === 'description')
-    .map((field) => `${field.name}=${maskedValue(field.name, field.value, SECRET_NAMES)}`);
+/** Fields by a trait. A trait that different values share maps to undefined. */
+function unambiguous(
+  fields: readonly Field[],
+  traitOf: (field: Field, at: number) => string | undefined,
+): ReadonlyMap<string | undefined, Field | undefined> {
+  const index = new Map<string | undefined, Field | undefined>([[undefined, undefined]]);
+  for (const [at, field] of fields.entries()) {
+    const trait = traitOf(field, at);
+    index.set(trait, !index.has(trait) || index.get(trait)?.value === field.value ? field : undefined);
+  }
+  return index;
 }
 
 /** The parser numbers an alert's recipients, so their IDs shift when one is added, moved or deleted. */
@@ -122,17 +120,40 @@ const hasPositionalId = ({ name, parent }: Element): boolean =>
   name === 'recipient' &&
   parent?.elements(name).every(({ id }, at) => id === `${parent.id}-recipient-${at + 1}`) === true;
 
-/** Where a pair applies: the score and rule of its set, and its operation or alert recipient. */
-function scopeOf({ element: { parent: set }, name }: Field): string {
-  if (name === '' || !set) return '';
-  const rule = [...(set.child('rule')?.walk() ?? [])].map((part) =>
-    part
-      .attributes()
-      .filter(([attribute, value]) => attribute !== 'id' && attribute !== 'score' && value !== 'and')
-      .sort(),
-  );
-  const holder = ['interval', 'role', 'value'].map((each) => withMaskedParts('', set.parent?.get(each) ?? ''));
-  return JSON.stringify([set.get('score'), rule, holder]);
+/** All that masked text shows of a field and of the set, operation or alert recipient that holds it. */
+type Contexts = Readonly<Record<'stored' | 'drafted', (field: Field) => string>>;
+
+function contextsFor(draft: Element): Contexts {
+  // The user's options can mask further names: those that the draft never shows.
+  const shown = new Set(fieldsOf(draft, (_, value) => value !== HIDDEN).map(({ name }) => name));
+  const masked = (name: string, value: string): string =>
+    name === '' || shown.has(name) ? maskedValue(name, value, SECRET_NAMES) : HIDDEN;
+  // Numbers stand for the texts, which can be long.
+  const numbers = new Map<string, number>();
+  const known = new Map<Element, number | undefined>();
+  const numberOf = (element: Element, show: typeof masked): number | undefined => {
+    if (known.has(element)) return known.get(element);
+    const attributes = fieldsOf(element.cloneShallow(), () => true)
+      .filter(({ attribute, value }) => element.name !== 'rule' || (attribute !== 'score' && value !== 'and'))
+      .map(({ attribute, name, value }) => `${attribute}=${show(name, value)}`);
+    const children = element.elements().map((child) => numberOf(child, show));
+    const text = JSON.stringify([element.name, attributes.sort(), children.sort()]);
+    if (!numbers.has(text)) numbers.set(text, numbers.size);
+    known.set(element, numbers.get(text));
+    return known.get(element);
+  };
+  const contextOf = ({ element, attribute, name, value }: Field, show: typeof masked): string => {
+    const holders: Element[] = [];
+    // The crm syntax moves comments in front of their object.
+    const end = attribute === 'comment' ? element : ownerOf(element);
+    for (let holder = element; holder !== end && holder.name !== 'operations'; holder = holder.parent ?? end)
+      holders.push(holder);
+    return `${holders.map((holder) => numberOf(holder, show))} ${show(name, value).trim()}`;
+  };
+  return {
+    stored: (field) => contextOf(field, masked),
+    drafted: (field) => contextOf(field, (name, value) => (MASK.test(value) ? value : masked(name, value))),
+  };
 }
 
 /** The object that an attribute is of. */

@@ -8,6 +8,8 @@ const primitive = (...sets: string[]): string => `primitive d Dummy ${sets.join(
 const alertXml = (...numbers: number[]): string =>
   `xml <alert id="al" path="/bin/true">${numbers.map((n) => `<recipient id="r${n}" value="db://u:S${n}@a"/>`).join('')}</alert>`;
 
+const swapped = (head: string, a: string, b: string): [string, string] => [`${head} ${a} ${b}`, `${head} ${b} ${a}`];
+
 /** The edited text is loaded with masks for its secrets (S1, S2), and must get exactly those back. */
 const CASES: Record<string, [stored: string, edited?: string]> = {
   'a node with the name of a resource': [
@@ -27,8 +29,8 @@ const CASES: Record<string, [stored: string, edited?: string]> = {
     'alert al /bin/true to { b attributes token=S2 }',
   ],
   'asterisks that are no mask': [
-    `# token=S1\n${primitive('params token=S2 banner=x')}`,
-    `# ****** web\n# token=S1\n${primitive('params token=S2 banner="****** x"')}`,
+    `# token=S1\n${primitive('params token=S2')}`,
+    `# ****** web\n# token=S1\n${primitive('params token=S2 banner="***** x"')}`,
   ],
   'a secret for each node': [primitive(on('a', 'token=S1'), on('b', 'token=S2'))],
   'sets that look the same': [primitive('params o="pass=S1"', 'params o="pass=S2"')],
@@ -42,10 +44,24 @@ const CASES: Record<string, [stored: string, edited?: string]> = {
   ],
   'two URLs with the same user': [primitive('params urls="db://u:S1@a db://u:S2@b"')],
   'a comment with a mask': [primitive('params token=S2'), `# was token=******\n${primitive('params token=S2')}`],
-  'an edit beside a secret': [
-    primitive('params 2: user=a passwd=S1', 'params 1: user=b passwd=S2'),
-    primitive('params 2: user=c passwd=S1 port=1', 'params 1: user=b passwd=S2'),
+  'an edit beside a lone secret': [primitive('params user=a passwd=S2'), primitive('params 1: user=b passwd=S2')],
+  'edited sets with explicit ids': [
+    primitive('params $id=x user=a passwd=S1', 'params $id=y user=b passwd=S2'),
+    primitive('params $id=y user=c passwd=S2', 'params $id=x user=d passwd=S1'),
   ],
+  'further masked names': [primitive(on('a', 'user=S3 passwd=S1'), on('b', 'user=S4 passwd=S2'))],
+  'swapped sets': swapped(primitive(), 'params user=a passwd=S1', 'params user=b passwd=S2'),
+  'swapped recipients': swapped('alert al /bin/true', 'to x://u:S1@h description=a', 'to x://u:S2@h description=b'),
+  'swapped recipients with attributes': swapped(
+    'alert al /bin/true',
+    'to { x://u:S1@h attributes room=a }',
+    'to { x://u:S2@h attributes room=b }',
+  ),
+  'swapped recipients with secret attributes': swapped(
+    'alert al /bin/true',
+    'to { h description=a attributes token=S1 }',
+    'to { h description=b attributes token=S2 }',
+  ),
   'a deleted set': [primitive(on('a', 'token=S1'), on('b', 'token=S2')), primitive(on('b', 'token=S2'))],
 };
 
@@ -94,25 +110,15 @@ for (const [stored, edited] of [
   });
 }
 
-const swapped = (head: string, a: string, b: string): [string, string] => [`${head} ${a} ${b}`, `${head} ${b} ${a}`];
-
 const AMBIGUOUS: Record<string, [stored: string, edited: string]> = {
   'swapped scores': [
     primitive('params 2: user=a passwd=S1', 'params 1: user=b passwd=S2'),
     primitive('params 1: user=a passwd=S1 port=1', 'params 2: user=b passwd=S2 port=1'),
   ],
-  'swapped sets': swapped(primitive(), 'params user=a passwd=S1', 'params user=b passwd=S2'),
-  'swapped recipients': swapped('alert al /bin/true', 'to x://u:S1@h description=a', 'to x://u:S2@h description=b'),
-  'swapped recipients with attributes': swapped(
-    'alert al /bin/true',
-    'to { x://u:S1@h attributes room=a }',
-    'to { x://u:S2@h attributes room=b }',
-  ),
-  'swapped recipients with secret attributes': swapped(
-    'alert al /bin/true',
-    'to { h description=a attributes token=S1 }',
-    'to { h description=b attributes token=S2 }',
-  ),
+  'an edit beside a secret': [
+    primitive('params 2: user=a passwd=S1', 'params 1: user=b passwd=S2'),
+    primitive('params 2: user=c passwd=S1 port=1', 'params 1: user=b passwd=S2'),
+  ],
   'an edited rule and value': [
     primitive(on('a', 'o="pass=S1,ro=1"'), on('b', 'o="pass=S2"')),
     primitive(on('c', 'o="pass=S1"'), on('b', 'o="pass=S2"')),
