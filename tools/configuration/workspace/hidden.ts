@@ -16,6 +16,7 @@ import { pathOf } from '../../../cib/xml/path.js';
 import { MEMBERS } from '../elements.js';
 import { kindOf } from '../kinds.js';
 import { addTo } from '../lists.js';
+import { defaultAttributesOf } from '../objects.js';
 import type { Configuration } from './configuration.js';
 
 /**
@@ -133,8 +134,10 @@ function contextsFor(draft: Element): Contexts {
   const known = new Map<Element, number | undefined>();
   const numberOf = (element: Element, show: typeof masked): number | undefined => {
     if (known.has(element)) return known.get(element);
+    const defaults = new Map(defaultAttributesOf(element));
     const attributes = fieldsOf(element.cloneShallow(), () => true)
-      .filter(({ attribute, value }) => element.name !== 'rule' || (attribute !== 'score' && value !== 'and'))
+      .filter(({ attribute, value }) => defaults.get(attribute) !== value)
+      .filter(({ attribute }) => element.name !== 'rule' || attribute !== 'score')
       .map(({ attribute, name, value }) => `${attribute}=${show(name, value)}`);
     const children = element.elements().map((child) => numberOf(child, show));
     const text = JSON.stringify([element.name, attributes.sort(), children.sort()]);

@@ -142,3 +142,13 @@ t.test('a mask that covers two overlapping secrets keeps them', async (t) => {
   await run(`load update ${file}`, `save ${file}.saved`);
   t.match(readFileSync(`${file}.saved`, 'utf8'), 'db://u:S1@h?password=a@b');
 });
+
+t.test('a rule is unedited although the text omits its default type', async (t) => {
+  const edited = primitive('description=new', on('a', 'token=******'), on('b', 'token=******'));
+  const file = join(t.testdir({ 'text.crm': edited }), 'text.crm');
+  const { run } = bench(t.testdirName);
+  await run('configure', primitive(on('a', 'token=S1'), on('b', 'token=S2')).replaceAll(' eq ', ' string:eq '));
+  t.ok(await run(`load update ${file}`));
+  await run(`save ${file}.saved`);
+  t.match(readFileSync(`${file}.saved`, 'utf8'), /description=new.*a token=S1.*b token=S2/s);
+});
