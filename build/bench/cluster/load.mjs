@@ -35,6 +35,8 @@ async function cut(stack, figures) {
 
 async function measure(stack) {
   const figures = {};
+  // The nodes have their own /tmp. For a build there, they would run the host's Pacemaker instead.
+  stack.run(`ls '${stack.bin}/pacemakerd'`);
   await pause(SETTLING_MS);
   figures['memory per node, empty, MB'] = stack.total('memory') / 3;
   figures["  daemons' CPU for that, s"] = await cpuOf(stack, async () => {
