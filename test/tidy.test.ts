@@ -18,6 +18,7 @@ const FLOORS: readonly (readonly string[])[] = [
   ['daemon/host'],
   // corosync.conf, which daemons read and tools write.
   ['daemon/corosync'],
+  ['daemon/protection'],
   // The files of a CIB directory, which tools read too.
   ['daemon/cib/store'],
   ['daemon/ipc'],

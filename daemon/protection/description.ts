@@ -1,0 +1,28 @@
+/** What protects a cluster from split brain, as plain data. Times are in seconds. */
+
+/** The settings of one sbd daemon. */
+export interface SbdSetup {
+  /** The option `-n`: the slot that the daemon reads. By default that of its own node. */
+  readonly name: string | undefined;
+  /** Empty for diskless SBD. */
+  readonly disks: readonly string[];
+  /** With disks, the daemon takes it from their headers when it starts. */
+  readonly watchdog: number;
+  /** How often `-Z` is given. */
+  readonly debugLevel: number;
+}
+
+export interface SbdDisk {
+  readonly path: string;
+  readonly watchdog: number;
+  readonly msgwait: number;
+}
+
+export interface NodeSbd {
+  /** What the next start will use; undefined if sbd is disabled. */
+  readonly configured: SbdSetup | undefined;
+  /** Undefined if sbd does not run. */
+  readonly running: SbdSetup | undefined;
+  /** Of the configured and running disks that the node can read. */
+  readonly headers: readonly SbdDisk[];
+}
