@@ -39,6 +39,7 @@ const FLOORS: readonly (readonly string[])[] = [
     ],
   ],
   ['tools/command'],
+  ['tools/protection'],
   ['tools/configuration'],
   ['tools/hosts'],
   ['tools/setup'],

@@ -14,6 +14,8 @@ export interface SbdSetup {
 
 export interface SbdDisk {
   readonly path: string;
+  /** Tells that two paths name one disk. Old headers have none. */
+  readonly uuid?: string | undefined;
   readonly watchdog: number;
   readonly msgwait: number;
 }

@@ -1,5 +1,6 @@
 /** The findings of the readiness check. Scripts match these codes, so they never change; docs/health.md lists them. */
 import type { Downtime } from '../../daemon/simulation/downtime.js';
+import { PROTECTION_CODES } from '../protection/findings.js';
 
 export type Severity = 'ok' | 'warning' | 'error';
 
@@ -9,30 +10,18 @@ export const CODES = {
   'token-short': ['timeouts', 'warning'],
   'consensus-short': ['timeouts', 'warning'],
   'qdevice-sync-short': ['timeouts', 'warning'],
-  'watchdog-below-qdevice': ['timeouts', 'error'],
-  'watchdog-timeout-short': ['timeouts', 'error'],
-  'watchdog-timeout-tight': ['timeouts', 'warning'],
-  'msgwait-short': ['timeouts', 'error'],
-  'fencing-timeout-short': ['timeouts', 'error'],
-  'fencing-timeout-tight': ['timeouts', 'warning'],
-  'priority-delay-short': ['timeouts', 'warning'],
   'operation-timeout-short': ['timeouts', 'error'],
   'operation-timeout-tight': ['timeouts', 'warning'],
 
+  ...PROTECTION_CODES,
+
   'fencing-ready': ['fencing', 'ok'],
-  'fencing-disabled': ['fencing', 'error'],
-  'fencing-impossible': ['fencing', 'error'],
   'fencing-device-failed': ['fencing', 'warning'],
   'fencing-target-off': ['fencing', 'error'],
   'fencing-action-unsafe': ['fencing', 'error'],
-  'fencing-heuristics-alone': ['fencing', 'error'],
-  'fencing-race': ['fencing', 'warning'],
-  'sbd-inactive': ['fencing', 'error'],
   'sbd-not-watching': ['fencing', 'error'],
   'sbd-pacemaker-off': ['fencing', 'error'],
   'sbd-no-watchdog': ['fencing', 'error'],
-  'sbd-disk-with-watchdog-timeout': ['fencing', 'error'],
-  'sbd-two-node': ['fencing', 'error'],
 
   'quorum-at-risk': ['quorum', 'error'],
   'qdevice-no-vote': ['quorum', 'warning'],

@@ -1,6 +1,8 @@
 /** What a node reports about itself. It crosses the network as JSON, and holds no resource parameters. */
 import { type Check, isFlag, isText, listOf, oneOf, optional, record } from '../../daemon/ipc/shape.js';
-import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
+import type { NodeSbd } from '../../daemon/protection/description.js';
+import type { QuorumVotes } from '../../daemon/protection/votes.js';
+import type { DeviceRehearsal } from '../protection/protection.js';
 import type { HealthFinding } from './codes.js';
 
 export interface BasicFacts {
@@ -19,6 +21,8 @@ export interface MembershipFacts {
   readonly essential: readonly string[];
   /** Absent if the node runs an older build. */
   readonly votes?: QuorumVotes | undefined;
+  /** Those of corosync.conf. Absent on an older build. */
+  readonly configuredVotes?: QuorumVotes | undefined;
   readonly twoNode: boolean;
   /** Corosync has one link between the nodes; absent on the embedded engine, which cannot have more. */
   readonly hasSingleLink?: boolean | undefined;
@@ -31,6 +35,8 @@ export interface SbdFacts {
   /** `SBD_WATCHDOG_TIMEOUT`; the header of a disk overrides it. */
   readonly watchdog: number;
   readonly disks: readonly { readonly path: string; readonly watchdog: number; readonly msgwait: number }[];
+  /** Absent on an older build, which reports only the fields above. */
+  readonly setup?: NodeSbd | undefined;
   /** Absent if sbd is not active, or the node runs an older build. */
   readonly monitoring?: SbdMonitoring | undefined;
 }
@@ -58,22 +64,6 @@ export interface RecordedDuration {
 
 /** The `action` of a recorded fencing. */
 export const FENCE_ACTION = 'stonith';
-
-/** What a device answered about a target that the fencer would use it for. */
-export interface TargetRehearsal {
-  readonly target: string;
-  /** For an agent without `status`: `listed` if the device answered another query, otherwise `untested`. */
-  readonly answer: 'on' | 'off' | 'listed' | 'untested' | 'failed';
-  readonly reason: string;
-  readonly ms: number;
-}
-
-export interface DeviceRehearsal {
-  readonly device: string;
-  /** Why `monitor` or `list` failed. */
-  readonly failure?: string;
-  readonly targets: readonly TargetRehearsal[];
-}
 
 export interface AgentFacts {
   /** `class:provider:type` or `class:type`. */
@@ -132,7 +122,15 @@ export const QUORUM_VOTES = record({
   twoNode: isFlag,
   waitForAll: isFlag,
   tieBreaker: optional(isText),
+  tieBreakers: optional(listOf(isText)),
+  deviceAlgorithm: optional(oneOf('ffsplit', 'lms')),
+  lastManStanding: optional(isFlag),
 });
+
+const SBD_SETUP = optional(
+  record({ name: optional(isText), disks: listOf(isText), watchdog: isNumber, debugLevel: isNumber }),
+);
+const SBD_DISKS = records({ path: isText, uuid: optional(isText), watchdog: isNumber, msgwait: isNumber });
 
 const NODE_FACTS = record({
   node: isText,
@@ -149,6 +147,7 @@ const NODE_FACTS = record({
       detection: isNumber,
       essential: listOf(isText),
       votes: optional(QUORUM_VOTES),
+      configuredVotes: optional(QUORUM_VOTES),
       twoNode: isFlag,
       hasSingleLink: optional(isFlag),
       qdevice: optional(record({ timeout: isNumber, syncTimeout: isNumber, voting: isFlag })),
@@ -158,7 +157,8 @@ const NODE_FACTS = record({
     record({
       active: isFlag,
       watchdog: isNumber,
-      disks: records({ path: isText, watchdog: isNumber, msgwait: isNumber }),
+      disks: SBD_DISKS,
+      setup: optional(record({ configured: SBD_SETUP, running: SBD_SETUP, headers: SBD_DISKS })),
       monitoring: optional(record({ pacemaker: isFlag, hasWatcher: optional(isFlag), hasWatchdog: isFlag })),
     }),
   ),

@@ -11,6 +11,7 @@ import { pendingTrial } from '../../daemon/clients/cib/trial.js';
 import { isLab } from '../../daemon/host/lab.js';
 import type { SetupContext } from '../hosts/context.js';
 import { clusterNodes } from '../hosts/members.js';
+import { membersOf } from '../protection/protection.js';
 import { assess } from './assess.js';
 import { basicChecks, verifyConfiguration } from './basic.js';
 import { finding, type HealthFinding } from './codes.js';
@@ -18,7 +19,7 @@ import { drill } from './collect/drill.js';
 import { localFacts, timingFacts } from './collect/local.js';
 import { remoteFacts } from './collect/remote.js';
 import type { NodeFacts } from './facts.js';
-import { hostsOf, membersOf, type Survey, survey } from './survey.js';
+import { hostsOf, type Survey, survey } from './survey.js';
 
 const RESTRICTED = 'ACLs restrict this user, so the findings cover only the readable CIB';
 

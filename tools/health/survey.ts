@@ -6,21 +6,17 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { snapshotIn } from '../../cib/document/snapshot.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { type Configuration, readConfiguration } from '../../daemon/fencer/configuration.js';
+import type { NodeSbd } from '../../daemon/protection/description.js';
+import { defaultVotes, type QuorumVotes } from '../../daemon/protection/votes.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
-import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
-import { DEFAULTS } from '../setup/sbd/disk.js';
+import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
 import { Durations } from './durations.js';
-import { type MembershipFacts, type NodeFacts, QUORUM_VOTES } from './facts.js';
+import { type MembershipFacts, type NodeFacts, QUORUM_VOTES, type SbdFacts } from './facts.js';
 
-export interface Survey {
-  readonly cluster: Cluster;
+export interface Survey extends Protection {
   /** By node name; a node that was not asked is absent. */
   readonly facts: ReadonlyMap<string, NodeFacts>;
   readonly membership: MembershipFacts | undefined;
-  readonly votes: QuorumVotes | undefined;
-  /** What the fencer of each online cluster node reads from the CIB. */
-  readonly fencers: ReadonlyMap<string, Configuration>;
   readonly durations: Durations;
 }
 
@@ -28,15 +24,33 @@ export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): 
   const cluster = schedule(cib, { now });
   const facts = new Map(nodes.map((each) => [each.node, each]));
   const online = membersOf(cluster).filter((node) => node.online);
-  const fencers = new Map(online.map(({ name }) => [name, fencerOn(cluster, name, facts)]));
+  const sbd = new Map(nodes.flatMap((each) => (each.sbd ? [[each.node, setupIn(each.sbd)] as const] : [])));
+  const membership = nodes.find((each) => each.membership)?.membership;
+  const reported = nodes.find((each) => each.membership?.votes)?.membership;
+  // An older build reports only this flag.
+  const pair = membership?.twoNode ? defaultVotes(membersOf(cluster).map(({ name }) => name)) : undefined;
   return {
     cluster,
     facts,
-    membership: nodes.find((each) => each.membership)?.membership,
-    votes: nodes.find((each) => each.membership?.votes)?.membership?.votes ?? savedVotes(cib),
-    fencers,
+    membership,
+    fencers: new Map(online.map(({ name }) => [name, fencerOn(cluster, name, sbd)])),
+    rehearsals: new Map(nodes.flatMap(({ node, rehearsal }) => (rehearsal ? [[node, rehearsal] as const] : []))),
+    sbd,
+    running: new Set(facts.keys()),
+    votes: reported?.votes ?? savedVotes(cib) ?? pair,
+    configuredVotes: nodes.find((each) => each.membership?.configuredVotes)?.membership?.configuredVotes,
+    deviceSyncTimeout: (membership?.qdevice?.syncTimeout ?? 0) / 1000,
     durations: new Durations(cluster, nodes),
   };
+}
+
+function setupIn({ setup, active, watchdog, disks }: SbdFacts): NodeSbd {
+  if (setup) return setup;
+  const paths = disks.map(({ path }) => path);
+  const running = active
+    ? { name: undefined, disks: paths, watchdog: disks[0]?.watchdog ?? watchdog, debugLevel: 0 }
+    : undefined;
+  return { running, configured: running, headers: disks };
 }
 
 /** The votes in a snapshot. */
@@ -52,18 +66,8 @@ export function savedVotes(cib: Element): QuorumVotes | undefined {
   throw new CibError('EINVAL', 'invalid votes in the snapshot: save it again with `crm snapshot`');
 }
 
-export function fencerOn({ cib, run }: Cluster, node: string, facts: Survey['facts']): Configuration {
-  const sbd = facts.get(node)?.sbd ?? [...facts.values()].find((each) => each.sbd)?.sbd;
-  return readConfiguration(cib, { node, now: run.now, watchdogSeconds: sbd?.watchdog ?? DEFAULTS.watchdog });
-}
-
-export const membersOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ kind }) => kind === 'cluster');
-
 /** Every node but the containers of bundles. */
 export const hostsOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ remote }) => !remote || !bundleOf(remote));
-
-/** A guest node is fenced by stopping its container, so it needs no device. */
-export const fencingTargets = ({ nodes }: Cluster): Node[] => nodes.filter(({ kind }) => kind !== 'guest');
 
 /** The id in the configuration, without an instance number. */
 export const configuredId = ({ xml, id }: Pick<Primitive, 'xml' | 'id'>): string => xml.id ?? id;

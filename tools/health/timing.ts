@@ -1,7 +1,7 @@
 /** The durations in the real cluster, from which downtime is predicted. */
 import type { FencingTime, Timing } from '../../daemon/simulation/downtime.js';
+import { canFence, fencingPlan, total } from '../protection/fencing-plan.js';
 import { FENCE_ACTION } from './facts.js';
-import { canFence, fencingPlan, total } from './fencing-plan.js';
 import type { Survey } from './survey.js';
 
 export const timingOf = (survey: Survey): Timing => ({

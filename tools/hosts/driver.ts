@@ -1,10 +1,12 @@
 /** Runs an operation on hosts: the lock, progress, --dry-run, deadlines and rollback. See docs/design/hosts.md. */
 
 import { CibError } from '../../cib/result/error.js';
+import type { ProtectionCode } from '../protection/findings.js';
 import { longestStallMs } from './corosync/timing.js';
 import { isUnreachable } from './fanout.js';
 import type { HostEngine } from './hosts.js';
 import { ClusterLock } from './lock.js';
+import type { Effect } from './protection/effects.js';
 
 const POLL_INTERVAL_MS = 500;
 const VERIFY_TIMEOUT_MS = 60_000;
@@ -17,6 +19,8 @@ export interface Step {
   /** Asks the hosts. A step without it must be safe to repeat. */
   isDone?(): Promise<boolean>;
   run?(): Promise<unknown>;
+  /** What `run` does to the cluster's protection. It must change nothing if the step is already done. */
+  readonly effect?: Effect;
   /** Polled after `run`, until it returns undefined. @returns what is still wrong */
   verify?(): Promise<string | undefined>;
   readonly timeoutMs?: number;
@@ -37,6 +41,8 @@ export interface HostOperation {
   readonly ownNode?: string | undefined;
   /** Runs the checks, under the lock, and changes nothing. @param lock for steps that reboot a node, which clears it */
   plan(lock: ClusterLock): Promise<readonly Step[]> | readonly Step[];
+  /** New errors in the cluster's protection that this operation only warns of. */
+  readonly tolerated?: readonly ProtectionCode[];
   /** How to go on after a run that was not fully rolled back; by default, run the command again. */
   advice?(): Promise<readonly string[]>;
   /** Runs last under the lock, also after a failure or Ctrl-C. */
@@ -48,7 +54,7 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
   const lock = new ClusterLock(engine, operation.name, operation.ownNode);
   if (engine.isDryRun) {
     if (!operation.lockTimeoutSeconds) await lock.checkFree(operation.nodes);
-    return showPlan(engine, await operation.plan(lock));
+    return showPlan(engine, await guardedPlan(engine, operation, lock));
   }
   const begun: Step[] = [];
   let [isLocked, hasFailed] = [false, false];
@@ -56,7 +62,7 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
     try {
       await lock.waitFor(operation.nodes, operation.lockTimeoutSeconds ?? 0);
       isLocked = true;
-      await takeSteps(engine, await operation.plan(lock), begun);
+      await takeSteps(engine, await guardedPlan(engine, operation, lock), begun);
     } catch (error) {
       hasFailed = true;
       const wasInterrupted = engine.interruption.beginCleanup();
@@ -75,6 +81,19 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
       }
     }
   });
+}
+
+async function guardedPlan(engine: HostEngine, operation: HostOperation, lock: ClusterLock): Promise<readonly Step[]> {
+  const steps = await operation.plan(lock);
+  const effects = steps.flatMap(({ effect }) => effect ?? []);
+  if (effects.length === 0) return steps;
+  // The rules load the scheduler, which other operations do not need.
+  const [{ guardProtection }, { readSetup }] = await Promise.all([
+    import('./protection/guard.js'),
+    import('./protection/read.js'),
+  ]);
+  await guardProtection(engine, await readSetup(engine, operation.nodes), effects, operation.tolerated);
+  return steps;
 }
 
 async function showPlan({ note }: HostEngine, steps: readonly Step[]): Promise<void> {

@@ -1,5 +1,6 @@
 /** What the steps that crm and pcs share need from their front end. */
 
+import type { Element } from '../../cib/xml/element.js';
 import type { Component, Unit } from '../../daemon/corosync/stack.js';
 import type { SetupContext } from './context.js';
 import type { Interruption } from './interruption.js';
@@ -15,6 +16,8 @@ export interface Hosts {
   writeConfiguration(nodes: readonly string[], text: string): Promise<void>;
   /** Makes all members of the node's partition reload corosync.conf. */
   reload(node: string): Promise<void>;
+  /** From the daemon if it runs, otherwise from the disk; undefined if the cluster has never run. */
+  readCib(node: string, isRunning: boolean): Promise<Element | undefined>;
   /** The output of `corosync-quorumtool -p -s`. */
   quorumStatus(node: string): Promise<string>;
   /** Both are absent if the node does not report the unit. */

@@ -1,3 +1,7 @@
+import { shellLine } from '../../daemon/host/processes/shell-line.js';
+
+export { shellLine };
+
 /** What a program did. */
 export interface Ran {
   /** Exit status; 127 if there is no such program, 128 and the signal's number if one ended it. */
@@ -37,11 +41,6 @@ export interface Login {
   /** For ssh. */
   readonly options?: readonly string[];
 }
-
-/** A line for a POSIX shell that stands for these words. */
-export const shellLine = (argv: readonly string[]): string => argv.map(quoted).join(' ');
-
-const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 /** A new host's key is recorded, and a changed key is refused. */
 export const SSH_OPTIONS = ['-o', 'StrictHostKeyChecking=accept-new', '-o', 'ConnectTimeout=10'];

@@ -1,6 +1,7 @@
 /** `Hosts` through commands, which run locally or over SSH. */
 
-import { CIB_DIRECTORY } from '../../cib/store/disk.js';
+import { CIB_DIRECTORY, CIB_FILE } from '../../cib/store/disk.js';
+import { parseXml } from '../../cib/xml/parse.js';
 import { logFolders, parseLeniently } from '../../daemon/corosync/document.js';
 import { QDEVICE, UNITS, unitsToStart, unitsToStop } from '../../daemon/corosync/stack.js';
 import { processCommand, swapCommand } from '../../daemon/host/cluster-lock.js';
@@ -37,6 +38,13 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
   const run = (node: string, argv: readonly string[]): Promise<string> => must({ runner }, node, argv);
   const read = async (node: string): Promise<string | undefined> => (await runner.read(node, path))?.toString('utf8');
   return {
+    async readCib(node, isLive) {
+      if (isLive && node === context.host) return (await (await context.cib()).call({ operation: 'query' })).output;
+      const text = await (isLive
+        ? run(node, ['cibadmin', '--query'])
+        : runner.read(node, `${CIB_DIRECTORY}/${CIB_FILE}`));
+      return text === undefined ? undefined : parseXml(text.toString());
+    },
     readConfiguration: read,
     async writeConfiguration(nodes, text) {
       await everywhere(nodes.slice(0, 1), (node) => checkChange(context, runner, node, text));

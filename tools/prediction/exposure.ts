@@ -2,9 +2,9 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outagesIn } from '../../cib/cluster/placement/services.js';
 import { unpack } from '../../cib/cluster/unpack.js';
+import type { QuorumVotes } from '../../daemon/protection/votes.js';
 import { audit, type Consequence, isHarmful } from '../../daemon/simulation/audit.js';
 import { baseline, type Outcome } from '../../daemon/simulation/prediction/predict.js';
-import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
 import type { Exposure, ScheduledChange } from '../configuration/impact/impact.js';
 import { ResourceNames } from './audit-text.js';
 import { infrastructureOf } from './infrastructure.js';

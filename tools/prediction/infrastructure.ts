@@ -2,21 +2,20 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Configuration } from '../../daemon/fencer/configuration.js';
 import { hostCheck } from '../../daemon/fencer/device.js';
-import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
+import type { QuorumVotes } from '../../daemon/protection/votes.js';
 import type { Infrastructure } from '../../daemon/simulation/prediction/world.js';
-import type { NodeFacts } from '../health/facts.js';
-import { canFence, fencingPlan, usesSbd } from '../health/fencing-plan.js';
-import { fencerOn, membersOf } from '../health/survey.js';
+import { canFence, fencingPlan, usesSbd } from '../protection/fencing-plan.js';
+import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
 
 /** @param facts with a rehearsal, only the devices that passed it count */
 export function infrastructureOf(
   cluster: Cluster,
   votes?: QuorumVotes,
-  facts: ReadonlyMap<string, NodeFacts> = new Map(),
+  { sbd, rehearsals }: Pick<Protection, 'sbd' | 'rehearsals'> = { sbd: new Map(), rehearsals: new Map() },
 ): Infrastructure {
   const known = new Map<string, Configuration>();
   const fencerOf = (node: string): Configuration => {
-    const fencer = known.get(node) ?? fencerOn(cluster, node, facts);
+    const fencer = known.get(node) ?? fencerOn(cluster, node, sbd);
     known.set(node, fencer);
     return fencer;
   };
@@ -29,7 +28,10 @@ export function infrastructureOf(
         .every(({ watchdog, devices }) => watchdog && !devices.some(usesSbd));
     },
     fencing(target, survivors) {
-      const plan = fencingPlan({ fencers: new Map(survivors.map((node) => [node, fencerOf(node)])), facts }, target);
+      const plan = fencingPlan(
+        { fencers: new Map(survivors.map((node) => [node, fencerOf(node)])), sbd, rehearsals },
+        target,
+      );
       const unproven = plan.effective?.find(
         ({ device, provenOn }) => provenOn.length === 0 && hostCheck(device) !== 'static-list',
       );

@@ -5,16 +5,17 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { openAdministration } from '../../daemon/clients/membership/open.js';
+import type { QuorumVotes } from '../../daemon/protection/votes.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import type { Timing } from '../../daemon/simulation/downtime.js';
 import { baseline, type Outcome } from '../../daemon/simulation/prediction/predict.js';
-import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
 import { withStatus } from '../configuration/impact/edits.js';
 import { heldCopy } from '../configuration/live/held.js';
 import { needingStop } from '../configuration/live/removed.js';
 import { removedIds } from '../configuration/workspace/removed-ids.js';
-import { membersOf, savedVotes } from '../health/survey.js';
+import { savedVotes } from '../health/survey.js';
 import type { SetupContext } from '../hosts/context.js';
+import { membersOf } from '../protection/protection.js';
 import { infrastructureOf } from './infrastructure.js';
 
 /** The votes of a snapshot, or of the running cluster, also for a shadow copy of it. Undefined if they cannot be read. */
@@ -62,8 +63,8 @@ export async function timedBaseline(context: SetupContext, cib: Element): Promis
     import('../health/timing.js'),
   ]);
   const survey = await localSurvey(context, cib);
-  const { cluster, facts, votes = await votesOf(context, cluster) } = survey;
-  return { start: baseline(cluster, infrastructureOf(cluster, votes, facts)), timing: timingOf(survey) };
+  const { cluster, votes = await votesOf(context, cluster) } = survey;
+  return { start: baseline(cluster, infrastructureOf(cluster, votes, survey)), timing: timingOf(survey) };
 }
 
 /** A warning if the cluster runs a Pacemaker whose scheduler already plans other actions than ours does. */

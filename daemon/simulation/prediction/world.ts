@@ -5,9 +5,9 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isMember } from '../../../cib/cluster/node-state.js';
 import { SNAPSHOT_ELEMENT } from '../../../cib/document/snapshot.js';
 import { Element } from '../../../cib/xml/element.js';
+import { defaultVotes, hasQuorum, type QuorumVotes } from '../../protection/votes.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { SimulatedCluster } from '../simulated-cluster.js';
-import { defaultVotes, hasQuorum, type QuorumVotes } from './votes.js';
 
 export interface FencingAnswer {
   readonly isPossible: boolean;

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
+import type { QuorumVotes } from '../../../daemon/protection/votes.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { baseline, type Outcome } from '../../../daemon/simulation/prediction/predict.js';
-import type { QuorumVotes } from '../../../daemon/simulation/prediction/votes.js';
 import { infrastructureOf } from '../../../tools/prediction/infrastructure.js';
 
 export function baselineOf(cib: Element, votes?: QuorumVotes): Outcome {

@@ -1,13 +1,8 @@
 /** A healthy cluster, and variations that are each broken in one way. */
 import type { Trial } from '../../../cib/document/trial.js';
 import type { HealthCode } from '../../../tools/health/codes.js';
-import type {
-  DeviceRehearsal,
-  MembershipFacts,
-  NodeFacts,
-  SbdFacts,
-  TargetRehearsal,
-} from '../../../tools/health/facts.js';
+import type { MembershipFacts, NodeFacts, SbdFacts } from '../../../tools/health/facts.js';
+import type { DeviceRehearsal, TargetRehearsal } from '../../../tools/protection/protection.js';
 import { cibOf, type Situation } from '../../daemon/scheduler/placed.js';
 import { meta, pairs, primitive } from '../../harness/cib.js';
 
@@ -111,6 +106,36 @@ export const disk = (watchdog: number, msgwait: number, monitoring = MONITORING)
   facts: { sbd: { active: true, watchdog: 5, disks: [{ ...DISK, watchdog, msgwait }], monitoring } },
 });
 
+const SETUP = { name: undefined, disks: ['/dev/sdb'], watchdog: 5, debugLevel: 0 };
+const HEADERS = [
+  { ...DISK, uuid: 'b' },
+  { ...DISK, path: '/dev/disk/by-id/b', uuid: 'b' },
+];
+
+/** Each node runs sbd on /dev/sdb, unless `running` or `configured` say otherwise. */
+function sbdWith(parameters: Record<string, string>, running = {}, configured: object | false = running): Variation {
+  const setup = {
+    running: { ...SETUP, ...running },
+    configured: configured ? { ...SETUP, ...configured } : undefined,
+    headers: HEADERS,
+  };
+  return {
+    devices: device(parameters, 'fence_sbd'),
+    facts: { sbd: { active: true, watchdog: 5, disks: [DISK], monitoring: MONITORING, setup } },
+  };
+}
+
+const votes = (weights: number[], expected: number, more = {}) => ({
+  nodes: weights.map((votes, at) => ({ name: `n${at + 1}`, votes })),
+  ...{ expected, device: 0, twoNode: false, waitForAll: false, ...more },
+});
+
+function crashDumps(watchdog: number): Variation {
+  const running = { ...SETUP, disks: [], watchdog, debugLevel: 1 };
+  const { options, ...rest } = diskless('120s', watchdog, { setup: { running, configured: running, headers: [] } });
+  return { ...rest, options: { ...options, 'stonith-timeout': '150s' }, membership: { qdevice: QDEVICE } };
+}
+
 const unit = (state: 'enabled' | 'masked' | 'missing'): Variation => ({
   resources: `${primitive('web')}<primitive id="proxy" class="systemd" type="nginx"/>`,
   facts: { agents: [{ agent: 'systemd:nginx', state }] },
@@ -142,6 +167,16 @@ export const HEALTHY: Readonly<Record<string, Variation>> = {
     membership: { qdevice: QDEVICE },
   },
   'heuristics on the level of a real device': { ...HEURISTICS, topology: level(1, 'ping,power') },
+  'an SBD disk by another of its names': sbdWith({ devices: '/dev/disk/by-id/b' }),
+  'crash dumps with a long watchdog timeout': crashDumps(59),
+  'weighted votes': { membership: { configuredVotes: votes([3, 1, 1], 5) } },
+  'diskless SBD on two nodes with a tie breaker': {
+    ...diskless('15s'),
+    nodes: ['n1', 'n2'],
+    membership: { votes: votes([1, 1], 2, { tieBreaker: 'n1' }) },
+    resources: '',
+    active: {},
+  },
   'a single link': { membership: { hasSingleLink: true } },
   'a version that a node could not read': {
     facts: { versions: VERSIONS, basic: { checks: [] } },
@@ -258,6 +293,27 @@ export const BROKEN: Broken = {
     'watchdog-below-qdevice',
   ],
   'msgwait equal to the watchdog timeout': [disk(10, 10), 'msgwait-short'],
+  'a replaced SBD disk': [sbdWith({ devices: '/dev/sda' }), 'sbd-wrong-disk'],
+  'an SBD disk that a restart replaces': [
+    sbdWith({ devices: '/dev/sdb' }, {}, { disks: ['/dev/sdc'] }),
+    'sbd-wrong-disk',
+  ],
+  'the same without the parameter': [sbdWith({}, {}, { disks: ['/dev/sdc'] }), 'sbd-wrong-disk'],
+  'a second SBD disk that only the device has': [sbdWith({ devices: '/dev/sdb,/dev/sdc' }), 'sbd-disks-differ'],
+  "one node's SBD name on all": [sbdWith({}, { name: 'n1' }), 'sbd-wrong-name'],
+  'sbd disabled': [sbdWith({}, {}, false), 'sbd-disabled'],
+  'sbd with -Z twice': [sbdWith({}, {}, { debugLevel: 2 }), 'sbd-debug-mode'],
+  'a header that was shortened under a running sbd': [sbdWith({}, { watchdog: 60 }, {}), 'msgwait-short'],
+  'crash dumps with a qdevice': [crashDumps(35), 'watchdog-below-qdevice'],
+  'expected votes that count nodes': [{ membership: { configuredVotes: votes([3, 1, 1], 3) } }, 'quorum-on-both-sides'],
+  'two_node on three': [
+    { membership: { configuredVotes: votes([1, 1, 1], 3, { twoNode: true }) } },
+    'quorum-on-both-sides',
+  ],
+  'diskless SBD on four nodes': [
+    { ...diskless('15s'), nodes: [...NODES, 'n4'], membership: { votes: votes([1, 1, 1, 1], 4) } },
+    'sbd-even-split',
+  ],
   'sbd stopped': [diskless('15s', 5, { active: false }), 'sbd-inactive'],
   'a watcher that keeps failing': [
     diskless('15s', 5, { monitoring: { ...MONITORING, hasWatcher: false } }),

@@ -7,9 +7,9 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { unitName } from '../../../daemon/agents/list.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
+import { crm, onNode } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { agentSpec, configuredId, hostsOf, type Survey } from '../survey.js';
-import { crm, onNode } from './fixes.js';
 
 const OCF_NOT_INSTALLED = '5';
 

@@ -1,10 +1,11 @@
 /** Do all nodes have the same software, and the same addresses for each other? */
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { shellLine } from '../../hosts/runner.js';
+import { crm } from '../../protection/fixes.js';
+import { membersOf } from '../../protection/protection.js';
 import { finding, type HealthFinding } from '../codes.js';
 import type { NodeFacts } from '../facts.js';
-import { agentSpec, membersOf, type Survey } from '../survey.js';
-import { crm } from './fixes.js';
+import { agentSpec, type Survey } from '../survey.js';
 
 /** What one node reports; undefined if it does not know. */
 type Report = readonly [node: string, value: string | undefined];

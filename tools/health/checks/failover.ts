@@ -6,19 +6,19 @@ import { audit } from '../../../daemon/simulation/audit.js';
 import { downtimeText } from '../../../daemon/simulation/downtime.js';
 import { baseline, type Outcome } from '../../../daemon/simulation/prediction/predict.js';
 import { infrastructureOf } from '../../prediction/infrastructure.js';
+import { canFence, fencingPlan } from '../../protection/fencing-plan.js';
+import { crm } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
-import { canFence, fencingPlan } from '../fencing-plan.js';
 import type { Survey } from '../survey.js';
 import { timingOf } from '../timing.js';
 import { withDrillFailures } from './drilled.js';
-import { crm } from './fixes.js';
 import { type Obstacle, obstaclesIn } from './obstacles.js';
 
 /** Ruling an obstacle out takes a prediction for each lost node. */
 const MAX_RULED_OUT = 16;
 
-const baselineOf = ({ cluster, votes, facts }: Survey): Outcome =>
-  baseline(cluster, infrastructureOf(cluster, votes, facts));
+const baselineOf = (survey: Survey, cluster = survey.cluster): Outcome =>
+  baseline(cluster, infrastructureOf(cluster, survey.votes, survey));
 
 export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
   const survey = withDrillFailures(surveyed);
@@ -83,10 +83,11 @@ function* explainOutages(
   }
 }
 
-function outagesWithout({ cluster, votes, facts }: Survey, node: string, lifted: readonly Obstacle[]): string[] {
+function outagesWithout(survey: Survey, node: string, lifted: readonly Obstacle[]): string[] {
+  const { cluster } = survey;
   const cib = cluster.cib.clone();
   for (const element of [...cib.walk()]) if (lifted.some((each) => each.matches(element))) element.remove();
   const changed = schedule(cib, { now: cluster.run.now });
-  const start = baseline(changed, infrastructureOf(changed, votes, facts));
+  const start = baselineOf(survey, changed);
   return [...audit(start, { nodes: [node], resources: false })].flatMap(outagesIn);
 }

@@ -6,9 +6,9 @@ import { bundleOf, primitivesOf, printableId, within } from '../../../cib/cluste
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { crm, setProperty } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { configuredId, hostsOf } from '../survey.js';
-import { crm, setProperty } from './fixes.js';
 
 export interface Obstacle {
   readonly finding: HealthFinding;

@@ -6,10 +6,10 @@ import { operationMeta } from '../../../cib/cluster/operations/meta.js';
 import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { shellLine } from '../../hosts/runner.js';
+import { crm, pcs } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';
 import { configuredId, type Survey } from '../survey.js';
-import { crm, pcs } from './fixes.js';
 
 /** The share of its timeout from which an operation is reported. */
 const TIGHT = 0.75;

@@ -1,8 +1,8 @@
 import { stallOf } from '../../../daemon/scheduler/graph/stall.js';
 import { orderingCycles } from '../../../daemon/scheduler/orderings/cycles.js';
+import { crm } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
 import type { Survey } from '../survey.js';
-import { crm } from './fixes.js';
 
 export function* checkOrderings({ cluster }: Survey): Iterable<HealthFinding> {
   for (const { text, constraints } of orderingCycles(cluster)) {

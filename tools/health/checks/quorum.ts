@@ -1,7 +1,9 @@
 /** Does quorum survive the loss of any one node? */
+
+import { crm, onNode, setCorosync } from '../../protection/fixes.js';
+import { membersOf } from '../../protection/protection.js';
 import { finding, type HealthFinding } from '../codes.js';
-import { hostsOf, membersOf, type Survey } from '../survey.js';
-import { crm, onNode, setCorosync } from './fixes.js';
+import { hostsOf, type Survey } from '../survey.js';
 
 export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<HealthFinding> {
   for (const { name: node, kind, remote } of hostsOf(cluster).filter(({ online }) => !online)) {

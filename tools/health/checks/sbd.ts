@@ -1,10 +1,11 @@
-/** Would sbd reset a node whose fencing relies on it? */
+/** Does the running sbd watch a node whose fencing relies on it? */
 import { exemptedNodes, WATCHER_REMEDY } from '../../../cib/options/self-fencing.js';
+import { type FencingPlan, usesSbd } from '../../protection/fencing-plan.js';
+import { onNode } from '../../protection/fixes.js';
+import { membersOf } from '../../protection/protection.js';
 import { finding, type HealthFinding } from '../codes.js';
 import type { SbdFacts } from '../facts.js';
-import { type FencingPlan, usesSbd } from '../fencing-plan.js';
-import { membersOf, type Survey } from '../survey.js';
-import { fencingProperty, onNode, setProperty } from './fixes.js';
+import type { Survey } from '../survey.js';
 
 export function* checkSbd(survey: Survey, plan: FencingPlan): Iterable<HealthFinding> {
   const { target: node, levels, watchdog } = plan;
@@ -20,20 +21,8 @@ export function* checkSbd(survey: Survey, plan: FencingPlan): Iterable<HealthFin
     yield finding('not-checked', 'cannot check fencing: the state of sbd on this node is unknown', { node });
     return;
   }
-  if (!sbd.active) {
-    yield finding('sbd-inactive', 'fencing relies on SBD, but sbd is not running: the node would not reset', {
-      node,
-      inspect: onNode(node, 'systemctl', 'status', 'sbd'),
-    });
-    return;
-  }
-  if (watchdog !== undefined && sbd.disks.length > 0) {
-    const property = fencingProperty(survey.cluster, 'watchdog-timeout');
-    const text = `${property} is set, but sbd has disks: it does not reset a node that loses quorum and still reads them`;
-    yield finding('sbd-disk-with-watchdog-timeout', text, { node, fix: setProperty(property, '0') });
-  }
   // A remote node counts as self-fencing only while pacemaker-remoted checks the rest itself.
-  if (membersOf(survey.cluster).some(({ name }) => name === node)) yield* checkMonitoring(plan, sbd);
+  if (sbd.active && membersOf(survey.cluster).some(({ name }) => name === node)) yield* checkMonitoring(plan, sbd);
 }
 
 function* checkMonitoring({ target: node, watchdog }: FencingPlan, { monitoring }: SbdFacts): Iterable<HealthFinding> {

@@ -20,21 +20,17 @@ import { isLab } from '../../../daemon/host/lab.js';
 import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
 import { findSbd, holdsWatchdog } from '../../../daemon/host/processes/panic.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
+import { type QuorumVotes, votesIn } from '../../../daemon/protection/votes.js';
 import type { SetupContext } from '../../hosts/context.js';
+import { readConfiguration as readCorosyncConf } from '../../hosts/corosync/file.js';
 import type { Runner } from '../../hosts/runner.js';
+import type { DeviceRehearsal } from '../../protection/protection.js';
+import { fencingTargets, membersOf } from '../../protection/protection.js';
 import { DEFAULTS, dump, timeoutsIn } from '../../setup/sbd/disk.js';
 import { devicesOf, readSettings, settingOf } from '../../setup/sbd/sysconfig.js';
 import { basicFacts } from '../basic.js';
-import type {
-  AgentFacts,
-  DeviceRehearsal,
-  MembershipFacts,
-  NodeFacts,
-  RecordedDuration,
-  SbdFacts,
-  SbdMonitoring,
-} from '../facts.js';
-import { agentSpec, fencingTargets, membersOf } from '../survey.js';
+import type { AgentFacts, MembershipFacts, NodeFacts, RecordedDuration, SbdFacts, SbdMonitoring } from '../facts.js';
+import { agentSpec } from '../survey.js';
 import { durationsIn } from './events.js';
 import { resolveNames, scriptDigest, stackVersions } from './installation.js';
 import { membershipFacts } from './membership.js';
@@ -90,9 +86,19 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
 async function askEngine({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
   const engine = await openAdministration(env, 'crm');
   try {
-    return await membershipFacts(engine, membersOf(cluster));
+    return { ...(await membershipFacts(engine, membersOf(cluster))), configuredVotes: configuredVotes(env) };
   } finally {
     engine.close();
+  }
+}
+
+/** The basic checks report a corosync.conf that cannot be read. */
+function configuredVotes(env: SetupContext['env']): QuorumVotes | undefined {
+  try {
+    return votesIn(readCorosyncConf(env));
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
   }
 }
 

@@ -4,8 +4,7 @@ import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Administration, Votes } from '../../../daemon/clients/membership/administration.js';
 import { totemSettings } from '../../../daemon/membership/totem/settings.js';
-import { hasQuorum, type QuorumVotes } from '../../../daemon/simulation/prediction/votes.js';
-import { tieBreakerOf } from '../../hosts/votes.js';
+import { deviceAlgorithmOf, hasQuorum, type QuorumVotes, tieBreakersOf } from '../../../daemon/protection/votes.js';
 import type { MembershipFacts } from '../facts.js';
 
 const QDEVICE_TIMEOUT_MS = 10_000;
@@ -65,7 +64,12 @@ export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Pro
   const own = await engine.votes(engine.self);
   if (!own) return undefined;
   const { members } = await engine.quorum();
-  const tieBreaker = tieBreakerOf((await engine.get('quorum.auto_tie_breaker_node'))?.value, members);
+  const option = async (name: string): Promise<string | undefined> => (await engine.get(`quorum.${name}`))?.value;
+  const numbered = nodes.map(({ id, name }) => ({ id: Number(id), name }));
+  const present = numbered.filter(({ id }) => members.includes(id)).map(({ name }) => name);
+  const tieBreakers = own.flags.includes('AutoTieBreaker')
+    ? tieBreakersOf(await option('auto_tie_breaker_node'), numbered)
+    : undefined;
   const views = new Map<number, Votes | undefined>();
   for (const id of members) views.set(id, await engine.votes(id));
   // A member's total includes the device only if the device votes for that member.
@@ -79,8 +83,9 @@ export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Pro
     device: [...views.values()].reduce((rest, view) => rest - (view?.votes ?? 0), best),
     twoNode: own.flags.includes('2Node') && members.length <= 2,
     waitForAll: own.flags.includes('WaitForAll'),
-    tieBreaker: own.flags.includes('AutoTieBreaker')
-      ? nodes.find(({ id }) => Number(id) === tieBreaker)?.name
-      : undefined,
+    tieBreaker: tieBreakers?.find((name) => present.includes(name)),
+    ...(tieBreakers && { tieBreakers }),
+    ...((await option('device.model')) && { deviceAlgorithm: deviceAlgorithmOf(await option('device.net.algorithm')) }),
+    ...(own.flags.includes('LastManStanding') && { lastManStanding: true }),
   };
 }

@@ -4,8 +4,8 @@ import { CibError } from '../../../cib/result/error.js';
 import type { DeviceResult, Fencer, FencingDevice } from '../../../daemon/clients/fencer/fencer.js';
 import { type AgentTraits, type Device, hostCheck, makeDevice, supports } from '../../../daemon/fencer/device.js';
 import { succeeded } from '../../../daemon/fencer/local.js';
-import type { DeviceRehearsal, TargetRehearsal } from '../facts.js';
-import { isolates } from '../fencing-plan.js';
+import { isolates } from '../../protection/fencing-plan.js';
+import type { DeviceRehearsal, TargetRehearsal } from '../../protection/protection.js';
 
 const QUERY_TIMEOUT_MS = 20_000;
 const STATUS_OFF = 2;

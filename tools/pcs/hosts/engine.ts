@@ -12,6 +12,7 @@ import type { HostEngine, Hosts } from '../../hosts/hosts.js';
 import { Interruption } from '../../hosts/interruption.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
+import { localCib } from './cib.js';
 import { askHosts } from './client.js';
 import { distribute } from './files.js';
 import { checkKnown, isKnown } from './known.js';
@@ -130,6 +131,7 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
       if (code !== 'reloaded') throw new HostError('EIO', node, message || 'Unable to reload corosync configuration');
       reports.info(`${node}: Corosync configuration reloaded`);
     },
+    readCib: () => localCib(context),
     quorumStatus: (node) => request(node, 'get_quorum_info'),
     async state(node, unit) {
       const { services } = JSON.parse(await request(node, 'check_host')) as {

@@ -93,7 +93,7 @@ t.test('every code is documented, and every problem has a broken cluster', async
   const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'health.md'), 'utf8');
   const documented = [...page.matchAll(/^\| `([\w-]+)` \| (ok|warning|error) \|/gm)].map((row) => row.slice(1));
   const codes = Object.entries(CODES).map(([code, [, severity]]) => [code, severity]);
-  t.same(documented, codes);
+  t.same(documented.toSorted(), codes.toSorted());
   const tested = new Set<unknown>(Object.values(BROKEN).flat());
   t.same(
     codes.filter(([code, severity]) => severity !== 'ok' && !tested.has(code)),

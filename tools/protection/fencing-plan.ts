@@ -12,7 +12,7 @@ import {
 } from '../../daemon/fencer/device.js';
 import { limited } from '../../daemon/fencer/local.js';
 import { Topology } from '../../daemon/fencer/topology.js';
-import type { Survey } from './survey.js';
+import type { Protection } from './protection.js';
 
 /** A device that a survivor can use against the target. Times are in seconds. */
 export interface FencingStep {
@@ -49,14 +49,14 @@ export const usesSbd = ({ agent }: FencingDevice): boolean => agent === 'fence_s
 export const canFence = ({ effective, watchdog }: FencingPlan): boolean =>
   effective !== undefined || watchdog !== undefined;
 
-type Fencers = Pick<Survey, 'fencers' | 'facts'>;
+type Fencers = Pick<Protection, 'fencers' | 'rehearsals' | 'sbd'>;
 
-export function fencingPlan(survey: Fencers, target: string): FencingPlan {
-  const [configuration] = survey.fencers.values();
+export function fencingPlan(protection: Fencers, target: string): FencingPlan {
+  const [configuration] = protection.fencers.values();
   const topology = new Topology();
   for (const level of configuration?.levels ?? []) topology.add(level);
   const configured = configuration && topology.levelsOf(target, configuration.hasAttribute);
-  const steps = usableSteps(survey, target);
+  const steps = usableSteps(protection, target);
   const levels = (configured ? [...configured.values()] : [...steps.keys()].map((id) => [id]))
     .filter((ids) => ids.every((id) => steps.has(id)))
     .map((ids) => ids.flatMap((id) => steps.get(id) ?? []));
@@ -70,12 +70,12 @@ export function fencingPlan(survey: Fencers, target: string): FencingPlan {
   };
 }
 
-function usableSteps({ fencers, facts }: Fencers, target: string): Map<string, FencingStep> {
-  const disks = [...facts.values()].flatMap(({ sbd }) => sbd?.disks ?? []);
+function usableSteps({ fencers, rehearsals, sbd }: Fencers, target: string): Map<string, FencingStep> {
+  const disks = [...sbd.values()].flatMap(({ headers }) => headers);
   const steps = new Map<string, FencingStep>();
   for (const [survivor, { devices }] of fencers) {
     if (survivor === target) continue;
-    const rehearsal = facts.get(survivor)?.rehearsal;
+    const rehearsal = rehearsals.get(survivor);
     for (const configured of devices.filter(({ id }) => id !== WATCHDOG_ID)) {
       const device = makeDevice(configured, { ...UNKNOWN_AGENT, actions: ['reboot'] });
       const result = rehearsal
@@ -97,6 +97,19 @@ function usableSteps({ fencers, facts }: Fencers, target: string): Map<string, F
     }
   }
   return steps;
+}
+
+/** The levels that report success and fence nothing. */
+export const heuristicLevels = ({ levels }: FencingPlan): FencingPlan['levels'] =>
+  levels.filter((steps) => steps.every(({ device }) => isHeuristic(device)));
+
+/** For a plan that cannot fence. */
+export function whyImpossible({ fencers }: Fencers, { target, hasTopology }: FencingPlan): string {
+  if (hasTopology) return 'none of its topology levels works from another node';
+  const available = [...fencers].flatMap(([node, { devices }]) => (node === target ? [] : devices.map(({ id }) => id)));
+  return available.length === 0
+    ? 'no other node may use a fence device'
+    : `no working device has it as a target (tried ${[...new Set(available)].join(', ')})`;
 }
 
 /** A time summed over the devices that would fence the target. */

@@ -1,6 +1,6 @@
 /** Command lines for findings. Every word is quoted, since names come from the CIB. */
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { shellLine } from '../../hosts/runner.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { shellLine } from '../../daemon/host/processes/shell-line.js';
 
 export const crm = (...words: readonly string[]): string => shellLine(['crm', ...words]);
 

@@ -1,0 +1,50 @@
+/** How steps change a `ClusterSetup`. */
+import { emptyCib } from '../../../cib/document/empty.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseLeniently } from '../../../daemon/corosync/document.js';
+import type { NodeSbd } from '../../../daemon/protection/description.js';
+import { quorumOption } from '../../../daemon/protection/votes.js';
+import type { ClusterSetup } from './setup.js';
+
+export type Effect = (setup: ClusterSetup) => ClusterSetup;
+
+const NO_SBD: NodeSbd = { configured: undefined, running: undefined, headers: [] };
+
+export const writesConfiguration =
+  (configuration: string): Effect =>
+  (setup) => ({ ...setup, configuration });
+
+export const editsCib =
+  (edit: (cib: Element) => void): Effect =>
+  (setup) => {
+    const cib = setup.cib?.clone() ?? emptyCib();
+    edit(cib);
+    return { ...setup, cib };
+  };
+
+export const changesSbd =
+  (nodes: readonly string[], change: (sbd: NodeSbd, node: string) => NodeSbd): Effect =>
+  (setup) => ({
+    ...setup,
+    sbd: new Map([...setup.sbd, ...nodes.map((node) => [node, change(setup.sbd.get(node) ?? NO_SBD, node)] as const)]),
+  });
+
+export const stopsNodes =
+  (nodes: readonly string[]): Effect =>
+  (setup) => {
+    const known = nodes.filter((node) => setup.sbd.has(node));
+    const running = new Set([...setup.running].filter((node) => !nodes.includes(node)));
+    return changesSbd(known, (sbd) => ({ ...sbd, running: undefined }))({ ...setup, running });
+  };
+
+export const startsNodes =
+  (nodes: readonly string[]): Effect =>
+  (setup) => {
+    const stopped = nodes.filter((node) => setup.sbd.has(node) && !setup.running.has(node));
+    const runsTieBreaker =
+      setup.running.size > 0
+        ? setup.runsTieBreaker
+        : quorumOption(parseLeniently(setup.configuration), 'auto_tie_breaker') === '1';
+    const running = new Set([...setup.running, ...nodes]);
+    return changesSbd(stopped, (sbd) => ({ ...sbd, running: sbd.configured }))({ ...setup, running, runsTieBreaker });
+  };

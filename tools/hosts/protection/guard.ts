@@ -1,0 +1,57 @@
+/** Judges each state that a plan passes through, by the rules of the health check. */
+import { CibError } from '../../../cib/result/error.js';
+import type { ProtectionCode, ProtectionFinding } from '../../protection/findings.js';
+import { judge } from '../../protection/judge.js';
+import type { HostEngine } from '../hosts.js';
+import type { Effect } from './effects.js';
+import { type ClusterSetup, protectionOf } from './setup.js';
+
+/** These two are one fault, on a running and on a stopped node. */
+const keyOf = ({ code, node, resource }: ProtectionFinding): string =>
+  `${code === 'sbd-disabled' ? 'sbd-inactive' : code} ${node} ${resource}`;
+
+/** The findings that the present state lacks: errors in any state, and warnings in the last. */
+export async function newFindings(
+  present: ClusterSetup,
+  effects: readonly Effect[],
+  now: number,
+): Promise<ProtectionFinding[]> {
+  const known = new Set(judge(await protectionOf(present, now)).map(keyOf));
+  const found = new Map<string, ProtectionFinding>();
+  let setup = present;
+  for (const [at, effect] of effects.entries()) {
+    setup = effect(setup);
+    for (const each of judge(await protectionOf(setup, now)))
+      if (!known.has(keyOf(each)) && (each.state === 'error' || at === effects.length - 1))
+        found.set(keyOf(each), each);
+  }
+  return [...found.values()];
+}
+
+/** One line for each text, with the nodes that it concerns. */
+export function findingLines(findings: readonly ProtectionFinding[]): string[] {
+  return [...new Map(findings.map((each) => [each.text, each])).values()].map(({ text, code }) => {
+    const nodes = findings.flatMap((each) => (each.text === text ? (each.node ?? []) : []));
+    return `${nodes.length > 0 ? `${nodes.join(', ')}: ` : ''}${text} [${code}]`;
+  });
+}
+
+/**
+ * @param tolerated errors that are only warnings for this operation
+ * @throws CibError `EBUSY` for a new error, unless the operation is forced
+ */
+export async function guardProtection(
+  { context, isForced, warn }: Pick<HostEngine, 'context' | 'isForced' | 'warn'>,
+  present: ClusterSetup,
+  effects: readonly Effect[],
+  tolerated: readonly ProtectionCode[] = [],
+): Promise<void> {
+  const findings = await newFindings(present, effects, context.now().getTime());
+  const errors = findings.filter(({ state, code }) => state === 'error' && !tolerated.includes(code));
+  if (errors.length > 0 && !isForced)
+    throw new CibError('EBUSY', 'This change would leave the cluster unsafe:', {}, [
+      ...findingLines(errors),
+      'Nothing was changed. To accept this, put --force before the command',
+    ]);
+  for (const line of findingLines(findings)) warn(line);
+}

@@ -1,0 +1,36 @@
+/** Reads a `ClusterSetup` from the hosts. */
+import { parseLeniently } from '../../../daemon/corosync/document.js';
+import type { NodeSbd } from '../../../daemon/protection/description.js';
+import { quorumOption, votesIn } from '../../../daemon/protection/votes.js';
+import { everywhere, ifReachable, nodesWhere } from '../fanout.js';
+import type { HostEngine } from '../hosts.js';
+import { namesIn } from '../members.js';
+import { viewsOf } from '../quorum.js';
+import type { ClusterSetup } from './setup.js';
+
+/** @param candidates nodes of the cluster; the first that has a corosync.conf says which others there are */
+export async function readSetup(engine: HostEngine, candidates: readonly string[]): Promise<ClusterSetup> {
+  const hosts = engine.hosts as HostEngine['hosts'] & { readSbd(node: string): Promise<NodeSbd> };
+  let configuration = '';
+  for (const node of candidates) configuration ||= (await ifReachable(hosts.readConfiguration(node))) ?? '';
+  const root = parseLeniently(configuration);
+  const sbd = new Map<string, NodeSbd>();
+  await everywhere(namesIn(root), async (node) => {
+    const found = await ifReachable(hosts.readSbd(node));
+    if (found) sbd.set(node, found);
+  });
+  const reachable = namesIn(root).filter((node) => sbd.has(node));
+  const views = await viewsOf(engine, reachable);
+  const live = await nodesWhere([...views.keys()], async (node) => (await hosts.state(node, 'pacemaker')).running);
+  const active = live.find((node) => node === engine.context.host) ?? live[0];
+  const source = active ?? reachable[0];
+  // Corosync suspends the tie breaker while the votes are odd, and then does not report it.
+  const isSuspended = quorumOption(root, 'auto_tie_breaker') === '1' && !votesIn(root).tieBreaker;
+  return {
+    configuration,
+    cib: source === undefined ? undefined : await hosts.readCib(source, active !== undefined),
+    sbd,
+    running: new Set(views.keys()),
+    runsTieBreaker: isSuspended || [...views.values()].every(({ tieBreaker }) => tieBreaker !== undefined),
+  };
+}

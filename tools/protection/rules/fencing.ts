@@ -1,0 +1,53 @@
+/** Can every node be fenced by the nodes that survive it? */
+import { canFence, type FencingPlan, heuristicLevels, total, whyImpossible } from '../fencing-plan.js';
+import { finding, type ProtectionFinding } from '../findings.js';
+import { fencingProperty, pcs, setParameter, setProperty } from '../fixes.js';
+import { membersOf, type Protection } from '../protection.js';
+
+const RACE_DELAY_SECONDS = 15;
+
+export function* checkFencing(protection: Protection, plans: readonly FencingPlan[]): Iterable<ProtectionFinding> {
+  const { cluster, fencers } = protection;
+  if (!cluster.options.fencingEnabled) {
+    const text = 'fencing is disabled: a hung or partitioned node can leave resources active twice';
+    yield finding('fencing-disabled', text, { fix: setProperty(fencingProperty(cluster, 'enabled'), 'true') });
+  }
+  for (const plan of plans) {
+    yield* checkHeuristics(plan);
+    if (canFence(plan) || [...fencers.keys()].every((node) => node === plan.target)) continue;
+    const consequence = heuristicLevels(plan).length > 0 ? 'could run twice' : 'would not be recovered';
+    const text = `cannot be fenced, so its resources ${consequence}: ${whyImpossible(protection, plan)}`;
+    yield finding('fencing-impossible', text, { node: plan.target, inspect: 'pcs stonith config' });
+  }
+  yield* checkRace(protection, plans);
+}
+
+function* checkHeuristics(plan: FencingPlan): Iterable<ProtectionFinding> {
+  const { target, effective, hasTopology } = plan;
+  for (const level of heuristicLevels(plan)) {
+    const ids = level.map(({ device }) => device.id);
+    const text = `${ids.join(', ')} only tests a condition, and shares no topology level with a device that fences: resources can run twice`;
+    const partners = hasTopology ? undefined : effective?.map(({ device }) => device.id);
+    const remedy = partners
+      ? { fix: pcs('stonith', 'level', 'add', '1', target, ...ids, ...partners) }
+      : { inspect: 'pcs stonith config' };
+    yield finding('fencing-heuristics-alone', text, { node: target, ...remedy });
+  }
+}
+
+/** After a split both nodes stay active, and each fences the other. */
+function* checkRace({ cluster, votes }: Protection, all: readonly FencingPlan[]): Iterable<ProtectionFinding> {
+  const [first, second, third] = membersOf(cluster);
+  const bothAct = (votes?.twoNode && !votes.tieBreaker) || cluster.options.noQuorumPolicy === 'ignore';
+  if (!first || !second || third || !bothAct) return;
+  const plans = all.filter(({ target }) => target === first.name || target === second.name);
+  const [step, other] = plans.map(({ effective }) => effective?.at(-1));
+  if (!step || !other) return;
+  const fixedDelays = new Set(plans.map((plan) => total(plan, (each) => each.delay.base + each.agentDelay)));
+  const isRandom = plans.some((plan) => total(plan, ({ delay }) => delay.max - delay.base) > 0);
+  const hasPriority = cluster.options.priorityFencingDelayMs > 0 && first.priority !== second.priority;
+  if (fixedDelays.size > 1 || isRandom || hasPriority) return;
+  const text = `after a split ${first.name} and ${second.name} would fence each other at the same time`;
+  const fix = setParameter(step.device.id, 'pcmk_delay_max', `${step.delay.base + RACE_DELAY_SECONDS}s`);
+  yield finding('fencing-race', text, { fix });
+}
