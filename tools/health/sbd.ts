@@ -1,12 +1,12 @@
 /** `crm cluster health sbd`: the findings that concern SBD, and whether all nodes have the same settings. */
 
 import { CibError } from '../../cib/result/error.js';
+import { devicesOf, readSettings, settingOf } from '../../daemon/clients/sbd/sysconfig.js';
 import { reasonOn } from '../../daemon/host/processes/host-error.js';
 import { servicesBy } from '../../daemon/host/processes/services.js';
 import type { SetupContext } from '../hosts/context.js';
 import { onEach } from '../hosts/fanout.js';
 import { clusterNodes } from '../hosts/members.js';
-import { devicesOf, readSettings, settingOf } from '../setup/sbd/sysconfig.js';
 import type { HealthFinding } from './codes.js';
 
 const SBD_CODES = /^(sbd-|watchdog-|msgwait-|fencing-(timeout|disabled|impossible)|not-checked)/;

@@ -1,6 +1,7 @@
 /** What the steps that crm and pcs share need from their front end. */
 
 import type { Element } from '../../cib/xml/element.js';
+import type { SbdReport } from '../../daemon/clients/sbd/node.js';
 import type { Component, Unit } from '../../daemon/corosync/stack.js';
 import type { SetupContext } from './context.js';
 import type { Interruption } from './interruption.js';
@@ -8,8 +9,19 @@ import type { LockOwner } from './lock.js';
 
 export type ServiceVerb = 'start' | 'stop' | 'enable' | 'disable';
 
+export interface SbdHosts {
+  /** @param disks further disks whose headers to read */
+  readSbd(node: string, disks?: readonly string[]): Promise<SbdReport>;
+  /** Throws unless the node has sbd and these devices. */
+  checkSbd(node: string, needs: { watchdog?: string; disks: readonly string[]; isDiskless: boolean }): Promise<void>;
+  writeSbd(node: string, settings: string): Promise<unknown>;
+  controlSbd(node: string, verb: 'enable' | 'disable'): Promise<unknown>;
+  /** As `cibadmin --modify`, in the cluster of a running node. */
+  modifyCib(node: string, xml: string): Promise<unknown>;
+}
+
 /** Requests to a node, through SSH or pcsd. Each throws HostError: `ENOTCONN` if the node cannot be reached. */
-export interface Hosts {
+export interface Hosts extends SbdHosts {
   /** The text of corosync.conf; undefined if there is none. */
   readConfiguration(node: string): Promise<string | undefined>;
   /** Replaces corosync.conf atomically on each node. */

@@ -2,6 +2,7 @@
 
 import { CIB_DIRECTORY, CIB_FILE } from '../../cib/store/disk.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import { skipStartDelay } from '../../daemon/clients/sbd/node.js';
 import { logFolders, parseLeniently } from '../../daemon/corosync/document.js';
 import { QDEVICE, UNITS, unitsToStart, unitsToStop } from '../../daemon/corosync/stack.js';
 import { processCommand, swapCommand } from '../../daemon/host/cluster-lock.js';
@@ -15,6 +16,7 @@ import { closeFirewall } from './firewall.js';
 import type { Hosts } from './hosts.js';
 import type { LockOwner } from './lock.js';
 import { type Runner, sshCommand } from './runner.js';
+import { sbdHost, sshSbd } from './sbd/ssh.js';
 import { must } from './setup.js';
 
 export const DEVICE_CERTIFICATES = '/etc/corosync/qdevice/net/nssdb';
@@ -45,6 +47,7 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
         : runner.read(node, `${CIB_DIRECTORY}/${CIB_FILE}`));
       return text === undefined ? undefined : parseXml(text.toString());
     },
+    ...sshSbd(runner, services),
     readConfiguration: read,
     async writeConfiguration(nodes, text) {
       await everywhere(nodes.slice(0, 1), (node) => checkChange(context, runner, node, text));
@@ -59,6 +62,7 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
     async start(node) {
       const root = parseLeniently(await read(node));
       for (const directory of logFolders(root)) await run(node, ['mkdir', '-p', directory]);
+      await skipStartDelay(sbdHost(runner, services, node));
       // Without systemd, starting a daemon twice fails.
       for (const unit of unitsToStart(root))
         if (!(await isActive(services, node, unit))) await services.start(node, unit);

@@ -1,6 +1,7 @@
+import { readSbd, type SbdHost, settingsOn, writeSbd } from '../../clients/sbd/node.js';
 import { BadRequest } from '../files.js';
-import { PATHS, type PcsdHost } from '../host.js';
-import { json, ok, type Route, type Routes, refused, runPcs } from './route.js';
+import type { PcsdHost } from '../host.js';
+import { type Form, json, ok, type Route, type Routes, refused, runPcs } from './route.js';
 
 /** SBD of this host: its watchdog and disks, settings, and whether it starts with the cluster. */
 
@@ -10,25 +11,32 @@ async function watchdogsOf(host: PcsdHost): Promise<string[]> {
   return [...output.matchAll(/^\[\d+\] (.+)$/gm)].map(([, path = '']) => path);
 }
 
-/** Where this distribution keeps the settings of services. */
-const settingsOf = (host: PcsdHost): string => (host.kind('/etc/sysconfig') ? '/etc/sysconfig/sbd' : PATHS.sbd);
+export const sbdHost = (host: PcsdHost): SbdHost => ({
+  read: async (path) => host.read(path),
+  write: async (path, text) => host.write(path, text, 0o644),
+  run: (name = '', ...args) => host.run(name, args).then(({ status, answer }) => (status === 0 ? answer : undefined)),
+  isPresent: async (path, kind) => host.kind(path) === (kind === 'disk' ? 'device' : 'other'),
+  state: () => host.state('sbd'),
+});
+
+function disksIn(form: Form): string[] {
+  try {
+    const devices: unknown = JSON.parse(form.get('device_list') ?? '[]');
+    return Array.isArray(devices) ? devices.map(String) : [];
+  } catch {
+    throw new BadRequest("'device_list' is not valid JSON");
+  }
+}
 
 const check: Route = {
   needs: 'read',
   async run(form, host) {
-    let devices: unknown;
-    try {
-      devices = JSON.parse(form.get('device_list') ?? '[]');
-    } catch {
-      throw new BadRequest("'device_list' is not valid JSON");
-    }
     const watchdog = form.get('watchdog') ?? '';
     const exists = watchdog !== '' && (await watchdogsOf(host)).includes(watchdog);
-    const paths = Array.isArray(devices) ? devices.map(String) : [];
     return json({
       sbd: await host.state('sbd'),
       ...(watchdog !== '' && { watchdog: { path: watchdog, exist: exists, is_supported: exists } }),
-      device_list: paths.map((path) => {
+      device_list: disksIn(form).map((path) => {
         const kind = host.kind(path);
         return { path, exist: kind !== undefined, block_device: kind === 'device' };
       }),
@@ -55,20 +63,18 @@ const watchdogTimeout = (value: string): Route => ({
 
 export const SBD_ROUTES: Routes = {
   check_sbd: check,
-  get_sbd_config: {
-    needs: 'read',
-    run: (_, host) => ok(host.read(settingsOf(host))?.toString('utf8')),
-  },
+  get_sbd_config: { needs: 'read', run: async (_, host) => ok((await settingsOn(sbdHost(host))).text) },
+  get_sbd_state: { needs: 'read', run: async (form, host) => json(await readSbd(sbdHost(host), disksIn(form))) },
   remove_stonith_watchdog_timeout: watchdogTimeout(''),
   sbd_disable: link('disable'),
   sbd_enable: link('enable'),
   set_sbd_config: {
     // Its options are those of a program that runs as root.
     needs: 'full',
-    run(form, host) {
+    async run(form, host) {
       const config = form.get('config');
       if (config === undefined) return refused('Parameter "config" required');
-      host.write(settingsOf(host), config, 0o644);
+      await writeSbd(sbdHost(host), config);
       return ok('SBD configuration saved.');
     },
   },

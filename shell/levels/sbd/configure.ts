@@ -8,6 +8,7 @@ import {
   withMargin,
 } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
+import { effectiveLines, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
 import type { SbdChange } from '../../../tools/setup/sbd/change.js';
 import {
   crashdumpSeconds,
@@ -16,7 +17,6 @@ import {
   nodesWithoutKdump,
 } from '../../../tools/setup/sbd/crashdump.js';
 import { checkDevices, DEFAULTS, dump, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
-import { effectiveLines, settingOf } from '../../../tools/setup/sbd/sysconfig.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { assignments } from '../../grammar/expectation.js';

@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
+import { devicesOf, readSettings, type Settings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { isActive, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
 import { clusterNodes } from '../../../tools/hosts/members.js';
 import type { Host, Runner } from '../../../tools/hosts/runner.js';
 import { changeSbd, type SbdOperation } from '../../../tools/setup/sbd/change.js';
-import { devicesOf, readSettings, type Settings } from '../../../tools/setup/sbd/sysconfig.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { CommandResult } from '../../level.js';
 import { remarks } from '../../result.js';

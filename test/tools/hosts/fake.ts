@@ -14,6 +14,8 @@ export interface FakeNode {
   readonly services: Map<string, { active: boolean; enabled: boolean }>;
   /** It does not answer. */
   down: boolean;
+  /** Changes whenever Corosync starts, and sbd with it. */
+  sbdPid?: number;
 }
 
 export interface FakeCluster {
@@ -47,8 +49,16 @@ export function fakeCluster(
   const runner: Runner = {
     async run(host, argv, input = '') {
       const node = reach(host);
+      if (argv.join(' ') === 'systemctl start corosync.service' && !node.services.get('corosync')?.active)
+        node.sbdPid = (node.sbdPid ?? 1) + 1;
       const done = systemd(argv, node) ?? script(argv, node, directory) ?? program(argv, node, String(input));
-      if (!(QUERIES.includes(argv[0] ?? '') || argv[1] === 'show' || argv[3] === 'swap-lock'))
+      if (
+        !(
+          QUERIES.includes(argv[0] ?? '') ||
+          argv[1] === 'show' ||
+          /^(swap-lock|sbd-settings|dump)$/.test(argv[3] ?? '')
+        )
+      )
         log.push(`${node.name}: ${argv.join(' ')}`);
       return { status: done ? 0 : 127, stdout: '', stderr: done ? '' : `${argv[0]}: command not found\n`, ...done };
     },
@@ -69,7 +79,8 @@ export function fakeCluster(
 }
 
 /** The local node has the files of the test's directory, too. */
-export function contentOf({ name, files }: FakeNode, path: string, directory: string): Buffer | undefined {
+export function contentOf({ name, files, sbdPid = 1 }: FakeNode, path: string, directory: string): Buffer | undefined {
+  if (path === '/run/sbd.pid') return Buffer.from(`${sbdPid}\n`);
   return name === 'host' && path.startsWith(directory) && existsSync(path) ? readFileSync(path) : files.get(path);
 }
 

@@ -107,6 +107,7 @@ export class Site {
     this.shell.votes.update();
     node.down = false;
     node.files.delete(LOCK);
+    node.files.delete('/run/sbd-started.json');
     for (const service of node.services.values()) service.active = service.enabled;
   }
 

@@ -10,7 +10,7 @@ import type { ClusterSetup } from './setup.js';
 
 /** @param candidates nodes of the cluster; the first that has a corosync.conf says which others there are */
 export async function readSetup(engine: HostEngine, candidates: readonly string[]): Promise<ClusterSetup> {
-  const hosts = engine.hosts as HostEngine['hosts'] & { readSbd(node: string): Promise<NodeSbd> };
+  const { hosts } = engine;
   let configuration = '';
   for (const node of candidates) configuration ||= (await ifReachable(hosts.readConfiguration(node))) ?? '';
   const root = parseLeniently(configuration);

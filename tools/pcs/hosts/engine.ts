@@ -17,6 +17,7 @@ import { askHosts } from './client.js';
 import { distribute } from './files.js';
 import { checkKnown, isKnown } from './known.js';
 import { askThisHost } from './local.js';
+import { pcsdSbd } from './sbd.js';
 
 export type Fields = Readonly<Record<string, string>>;
 
@@ -34,7 +35,7 @@ export interface Targets {
 
 const STOPS_RESOURCES: ReadonlySet<string> = new Set(['cluster_stop', 'cluster_destroy']);
 
-type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
+export type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
 
 export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
   const isDryRun = context.has('dry-run');
@@ -97,7 +98,7 @@ class RequestError extends HostError {
 export const errorText = ({ node, error }: { readonly node: string; readonly error: CibError }): string =>
   error instanceof RequestError ? error.text : nodeError(node, error);
 
-function bodyOf(node: string, reply: Reply): string {
+export function bodyOf(node: string, reply: Reply): string {
   if (reply.kind === 'answered' && reply.status === 200) return reply.body;
   throw new RequestError(node, reply);
 }
@@ -116,6 +117,7 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
     return reply.kind === 'answered' && [400, 401, 403, 404].includes(reply.status) ? undefined : bodyOf(node, reply);
   };
   return {
+    ...pcsdSbd(context, send, request),
     readConfiguration: (node) => optional(node, 'get_corosync_conf'),
     async writeConfiguration(nodes, data) {
       // `distribute` refuses to run after a reported error, as in a rollback.

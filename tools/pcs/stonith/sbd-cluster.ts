@@ -1,10 +1,10 @@
 import { isAbsolute } from 'node:path';
 import { type Form, problemOf } from '../../../daemon/clients/pcsd/request.js';
+import { effectiveLines, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
 import type { Section } from '../../../daemon/corosync/document.js';
 import type { Step } from '../../hosts/driver.js';
 import { configurationStep } from '../../hosts/steps/configuration.js';
 import { DEFAULTS } from '../../setup/sbd/disk.js';
-import { effectiveLines, settingOf } from '../../setup/sbd/sysconfig.js';
 import type { Answer, Noun } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -246,7 +246,7 @@ async function status(words: readonly string[], context: PcsContext): Promise<An
 }
 
 async function localDisks(context: PcsContext): Promise<string[]> {
-  const { devicesOf, readSettings } = await import('../../setup/sbd/sysconfig.js');
+  const { devicesOf, readSettings } = await import('../../../daemon/clients/sbd/sysconfig.js');
   return devicesOf(await readSettings(localRunner(context), undefined));
 }
 

@@ -1,4 +1,4 @@
-import { devicesOf, settingOf, withSettings } from '../../setup/sbd/sysconfig.js';
+import { devicesOf, settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import type { PcsContext } from '../cli/context.js';
 import { pair } from '../cli/words.js';
 import { askHosts, demand } from '../hosts/client.js';

@@ -1,5 +1,5 @@
+import { effectiveLines, readSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { DEFAULTS, type Timeouts } from '../../setup/sbd/disk.js';
-import { effectiveLines, readSettings } from '../../setup/sbd/sysconfig.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

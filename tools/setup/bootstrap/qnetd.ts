@@ -1,5 +1,6 @@
 /** The quorum device's server, and the certificates that it signs. */
 
+import { readSettings, settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { packDirectory, replaceDirectory } from '../../hosts/copy.js';
@@ -8,7 +9,6 @@ import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { has, must, type Setup } from '../../hosts/setup.js';
 import { DEVICE_CERTIFICATES } from '../../hosts/ssh-hosts.js';
-import { readSettings, settingOf, withSettings } from '../sbd/sysconfig.js';
 
 const QNETD = 'corosync-qnetd';
 const DATABASE = '/etc/corosync/qnetd/nssdb';

@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
+import { devicesOf, readSettings, settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { clusterNodes } from '../../hosts/members.js';
 import type { Setup } from '../../hosts/setup.js';
 import { DEFAULTS, dump, timeoutsIn } from '../sbd/disk.js';
-import { devicesOf, readSettings, settingOf, withSettings } from '../sbd/sysconfig.js';
 import { checkSbd, configureSbd, type SbdOptions, setUpSbd, watchdogTime } from './sbd.js';
 
 /**

@@ -6,12 +6,12 @@ import {
   watchdogSeconds,
 } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
+import { devicesOf, readSettings, settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { clusterOptions, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
 import { has, type Setup } from '../../hosts/setup.js';
 import { checkDevices, DEFAULTS, initialise } from '../sbd/disk.js';
-import { devicesOf, readSettings, settingOf, withSettings } from '../sbd/sysconfig.js';
 
 /** What fencing by SBD a new cluster is to have. */
 export interface SbdOptions {

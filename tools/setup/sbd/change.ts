@@ -1,5 +1,6 @@
 /** Changes SBD on a running cluster. sbd reads its settings only when the cluster starts. */
 
+import { readSettings, type Settings, settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
 import { hasDevice } from '../../../daemon/corosync/stack.js';
 import { nodeFile } from '../../../daemon/host/lab.js';
@@ -12,7 +13,6 @@ import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
 import { startStep, stopSteps } from '../../hosts/steps/stack.js';
 import { initialise, type Timeouts } from './disk.js';
-import { readSettings, type Settings, settingOf, withSettings } from './sysconfig.js';
 
 /** Plain data, so that a second run can finish it although the local settings have changed or the cluster is down. */
 export interface SbdChange {

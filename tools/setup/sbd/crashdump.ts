@@ -1,9 +1,9 @@
 /** Settings with which sbd takes a kernel crash dump instead of rebooting. */
 
+import { type Settings, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
 import { nodesWhere } from '../../hosts/fanout.js';
 import type { Runner } from '../../hosts/runner.js';
-import { type Settings, settingOf } from './sysconfig.js';
 
 const OPTION = /-C\s*(\d+)(\s+-Z)?/;
 

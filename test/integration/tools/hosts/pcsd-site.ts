@@ -94,7 +94,7 @@ export class PcsdSite extends Site {
         if (node.name === 'host' && at(path) === conf) rmSync(conf, { force: true });
       },
       list: () => [],
-      kind: (path) => (path === '/etc/sysconfig' ? 'other' : undefined),
+      kind: (path) => (path === '/etc/sysconfig' ? 'other' : path.startsWith('/dev/') ? 'device' : undefined),
       async state(service) {
         const { active = false, enabled = false } = node.services.get(service) ?? {};
         return { installed: node.services.has(service), running: active, enabled };

@@ -1,5 +1,3 @@
-import type { Host, Runner } from '../../hosts/runner.js';
-
 /** Where distributions keep the settings of SBD. */
 const FILES = ['/etc/sysconfig/sbd', '/etc/default/sbd'];
 
@@ -11,7 +9,11 @@ export interface Settings {
   readonly exists: boolean;
 }
 
-export async function readSettings(runner: Runner, host: Host, files = FILES): Promise<Settings> {
+export async function readSettings(
+  runner: { read(host: string | undefined, path: string): Promise<Buffer | undefined> },
+  host: string | undefined,
+  files = FILES,
+): Promise<Settings> {
   for (const path of files) {
     const content = await runner.read(host, path);
     if (content) return { path, text: content.toString('utf8'), exists: true };

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { devicesOf, effectiveLines, settingOf, withSettings } from '../../../../tools/setup/sbd/sysconfig.js';
+import { devicesOf, effectiveLines, settingOf, withSettings } from '../../../../daemon/clients/sbd/sysconfig.js';
 
 const TEXT = `# Devices
 SBD_DEVICE="/dev/a;/dev/b"

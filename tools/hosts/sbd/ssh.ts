@@ -1,0 +1,42 @@
+/** The SBD requests of `Hosts`, locally or over SSH. */
+import { readSbd, type SbdHost, writeSbd } from '../../../daemon/clients/sbd/node.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
+import type { Services } from '../../../daemon/host/processes/services.js';
+import type { SbdHosts } from '../hosts.js';
+import type { Host, Runner } from '../runner.js';
+import { has, must } from '../setup.js';
+
+/** The schema of the CIB that sbd's Pacemaker watcher is given, and validates. */
+const SCHEMA = '/usr/share/pacemaker/pacemaker-3.0.rng';
+
+export const sbdHost = (runner: Runner, services: Services, node: Host, unit = 'sbd'): SbdHost => ({
+  read: (path) => runner.read(node, path),
+  write: (path, text) => runner.write(node, path, text),
+  run: (...argv) => runner.run(node, argv).then(({ status, stdout }) => (status === 0 ? stdout : undefined)),
+  isPresent: async (path, kind) => (await runner.run(node, ['test', kind === 'disk' ? '-b' : '-d', path])).status === 0,
+  async state() {
+    const { active, enabled } = await services.state(node, unit);
+    return { running: active === 'active', enabled: enabled === 'enabled' };
+  },
+});
+
+export const sshSbd = (runner: Runner, services: Services): SbdHosts => ({
+  readSbd: (node, disks) => readSbd(sbdHost(runner, services, node), disks),
+  writeSbd: (node, text) => writeSbd(sbdHost(runner, services, node), text),
+  controlSbd: (node, verb) => services[verb](node, 'sbd'),
+  modifyCib: (node, xml) => must({ runner }, node, ['cibadmin', '--modify', '--xml-text', xml]),
+  async checkSbd(node, { watchdog, disks, isDiskless }) {
+    const need = async (flag: string, path: string, code: HostError['code'], problem: string): Promise<void> => {
+      if ((await runner.run(node, ['test', flag, path])).status !== 0) throw new HostError(code, node, problem);
+    };
+    if (!(await has({ runner }, node, 'sbd'))) throw new HostError('ENOENT', node, 'sbd is not installed');
+    if (isDiskless) {
+      await need('-d', '/run/systemd/system', 'ENOTSUP', 'diskless SBD requires systemd');
+      const remedy = 'install pacemaker-common (rpm: pacemaker-schemas)';
+      await need('-r', SCHEMA, 'ENOENT', `diskless SBD requires ${SCHEMA}: ${remedy}`);
+    }
+    for (const disk of disks) await need('-b', disk, 'ENXIO', `${disk} is not a block device`);
+    const remedy = 'load a driver first (softdog as a last resort)';
+    if (watchdog) await need('-c', watchdog, 'ENXIO', `${watchdog} is not a watchdog device: ${remedy}`);
+  },
+});
