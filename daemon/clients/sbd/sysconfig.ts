@@ -1,5 +1,5 @@
 /** Where distributions keep the settings of SBD. */
-const FILES = ['/etc/sysconfig/sbd', '/etc/default/sbd'];
+export const SBD_FILES = ['/etc/sysconfig/sbd', '/etc/default/sbd'];
 
 /** The settings of SBD on a node: shell variables in a file. */
 export interface Settings {
@@ -12,7 +12,7 @@ export interface Settings {
 export async function readSettings(
   runner: { read(host: string | undefined, path: string): Promise<Buffer | undefined> },
   host: string | undefined,
-  files = FILES,
+  files = SBD_FILES,
 ): Promise<Settings> {
   for (const path of files) {
     const content = await runner.read(host, path);
@@ -32,7 +32,7 @@ export function settingOf({ text }: Pick<Settings, 'text'>, name: string): strin
   return undefined;
 }
 
-/** The text with some settings changed in their places, new ones at the end; undefined removes one. */
+/** The text with some settings changed in their places, new ones at the end; an empty value removes one. */
 export function withSettings(text: string, changes: Readonly<Record<string, string | undefined>>): string {
   const left = new Map(Object.entries(changes));
   const lines = text
@@ -43,9 +43,9 @@ export function withSettings(text: string, changes: Readonly<Record<string, stri
       if (name === undefined || !(name in changes)) return [line];
       const value = left.get(name);
       left.delete(name);
-      return value === undefined ? [] : [assignment(name, value)];
+      return value ? [assignment(name, value)] : [];
     });
-  for (const [name, value] of left) if (value !== undefined) lines.push(assignment(name, value));
+  for (const [name, value] of left) if (value) lines.push(assignment(name, value));
   return `${lines.join('\n').replace(/^\n+/, '')}\n`;
 }
 

@@ -55,7 +55,7 @@ export function fakeCluster(
       if (
         !(
           QUERIES.includes(argv[0] ?? '') ||
-          argv[1] === 'show' ||
+          /^(show|--query)$/.test(argv[1] ?? '') ||
           /^(swap-lock|sbd-settings|dump)$/.test(argv[3] ?? '')
         )
       )

@@ -7,6 +7,7 @@ import { deleteNodes, insertNode, nodeSections } from '../../hosts/corosync/edit
 import type { Step } from '../../hosts/driver.js';
 import { ifReachable } from '../../hosts/fanout.js';
 import { lossByStopping } from '../../hosts/quorum.js';
+import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
 import { checkVotes, configurationStep, isHalfApplied } from '../../hosts/steps/configuration.js';
 import { removalSteps } from '../../hosts/steps/removal.js';
 import { startStep } from '../../hosts/steps/stack.js';
@@ -25,7 +26,7 @@ import { isKnown } from '../hosts/known.js';
 import { knownHostsStep, reporting, requestStep } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
 import { setUpCertificates } from '../quorum/certificates.js';
-import { isSbdWord, planSbd } from '../stonith/sbd-new-node.js';
+import { isSbdWord, newNodeDevices } from '../stonith/sbd-cluster.js';
 import { placeOf } from '../system/settings.js';
 import { runTool } from '../system/tool.js';
 import { checkNodes } from './check.js';
@@ -81,8 +82,10 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   insertNode(root, name, node.addresses);
   settleVoters(root);
   if (!(await ifReachable(hasOnlyTheFile(context, root, name)))) await checkHosts(context, [name]);
-  const sbdSettings = await planSbd(context, formerNodes, name, words.filter(isSbdWord));
-  await admit(context, root, name, (engine) => preparationSteps(engine, root, [name], sbdSettings));
+  const devices = newNodeDevices(context, name, words.filter(isSbdWord));
+  await admit(context, root, name, async (engine) =>
+    preparationSteps(engine, root, [name], await newNodeSbdSteps(engine, formerNodes, name, devices)),
+  );
 }
 
 /** Whether an interrupted run has changed the local file, but not done all the rest. */
@@ -101,22 +104,12 @@ async function hasOnlyTheFile(context: PcsContext, root: Section, name: string):
   return (await hosts.readConfiguration(name)) === layout(root) && !(await hosts.state(name, 'corosync')).running;
 }
 
-function preparationSteps(
-  engine: PcsdEngine,
-  root: Section,
-  nodes: readonly string[],
-  sbd: string | undefined,
-): Step[] {
+function preparationSteps(engine: PcsdEngine, root: Section, nodes: readonly string[], sbd: readonly Step[]): Step[] {
   const { pcs: context } = engine;
   const keys = ownKeys(context);
   return [
     requestStep(engine, nodes, 'cluster_destroy'),
-    ...(sbd === undefined
-      ? []
-      : [
-          requestStep(engine, nodes, 'set_sbd_config', { form: () => ({ config: sbd }) }),
-          requestStep(engine, nodes, 'sbd_enable'),
-        ]),
+    ...sbd,
     knownHostsStep(engine, nodes, readKnownHosts(context).known_hosts),
     { name: 'qdevice', run: () => setUpCertificates(context, root, nodes) },
     { name: 'booth', run: () => sendAllBooths(context, nodes) },
@@ -129,14 +122,14 @@ async function admit(
   context: PcsContext,
   root: Section,
   name: string,
-  prepare: (engine: PcsdEngine) => Step[],
+  prepare: (engine: PcsdEngine) => Promise<Step[]> | Step[],
 ): Promise<void> {
   const nodes = await readyNodes(context, root);
   const text = layout(root);
   await changeHosts(context, 'join', { nodes }, async (engine) => {
     await checkVotes(engine, nodes, text);
     return [
-      ...prepare(engine),
+      ...(await prepare(engine)),
       configurationStep(engine, nodes, text),
       ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable')] : []),
       ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),

@@ -98,7 +98,7 @@ class RequestError extends HostError {
 export const errorText = ({ node, error }: { readonly node: string; readonly error: CibError }): string =>
   error instanceof RequestError ? error.text : nodeError(node, error);
 
-export function bodyOf(node: string, reply: Reply): string {
+function bodyOf(node: string, reply: Reply): string {
   if (reply.kind === 'answered' && reply.status === 200) return reply.body;
   throw new RequestError(node, reply);
 }
@@ -117,7 +117,7 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
     return reply.kind === 'answered' && [400, 401, 403, 404].includes(reply.status) ? undefined : bodyOf(node, reply);
   };
   return {
-    ...pcsdSbd(context, send, request),
+    ...pcsdSbd(context, send, bodyOf),
     readConfiguration: (node) => optional(node, 'get_corosync_conf'),
     async writeConfiguration(nodes, data) {
       // `distribute` refuses to run after a reported error, as in a rollback.

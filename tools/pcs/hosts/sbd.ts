@@ -1,9 +1,10 @@
 /** The SBD requests of `Hosts`, over pcsd. */
 import { parseXml } from '../../../cib/xml/parse.js';
+import type { Reply } from '../../../daemon/clients/pcsd/request.js';
 import { setupIn } from '../../../daemon/clients/sbd/node.js';
 import type { SbdHosts } from '../../hosts/hosts.js';
 import type { PcsContext } from '../cli/context.js';
-import { bodyOf, type PcsdEngine, type Send } from './engine.js';
+import type { PcsdEngine, Send } from './engine.js';
 
 export interface SbdCheck {
   readonly sbd: { readonly installed: boolean; readonly enabled: boolean; readonly running: boolean };
@@ -11,7 +12,8 @@ export interface SbdCheck {
   readonly device_list?: readonly { readonly path: string; readonly exist: boolean; readonly block_device: boolean }[];
 }
 
-export function pcsdSbd(context: PcsContext, send: Send, request: PcsdEngine['request']): SbdHosts {
+export function pcsdSbd(context: PcsContext, send: Send, bodyOf: (node: string, reply: Reply) => string): SbdHosts {
+  const request: PcsdEngine['request'] = async (node, ...rest) => bodyOf(node, await send(node, ...rest));
   const { reports } = context;
   const check = async (node: string, watchdog = '', disks: readonly string[] = []): Promise<SbdCheck> =>
     JSON.parse(await request(node, 'check_sbd', { watchdog, device_list: JSON.stringify(disks) }));

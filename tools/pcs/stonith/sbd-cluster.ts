@@ -113,6 +113,15 @@ export function checkWanted(
   reports.check();
 }
 
+export const isSbdWord = (word: string): boolean => /^(watchdog|device)=/.test(word);
+
+/** The SBD words of `pcs cluster node add`. @throws Refused */
+export function newNodeDevices(context: PcsContext, name: string, words: readonly string[]) {
+  const wanted = wantedIn(words);
+  checkWanted(context, [name], wanted);
+  return { watchdog: wanted.watchdogs.all[0], disks: wanted.devices.all };
+}
+
 const usesDisks = ({ all, of }: PerNode): boolean => all.length > 0 || of.size > 0;
 
 export interface SbdCheck {

@@ -90,8 +90,6 @@ export const forgetCib = (setup: Setup): Promise<string> => must(setup, undefine
 export const SHARED_FILES: readonly [path: string, mode: number, needed: boolean][] = [
   [COROSYNC_KEY, 0o400, true],
   [REMOTE_KEY, 0o640, false],
-  ['/etc/sysconfig/sbd', 0o644, false],
-  ['/etc/default/sbd', 0o644, false],
   ['/etc/booth/booth.conf', 0o644, false],
   ['/etc/booth/authkey', 0o600, false],
   ['/etc/crm/crm.conf', 0o644, false],

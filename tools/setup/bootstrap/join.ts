@@ -13,6 +13,7 @@ import { openFirewall } from '../../hosts/firewall.js';
 import { namesIn } from '../../hosts/members.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress } from '../../hosts/runner.js';
+import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
 import { mustRunTool, type Setup } from '../../hosts/setup.js';
 import { checkVotes, configurationStep } from '../../hosts/steps/configuration.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
@@ -24,7 +25,6 @@ import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prer
 import { checkDeviceClient } from './qdevice.js';
 import { fetchCertificates } from './qnetd.js';
 import { finishStep, isUnfinished, snapshotStep } from './rollback.js';
-import { joinSbd } from './sbd.js';
 
 export interface JoinOptions {
   /** A node of the cluster, as `[user@]host`. */
@@ -155,7 +155,6 @@ async function joinSteps(setup: Setup, { seed, interfaces }: JoinOptions): Promi
       // At a boot before the others know this node, Corosync would form a cluster of its own.
       for (const unit of unitsToStart(root)) await setup.services.disable(undefined, unit);
       await fetchShared(setup, seed);
-      await joinSbd(setup, seed);
       if (hasDevice(root)) await fetchCertificates(setup, seed);
       await forgetCib(setup);
       await runner.write(undefined, configurationFile(context.env), text);
@@ -165,6 +164,7 @@ async function joinSteps(setup: Setup, { seed, interfaces }: JoinOptions): Promi
   return [
     snapshotStep(setup, 'join'),
     prepare,
+    ...(await newNodeSbdSteps(setup, others, context.host)),
     configurationStep(setup, others, text),
     ...firstStartSteps(setup, () => missingPeers(setup, seed)),
     ...(awaitsDevice ? [{ name: 'qdevice', verify: () => missingDeviceVote(setup, [context.host]) }] : []),

@@ -1,6 +1,7 @@
 /** The snapshot of a host before it becomes a node. While it exists, the `init` or `join` is unfinished. */
 
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
+import { SBD_FILES } from '../../../daemon/clients/sbd/sysconfig.js';
 import { UNITS, type Unit } from '../../../daemon/corosync/stack.js';
 import type { ServiceState } from '../../../daemon/host/processes/services.js';
 import { configurationFile } from '../../hosts/corosync/file.js';
@@ -27,7 +28,12 @@ export const isUnfinished = async ({ runner }: Setup, operation: Bootstrap, host
 export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
   const { services, context } = setup;
   const archive = archiveOf(operation);
-  const files = [configurationFile(context.env), DEVICE_CERTIFICATES, ...SHARED_FILES.map(([path]) => path)];
+  const files = [
+    configurationFile(context.env),
+    DEVICE_CERTIFICATES,
+    ...SBD_FILES,
+    ...SHARED_FILES.map(([path]) => path),
+  ];
   const before = new Map<Unit, ServiceState>();
   return {
     name: 'snapshot',

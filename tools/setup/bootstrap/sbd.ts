@@ -96,16 +96,6 @@ export async function disableSbd({ services, note }: Setup): Promise<void> {
   await services.disable(undefined, 'sbd');
 }
 
-/** A node that joins runs SBD if the others do: they count on it. @throws CibError as `checkSbd` */
-export async function joinSbd(setup: Setup, seed: string): Promise<void> {
-  const { runner, services } = setup;
-  if (!(await isActive(services, seed, 'sbd'))) return disableSbd(setup);
-  const settings = await readSettings(runner, seed);
-  const devices = devicesOf(settings);
-  await checkSbd(setup, { devices, diskless: devices.length === 0, watchdog: settingOf(settings, 'SBD_WATCHDOG_DEV') });
-  await services.enable(undefined, 'sbd');
-}
-
 /** Let the cluster fence by it. Times have to be longer than those of the disks and watchdogs. */
 export async function configureSbd({ context }: Setup, options: SbdOptions, hasQdevice: boolean): Promise<void> {
   const { devices } = options;

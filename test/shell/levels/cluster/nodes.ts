@@ -64,14 +64,17 @@ export function nodes(
   );
   const cluster = fakeCluster(
     ['beta', 'gamma', 'arbiter'],
-    (...call) => votes.program(...call) ?? program?.(...call),
+    (...call) =>
+      call[0].join(' ') === 'cibadmin --query'
+        ? { stdout: made.saved() }
+        : (votes.program(...call) ?? program?.(...call)),
     directory,
   );
   for (const name of ['host', 'beta', 'gamma']) install(cluster.node(name), 'corosync', 'pacemaker');
   const conf = join(directory, 'corosync.conf');
   if (text !== '') writeFileSync(conf, text);
   let { now = 0 } = options;
-  const made = bench(directory, {
+  const made: Bench = bench(directory, {
     cib: CIB,
     ...options,
     clock: () => now,

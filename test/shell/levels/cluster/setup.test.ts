@@ -221,7 +221,7 @@ t.test('a step that fails says which, and where', async (t) => {
 function seeded(node: FakeNode, conf: string): void {
   node.files.set(conf, Buffer.from(CONF.replace(/\tnode \{\n\t\tring0_addr: 10\.0\.0\.1[^}]*\}\n/, '')));
   node.files.set('/etc/corosync/authkey', Buffer.from([1, 2, 3]));
-  node.files.set('/etc/sysconfig/sbd', Buffer.from('SBD_DEVICE=/dev/a\n'));
+  node.files.set('/etc/sysconfig/sbd', Buffer.from(`SBD_DEVICE=/dev/a\nSBD_OPTS="-n ${node.name}"\n`));
   for (const service of ['corosync', 'pacemaker']) node.services.set(service, { active: true, enabled: true });
 }
 
@@ -232,6 +232,7 @@ t.test('who joins nodes that run SBD runs it, too', async (t) => {
   install(node('host'), 'sbd');
   const { log } = await step('cluster join -y -c beta');
   t.match(log.join('\n'), /host: systemctl enable sbd.*host: systemctl start corosync/s);
+  t.match(String(node('host').files.get('/etc/sysconfig/sbd')), 'SBD_DEVICE=/dev/a\nSBD_OPTS="-n host"\n');
 });
 
 t.test('join', async (t) => {
@@ -245,7 +246,6 @@ t.test('join', async (t) => {
   for (const name of ['beta', 'gamma']) t.match(String(node(name).files.get(conf)), 'name: host', `${name} knows`);
   t.same(node('host').files.get('/etc/corosync/authkey'), Buffer.from([1, 2, 3]));
   t.equal(node('host').modes.get('/etc/corosync/authkey'), 0o400);
-  t.match(String(node('host').files.get('/etc/sysconfig/sbd')), '/dev/a');
   t.match(log.join('\n'), /beta: corosync-cfgtool -R.*host: systemctl start/s);
 });
 

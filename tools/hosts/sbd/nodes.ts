@@ -1,0 +1,96 @@
+/** Steps that give nodes their SBD settings. */
+import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+import { type SbdReport, setupIn } from '../../../daemon/clients/sbd/node.js';
+import { settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
+import type { Step } from '../driver.js';
+import { ifReachable } from '../fanout.js';
+import type { HostEngine } from '../hosts.js';
+import { changesSbd, editsCib } from '../protection/effects.js';
+import { fenceDevices, parametersOf, SBD_AGENTS } from './cib.js';
+
+export const WATCHDOG = '/dev/watchdog';
+
+/** @param options `SBD_OPTS`, which may name another node */
+export const withNodeName = (options: string | undefined, name: string | undefined): string =>
+  `${options?.replace(/(?:^|\s)-n\s*\S+/g, '') ?? ''} ${name ? `-n ${name}` : ''}`.trim();
+
+/** One path can name different disks on two nodes. @throws CibError `ENXIO` */
+export function checkSameDisks(node: string, own: SbdReport, other: SbdReport, disks: readonly string[]): void {
+  for (const { path, uuid } of own.isPartial ? [] : other.headers)
+    if (disks.includes(path) && !own.headers.some((header) => header.uuid === uuid))
+      throw new CibError('ENXIO', `${node} cannot read the SBD disk ${path} (UUID ${uuid}): it must be shared storage`);
+}
+
+/**
+ * Checks that a new node can run SBD as the members do. The steps belong before the members learn of the node.
+ * @param own the node's devices; by default the paths that a member uses
+ */
+export async function newNodeSbdSteps(
+  { hosts, context }: HostEngine,
+  members: readonly string[],
+  node: string,
+  own?: { readonly watchdog: string | undefined; readonly disks: readonly string[] },
+): Promise<Step[]> {
+  const reports = await Promise.all(members.map((member) => ifReachable(hosts.readSbd(member))));
+  const model = reports.find((report) => report?.configured);
+  if (!model?.configured) {
+    if (!own?.watchdog && !own?.disks.length) return [unusedSbdStep({ hosts }, node)];
+    throw new CibError('EINVAL', `Cannot set a watchdog or device for node '${node}': the cluster does not use SBD`);
+  }
+  const isDiskless = model.configured.disks.length === 0;
+  const { disks } = own ?? model.configured;
+  if (!isDiskless && disks.length === 0) throw new CibError('EINVAL', `No SBD device specified for node '${node}'`);
+  if (isDiskless && disks.length > 0)
+    throw new CibError('EINVAL', `Cannot set a device for node '${node}': the cluster uses diskless SBD`);
+  const watchdog = (own ? own.watchdog : settingOf(model, 'SBD_WATCHDOG_DEV')) ?? WATCHDOG;
+  await hosts.checkSbd(node, { watchdog, disks, isDiskless });
+  const found = await hosts.readSbd(node, disks);
+  checkSameDisks(node, found, model, model.configured.disks);
+  // sbd defaults to the host name, which is known only for this host.
+  const name = model.configured.name || node !== context.host ? node : undefined;
+  const text = withSettings(model.text, {
+    SBD_OPTS: withNodeName(settingOf(model, 'SBD_OPTS'), name),
+    SBD_WATCHDOG_DEV: watchdog,
+    ...(own && { SBD_DEVICE: disks.join(';') }),
+  });
+  const step: Step = {
+    name: 'sbd',
+    title: `Configuring SBD on ${node}`,
+    run: () => hosts.writeSbd(node, text).then(() => hosts.controlSbd(node, 'enable')),
+    effect: changesSbd([node], () => ({ ...found, configured: setupIn(text, found.headers) })),
+  };
+  const active = members.find((_, at) => reports[at]?.running);
+  return [step, ...(active === undefined ? [] : [hostListStep({ hosts }, active, members, node)])];
+}
+
+/** Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured. */
+export const unusedSbdStep = ({ hosts }: Pick<HostEngine, 'hosts'>, node: string): Step => ({
+  name: 'sbd',
+  run: async () => (await hosts.state(node, 'sbd')).enabled && hosts.controlSbd(node, 'disable'),
+  effect: changesSbd([node], (sbd) => ({ ...sbd, configured: undefined })),
+});
+
+/** An SBD device that lists all members gets the new node, too. */
+function hostListStep(
+  { hosts }: Pick<HostEngine, 'hosts'>,
+  via: string,
+  members: readonly string[],
+  node: string,
+): Step {
+  const extend = (cib: Element | undefined): Element[] =>
+    fenceDevices(cib, [...SBD_AGENTS, WATCHDOG_AGENT])
+      .flatMap((device) => parametersOf(device, 'pcmk_host_list'))
+      .flatMap((pair) => {
+        const listed = pair.get('value')?.split(/[\s,;]+/) ?? [];
+        if (listed.includes(node) || !members.every((member) => listed.includes(member))) return [];
+        pair.set('value', [...listed, node].join(' '));
+        return pair;
+      });
+  const run = async (): Promise<void> => {
+    for (const pair of extend((await hosts.readCib(via, true))?.clone())) await hosts.modifyCib(via, serialize(pair));
+  };
+  return { name: 'sbd', run, effect: editsCib(extend) };
+}
