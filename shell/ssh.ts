@@ -1,15 +1,12 @@
 import { hostname } from 'node:os';
+import { splitLogins } from '../tools/configuration/crm-conf.js';
 import type { Login, Runner } from '../tools/hosts/runner.js';
 import { sshRunner } from '../tools/hosts/ssh.js';
 import { insideLab } from '../tools/lab/reach.js';
 import type { Preferences } from './preferences/preferences.js';
 import type { Session } from './session.js';
 
-export const loginsIn = (preferences: Preferences): string[] =>
-  preferences
-    .get('core.hosts')
-    .split(/[\s,]+/)
-    .filter(Boolean);
+export const loginsIn = (preferences: Preferences): string[] => splitLogins(preferences.get('core.hosts'));
 
 /** Runs programs on the nodes as the user's options say. */
 export const runnerFor = (session: Session, preferences: Preferences, login: Login = {}): Runner =>

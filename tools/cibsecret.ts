@@ -10,6 +10,7 @@ import { UsageError } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { helpText } from './command/help.js';
+import { configuredLogins } from './configuration/crm-conf.js';
 import type { Embedder } from './embedded.js';
 import { sshRunner } from './hosts/ssh.js';
 import { listNodes } from './nodes/list.js';
@@ -102,6 +103,15 @@ async function prepare(noCib: boolean, context: Context, note: (line: string) =>
     return { name: node ? addressOf(node) : name, isOnline: node !== undefined };
   });
   const { runner: lent }: Context & Pick<Embedder, 'runner'> = context;
-  const runner = (await lent?.()) ?? sshRunner({ self: [], env, users: [], disabled: false, interactive: false });
+  const runner =
+    (await lent?.()) ??
+    sshRunner({
+      self: [],
+      env,
+      users: configuredLogins(env),
+      withoutSudo: process.getuid?.() !== 0,
+      disabled: false,
+      interactive: false,
+    });
   return { client, context, note, store: SecretStore.of(env), peers: new Peers(runner, peers, note) };
 }

@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
-import { readValues, type Values, writeValues } from '../../tools/command/sections.js';
+import { readValues, type Values } from '../../tools/command/sections.js';
 import { isYes } from '../../tools/configuration/boolean.js';
-import { systemFile, userFile } from '../../tools/configuration/crm-conf.js';
+import { readUserValues, systemFile, writeUserValues } from '../../tools/configuration/crm-conf.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
 import { PREFERENCES } from './table.js';
 
@@ -21,7 +21,7 @@ export class Preferences {
   static load(env: Environment, tell: (fault: CibError) => void): Preferences {
     const file = systemFile(env);
     try {
-      return new Preferences(env, file === undefined ? new Map() : readValues(file), readValues(userFile(env)));
+      return new Preferences(env, file === undefined ? new Map() : readValues(file), readUserValues(env));
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       tell(error);
@@ -53,13 +53,13 @@ export class Preferences {
 
   /** Forget what was not saved. */
   reset(): void {
-    this.user = this.fault ? new Map() : readValues(userFile(this.env));
+    this.user = this.fault ? new Map() : readUserValues(this.env);
   }
 
   /** @throws CibError if they cannot be written, or should not be */
   save(): void {
     if (this.fault && this.user.size > 0) throw this.fault;
-    if (this.user.size > 0) writeValues(userFile(this.env), this.user);
+    writeUserValues(this.env, this.user);
   }
 
   private find(name: string): Preference {

@@ -52,14 +52,14 @@ const STAGES: Record<string, Stage> = {
   async 'init checks its prerequisites'(t, hosts) {
     await hosts.run('node1', 'groupmod -n other haclient');
     t.match(await hosts.attempt('node1', 'crm cluster init -y'), { status: 1, output: /haclient is missing/ });
-    await hosts.run('node1', 'groupmod -n haclient other; systemctl is-active corosync; test ! -e .ssh/id_ed25519');
+    await hosts.run('node1', 'groupmod -n haclient other; systemctl is-active corosync; test ! -e .ssh/id_rsa');
     t.match(await followManual(hosts, PAGE, 'Create the cluster'), 'Replacing the sample cluster');
   },
 
   async 'join asks for one password, and rolls back if it fails'(t, hosts) {
     await hosts.write('node1', '/etc/ssh/sshd_config.d/root.conf', 'PermitRootLogin yes\n');
     await hosts.run('node1', `echo root:${PASSWORD} | chpasswd; systemctl restart ssh`);
-    t.match((await hosts.attempt('node2', 'crm cluster join -y -c node1')).output, /authorized_keys.*ssh-ed25519/s);
+    t.match((await hosts.attempt('node2', 'crm cluster join -y -c node1')).output, /authorized_keys.*ssh-rsa/s);
     const joined = await join(hosts, 'node2');
     t.match(joined, /Done$/);
     const before = await configurations(hosts);

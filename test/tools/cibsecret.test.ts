@@ -2,6 +2,7 @@ import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync
 import { join } from 'node:path';
 import t from 'tap';
 import { cibsecret } from '../../tools/cibsecret.js';
+import { markedCommand } from '../../tools/hosts/login-shell.js';
 import type { Sections } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';
 
@@ -77,17 +78,19 @@ t.test('other nodes get a copy', async (t) => {
   t.match(await run('set bare key s5'), { code: 5, stderr: 'Please install ssh\n' });
   t.notMatch(cib.text, 'bare-instance_attributes-key', 'nothing is done by halves');
 
-  program('ssh', `case $* in *' down '*) exit 255;; esac; echo "$@" >> ${log}`);
+  // The peer shares this machine's files, so it runs an empty script instead.
+  const succeed = `exec ${markedCommand('', [])}`;
+  program('ssh', `case $* in *' down '*) exit 255;; esac; printf '%s\\n' "$*" >> ${log}; ${succeed}`);
   program('sh', 'PATH=/usr/bin:/bin exec /bin/sh "$@"');
   t.same(await run('set bare key s5'), {
     ...done,
     stdout: `Node down is down - you'll need to update it with \`cibsecret sync\` later\nSyncing ${file} to up ...\n`,
   });
-  for (const path of [file, `${file}.sign`]) t.match(readFileSync(log, 'utf8'), `mv -f ${path}.part$$ ${path})`);
+  for (const path of [file, `${file}.sign`]) t.match(readFileSync(log, 'utf8'), `mv -f ${path}.part$$ ${path}'`);
   t.notMatch(readFileSync(log, 'utf8'), /StrictHostKeyChecking=no|\bs5\b/);
   writeFileSync(log, '');
   t.match(await run('sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
-  t.match(readFileSync(log, 'utf8'), `unpack ${secrets})`);
+  t.match(readFileSync(log, 'utf8'), `unpack ${secrets}'`);
 
   // Whoever may name nodes must not choose options for root's ssh.
   const evil = '-oProxyCommand=reboot';

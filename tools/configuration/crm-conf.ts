@@ -1,9 +1,10 @@
-/** crm's preference files, and the one preference that pcs, crm_shadow and the web UI follow too. */
+/** crm's preference files, and the preferences that other commands and the web UI follow too. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { secretNamesWith } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
-import { readValues } from '../command/sections.js';
+import { displacedHome } from '../../daemon/host/sudo.js';
+import { readValues, type Values, writeValues } from '../command/sections.js';
 import { glob } from './glob.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -19,18 +20,58 @@ export const userDirectory = (env: Environment): string =>
 
 export const userFile = (env: Environment): string => env['CRM_CONFIG_FILE'] || join(userDirectory(env), 'crm.conf');
 
+const LOGINS = 'core.hosts';
+
+export const splitLogins = (value = ''): string[] => value.split(/[\s,]+/).filter(Boolean);
+
+/** Under `sudo -E`, core.hosts stays in root's file, where peers record it and every form of sudo finds it. */
+function rootFile(env: Environment): string | undefined {
+  const home = env['CRM_CONFIG_FILE'] ? undefined : displacedHome(env);
+  return home && userFile({ HOME: home });
+}
+
+/** @throws CibError `EINVAL` if a file is malformed */
+export function readUserValues(env: Environment): Values {
+  const values = readValues(userFile(env));
+  const file = rootFile(env);
+  const logins = file && readValues(file).get(LOGINS);
+  // The first entry for a host counts.
+  if (logins)
+    values.set(LOGINS, [...new Set([logins, values.get(LOGINS)].flatMap((each) => splitLogins(each)))].join(', '));
+  return values;
+}
+
+export function writeUserValues(env: Environment, values: Values): void {
+  const [file, logins] = [rootFile(env), values.get(LOGINS)];
+  let own = values;
+  if (file !== undefined && logins !== undefined) {
+    writeValues(file, readValues(file).set(LOGINS, logins));
+    own = new Map([...readValues(userFile(env)), ...[...values].filter(([name]) => name !== LOGINS)]);
+  }
+  if (own.size > 0) writeValues(userFile(env), own);
+}
+
+/** The `user@host` entries of core.hosts. */
+export function configuredLogins(env: Environment): string[] {
+  const file = systemFile(env);
+  return splitLogins(ifValid(() => readUserValues(env).get(LOGINS) ?? (file && readValues(file).get(LOGINS))));
+}
+
 /** The names that the default, the system's file or the user's file declares secret. */
 export function configuredSecrets(env: Environment = process.env): RegExp {
   const patterns = [systemFile(env), userFile(env)].flatMap((file) => (file ? patternsIn(file) : []));
   return secretNamesWith(patterns.map(glob));
 }
 
-function patternsIn(file: string): string[] {
+const patternsIn = (file: string): string[] =>
+  (ifValid(() => readValues(file).get('core.obscure_pattern')) ?? '').split(/[\s|]+/).filter(Boolean);
+
+function ifValid(read: () => string | undefined): string | undefined {
   try {
-    return (readValues(file).get('core.obscure_pattern') ?? '').split(/[\s|]+/).filter(Boolean);
+    return read();
   } catch (error) {
     // crm reports the error, and ignores the file too.
-    if (error instanceof CibError) return [];
+    if (error instanceof CibError) return undefined;
     throw error;
   }
 }

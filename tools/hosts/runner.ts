@@ -2,6 +2,8 @@ import { shellLine } from '../../daemon/host/processes/shell-line.js';
 
 export { shellLine };
 
+import { loginCommand } from './login-shell.js';
+
 /** What a program did. */
 export interface Ran {
   /** Exit status; 127 if there is no such program, 128 and the signal's number if one ended it. */
@@ -43,17 +45,17 @@ export interface Login {
 }
 
 /** A new host's key is recorded, and a changed key is refused. */
-export const SSH_OPTIONS = ['-o', 'StrictHostKeyChecking=accept-new', '-o', 'ConnectTimeout=10'];
+export const SSH_OPTIONS = ['-o', 'StrictHostKeyChecking=accept-new', '-o', 'ConnectTimeout=10', '-o', 'RequestTTY=no'];
 export const BATCH_MODE = ['-o', 'BatchMode=yes'];
 
-/** The command by which one remote node runs a program on another. @param address `[user@]host` */
+/** The command by which one remote node runs a program on another. Its output may include a greeting. @param address `[user@]host` */
 export const sshCommand = (address: string, argv: readonly string[]): string[] => [
   'ssh',
   ...SSH_OPTIONS,
   ...BATCH_MODE,
   '--',
   address,
-  shellLine(argv),
+  loginCommand(shellLine(argv)),
 ];
 
 /** Splits `[user@]host`. */

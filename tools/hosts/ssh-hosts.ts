@@ -85,7 +85,7 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
 }
 
 /** Failures of ssh that do not suggest that the host is down. */
-const NO_ACCESS = /Permission denied|Host key|resolve hostname|Connection (reset|closed)|no_ssh|sudo/;
+const NO_ACCESS = /Permission denied|Host key|resolve hostname|Connection (reset|closed)|no_ssh|sudo|login|not found/;
 
 async function isRunning(
   runner: Runner,

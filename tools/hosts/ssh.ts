@@ -7,16 +7,10 @@ import { systemAccounts } from '../../daemon/host/accounts.js';
 import { writeDurably } from '../../daemon/host/fs/write.js';
 import { nodeFile, withheld } from '../../daemon/host/lab.js';
 import { HostError } from '../../daemon/host/processes/host-error.js';
-import {
-  BATCH_MODE,
-  type Host,
-  type Login,
-  parseAddress,
-  type Ran,
-  type Runner,
-  SSH_OPTIONS,
-  shellLine,
-} from './runner.js';
+import { installPrefix } from '../../daemon/host/processes/subdaemon.js';
+import { sudoerOf } from '../../daemon/host/sudo.js';
+import { hasStarted, markedCommand, markedResult, type RawResult, withoutMarkers } from './login-shell.js';
+import { BATCH_MODE, type Host, type Login, parseAddress, type Runner, SSH_OPTIONS, shellLine } from './runner.js';
 
 export interface SshSettings extends Login {
   /** Names of this node: what is asked of them is done here. */
@@ -40,17 +34,10 @@ export interface SshSettings extends Login {
 
 /** What ssh itself exits with if it does not get through. */
 const UNREACHED = 255;
-
-/** Marks a program's own status 255. */
-const OWN_STATUS = '[exit status 255]';
-const withOwnStatus = (line: string): string =>
-  `(${line}); s=$?; [ $s != ${UNREACHED} ] || echo '${OWN_STATUS}' >&2; exit $s`;
+const INTERRUPTED = 128 + constants.signals.SIGINT;
+export const SSH_NOT_FOUND = 'ssh: command not found';
 
 export const KEY_FILES = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
-
-/** The user who ran this command through sudo. */
-export const sudoerOf = ({ SUDO_USER: user }: SshSettings['env']): string | undefined =>
-  user && user !== 'root' ? user : undefined;
 
 /** Under sudo, the caller's keys are offered after root's. Naming any key turns ssh's defaults off. */
 function sudoerKeys(env: SshSettings['env']): string[] {
@@ -74,47 +61,79 @@ function sharingOptions(): string[] {
 /** Runs a shell's line on another host, as root or through sudo. */
 function remoteShell(
   settings: SshSettings,
-): (address: string, line: string, input?: string | Uint8Array) => Promise<Done> {
+): (address: string, line: string, input?: string | Uint8Array) => Promise<RawResult> {
   const { env, forwardsAgent } = settings;
   const options = [
     ...SSH_OPTIONS,
     // A node that dies meanwhile does not say so.
     ...['-o', 'ServerAliveInterval=10', '-o', 'ServerAliveCountMax=3'],
-    ...(settings.interactive ? [] : BATCH_MODE),
     ...(forwardsAgent ? ['-o', 'ForwardAgent=yes'] : []),
     ...(settings.sharesConnection ? sharingOptions() : []),
     ...(settings.options ?? []),
   ];
-  const sudo = ['sudo', '-n', '-H', ...(forwardsAgent ? ['--preserve-env=SSH_AUTH_SOCK'] : []), 'sh', '-c'];
+  const sudo = ['sudo', '-n', '-H', ...(forwardsAgent ? ['--preserve-env=SSH_AUTH_SOCK'] : [])];
+  let mayPrompt = settings.interactive;
   const refusingRoot = new Set<string>();
-  return async function remote(address, line, input): Promise<Done> {
+  return async function remote(address, line, input): Promise<RawResult> {
     const { host, user: given } = parseAddress(address);
     const inside = settings.inside?.(host, line);
     if (inside) return execute(inside, env, input);
     if (settings.disabled) throw new HostError('ENOTCONN', host, 'ssh is disabled by the option core.no_ssh');
-    if (address.startsWith('-')) throw new CibError('EINVAL', `invalid node name '${address}'`);
+    if (host === '' || host.startsWith('-') || address.startsWith('-'))
+      throw new CibError('EINVAL', `invalid node name '${address}'`);
     const configured = settings.users.map(parseAddress).find((each) => each.host === host)?.user;
     const user = settings.user ?? given ?? configured ?? (refusingRoot.has(host) ? sudoerOf(env) : undefined);
     const isRoot = user === undefined || user === 'root';
     const needsSudo = !isRoot && !settings.withoutSudo && settings.user === undefined;
-    const login = [...(isRoot ? [] : sudoerKeys(env)), user === undefined ? host : `${user}@${host}`];
+    const login = [...(isRoot ? [] : sudoerKeys(env)), '--', user === undefined ? host : `${user}@${host}`];
     settings.trace?.(`on ${host}: ${line}`);
-    const command = withOwnStatus(needsSudo ? shellLine([...sudo, line]) : line);
-    const done = await execute(['ssh', ...options, ...login, command], env, input);
-    // Otherwise sudo's status would pass for the answer of a test.
-    if (needsSudo && done.status !== 0 && SUDO_REFUSAL.test(done.stderr))
-      throw new HostError('EACCES', host, `${user} needs sudo without a password: ${lastLine(done.stderr)}`);
-    if (done.status !== UNREACHED) return done;
-    if (done.stderr.includes(OWN_STATUS)) return { ...done, stderr: done.stderr.replace(`${OWN_STATUS}\n`, '') };
-    if (user !== undefined || !sudoerOf(env) || !done.stderr.includes('Permission denied ('))
-      throw unreached(host, done.stderr);
+    const command = markedCommand(line, needsSudo ? sudo : []);
+    const done = await execute(['ssh', ...(mayPrompt ? [] : BATCH_MODE), ...options, ...login, command], env, input);
+    const result = done.status === UNREACHED ? undefined : markedResult(done);
+    if (result) return result;
+    // After Ctrl-C at a password prompt, the rollback must not ask again.
+    if (done.status === INTERRUPTED) mayPrompt = false;
+    const error = loginError(host, done, needsSudo ? user : undefined);
+    const isRefused = error.code === 'EACCES' || (!hasStarted(done) && done.stderr.includes('Permission denied ('));
+    if (!isRefused || user !== undefined || !sudoerOf(env)) throw error;
     refusingRoot.add(host);
     return remote(address, line, input);
   };
 }
 
-const SUDO_REFUSAL =
-  /^sudo: (a password is required|sorry)|sudo: (command )?not found|not in the sudoers|is not allowed to/m;
+/** Explains why ssh returned no result. @param sudoer the user who logged in to run sudo */
+function loginError(host: string, done: RawResult, sudoer: string | undefined): CibError {
+  const { status, stdout } = done;
+  const isKilled = status === INTERRUPTED || (status > 128 && hasStarted(done));
+  const stderr = withoutMarkers(done.stderr);
+  if (status === UNREACHED || isKilled || stderr === `${SSH_NOT_FOUND}\n`) return unreached(host, stderr);
+  if (hasStarted(done))
+    return new HostError(
+      'EIO',
+      host,
+      "incomplete output from ssh: check the login shell's startup files for redirections",
+    );
+  // Cloud images accept root's key, but only to print the name of another user.
+  const messages = stderr.replace(/^Warning: Permanently added.*/m, '');
+  const reason = lastLine(messages) || lastLine(stdout.toString()) || `exit status ${status}`;
+  const problem = sudoer ? `${sudoer} needs sudo without a password` : 'the SSH login did not run the command';
+  return new HostError('EACCES', host, `${problem}: ${reason}`);
+}
+
+export const isHostKeyChanged = (stderr: string): boolean => stderr.includes('REMOTE HOST IDENTIFICATION HAS CHANGED');
+
+function unreached(host: string, stderr: string): CibError {
+  const reason = stderr.trim() === '' ? '' : `: ${lastLine(stderr)}`;
+  const forget = /^ +(ssh-keygen -f .*)/m.exec(stderr)?.[1] ?? shellLine(['ssh-keygen', '-R', host]);
+  const remedy = isHostKeyChanged(stderr) ? ` If ${host} was reinstalled, remove its old key: ${forget}` : '';
+  return new HostError('ENOTCONN', host, `cannot be reached by ssh${reason}${remedy}`);
+}
+
+/** sudo's `secure_path` may lack the directory of our own commands. */
+function withOwnCommands(env: SshSettings['env']): SshSettings['env'] {
+  const prefix = sudoerOf(env) && env['PATH'] && installPrefix();
+  return prefix ? { ...env, PATH: `${env['PATH']}:${prefix}/sbin` } : env;
+}
 
 /** Runs programs here, and on other nodes by ssh. */
 export function sshRunner(settings: SshSettings): Runner {
@@ -130,7 +149,7 @@ export function sshRunner(settings: SshSettings): Runner {
       const local = settings.as ? ['sudo', '-E', '-u', settings.as, ...argv] : argv;
       if (isHere(host)) settings.trace?.(shellLine(local));
       const { stdout, ...done } = isHere(host)
-        ? await execute(local, settings.env, input)
+        ? await execute(local, withOwnCommands(settings.env), input)
         : await remote(host, shellLine(argv), input);
       return { ...done, stdout: stdout.toString('utf8') };
     },
@@ -191,23 +210,16 @@ function writeHere(path: string, content: string | Uint8Array, mode: number): vo
   }
 }
 
-const unreached = (host: string, said: string): CibError =>
-  new HostError('ENOTCONN', host, `cannot be reached by ssh${said.trim() === '' ? '' : `: ${lastLine(said)}`}`);
-
 const failed = (host: string, what: string, { status, stderr }: { status: number; stderr: string }): CibError =>
   new HostError('EIO', host, `${what}: ${lastLine(stderr) || `exit status ${status}`}`);
 
 const lastLine = (text: string): string => text.trim().split('\n').at(-1) ?? '';
 
-interface Done extends Omit<Ran, 'stdout'> {
-  readonly stdout: Buffer;
-}
-
 function execute(
   [program = '', ...args]: readonly string[],
   env: SshSettings['env'],
   input: string | Uint8Array = '',
-): Promise<Done> {
+): Promise<RawResult> {
   return new Promise((resolve) => {
     const [out, err]: [Buffer[], Buffer[]] = [[], []];
     const child = spawn(program, args, { env: env as NodeJS.ProcessEnv, stdio: ['pipe', 'pipe', 'pipe'] });

@@ -132,7 +132,7 @@ export class Machines {
     const environment = { ...this.env, METRONOME_LAB: this.layout.directory, [NODE_MARK]: this.clientDirectory };
     run(['unshare', '--net', '--uts', ...script], environment);
     if (existsSync(SSHD) && !existsSync(this.key))
-      run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', this.key], this.env);
+      run(['ssh-keygen', '-q', '-t', 'ecdsa', '-N', '', '-f', this.key], this.env);
     // What is wrong with the disk is better said now than found in a node's log.
     const trial = join(this.clientDirectory, 'trial');
     run(['mkdir', '-p', join(trial, 'run'), join(trial, 'log')], this.env);

@@ -4,6 +4,7 @@ import { packDirectory, replaceDirectory } from '../hosts/copy.js';
 import { everywhere, nodeError, onEach } from '../hosts/fanout.js';
 import type { Runner } from '../hosts/runner.js';
 import { must } from '../hosts/setup.js';
+import { SSH_NOT_FOUND } from '../hosts/ssh.js';
 
 export interface Peer {
   readonly name: string;
@@ -23,15 +24,11 @@ export class Peers {
   /** Must precede a change. @throws CibError if an online node cannot be reached: its resources would fail to start */
   async check(): Promise<void> {
     const names = this.peers.map(({ name }) => name);
-    const results = await onEach(names, async (node) => {
-      const { status } = await this.runner.run(node, ['true']);
-      if (status === 127) throw new CibError('ENOPKG', 'Please install ssh');
-      if (status !== 0) throw new CibError('EIO', `the login failed with exit status ${status}`);
-    });
+    const results = await onEach(names, (node) => must({ runner: this.runner }, node, ['true']));
     for (const [at, result] of results.entries()) {
       if (result.ok) continue;
       const { node, error } = result;
-      if (error.code === 'ENOPKG') throw error;
+      if (error.message.endsWith(SSH_NOT_FOUND)) throw new CibError('ENOPKG', 'Please install ssh');
       if (this.peers[at]?.isOnline)
         throw new CibError('error', nodeError(node, error), {}, [
           `${node} is online and needs the secrets, so nothing was changed`,

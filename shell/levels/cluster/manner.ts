@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { servicesBy } from '../../../daemon/host/processes/services.js';
 import { Interruption } from '../../../tools/hosts/interruption.js';
+import { loginCommand } from '../../../tools/hosts/login-shell.js';
 import { parseAddress, SSH_OPTIONS, shellLine } from '../../../tools/hosts/runner.js';
 import type { Setup } from '../../../tools/hosts/setup.js';
 import { sshHosts } from '../../../tools/hosts/ssh-hosts.js';
@@ -71,12 +72,12 @@ export async function setupFor(session: Session, manner: Manner): Promise<Setup>
     makesKeys: !preferences.isOn('core.no_generating_ssh_key'),
     ...(runInTerminal && {
       runWithPassword: (node: string, argv: readonly string[]) =>
-        runInTerminal('ssh', [...SSH_OPTIONS, '--', node, shellLine(argv)]),
+        runInTerminal('ssh', [...SSH_OPTIONS, '--', node, loginCommand(shellLine(argv))]),
     }),
   };
 }
 
-/** Root is the default, and needs no entry in core.hosts. */
+/** Root is the default, and needs an entry in core.hosts only to replace another. */
 function loginSettings(preferences: Preferences): Pick<Setup, 'setLogin' | 'saveLogins'> {
   let isChanged = false;
   return {
@@ -84,7 +85,7 @@ function loginSettings(preferences: Preferences): Pick<Setup, 'setLogin' | 'save
       const before = loginsIn(preferences);
       const others = before.filter((entry) => parseAddress(entry).host !== host);
       if (user === 'root' && others.length === before.length) return;
-      preferences.set('core.hosts', [...others, ...(user === 'root' ? [] : [`${user}@${host}`])].join(', '));
+      preferences.set('core.hosts', [...others, `${user}@${host}`].join(', '));
       isChanged = true;
     },
     saveLogins() {

@@ -158,11 +158,11 @@ t.test('other nodes', async (t) => {
   const settings = { 'core.hosts': 'joe@beta, ann@gamma', 'core.user': 'bob' };
   const on = await set(directory, settings, { env: { PATH: `${bin}:/usr/bin:/bin` } });
   const runner = runnerFor(on.session, await on.session.preferences());
-  await runner.run('gamma', ['true']);
+  await t.rejects(runner.run('gamma', ['true']), /drawn/, 'this ssh runs no command');
   await runner.run(undefined, ['ls']);
   const called = readFileSync(join(directory, 'called'), 'utf8');
-  const remote = process.getuid?.() === 0 ? 'sudo -n -H sh -c true' : 'true';
-  t.match(called, new RegExp(` ann@gamma \\(${remote}\\).*\nsudo -E -u bob ls\n$`));
+  const remote = process.getuid?.() === 0 ? 'sudo -n -H sh' : 'sh';
+  t.match(called, new RegExp(` ann@gamma ${remote} -c .* true\nsudo -E -u bob ls\n$`, 's'));
   const off = await set(directory, { 'core.no_ssh': 'yes' });
   await t.rejects(runnerFor(off.session, await off.session.preferences()).run('beta', ['true']), /core\.no_ssh/);
 });

@@ -104,7 +104,7 @@ function script(argv: readonly string[], node: FakeNode, directory: string): Par
       if ((text(LOCK) ?? '') === first) put(LOCK, rest[0] || undefined);
       return { stdout: text(LOCK) ?? '' };
     case 'find-key':
-      return { stdout: text(`${first}.pub`) ?? '' };
+      return { stdout: [first, ...rest].map((file) => text(`${file}.pub`)).find(Boolean) ?? '' };
     case 'snapshot':
       put(first, JSON.stringify(Object.fromEntries(rest.map((path) => [path, text(path)]))));
       return {};

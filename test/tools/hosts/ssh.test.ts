@@ -1,10 +1,10 @@
-import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { shellLine } from '../../../tools/hosts/runner.js';
 import { type SshSettings, sshRunner } from '../../../tools/hosts/ssh.js';
 
-/** An ssh that logs what it is called with, and runs the line here; `down` is a node it does not reach. */
+/** An ssh that logs what it is called with, and runs the line here in a noisy shell. Some host names select a fault. */
 function runner(directory: string, settings: Partial<SshSettings> = {}) {
   const log = join(directory, 'log');
   writeFileSync(
@@ -12,14 +12,22 @@ function runner(directory: string, settings: Partial<SshSettings> = {}) {
     `#!/bin/sh
 echo "$*" >> ${log}
 while [ "$1" = -o ]; do shift 2; done
+[ "$1" = -- ] && shift || exit 255
+case $1 in cloud) echo 'Please login as the user "admin" rather than the user "root".'; exit 142;; esac
+case $1 in rebuilt) printf '@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @\\nHost key verification failed.\\n' >&2; exit 255;; esac
+case $1 in prompt) exit 130;; esac
+case $1 in merged) exec 2>&1;; esac
+case $1 in *sh) exec "$1" -c "$2";; esac
 case $1 in down) echo 'ssh: connect to host down port 22: No route to host' >&2; exit 255;; esac
 case $1 in noroot) echo 'root@noroot: Permission denied (publickey).' >&2; exit 255;; esac
 case $1 in cut) head -c 2 | sh -c "$2"; exit 255;; esac
-exec sh -c "$2"
+printf Welcome; echo Banner >&2
+sh -xc "$2"
+printf 1; echo Goodbye >&2; exit 7
 `,
   );
   chmodSync(join(directory, 'ssh'), 0o755);
-  const sudo = `[ "$5" != forbidden ] || { echo 'sudo: a password is required' >&2; exit 1; }; shift 2; exec "$@"`;
+  const sudo = `[ "$7" != forbidden ] || { echo 'sudo-rs: interactive authentication is required' >&2; exit 1; }; shift 2; exec "$@"`;
   writeFileSync(join(directory, 'sudo'), `#!/bin/sh\n${sudo}\n`, { mode: 0o755 });
   return {
     log: () => readFileSync(log, 'utf8'),
@@ -36,8 +44,9 @@ exec sh -c "$2"
 
 t.test('words reach the program as they are', async (t) => {
   const { at } = runner(t.testdir());
-  const words = ["it's", 'a b', '$HOME', '', '*', '"', '--', 'ü'];
-  for (const host of [undefined, 'here', 'other']) {
+  const words = ["it's", 'a b', '$HOME', '', '*', '"', '--', 'ü', 'a!b', '\\\\', '\n\n#\\\n'];
+  const shells = ['bash', 'zsh', 'tcsh', 'fish'].filter((name) => existsSync(`/usr/bin/${name}`));
+  for (const host of [undefined, 'here', 'other', ...shells]) {
     const { status, stdout } = await at.run(host, ['printf', '<%s>', ...words]);
     t.match({ status, stdout }, { status: 0, stdout: words.map((word) => `<${word}>`).join('') }, String(host));
   }
@@ -61,7 +70,9 @@ t.test('a node that cannot be reached is named', async (t) => {
   await t.rejects(at.read('down', '/etc/motd'), expected);
   await t.rejects(at.write('down', '/tmp/x', ''), expected);
   t.match(log(), /BatchMode=yes/, 'nobody is asked for a password');
-  await t.rejects(at.run('-oProxyCommand=evil', ['true']), { message: /invalid node name/ });
+  for (const address of ['-oX', '@-oX', 'bob@-oX', '-oX@other', 'bob@'])
+    await t.rejects(at.run(address, ['true']), { message: /invalid node name/ }, address);
+  await t.rejects(at.run('rebuilt', ['true']), { message: /ssh-keygen -R rebuilt$/ });
 });
 
 t.test('options of the user', async (t) => {
@@ -70,7 +81,7 @@ t.test('options of the user', async (t) => {
   t.equal((await off.at.run('here', ['true'])).status, 0);
   const named = runner(t.testdir(), { users: ['bob@other'], interactive: true });
   await named.at.run('other', ['true']);
-  t.match(named.log(), ' bob@other (sudo -n -H sh -c true)');
+  t.match(named.log(), ' bob@other sudo -n -H sh -c ');
   await t.rejects(named.at.run('other', ['forbidden']), { message: /bob needs sudo without a password/ });
   t.notMatch(named.log(), /BatchMode/);
 });
@@ -78,7 +89,7 @@ t.test('options of the user', async (t) => {
 t.test('files, here and there', async (t) => {
   const directory = t.testdir();
   const { at } = runner(directory);
-  const bytes = Buffer.from([0, 255, 10, 128]);
+  const bytes = Buffer.from('\x00\xff\n\x1ecrm-end\x1e0;\x1ecrm-begin\x1e\x80', 'latin1');
   for (const host of [undefined, 'other']) {
     const path = join(directory, `new/${host}`, 'secret');
     t.equal(await at.read(host, path), undefined, `${host}: there is none yet`);
@@ -100,7 +111,20 @@ t.test("a program's status 255, a refused root login and a broken connection", a
   const { at, log } = runner(directory);
   t.same(await at.run('other', ['sh', '-c', 'exit 255']), { status: 255, stdout: '', stderr: '' });
   t.match(await at.run('noroot', ['echo', 'in']), { stdout: 'in' });
-  t.match(log(), 'a-sudoer@noroot (sudo');
+  t.match(log(), 'a-sudoer@noroot sudo');
   await t.rejects(at.write('cut', join(directory, 'file'), 'new text'));
   t.equal(readFileSync(join(directory, 'file'), 'utf8'), 'former');
+});
+
+t.test('a login that runs no command gives no answer', async (t) => {
+  const directory = t.testdir();
+  const { at, log } = runner(directory, { interactive: true });
+  await t.rejects(at.run('merged', ['true']), { message: /incomplete output/ });
+  t.same(await at.run('cloud', ['printf', 'in']), { status: 0, stdout: 'in', stderr: '' }, "as sudo's caller");
+  await t.rejects(at.run('prompt', ['true']), { code: 'ENOTCONN' });
+  t.notMatch(log(), 'BatchMode');
+  t.match((await at.run('other', ['printenv', 'PATH'])).stdout, ':/usr/local/sbin');
+  t.match(log(), 'BatchMode', 'there is no second prompt after Ctrl-C');
+  const root = runner(directory, { env: { PATH: directory } });
+  await t.rejects(root.at.run('cloud', ['true']), { code: 'EACCES', message: /did not run the command: Please login/ });
 });

@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import { configuredLogins } from '../../configuration/crm-conf.js';
 import type { SetupContext } from '../../hosts/context.js';
 import { sshRunner } from '../../hosts/ssh.js';
 import { insideLab } from '../../lab/reach.js';
@@ -17,8 +18,14 @@ export function setupContext(context: PcsContext): SetupContext {
     cib: () => context.cib(),
     runner: async (login) =>
       sshRunner({
-        ...{ self: [host, 'localhost'], env, users: [], disabled: false, interactive: world.terminal },
-        ...{ ...insideLab(env), ...login },
+        ...{
+          self: [host, 'localhost'],
+          env,
+          users: configuredLogins(env),
+          disabled: false,
+          interactive: world.terminal,
+        },
+        ...{ withoutSudo: process.getuid?.() !== 0, ...insideLab(env), ...login },
       }),
     runTool: (name, args) => runTool(context, name, args),
     async coordinator() {

@@ -19,7 +19,7 @@ import { checkVotes, configurationStep } from '../../hosts/steps/configuration.j
 import { missingDeviceVote } from '../../hosts/steps/device.js';
 import { firstStartSteps, forgetCib, SHARED_FILES } from './cluster.js';
 import { REMOTE_KEY } from './keys.js';
-import { arrangeLogins, arrangeLoginTo, loginsOn, loginUser, useAddress } from './logins.js';
+import { arrangeLogins, arrangeLoginTo, loginsOn, loginUser, sshDirectory, useAddress } from './logins.js';
 import { linkAddresses } from './network.js';
 import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prerequisites.js';
 import { checkDeviceClient } from './qdevice.js';
@@ -125,8 +125,9 @@ async function fetchShared({ runner }: Setup, seed: string): Promise<void> {
 }
 
 /** What the other node knows of hosts this one need not be asked about. */
-async function mergeKnownHosts({ runner, context }: Setup, seed: string): Promise<void> {
-  const path = `${context.env['HOME'] ?? '/root'}/.ssh/known_hosts`;
+async function mergeKnownHosts(setup: Setup, seed: string): Promise<void> {
+  const { runner } = setup;
+  const path = `${sshDirectory(setup, undefined)}/known_hosts`;
   const texts = [await runner.read(undefined, path), await runner.read(seed, '/root/.ssh/known_hosts')];
   const lines = new Set(texts.flatMap((text) => (text?.toString('utf8') ?? '').split('\n').filter(Boolean)));
   if (lines.size > 0) await runner.write(undefined, path, [...lines, ''].join('\n'), 0o600);
