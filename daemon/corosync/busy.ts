@@ -11,10 +11,11 @@ export async function whileBusy<Run>(
   run: () => Promise<Run>,
   said: (done: Run) => string,
   sleep: (milliseconds: number) => Promise<unknown>,
+  busy: RegExp = /CS_ERR_TRY_AGAIN/,
 ): Promise<Run> {
   for (let attempt = 1; ; attempt++) {
     const done = await run();
-    if (attempt === ATTEMPTS || !said(done).includes('CS_ERR_TRY_AGAIN')) return done;
+    if (attempt === ATTEMPTS || !busy.test(said(done))) return done;
     await sleep(PAUSE);
   }
 }

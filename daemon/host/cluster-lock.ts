@@ -41,6 +41,9 @@ export const processCommand = (pid: string, startTime: string): string[] => [
   startTime,
 ];
 
+/** @param status of `processCommand`, of which only 1 and 2 mean that the process has ended */
+export const mayBeRunning = (status: number): boolean => status !== 1 && status !== 2;
+
 /** Field 22 of proc_pid_stat(5). */
 export const ownStartTime = (): string =>
   readFileSync('/proc/self/stat', 'utf8').replace(/.*\) /s, '').split(' ')[19] ?? '';

@@ -1,6 +1,7 @@
 import type { PcsdHost, ServiceName } from '../../daemon/pcsd/host.js';
 
 export const NOW = Date.UTC(2026, 0, 1);
+const ALONE = 'Node ID: 1\nQuorate: Yes\nHighest expected: 1\n 1 1 NR n1\n';
 
 /** A host for pcsd whose files and services are made up. */
 export class FakeHost implements PcsdHost {
@@ -29,7 +30,12 @@ export class FakeHost implements PcsdHost {
     if (verb === 'disable') this.enabled.delete(service);
     return { status: 0, output: '' };
   };
-  readonly run = async () => ({ status: 1, output: '' });
+  /** The lock is always free, and a running Corosync is alone. */
+  readonly run: PcsdHost['run'] = async (program, args) => {
+    if (args[2] === 'swap-lock') return { status: 0, output: '', answer: args[4] ?? '' };
+    const reportsVotes = program === 'corosync-quorumtool' && this.running.has('corosync');
+    return reportsVotes ? { status: 0, output: ALONE } : { status: 1, output: '' };
+  };
   readonly version = async () => '1.0';
   readonly now = () => NOW;
   readonly log = () => {};

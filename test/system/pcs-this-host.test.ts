@@ -14,7 +14,7 @@ for unit; do :; done
 case $1 in
   start) touch "/run/$unit";;
   stop) rm "/run/$unit";;
-  show) [ -e "/run/$unit" ] && echo LoadState=loaded && echo ActiveState=active;;
+  show) [ -e "/run/$unit" ] && echo LoadState=loaded && echo ActiveState=active || echo LoadState=not-found;;
 esac
 END
 chmod +x /run/systemctl`;

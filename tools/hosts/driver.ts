@@ -61,6 +61,7 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
   await engine.interruption.during(async () => {
     try {
       await lock.waitFor(operation.nodes, operation.lockTimeoutSeconds ?? 0);
+      if (operation.nodes.length > 0) engine.baseline?.check();
       isLocked = true;
       await takeSteps(engine, await guardedPlan(engine, operation, lock), begun);
     } catch (error) {
@@ -77,6 +78,7 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
       try {
         if (isLocked) await operation.cleanUp?.(hasFailed);
       } finally {
+        if (isLocked && operation.nodes.length > 0) engine.baseline?.renew();
         await lock.release();
       }
     }

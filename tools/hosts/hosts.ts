@@ -3,6 +3,7 @@
 import type { Element } from '../../cib/xml/element.js';
 import type { SbdReport } from '../../daemon/clients/sbd/node.js';
 import type { Component, Unit } from '../../daemon/corosync/stack.js';
+import type { Baseline } from './baseline.js';
 import type { SetupContext } from './context.js';
 import type { Interruption } from './interruption.js';
 import type { LockOwner } from './lock.js';
@@ -48,6 +49,8 @@ export interface Hosts extends SbdHosts {
 export interface HostEngine {
   readonly context: Pick<SetupContext, 'env' | 'host' | 'now' | 'sleep'>;
   readonly hosts: Hosts;
+  /** Absent if the command edits a file instead of the cluster. */
+  readonly baseline: Baseline | undefined;
   readonly interruption: Interruption;
   readonly isDryRun: boolean;
   /** A loss of quorum is a warning instead of an error. */

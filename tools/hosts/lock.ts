@@ -1,10 +1,13 @@
 import { CibError } from '../../cib/result/error.js';
-import { JOIN_LOCK, ownStartTime } from '../../daemon/host/cluster-lock.js';
+import { JOIN_LOCK, LOCK_FILE, ownStartTime } from '../../daemon/host/cluster-lock.js';
+import { HostError } from '../../daemon/host/processes/host-error.js';
 import { isUnreachable, onEach } from './fanout.js';
 import type { HostEngine } from './hosts.js';
 import { viewOf } from './quorum.js';
 
 const RETRY_INTERVAL_MS = 3000;
+/** A takeover fails only if another command wins it, which then is a running owner. */
+const TAKEOVER_ATTEMPTS = 5;
 
 export interface LockOwner {
   readonly host: string;
@@ -81,7 +84,13 @@ export class ClusterLock {
   private async takeOn(node: string): Promise<void> {
     const { engine, self } = this;
     const swap = (from: string): Promise<string> => engine.hosts.swapLock(node, from, self);
-    for (let text = await swap(''); text !== self; text = await swap(text)) {
+    for (let text = await swap(''), attempt = 1; text !== self; text = await swap(text), attempt++) {
+      if (attempt > TAKEOVER_ATTEMPTS)
+        throw new HostError(
+          'EIO',
+          node,
+          `cannot take the lock ${LOCK_FILE}: unexpected answer ${JSON.stringify(text)}`,
+        );
       if (text === JOIN_LOCK)
         throw new CibError(
           'EBUSY',
@@ -110,7 +119,7 @@ export const lockOwner = async (engine: HostEngine, node: string): Promise<LockO
 /** An owner whose host does not answer counts as running while that host is a Corosync member. */
 async function runningOwner(engine: HostEngine, node: string, text: string): Promise<LockOwner | undefined> {
   const [host = '', pid, operation = 'upgrade', startTime = ''] = text.split(' ');
-  if (!pid) return undefined;
+  if (!pid || !/^\d+$/.test(pid)) return undefined;
   const owner = { host, pid, operation, startTime };
   const isRunning =
     (await engine.hosts.isRunning(owner, node)) ??

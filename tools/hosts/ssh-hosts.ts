@@ -5,7 +5,7 @@ import { parseXml } from '../../cib/xml/parse.js';
 import { skipStartDelay } from '../../daemon/clients/sbd/node.js';
 import { logFolders, parseLeniently } from '../../daemon/corosync/document.js';
 import { QDEVICE, UNITS, unitsToStart, unitsToStop } from '../../daemon/corosync/stack.js';
-import { processCommand, swapCommand } from '../../daemon/host/cluster-lock.js';
+import { mayBeRunning, processCommand, swapCommand } from '../../daemon/host/cluster-lock.js';
 import { isActive, isStopped, type Services } from '../../daemon/host/processes/services.js';
 import type { SetupContext } from './context.js';
 import { configurationFile } from './corosync/file.js';
@@ -54,7 +54,10 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
       await everywhere(nodes, (node) => runner.write(node, path, text));
     },
     reload: (node) => reload(context, node),
-    quorumStatus: async (node) => (await runner.run(node, ['corosync-quorumtool', '-p', '-s'])).stdout,
+    async quorumStatus(node) {
+      const { stdout, stderr } = await runner.run(node, ['corosync-quorumtool', '-p', '-s']);
+      return stdout + stderr;
+    },
     async state(node, unit) {
       const { active, enabled } = await services.state(node, unit);
       return { running: active === 'active', enabled: enabled === 'enabled' };
@@ -94,9 +97,9 @@ async function isRunning(
 ): Promise<boolean | undefined> {
   const command = processCommand(pid, startTime);
   const [result] = await onEach([host], () => runner.run(host, command));
-  if (result?.ok) return result.value.status === 0;
+  if (result?.ok) return mayBeRunning(result.value.status);
   if (!NO_ACCESS.test(result?.error.message ?? '')) return undefined;
   // Two joining nodes have no keys for each other, but a member has keys for both.
   const { status } = await runner.run(via, sshCommand(host, command));
-  return status === 0 || status > 2;
+  return mayBeRunning(status);
 }

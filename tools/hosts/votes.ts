@@ -1,9 +1,10 @@
 /** Pure functions on the running votes: would the remaining nodes have quorum after a change? */
 
-import { type Section, valueIn, valuesAt } from '../../daemon/corosync/document.js';
+import type { Section } from '../../daemon/corosync/document.js';
 import { isQuorate } from '../../daemon/corosync/quorum.js';
 import { hasDevice } from '../../daemon/corosync/stack.js';
-import { nodeSections } from './corosync/edit.js';
+import { quorumOption } from '../../daemon/protection/votes.js';
+import { configuredVotes } from './corosync/voters.js';
 
 export interface VotingMember {
   readonly id: number;
@@ -56,14 +57,6 @@ export function tieBreakerOf(setting: string | undefined, ids: readonly number[]
     .find((id) => ids.includes(id));
 }
 
-const quorumOption = (root: Section, name: string): string | undefined => valuesAt(root, `quorum.${name}`).at(-1);
-
-const configuredVotes = (root: Section): { id: number; votes: number }[] =>
-  nodeSections(root).map((node) => ({
-    id: Number(valueIn(node, 'nodeid')),
-    votes: Number(valueIn(node, 'quorum_votes') ?? 1),
-  }));
-
 /** The same members after they have reloaded a corosync.conf. */
 export function withConfiguration(tally: Tally, root: Section): Tally {
   const nodes = configuredVotes(root);
@@ -88,7 +81,7 @@ export function matchesConfiguration(tally: Tally, root: Section): boolean {
   return tally.isTwoNode === isTwoNode && tally.expected >= expected && tally.expected <= highest;
 }
 
-/** Parses `corosync-quorumtool -p -s`. @returns undefined if Corosync does not run */
+/** Parses `corosync-quorumtool -p -s`. @returns undefined unless it lists the votes */
 export function parseQuorumStatus(text: string, root: Section): QuorumView | undefined {
   const field = (name: string): string | undefined => new RegExp(`^${name}: +(.*)$`, 'm').exec(text)?.[1]?.trim();
   if (field('Quorate') === undefined) return undefined;
@@ -101,6 +94,7 @@ export function parseQuorumStatus(text: string, root: Section): QuorumView | und
     }),
   );
   const members = rows.filter(({ id }) => id !== 0);
+  if (members.length === 0 || field('Highest expected') === undefined) return undefined;
   const flags = field('Flags')?.split(' ') ?? [];
   const ids = members.map(({ id }) => id);
   return {

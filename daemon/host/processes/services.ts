@@ -105,9 +105,10 @@ function systemd(runner: ProgramRunner): Services {
   return {
     async state(host, service) {
       const what = ['ActiveState', 'SubState', 'UnitFileState', 'LoadState'].flatMap((name) => ['-p', name]);
-      const { status, stdout } = await runner.run(host, ['systemctl', 'show', ...what, unit(service)]);
-      const value = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(stdout)?.[1] ?? '';
-      if (status !== 0 || ['', 'not-found'].includes(value('LoadState'))) return ABSENT;
+      const done = await runner.run(host, ['systemctl', 'show', ...what, unit(service)]);
+      if (done.status !== 0) throw refused(host, 'query', service, done);
+      const value = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(done.stdout)?.[1] ?? '';
+      if (['', 'not-found'].includes(value('LoadState'))) return ABSENT;
       return { active: value('ActiveState'), sub: value('SubState'), enabled: value('UnitFileState') };
     },
     start: act('start'),

@@ -1,4 +1,4 @@
-import { processCommand, swapCommand } from '../../host/cluster-lock.js';
+import { mayBeRunning, processCommand, swapCommand } from '../../host/cluster-lock.js';
 import { destroyCluster, disableCluster, enableCluster, startCluster, stopCluster } from '../cluster.js';
 import type { Answer } from '../exchange.js';
 import { BadRequest, type ItemResult, result } from '../files.js';
@@ -74,7 +74,7 @@ async function clusterLock(form: Form, host: PcsdHost): Promise<Answer> {
     throw new BadRequest('invalid lock owner');
   const [program = '', ...args] = pid ? processCommand(pid, start) : swapCommand(from, to);
   const { status, output, answer } = await host.run(program, args);
-  if (pid) return json(status === 0);
+  if (pid) return json(mayBeRunning(status));
   return status === 0 && answer !== undefined ? json(answer.trim()) : refused(output);
 }
 

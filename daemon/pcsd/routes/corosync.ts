@@ -38,7 +38,9 @@ export const COROSYNC_ROUTES: Routes = {
     needs: 'read',
     run: async (_, host) => {
       const { status, output } = await host.run('corosync-quorumtool', ['-p', '-s']);
-      return ok(status === 0 || status === 2 ? output : 'Cannot initialize CMAP service');
+      const isStopped = status !== 0 && status !== 2 && !(await host.state('corosync')).running;
+      // Clients take this text for a stopped node.
+      return ok(isStopped ? 'Cannot initialize CMAP service' : output);
     },
   },
   reload_corosync_conf: { needs: 'write', run: (_, host) => reloadCorosync(host) },

@@ -1,6 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { servicesBy } from '../../../daemon/host/processes/services.js';
+import { Baseline } from '../../../tools/hosts/baseline.js';
+import { configurationFile } from '../../../tools/hosts/corosync/file.js';
 import { Interruption } from '../../../tools/hosts/interruption.js';
 import { loginCommand } from '../../../tools/hosts/login-shell.js';
 import { parseAddress, SSH_OPTIONS, shellLine } from '../../../tools/hosts/runner.js';
@@ -57,6 +59,7 @@ export async function setupFor(session: Session, manner: Manner): Promise<Setup>
     runner,
     services,
     hosts: sshHosts(session, runner, services),
+    baseline: new Baseline(configurationFile(session.env)),
     interruption,
     isDryRun: dryRun,
     isForced: session.options.force,

@@ -35,8 +35,8 @@ export async function changeLinks(
   { dryRun, needsRestart = false }: { readonly dryRun: boolean; readonly needsRestart?: boolean },
   edit: (target: LinkEdit) => Promise<string>,
 ): Promise<CommandResult<never>> {
-  const all = withThisHost(session, namesIn(readConfiguration(session.env)));
   const setup = await engineFor(session, dryRun);
+  const all = withThisHost(session, namesIn(readConfiguration(session.env)));
   const failure = (await onEach(all, setup.hosts.readConfiguration)).find((result) => !result.ok);
   const nodes = failure ? [] : all;
   let message = '';
@@ -84,7 +84,11 @@ export async function checkAddresses(setup: Setup, addresses: Addresses): Promis
 export async function checkRedundant({ setup, nodes }: LinkEdit, link: number): Promise<void> {
   if (setup.isForced) return;
   for (const node of nodes) {
-    const [peer] = peersDependingOn(link, (await setup.runner.run(node, ['corosync-cfgtool', '-s'])).stdout);
+    const { status, stdout, stderr } = await setup.runner.run(node, ['corosync-cfgtool', '-s']);
+    // It also fails for a link that is down.
+    if (status !== 0 && !stdout.includes('LINK ID') && (await setup.hosts.state(node, 'corosync')).running)
+      throw new CibError('EIO', `Cannot read the state of the links on ${node}: ${stderr.trim()}`);
+    const [peer] = peersDependingOn(link, stdout);
     if (peer !== undefined)
       throw new CibError(
         'EBUSY',

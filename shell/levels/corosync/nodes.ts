@@ -23,9 +23,9 @@ export const PUSH = command({
   grammar: withDryRun(many(node)),
   skill: 'administrator',
   async run({ input, dryRun }, session) {
+    const setup = await engineFor(session, dryRun);
     const text = writeDocument(readConfiguration(session.env));
     const nodes = input.length > 0 ? input : await otherNodes(session);
-    const setup = await engineFor(session, dryRun);
     let result: CommandResult<never> = {};
     const run = async (): Promise<void> => {
       result = await push(session, configurationFile(session.env), nodes);

@@ -1,5 +1,6 @@
 /** What the operations refuse, and what they leave behind when they fail. */
 import t from 'tap';
+import type { Ran } from '../../../tools/hosts/runner.js';
 import { CIB } from '../../shell/levels/cluster/nodes.js';
 import type { Program } from './fake.js';
 import { type Layout, NAMES, Site } from './site.js';
@@ -144,4 +145,34 @@ t.test('a single node that runs resources gets a device only in maintenance mode
   t.same([...modes], [true], 'with --force, maintenance mode covers the time without quorum');
   await shell.session.runTool('crm_attribute', ['--name=maintenance-mode', '--update=true']);
   t.match(await shell.step(DEVICE), { ok: true });
+});
+
+/** Replaces the result of the matching commands on all nodes. */
+function override({ shell: { runner } }: Site, command: RegExp, result: Partial<Ran>): void {
+  const { run } = runner;
+  runner.run = async (host, argv, input) =>
+    command.test(argv.join(' ')) ? { status: 1, stdout: '', stderr: 'broken', ...result } : run(host, argv, input);
+}
+
+t.test('a query that fails is not taken for an answer', async (t) => {
+  const votes = /does not report its votes/;
+  for (const [line, command, said, result] of [
+    ['cluster remove -y gamma', /^corosync-quorumtool/, votes],
+    ['cluster remove -y gamma', /^corosync-quorumtool/, votes, { stdout: 'Quorate:  Yes\n' }],
+    ['corosync reload', /^corosync-quorumtool/, votes, { stderr: 'CS_ERR_TRY_AGAIN' }],
+    [DEVICE, /^corosync-quorumtool/, votes],
+    [DEVICE, /^corosync-qnetd-tool/, /Cannot list the clusters/],
+    ['cluster init -y', /^systemctl show/, /cannot query corosync: broken/],
+    ['corosync link remove 1', /^corosync-cfgtool -s/, /Cannot read the state of the links/],
+    ['corosync push', /swap-lock/, /unexpected answer "Welcome to n2"/, { status: 0, stdout: 'Welcome to n2' }],
+  ] as const) {
+    const site = new Site(directory, { members: NAMES, hasSecondLink: true });
+    const before = stateOf(site);
+    override(site, command, result ?? {});
+    t.match(await site.shell.step(line), { ok: false, said }, `${line} without ${command}`);
+    t.equal(stateOf(site), before);
+  }
+  const site = new Site(directory, { members: NAMES });
+  override(site, /^corosync-quorumtool/, {});
+  t.match(await site.shell.step('cluster stop'), { ok: true, said: /WARNING: .*stopping host may cost quorum/ });
 });

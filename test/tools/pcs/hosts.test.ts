@@ -153,8 +153,10 @@ t.test('a Corosync that waits for its quorum device is asked again to read its f
   const { member, run } = await stoppedCluster(t, ONE_NODE + DEVICE);
   const busy = [{ status: 1, output: 'Could not reload configuration. Error CS_ERR_TRY_AGAIN' }];
   member.running.add('corosync');
+  const others = member.run;
   Object.assign(member, {
-    run: async (program: string) => (program === 'corosync-cfgtool' && busy.pop()) || { status: 0, output: '' },
+    run: async (program: string, args: string[]) =>
+      program === 'corosync-cfgtool' ? (busy.pop() ?? { status: 0, output: '' }) : others(program, args),
   });
   t.match(await run('quorum device remove'), { code: 0, stderr: /n1: Corosync configuration reloaded/ });
 });

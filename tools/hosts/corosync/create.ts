@@ -1,4 +1,4 @@
-import { parseDocument, type Section } from '../../../daemon/corosync/document.js';
+import { parseDocument, type Section, valuesAt } from '../../../daemon/corosync/document.js';
 
 /** What a new configuration is made of. */
 export interface NewCluster {
@@ -12,8 +12,20 @@ export interface NewCluster {
   readonly multicast?: readonly string[];
 }
 
-/** Each link a port of its own, with one left out that `udp` uses for sending. */
-const portOf = (link: number): number => 5405 + 2 * link;
+/** Corosync's defaults, which for eight links are the ports that the firewall opens. `udp` also uses the port below. */
+const portOf = (link: number, transport: string): number => 5405 + (transport === 'knet' ? link : 2 * link);
+
+/** Undefined for encrypted knet. */
+export function transportWarning(root: Section): string | undefined {
+  const [transport = 'knet'] = valuesAt(root, 'totem.transport');
+  const [cipher = 'none'] = valuesAt(root, 'totem.crypto_cipher');
+  if (transport === 'knet' && cipher !== 'none') return undefined;
+  const problem =
+    transport === 'knet'
+      ? 'Unencrypted knet is deprecated'
+      : `Transport ${transport} is deprecated, and supports neither encryption nor authentication`;
+  return `${problem}. Future releases of Corosync omit it by default: use knet with encryption`;
+}
 
 /** A configuration for a cluster of one node. Only knet has encryption, and more than one link. */
 export function newConfiguration({ name, transport, addresses, node, ipv6, multicast }: NewCluster): Section {
@@ -24,7 +36,7 @@ export function newConfiguration({ name, transport, addresses, node, ipv6, multi
       ...(transport === 'udp'
         ? [`		bindnetaddr: ${address}`, `		mcastaddr: ${multicast?.[link]}`, '		ttl: 1']
         : []),
-      `		mcastport: ${portOf(link)}`,
+      `		mcastport: ${portOf(link, transport)}`,
       '	}',
     ].join('\n'),
   );

@@ -1,6 +1,6 @@
 import type { Section } from '../../../daemon/corosync/document.js';
 import { deleteDevice, replaceDevice } from './edit.js';
-import { settleVotes } from './nodes.js';
+import { updateVotes } from './voters.js';
 
 /** A device outside the cluster that votes with its nodes. */
 export interface Device {
@@ -21,10 +21,10 @@ export function setDevice(root: Section, { host, port, algorithm, tieBreaker, tl
     net: Object.entries({ tls, host, port, algorithm, tie_breaker: tieBreaker }),
     ...(heuristics && { heuristics: [['mode', heuristics.mode], ...scripts] }),
   });
-  settleVotes(root);
+  updateVotes(root);
 }
 
 export function removeDevice(root: Section): void {
   deleteDevice(root);
-  settleVotes(root);
+  updateVotes(root);
 }

@@ -10,10 +10,8 @@ import {
   sectionsIn,
   setValue,
   valueIn,
-  valuesAt,
   valuesIn,
 } from '../../../daemon/corosync/document.js';
-import { hasDevice } from '../../../daemon/corosync/stack.js';
 
 /** Names and values, in the order to write them. An empty or undefined value removes the name. */
 export type Values = Iterable<readonly [name: string, value: string | undefined]>;
@@ -106,9 +104,3 @@ export function replaceDevice(root: Section, values: Values, subsections: Readon
 }
 
 export const deleteDevice = (root: Section): void => deleteFrom(root, 'quorum', sectionsAt(root, ['quorum', 'device']));
-
-/** Two nodes need `two_node`, unless a quorum device or `auto_tie_breaker` decides between them. */
-export const needsTwoNode = (root: Section): boolean =>
-  nodeSections(root).filter((node) => valuesIn(node).size > 0).length === 2 &&
-  valuesAt(root, 'quorum.auto_tie_breaker').at(-1) !== '1' &&
-  !hasDevice(root);

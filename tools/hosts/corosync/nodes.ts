@@ -1,9 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
-import { type Section, sectionsIn, setAt, setValue, valueIn, valuesAt } from '../../../daemon/corosync/document.js';
-import { hasDevice } from '../../../daemon/corosync/stack.js';
-import { deleteNodes, insertNode, needsTwoNode, nodeSections } from './edit.js';
+import { type Section, valueIn } from '../../../daemon/corosync/document.js';
+import { quorumOption } from '../../../daemon/protection/votes.js';
+import { deleteNodes, insertNode, nodeSections } from './edit.js';
+import { type OptionStyle, updateVotes } from './voters.js';
 
-/** The nodes of corosync.conf, and the votes that follow from how many there are. */
+/** The nodes of corosync.conf. */
 
 /** Of one node: name and addresses, of the first link first. */
 export const labelsOf = (node: Section): string[] =>
@@ -17,32 +18,24 @@ export function addNode(root: Section, addresses: readonly string[], name: strin
   const taken = [name, ...addresses].find((label) => label !== undefined && nodeNamed(root, label));
   if (taken !== undefined) throw new CibError('EEXIST', `node ${name ?? taken} is already configured`);
   insertNode(root, name, addresses);
-  settleVotes(root);
+  updateVotes(root);
 }
 
 /** @throws CibError `ENXIO` if there is no such node */
 export function removeNode(root: Section, which: string): void {
   const found = nodeNamed(root, which);
   if (!found) throw new CibError('ENXIO', `node ${which} not found in corosync.conf`);
-  deleteNodes(root, [found]);
-  settleVotes(root);
+  removeNodes(root, [found]);
 }
 
-/**
- * Two nodes decide on quorum in another way than more, unless a device votes with them. The device
- * has one vote, or with `lms` as many as the nodes but one. Its vote is among those that are expected:
- * Corosync's own count leaves it out, and then parts of an odd number of nodes could both have quorum.
- * But told how many to expect, it takes no device for a single node.
- */
-export function settleVotes(root: Section): void {
-  const nodes = nodeSections(root).length;
-  const device = hasDevice(root);
-  setAt(root, 'quorum.two_node', needsTwoNode(root) ? '1' : '0');
-  const [algorithm] = valuesAt(root, 'quorum.device.net.algorithm');
-  const votes = algorithm === 'lms' ? nodes - 1 : 1;
-  if (device) setAt(root, 'quorum.device.votes', String(votes));
-  const [quorum] = sectionsIn(root, 'quorum');
-  if (!quorum || (!device && valueIn(quorum, 'expected_votes') === undefined)) return;
-  const expected = nodes + (device ? votes : 0);
-  setValue(quorum, 'expected_votes', device && nodes === 1 ? undefined : String(expected));
+/** @throws CibError `EINVAL` if the quorum device breaks ties in favour of one of them */
+export function removeNodes(root: Section, nodes: readonly Section[], style?: OptionStyle): void {
+  const id = quorumOption(root, 'device.net.tie_breaker');
+  const preferred = nodes.find((node) => id !== undefined && valueIn(node, 'nodeid') === id);
+  if (preferred && nodes.length < nodeSections(root).length)
+    throw new CibError('EINVAL', `${labelsOf(preferred)[0]} is the quorum device's tie breaker`, {}, [
+      'Change quorum.device.net.tie_breaker first, and restart corosync-qdevice on all nodes',
+    ]);
+  deleteNodes(root, nodes);
+  updateVotes(root, style);
 }

@@ -3,7 +3,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently, type Section } from '../../../daemon/corosync/document.js';
 import type { Step } from '../driver.js';
-import { everywhere, nodesWhere, onEach } from '../fanout.js';
+import { everywhere, ifReachable, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewsOf } from '../quorum.js';
 import { matchesConfiguration, type QuorumView, withConfiguration } from '../votes.js';
@@ -36,7 +36,7 @@ export async function reloadCluster(
 ): Promise<boolean> {
   await reloadPartitions(engine, views);
   if (views.size > 0) return true;
-  // Corosync reports no votes while it is busy, or has no quorum provider.
+  // A forced operation goes on although Corosync reports no votes.
   const [running] = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, 'corosync')).running);
   if (running !== undefined) await engine.hosts.reload(running);
   return running !== undefined;
@@ -44,8 +44,8 @@ export async function reloadCluster(
 
 /** The distinct texts of corosync.conf on the nodes that answer. */
 async function filesOf({ hosts }: HostEngine, nodes: readonly string[]): Promise<string[]> {
-  const results = await onEach(nodes, hosts.readConfiguration);
-  return [...new Set(results.flatMap((result) => (result.ok ? (result.value ?? []) : [])))];
+  const files = await Promise.all(nodes.map((node) => ifReachable(hosts.readConfiguration(node))));
+  return [...new Set(files.flatMap((text) => text ?? []))];
 }
 
 export const isInAnyFile = async (

@@ -6,7 +6,7 @@ import type { Step } from '../driver.js';
 import { isUnreachable, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
-import { lossByStopping, refuseLoss, viewOf } from '../quorum.js';
+import { lossByStopping, refuseLoss, UnknownVotes, viewOf } from '../quorum.js';
 import { configurationStep } from './configuration.js';
 import { leaveSteps } from './stack.js';
 
@@ -66,6 +66,7 @@ async function unreachableNodes(
   return results.flatMap((result) => {
     if (result.ok) return [];
     const { node, error } = result;
+    if (engine.isForced && error instanceof UnknownVotes) return [];
     if (!isUnreachable(error)) throw error;
     if (members.some(({ name }) => name === node))
       throw new CibError('ENOTCONN', error.message, {}, [

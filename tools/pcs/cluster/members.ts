@@ -4,6 +4,7 @@ import { type Section, valueIn } from '../../../daemon/corosync/document.js';
 import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { deleteNodes, insertNode, nodeSections } from '../../hosts/corosync/edit.js';
+import { updateVotes } from '../../hosts/corosync/voters.js';
 import type { Step } from '../../hosts/driver.js';
 import { ifReachable } from '../../hosts/fanout.js';
 import { lossByStopping } from '../../hosts/quorum.js';
@@ -15,7 +16,7 @@ import { sendAllBooths } from '../booth/transfer.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { distinct } from '../cli/words.js';
-import { prune, settleVoters } from '../corosync/edit.js';
+import { prune } from '../corosync/edit.js';
 import { deviceOf, membersOf, optionOf, transportOf } from '../corosync/facts.js';
 import { layout, readCorosync, textOf } from '../corosync/file.js';
 import { knownNodes, nodeNames, readyNodes } from '../corosync/save.js';
@@ -80,7 +81,7 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   reports.check();
   const formerNodes = nodeNames(root);
   insertNode(root, name, node.addresses);
-  settleVoters(root);
+  updateVotes(root, 'minimal');
   if (!(await ifReachable(hasOnlyTheFile(context, root, name)))) await checkHosts(context, [name]);
   const devices = newNodeDevices(context, name, words.filter(isSbdWord));
   await admit(context, root, name, async (engine) =>
@@ -200,7 +201,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
     nodeSections(root).filter((node) => names.includes(valueIn(node, 'name') ?? '')),
   );
   prune(root);
-  settleVoters(root);
+  updateVotes(root, 'minimal');
   const nodes = [...all, ...unlisted.filter((name) => isKnown(context, name))];
   await changeHosts(context, 'remove', { nodes }, async (engine) => {
     if (!engine.isForced && (await lossByStopping(engine, names)))

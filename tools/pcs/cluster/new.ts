@@ -1,8 +1,9 @@
 import { addSection, parseDocument, type Section, setValue } from '../../../daemon/corosync/document.js';
 import { ensured, insertNode } from '../../hosts/corosync/edit.js';
+import { updateTwoNode } from '../../hosts/corosync/voters.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pair, pairs } from '../cli/words.js';
-import { prune, setOptions, setQuorumOptions, settleTwoNode } from '../corosync/edit.js';
+import { prune, setOptions, setQuorumOptions } from '../corosync/edit.js';
 import { LINK_NAMES } from '../corosync/options.js';
 import { byCharacters, listed } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
@@ -87,7 +88,7 @@ export function newConfiguration(cluster: NewCluster, uuid: boolean, logDirector
   const logfile = `${logDirectory}/corosync.log`;
   set(part('logging'), { to_logfile: 'yes', logfile, to_syslog: 'yes', timestamp: 'on' });
   for (const { name, addresses } of cluster.nodes) insertNode(root, name, addresses);
-  settleTwoNode(root);
+  updateTwoNode(root, 'minimal');
   setOptions([part('totem')], cluster.totem);
   setQuorumOptions(root, cluster.quorum);
   addLinks(root, cluster);

@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { transportWarning } from '../../hosts/corosync/create.js';
+import { checkQuorumSection } from '../../hosts/corosync/voters.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import type { OptionName } from '../cli/options.js';
@@ -33,8 +35,12 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
   context.reports.check();
   // Debian's pcsd does not create the log directory, and Corosync does not start without it.
   const logDirectory = !isFile && existsSync(DEBIAN_LOGS) ? DEBIAN_LOGS : LOGS;
-  const text = layout(newConfiguration(cluster, !context.has('no-cluster-uuid'), logDirectory));
+  const root = newConfiguration(cluster, !context.has('no-cluster-uuid'), logDirectory);
+  const text = layout(root);
   if (isFile) return writeNew(context, text);
+  checkQuorumSection(root);
+  const deprecation = transportWarning(root);
+  if (deprecation) context.reports.warning(deprecation);
   const names = cluster.nodes.map(({ name }) => name);
   await setUpHosts(context, names, text);
 }

@@ -7,11 +7,11 @@ import {
   setValue,
   valuesIn,
 } from '../../../daemon/corosync/document.js';
-import { deleteDevice, ensured, needsTwoNode, replaceDevice, setValues } from '../../hosts/corosync/edit.js';
-import { settleVotes } from '../../hosts/corosync/nodes.js';
+import { deleteDevice, ensured, replaceDevice, setValues } from '../../hosts/corosync/edit.js';
+import { updateTwoNode, updateVotes } from '../../hosts/corosync/voters.js';
 import { byCharacters } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
-import { deviceModel, optionOf } from './facts.js';
+import { deviceModel } from './facts.js';
 
 /** pcs writes options in the order of their names. */
 export const sorted = (options: Options): [string, string][] => [...options].sort(([a], [b]) => byCharacters(a, b));
@@ -31,21 +31,9 @@ export function prune(parent: Section): void {
   }
 }
 
-/** Two nodes keep quorum without one another, unless something else decides who goes on. */
-export function settleTwoNode(root: Section): void {
-  if (needsTwoNode(root)) setOptions(ensured(root, 'quorum'), new Map([['two_node', '1']]));
-  else for (const quorum of sectionsIn(root, 'quorum')) setValue(quorum, 'two_node', undefined);
-}
-
-/** After a change of the nodes or the quorum device. pcs writes no `expected_votes`, but crm does. */
-export function settleVoters(root: Section): void {
-  if (optionOf(root, 'quorum', 'expected_votes') !== undefined) settleVotes(root);
-  settleTwoNode(root);
-}
-
 export function setQuorumOptions(root: Section, options: Options): void {
   setOptions(ensured(root, 'quorum'), options);
-  settleTwoNode(root);
+  updateTwoNode(root, 'minimal');
   prune(root);
 }
 
@@ -93,13 +81,13 @@ function settleDevice(root: Section): void {
   if (deviceModel(root) === 'net') {
     setOptions(devices, new Map([['votes', algorithm.findLast(Boolean) === 'ffsplit' ? '1' : '']]));
   }
-  settleTwoNode(root);
+  updateVotes(root, 'minimal');
   prune(root);
 }
 
 export function removeDevice(root: Section): void {
   deleteDevice(root);
-  settleVoters(root);
+  updateVotes(root, 'minimal');
   prune(root);
 }
 

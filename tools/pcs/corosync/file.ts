@@ -3,6 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valuesIn } from '../../../daemon/corosync/document.js';
 import { readWhole } from '../../../daemon/host/fs/read.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { Baseline } from '../../hosts/baseline.js';
 import { configurationFile } from '../../hosts/corosync/file.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -17,8 +18,18 @@ export const hasConfiguration = (context: PcsContext): boolean => existsSync(pat
 /** @throws Refused if it cannot be read, or is no configuration of Corosync */
 export const readCorosync = (context: PcsContext): Section => parsed(textOf(context));
 
+const baselines = new WeakMap<PcsContext['reports'], Baseline>();
+
+/** One for each command, taken before its first read. */
+export function baselineOf(context: PcsContext): Baseline | undefined {
+  if (!context.has('corosync_conf') && !baselines.has(context.reports))
+    baselines.set(context.reports, new Baseline(pathOf(context)));
+  return baselines.get(context.reports);
+}
+
 /** @throws Refused if it cannot be read */
 export function textOf(context: PcsContext): string {
+  baselineOf(context);
   const path = pathOf(context);
   try {
     return readWhole(path).toString();

@@ -73,7 +73,7 @@ async function update(context: PcsContext, root: Section, { stopped, device }: C
 /** Does Corosync run, as the answer to `status` has it? */
 export function isRunning(body: string): boolean {
   const { node } = JSON.parse(body) as { node?: { corosync?: boolean } };
-  return node?.corosync === true;
+  return node?.corosync !== false;
 }
 
 /** The nodes that can be asked for the traces of an interrupted command. */

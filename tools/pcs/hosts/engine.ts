@@ -12,6 +12,7 @@ import type { HostEngine, Hosts } from '../../hosts/hosts.js';
 import { Interruption } from '../../hosts/interruption.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
+import { baselineOf } from '../corosync/file.js';
 import { localCib } from './cib.js';
 import { askHosts } from './client.js';
 import { distribute } from './files.js';
@@ -56,6 +57,7 @@ export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
       sleep,
     },
     hosts: pcsdHosts(context, send, request),
+    baseline: baselineOf(context),
     interruption: new Interruption(),
     isDryRun,
     isForced: context.has('force'),
@@ -111,14 +113,19 @@ interface ReportedService {
 
 function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request']): Hosts {
   const { reports } = context;
-  /** Undefined if pcsd refuses the request, or does not know it. */
+  /** Undefined if pcsd does not know the request. */
   const optional = async (node: string, action: string, form?: Fields): Promise<string | undefined> => {
     const reply = await send(node, action, form);
-    return reply.kind === 'answered' && [400, 401, 403, 404].includes(reply.status) ? undefined : bodyOf(node, reply);
+    return reply.kind === 'answered' && reply.status === 404 ? undefined : bodyOf(node, reply);
   };
   return {
     ...pcsdSbd(context, send, bodyOf),
-    readConfiguration: (node) => optional(node, 'get_corosync_conf'),
+    async readConfiguration(node) {
+      const reply = await send(node, 'get_corosync_conf');
+      const isAbsent =
+        reply.kind === 'answered' && reply.status === 400 && reply.body.startsWith('Unable to read corosync');
+      return isAbsent ? undefined : bodyOf(node, reply);
+    },
     async writeConfiguration(nodes, data) {
       // `distribute` refuses to run after a reported error, as in a rollback.
       if (reports.failed)

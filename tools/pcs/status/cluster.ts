@@ -103,7 +103,7 @@ const SERVICES: Readonly<Record<string, 'always' | 'if used'>> = {
 async function daemonLines(context: PcsContext): Promise<string[]> {
   const services = localServices(context);
   const lines = Object.entries(SERVICES).map(async ([name, shown]) => {
-    const { active, enabled } = await services.state(undefined, name);
+    const { active, enabled } = await services.state(undefined, name).catch(() => ({ active: 'unknown', enabled: '' }));
     const [runs, starts] = [active === 'active', enabled === 'enabled'];
     if (shown !== 'always' && !runs && !starts) return [];
     return [`${name}: ${runs ? 'active' : 'inactive'}/${starts ? 'enabled' : 'disabled'}`];

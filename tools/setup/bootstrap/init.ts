@@ -5,7 +5,7 @@ import { setAt, valuesAt, writeDocument } from '../../../daemon/corosync/documen
 import { OP_DEFAULTS, RSC_DEFAULTS } from '../../configuration/kinds.js';
 import { clusterOptions, defaultsOf, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
-import { newConfiguration } from '../../hosts/corosync/create.js';
+import { newConfiguration, transportWarning } from '../../hosts/corosync/create.js';
 import { configurationFile, configurationText, readConfiguration } from '../../hosts/corosync/file.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
@@ -14,7 +14,7 @@ import { namesInConfiguration } from '../../hosts/members.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress, shellLine } from '../../hosts/runner.js';
 import { must, type Setup } from '../../hosts/setup.js';
-import { checkRunning, firstStartSteps, forgetCib, localCib } from './cluster.js';
+import { checkRunning, firstStartSteps, forgetCib, requireCib } from './cluster.js';
 import { makeCorosyncKey, makeRemoteKey } from './keys.js';
 import { arrangeLogins, findKey, loginUser, ownUser } from './logins.js';
 import { checkFreeAddress, linkAddresses, multicastGroups } from './network.js';
@@ -198,7 +198,7 @@ function clusterSteps(setup: Setup, { sbd, device, adminAddress }: InitRequest):
     title: 'Loading initial cluster configuration',
     // Loading it again would turn off fencing that was configured since.
     async isDone() {
-      const configuration = (await localCib(setup))?.child('configuration');
+      const configuration = (await requireCib(setup)).child('configuration');
       return ['op_defaults', 'resources'].some((name) => configuration?.child(name)?.elements().length);
     },
     run: async () => configure(await context.cib(), INITIAL),
@@ -229,8 +229,6 @@ async function corosyncText(setup: Setup, { name, transport, interfaces, second,
   const exists = existsSync(file) && !(await hasSampleCluster(setup));
   if (exists && ((await isClusterActive(setup)) || !(await confirm(`${file} already exists - overwrite?`))))
     return writeDocument(readConfiguration(context.env));
-  if (transport !== 'knet')
-    setup.warn(`Transport ${transport} supports neither encryption nor authentication: prefer knet`);
   const addresses = await linkAddresses(setup, interfaces, { ipv6, second });
   const digest = createHash('sha256')
     .update(`${name} ${addresses.join(' ')}`)
@@ -241,6 +239,8 @@ async function corosyncText(setup: Setup, { name, transport, interfaces, second,
     if (transport !== 'knet' && key.startsWith('corosync.totem.crypto_')) continue;
     if (key.startsWith('corosync.')) setAt(root, key.slice('corosync.'.length), value);
   }
+  const deprecation = transportWarning(root);
+  if (deprecation) setup.warn(deprecation);
   return writeDocument(root);
 }
 

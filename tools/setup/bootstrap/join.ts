@@ -17,7 +17,7 @@ import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
 import { mustRunTool, type Setup } from '../../hosts/setup.js';
 import { checkVotes, configurationStep } from '../../hosts/steps/configuration.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
-import { firstStartSteps, forgetCib, SHARED_FILES } from './cluster.js';
+import { firstStartSteps, forgetCib, requireCib, SHARED_FILES } from './cluster.js';
 import { REMOTE_KEY } from './keys.js';
 import { arrangeLogins, arrangeLoginTo, loginsOn, loginUser, sshDirectory, useAddress } from './logins.js';
 import { linkAddresses } from './network.js';
@@ -58,9 +58,12 @@ export async function join(setup: Setup, options: JoinOptions, stage: JoinStage 
     name: 'join',
     nodes: otherMembers(setup, await configurationOn(setup, seed)),
     lockTimeoutSeconds: setup.lockTimeoutSeconds,
-    async plan() {
+    async plan(lock) {
       // Another node may have joined while this one waited for the lock
-      if (!setup.isDryRun) await trustMembers(setup, seed, trusted);
+      if (!setup.isDryRun) {
+        await trustMembers(setup, seed, trusted);
+        await lock.take(otherMembers(setup, await configurationOn(setup, seed)));
+      }
       return joinSteps(setup, { ...options, seed });
     },
   });
@@ -183,15 +186,17 @@ async function missingPeers(setup: Setup, seed: string): Promise<string | undefi
 }
 
 /** Ignoring quorum is harmless on a single node, but lets both sides of a split run resources. */
-function quorumPolicyStep({ context }: Setup): Step {
+function quorumPolicyStep(setup: Setup): Step {
   const property = ['--type=crm_config', '--name=no-quorum-policy'];
   return {
     name: 'cluster',
     title: 'Removing no-quorum-policy=ignore',
     isIrreversible: true,
-    isDone: async () =>
-      (await context.runTool('crm_attribute', [...property, '--query', '--quiet'])).output.trim() !== 'ignore',
-    run: () => mustRunTool({ context }, 'crm_attribute', [...property, '--delete']),
+    async isDone() {
+      const pairs = [...((await requireCib(setup)).child('configuration')?.child('crm_config')?.walk() ?? [])];
+      return !pairs.some((pair) => pair.get('name') === 'no-quorum-policy' && pair.get('value') === 'ignore');
+    },
+    run: () => mustRunTool(setup, 'crm_attribute', [...property, '--delete']),
   };
 }
 

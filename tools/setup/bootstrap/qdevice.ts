@@ -12,7 +12,7 @@ import {
 } from '../../../daemon/corosync/document.js';
 import { hasDevice, QDEVICE } from '../../../daemon/corosync/stack.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
-import { isActive } from '../../../daemon/host/processes/services.js';
+import { isStopped } from '../../../daemon/host/processes/services.js';
 import { type Device, removeDevice, setDevice } from '../../hosts/corosync/device.js';
 import { configurationFile, readConfiguration } from '../../hosts/corosync/file.js';
 import { runOperation, type Step, waitUntil } from '../../hosts/driver.js';
@@ -22,7 +22,7 @@ import { parseAddress } from '../../hosts/runner.js';
 import { has, must, mustRunTool, type Setup } from '../../hosts/setup.js';
 import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import { type DeviceChange, deviceSteps, hasDeviceAnywhere } from '../../hosts/steps/device.js';
-import { localCib } from './cluster.js';
+import { requireCib } from './cluster.js';
 import { arrangeLoginTo, useAddress } from './logins.js';
 import { localAddresses } from './network.js';
 import { certificateStep, planServer, uniqueNameStep } from './qnetd.js';
@@ -66,9 +66,8 @@ export async function checkDeviceClient(setup: Setup, node: string, root: Sectio
 
 /** Whether a short loss of quorum would stop no resource. */
 async function isIdle(setup: Setup): Promise<boolean> {
-  const cib = (await isActive(setup.services, undefined, 'pacemaker')) ? await localCib(setup) : undefined;
-  if (!cib) return true;
-  const { options, nodes } = unpack(cib, { now: setup.context.now().getTime() });
+  if (isStopped(await setup.services.state(undefined, 'pacemaker'))) return true;
+  const { options, nodes } = unpack(await requireCib(setup), { now: setup.context.now().getTime() });
   return options.maintenanceMode || nodes.every(({ running }) => running.length === 0);
 }
 
@@ -96,7 +95,7 @@ async function changeSteps(
   };
   const leave = async (): Promise<void> => {
     await waitUntil(setup, async () =>
-      (await localCib(setup))?.get('have-quorum') === '0' ? 'No quorum, so maintenance-mode stays on' : undefined,
+      (await requireCib(setup)).get('have-quorum') === '0' ? 'No quorum, so maintenance-mode stays on' : undefined,
     );
     await setMode('--delete');
     await must(setup, undefined, ['rm', '-f', MAINTENANCE_RECORD]);

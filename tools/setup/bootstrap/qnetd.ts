@@ -76,7 +76,8 @@ export const uniqueNameStep = ({ runner }: Setup, host: string, cluster: string,
   name: 'qdevice',
   timeoutMs: DISCONNECT_TIMEOUT_MS,
   async verify() {
-    const { stdout } = await runner.run(host, ['corosync-qnetd-tool', '-l', '-c', cluster]);
+    const { status, stdout, stderr } = await runner.run(host, ['corosync-qnetd-tool', '-l', '-c', cluster]);
+    if (status !== 0) return `Cannot list the clusters of qnetd on ${host}: ${stderr.trim()}`;
     if ((stdout.match(/^\s*Node ID \d+:/gm) ?? []).length <= ownClients) return undefined;
     return `This cluster's name "${cluster}" already exists on qnetd server ${host}: choose another with 'init -n' or 'cluster rename'`;
   },

@@ -7,15 +7,15 @@ import { requireCapability } from '../../../daemon/clients/cib/capabilities.js';
 import { parseDocument, type Section, valueIn, writeDocument } from '../../../daemon/corosync/document.js';
 import { crmOnPeers } from '../../../daemon/host/processes/subdaemon.js';
 import { deleteNode } from '../../configuration/workspace/change.js';
-import { deleteNodes, nodeSections } from '../../hosts/corosync/edit.js';
+import { nodeSections } from '../../hosts/corosync/edit.js';
 import { readConfiguration } from '../../hosts/corosync/file.js';
-import { nodeNamed, settleVotes } from '../../hosts/corosync/nodes.js';
+import { nodeNamed, removeNodes } from '../../hosts/corosync/nodes.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
 import { clusterNodes, namesIn, namesInConfiguration } from '../../hosts/members.js';
 import { viewsOf } from '../../hosts/quorum.js';
 import { must, type Setup } from '../../hosts/setup.js';
 import { loadedNames, removalSteps } from '../../hosts/steps/removal.js';
-import { checkRunning, localCib } from './cluster.js';
+import { checkRunning, localCib, requireCib } from './cluster.js';
 import { isClusterActive } from './prerequisites.js';
 
 interface Target {
@@ -57,11 +57,10 @@ async function plan(setup: Setup, names: readonly string[], isForced: boolean): 
   const remoteSteps = targets.filter(({ isRemote }) => isRemote).flatMap(({ name }) => remoteNodeSteps(setup, name));
   const leaving = targets.filter(({ isRemote }) => !isRemote).map(({ name }) => name);
   if (leaving.length === 0) return remoteSteps;
-  deleteNodes(
+  removeNodes(
     root,
     targets.flatMap(({ section }) => section ?? []),
   );
-  settleVotes(root);
   const steps = await removalSteps(setup, {
     leaving,
     remaining: namesIn(root),
@@ -124,8 +123,7 @@ const DRAIN_TIMEOUT_MS = 600_000;
 function remoteNodeSteps(setup: Setup, name: string): Step[] {
   const { context } = setup;
   const connection = async () => {
-    const cib = await localCib(setup);
-    if (!cib) throw new CibError('ENOTCONN', 'The cluster is not running on this node');
+    const cib = await requireCib(setup);
     return unpack(cib, { now: context.now().getTime() }).nodes.find((node) => node.name === name)?.remote;
   };
   const isDone = async (): Promise<boolean> => (await connection()) === undefined;

@@ -1,5 +1,6 @@
 /** The operations of pcs are interrupted after each request that changes a host, in three ways, and run again. */
 import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
 import { type FakeNode, LOCK } from '../../../tools/hosts/fake.js';
 import { type Layout, NAMES } from '../../../tools/hosts/site.js';
@@ -183,4 +184,25 @@ t.test('setup resumes only its own unfinished work', async (t) => {
   await changesNothing(t, site, `${SETUP} totem token=5000`, refused);
   t.match(await site.pcs('cluster start'), { code: 0 });
   await changesNothing(t, site, SETUP, refused);
+});
+
+t.test('a change that another command makes just before the lock is kept', async (t) => {
+  for (const [line, layout] of [...CASES, ...OTHERS].filter(([line]) => !/^cluster (start|stop|setup)/.test(line))) {
+    const site = siteOf(layout);
+    const { conf } = site.shell;
+    const text = readFileSync(conf, 'utf8').replace('totem {', 'totem {\n merge: 250');
+    site.intercept = (action) => (action === 'cluster_lock' ? void writeFileSync(conf, text) : undefined);
+    t.match(await site.pcs(line), { code: 1, stderr: /Another command changed corosync.conf/ }, line);
+  }
+});
+
+t.test('only a pcsd that does not know the lock goes without it', async (t) => {
+  for (const refused of ['cluster_lock', 'get_corosync_conf'])
+    for (const status of [400, 401, 403, 404]) {
+      const site = siteOf(RUNNING);
+      site.intercept = (action) => (action === refused ? { kind: 'answered', status, body: 'no' } : undefined);
+      const line = 'cluster config update totem token=5000';
+      if (status === 404 && refused === 'cluster_lock') t.match(await site.pcs(line), { code: 0 });
+      else await changesNothing(t, site, line, { code: 1 });
+    }
 });

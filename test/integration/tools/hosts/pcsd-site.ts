@@ -30,6 +30,8 @@ function certutil({ files }: FakeNode, [option]: readonly string[]) {
 export class PcsdSite extends Site {
   /** Called after each request that changed a node. pcsd completes a request even if its caller dies. */
   afterRequest: () => void = () => {};
+  /** Called before each request. A reply takes the place of pcsd's. */
+  intercept: (action: string, node: string) => Reply | undefined = () => undefined;
   private queue: Promise<unknown> = Promise.resolve();
 
   async pcs(line: string): Promise<Ran> {
@@ -66,6 +68,8 @@ export class PcsdSite extends Site {
   private async answer(node: FakeNode, action: string, form: Form): Promise<Reply> {
     if (this.isDead) throw new Error('killed');
     if (node.down) return { kind: 'unreachable', reason: 'no route to host' };
+    const intercepted = this.intercept(action, node.name);
+    if (intercepted) return intercepted;
     const before = this.fingerprint();
     const fields = new Map(Object.entries(form).map(([name, value]) => [name, String(value)]));
     const user = { name: 'hacluster', groups: [] };

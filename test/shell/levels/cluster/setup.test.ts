@@ -16,7 +16,7 @@ t.test('init makes a cluster', async (t) => {
   t.same(written(conf, 'totem.cluster_name'), ['web']);
   t.same(written(conf, 'nodelist.node.ring0_addr'), ['10.0.0.1']);
   t.same(written(conf, 'nodelist.node.ring1_addr'), ['10.1.0.1']);
-  t.same(written(conf, 'totem.interface.mcastport'), ['5405', '5407']);
+  t.same(written(conf, 'totem.interface.mcastport'), ['5405', '5406']);
   const key = node('host').files.get('/etc/corosync/authkey');
   t.equal(key?.length, 256);
   t.ok(new Set(key).size > 50, 'it is random');
@@ -46,7 +46,7 @@ t.test('multicast and profiles', async (t) => {
     '/etc/crm/profiles.yml',
     Buffer.from('# site\ndefault:\n  corosync.totem.token: "7000"\nother:\n  corosync.totem.token: 1\n'),
   );
-  t.ok((await step('cluster init -y -U corosync')).ok);
+  t.match(await step('cluster init -y -U corosync'), { ok: true, said: /udp is deprecated.*omit it by default/ });
   t.same(written(conf, 'totem.transport'), ['udp']);
   t.same(written(conf, 'totem.interface.bindnetaddr'), ['10.0.0.1']);
   t.same(written(conf, 'totem.crypto_cipher'), ['none'], 'Corosync encrypts only knet');

@@ -51,7 +51,7 @@ export class ClusterTwin {
     this.cluster = fakeCluster(['beta'], ([program, option, path = ''], { files }) => {
       if (program === 'corosync-quorumtool') {
         const rows = NODES.flatMap((node, at) => (this.cluster.node(node).down ? [] : `${at + 1} 1 ${node}`));
-        return { stdout: ['Quorate: Yes', ...rows].join('\n') };
+        return { stdout: ['Quorate: Yes', 'Highest expected: 3', ...rows].join('\n') };
       }
       if (program === 'rm') files.delete(path);
       return option === '-e' ? { status: files.has(path) ? 0 : 1 } : {};
