@@ -1,8 +1,8 @@
-import { continuesCibFile } from '../cib/store/stored.js';
+import { wipe } from '../clients/node/wipe.js';
 import { skipStartDelay } from '../clients/sbd/node.js';
 import { logFolders, parseLeniently, type Section } from '../corosync/document.js';
-import { COMPONENTS, UNITS, unitsToStart, unitsToStop } from '../corosync/stack.js';
-import { PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
+import { COMPONENTS, unitsToStart, unitsToStop } from '../corosync/stack.js';
+import { accessTo, PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
 import { sbdHost } from './routes/sbd.js';
 
 /** The cluster's services on this host, as a whole. */
@@ -55,25 +55,9 @@ const switching =
 export const enableCluster = switching('enable', 'Cluster Enabled');
 export const disableCluster = switching('disable', 'Cluster Disabled');
 
-/** What a cluster leaves of its CIB; logs and inputs of the scheduler stay. */
-const isState = (name: string): boolean => /^cib[-.]/.test(name) || continuesCibFile(name);
-
-/** Make this host one that belongs to no cluster: what runs is stopped, what can't be is no reason to go on with it. */
-export async function destroyCluster(host: PcsdHost): Promise<Ran> {
+export async function destroyCluster(host: PcsdHost, reason: string | undefined): Promise<Ran> {
   const stopped = await stopCluster(host);
-  // Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured
-  for (const unit of UNITS.toReversed())
-    if ((unit !== 'sbd' || stopped.status === 0) && (await host.state(unit)).enabled)
-      await host.control(unit, 'disable');
   if (stopped.status !== 0) return stopped;
-  const state = host.list(PATHS.state).filter(isState);
-  const files = [PATHS.corosync, PATHS.corosyncKey, PATHS.pacemakerKey, PATHS.recovery];
-  for (const path of [...files, ...state.map((name) => `${PATHS.state}/${name}`)]) host.remove(path);
-  forgetCertificates(host);
-  return { status: 0, output: 'Successfully destroyed cluster' };
-}
-
-/** Remove those by which a quorum device takes this host for a node of the cluster. */
-export function forgetCertificates(host: PcsdHost): void {
-  for (const name of host.list(PATHS.qdevice)) host.remove(`${PATHS.qdevice}/${name}`);
+  const copy = await wipe(accessTo(host), reason === 'join' ? reason : 'leave', host.now());
+  return { status: 0, output: `Successfully destroyed cluster${copy ? `\nCopy: ${copy}` : ''}` };
 }

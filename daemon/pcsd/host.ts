@@ -1,4 +1,5 @@
-import { KNOWN_HOSTS_PATH } from '../clients/pcsd/known-hosts-file.js';
+import { CibError } from '../../cib/result/error.js';
+import { NODE_PATHS, type NodeAccess } from '../clients/node/access.js';
 import type { Log } from '../host/logging/log.js';
 
 /**
@@ -38,6 +39,7 @@ export interface PcsdHost {
   read(path: string): Buffer | undefined;
   /** Write a file, whole or not at all. @param owner who it belongs to, if not root */
   write(path: string, content: string | Uint8Array, mode: number, owner?: string): void;
+  /** Also a directory with its contents. */
   remove(path: string): void;
   list(directory: string): readonly string[];
   /** What there is at a path: `device` is a block device; undefined if nothing is there. */
@@ -54,19 +56,23 @@ export interface PcsdHost {
 
 /** Where things are. The same as for the pcsd of pcs, so that one can take over from the other. */
 export const PATHS = {
-  corosync: '/etc/corosync/corosync.conf',
-  corosyncKey: '/etc/corosync/authkey',
-  pacemakerKey: '/etc/pacemaker/authkey',
-  state: '/var/lib/pacemaker/cib',
-  booth: '/etc/booth',
+  ...NODE_PATHS,
   certificate: '/var/lib/pcsd/pcsd.crt',
   key: '/var/lib/pcsd/pcsd.key',
-  knownHosts: KNOWN_HOSTS_PATH,
   tokens: '/var/lib/pcsd/pcs_users.conf',
-  settings: '/var/lib/pcsd/pcs_settings.conf',
-  recovery: '/var/lib/pcsd/disaster-recovery',
   sbd: '/etc/default/sbd',
-  /** Certificates of the quorum device that this host is, and of the one that it has. */
-  qnetd: '/etc/corosync/qnetd/nssdb',
-  qdevice: '/etc/corosync/qdevice/net/nssdb',
 } as const;
+
+export const accessTo = (host: PcsdHost): NodeAccess => ({
+  read: async (path) => host.read(path),
+  write: async (...file) => host.write(...file),
+  list: async (directory) => host.list(directory),
+  remove: async (paths) => paths.map((path) => host.remove(path)),
+  async script(text, args, input = '') {
+    const { status, output, answer = '' } = await host.run('sh', ['-ec', text, ...args], { input });
+    if (status !== 0) throw new CibError('EIO', `${args[0]} failed: ${output.slice(answer.length).trim()}`);
+    return answer;
+  },
+  // A lab's services cannot be disabled. Without corosync.conf, none of them starts.
+  disable: async (unit) => (await host.state(unit)).enabled && host.control(unit, 'disable'),
+});

@@ -52,7 +52,7 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
         const account = owner === undefined || isLab(env) ? undefined : systemAccounts().byName(owner);
         if (account) chownSync(place, account.uid, account.gid);
       }),
-    remove: (path) => tried(() => rmSync(at(path), { force: true })),
+    remove: (path) => tried(() => rmSync(at(path), { force: true, recursive: true })),
     kind: (path) => (exists(path) ? (statSync(at(path)).isBlockDevice() ? 'device' : 'other') : undefined),
     list: (directory) => (exists(directory) ? tried(() => readdirSync(at(directory))) : []),
     ...servicesOf(servicesBy({ run: (_, [program = '', ...args]) => runApart(program, args) })),

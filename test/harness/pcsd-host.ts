@@ -12,7 +12,9 @@ export class FakeHost implements PcsdHost {
   readonly write = (path: string, content: string | Uint8Array) => {
     this.files.set(path, Buffer.from(content).toString('utf8'));
   };
-  readonly remove = (path: string) => void this.files.delete(path);
+  readonly remove = (path: string) => {
+    for (const each of this.files.keys()) if (each === path || each.startsWith(`${path}/`)) this.files.delete(each);
+  };
   readonly kind = (path: string) => (this.files.has(path) ? ('other' as const) : undefined);
   readonly list = (directory: string) =>
     [...this.files.keys()]
@@ -33,6 +35,7 @@ export class FakeHost implements PcsdHost {
   /** The lock is always free, and a running Corosync is alone. */
   readonly run: PcsdHost['run'] = async (program, args) => {
     if (args[2] === 'swap-lock') return { status: 0, output: '', answer: args[4] ?? '' };
+    if (args[2] === 'private-directory' || args[2] === 'delete-certificate') return { status: 0, output: '' };
     const reportsVotes = program === 'corosync-quorumtool' && this.running.has('corosync');
     return reportsVotes ? { status: 0, output: ALONE } : { status: 1, output: '' };
   };

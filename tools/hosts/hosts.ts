@@ -1,6 +1,9 @@
 /** What the steps that crm and pcs share need from their front end. */
 
 import type { Element } from '../../cib/xml/element.js';
+import type { RemoteAction } from '../../daemon/clients/node/certificates.js';
+import type { SharedFile } from '../../daemon/clients/node/shared-files.js';
+import type { WipeReason } from '../../daemon/clients/node/wipe.js';
 import type { SbdReport } from '../../daemon/clients/sbd/node.js';
 import type { Component, Unit } from '../../daemon/corosync/stack.js';
 import type { Baseline } from './baseline.js';
@@ -38,8 +41,11 @@ export interface Hosts extends SbdHosts {
   start(node: string): Promise<void>;
   stop(node: string, component: Component): Promise<void>;
   controlDevice(node: string, verb: ServiceVerb): Promise<void>;
-  /** Disables the stack, and deletes the node's configuration, keys and CIB. */
-  destroy(node: string): Promise<void>;
+  /** Stops and disables the stack, and deletes its configuration, keys and CIB. @returns where a copy is kept */
+  wipe(node: string, reason: WipeReason): Promise<string | undefined>;
+  installFiles(nodes: readonly string[], files: readonly SharedFile[]): Promise<void>;
+  /** See `handleCertificate`. */
+  certificate(host: string, action: RemoteAction, input?: string, cluster?: string): Promise<string>;
   /** See `swapCommand`. */
   swapLock(node: string, from: string, to: string): Promise<string>;
   /** @param via the node whose lock names the owner @returns undefined if the owner's host seems to be down */

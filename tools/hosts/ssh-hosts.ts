@@ -2,9 +2,13 @@
 
 import { CIB_DIRECTORY, CIB_FILE } from '../../cib/store/disk.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import { NODE_PATHS, type NodeAccess } from '../../daemon/clients/node/access.js';
+import { handleCertificate } from '../../daemon/clients/node/certificates.js';
+import { installSharedFiles } from '../../daemon/clients/node/shared-files.js';
+import { wipe } from '../../daemon/clients/node/wipe.js';
 import { skipStartDelay } from '../../daemon/clients/sbd/node.js';
 import { logFolders, parseLeniently } from '../../daemon/corosync/document.js';
-import { QDEVICE, UNITS, unitsToStart, unitsToStop } from '../../daemon/corosync/stack.js';
+import { COMPONENTS, QDEVICE, unitsToStart, unitsToStop } from '../../daemon/corosync/stack.js';
 import { mayBeRunning, processCommand, swapCommand } from '../../daemon/host/cluster-lock.js';
 import { isActive, isStopped, type Services } from '../../daemon/host/processes/services.js';
 import type { SetupContext } from './context.js';
@@ -18,26 +22,14 @@ import type { LockOwner } from './lock.js';
 import { type Runner, sshCommand } from './runner.js';
 import { sbdHost, sshSbd } from './sbd/ssh.js';
 import { must } from './setup.js';
+import { accessTo } from './ssh-access.js';
 
-export const DEVICE_CERTIFICATES = '/etc/corosync/qdevice/net/nssdb';
-/** Holds the records of unfinished operations. */
-export const SETUP_DIRECTORY = '/var/lib/cluster-setup';
-
-const STATE_DIRECTORIES = [CIB_DIRECTORY, '/var/lib/pacemaker/pengine', '/var/lib/corosync'];
-const NODE_FILES = [
-  '/etc/corosync/authkey',
-  '/etc/pacemaker/authkey',
-  '/etc/sysconfig/sbd',
-  DEVICE_CERTIFICATES,
-  SETUP_DIRECTORY,
-];
-const EMPTY = 'for path; do [ ! -d "$path" ] || find "$path/" -mindepth 1 -delete || exit; done';
-
-export const emptyCommand = (...directories: string[]): string[] => ['sh', '-c', EMPTY, 'empty', ...directories];
+export const SETUP_DIRECTORY: string = NODE_PATHS.records;
 
 export function sshHosts(context: SetupContext, runner: Runner, services: Services): Hosts {
   const path = configurationFile(context.env);
   const run = (node: string, argv: readonly string[]): Promise<string> => must({ runner }, node, argv);
+  const on = (node: string): NodeAccess => accessTo({ context, runner, services }, node);
   const read = async (node: string): Promise<string | undefined> => (await runner.read(node, path))?.toString('utf8');
   return {
     async readCib(node, isLive) {
@@ -75,13 +67,13 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
       for (const unit of units) await services.stop(node, unit);
     },
     controlDevice: (node, verb) => services[verb](node, QDEVICE),
-    async destroy(node) {
-      for (const unit of UNITS.toReversed())
-        if ((await services.state(node, unit)).enabled === 'enabled') await services.disable(node, unit);
-      await run(node, emptyCommand(...STATE_DIRECTORIES));
-      await closeFirewall({ runner }, node);
-      await run(node, ['rm', '-rf', ...NODE_FILES, path]);
+    async wipe(node, reason) {
+      for (const component of COMPONENTS) await this.stop(node, component);
+      if (reason === 'leave') await closeFirewall({ runner }, node);
+      return wipe(on(node), reason, context.now().getTime());
     },
+    installFiles: (nodes, files) => everywhere(nodes, (node) => installSharedFiles(on(node), files)),
+    certificate: (host, ...request) => handleCertificate(on(host), ...request),
     swapLock: async (node, from, to) => (await run(node, swapCommand(from, to))).trim(),
     isRunning: (owner, via) => isRunning(runner, owner, via),
   };

@@ -80,7 +80,7 @@ async function clusterLock(form: Form, host: PcsdHost): Promise<Answer> {
 
 export const CLUSTER_ROUTES: Routes = {
   check_host: { needs: 'read', run: (_, host) => checkHost(host) },
-  cluster_destroy: { needs: 'full', run: async (_, host) => ran(await destroyCluster(host)) },
+  cluster_destroy: { needs: 'full', run: async (form, host) => ran(await destroyCluster(host, form.get('reason'))) },
   cluster_disable: { needs: 'write', run: async (_, host) => ran(await disableCluster(host)) },
   cluster_enable: { needs: 'write', run: async (_, host) => ran(await enableCluster(host)) },
   cluster_lock: { needs: 'full', run: clusterLock },

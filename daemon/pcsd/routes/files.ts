@@ -1,3 +1,4 @@
+import { installSharedFiles, isSharedPath } from '../../clients/node/shared-files.js';
 import {
   changedHosts,
   isKnownHost,
@@ -7,7 +8,7 @@ import {
 } from '../../clients/pcsd/known-hosts.js';
 import type { Answer } from '../exchange.js';
 import { BadRequest, putFiles, removeFiles, settleFiles, stageFiles } from '../files.js';
-import { PATHS, type PcsdHost } from '../host.js';
+import { accessTo, PATHS, type PcsdHost } from '../host.js';
 import { dataOf, type Form, itemsOf, json, ok, type Routes, refused, results } from './route.js';
 
 /** Files that hosts of a cluster give each other: keys, configurations, certificates, and whom they know. */
@@ -31,6 +32,13 @@ async function restore(form: Form, host: PcsdHost): Promise<Answer> {
   return status === 0 ? ok('Succeeded') : refused(output.trim() || 'Error');
 }
 
+async function putSharedFile(form: Form, host: PcsdHost): Promise<Answer> {
+  const [path = '', mode = '', data = ''] = ['path', 'mode', 'data'].map((name) => form.get(name));
+  if (!isSharedPath(path) || !/^\d+$/.test(mode)) throw new BadRequest('invalid path or mode of a shared file');
+  await installSharedFiles(accessTo(host), [{ path, mode: Number(mode), content: Buffer.from(data, 'base64') }]);
+  return ok();
+}
+
 export const FILE_ROUTES: Routes = {
   config_restore: { needs: 'full', run: restore },
   get_cluster_known_hosts: {
@@ -43,6 +51,7 @@ export const FILE_ROUTES: Routes = {
   take_files: { needs: 'full', run: (form, host) => results('files', settleFiles(host, itemsOf(form), true)) },
   discard_files: { needs: 'full', run: (form, host) => results('files', settleFiles(host, itemsOf(form), false)) },
   put_file: { needs: 'full', run: (form, host) => results('files', putFiles(host, itemsOf(form))) },
+  put_shared_file: { needs: 'full', run: putSharedFile },
   remove_file: { needs: 'full', run: (form, host) => results('files', removeFiles(host, itemsOf(form))) },
   set_certs: {
     needs: 'full',

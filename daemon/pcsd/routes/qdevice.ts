@@ -1,47 +1,8 @@
-import { CibError } from '../../../cib/result/error.js';
-import { forgetCertificates } from '../cluster.js';
-import { PATHS, type PcsdHost } from '../host.js';
-import { decoded, ok, type Routes, ran, refused } from './route.js';
+import { AUTHORITY, handleCertificate, type RemoteAction } from '../../clients/node/certificates.js';
+import { accessTo } from '../host.js';
+import { decoded, ok, type Routes, refused } from './route.js';
 
 /** Certificates by which a cluster and its quorum device know each other, and the service that speaks to the device. */
-
-/** `corosync-qdevice-net-certutil` names the file that it has made. */
-const FILE = /stored in (\S+)\s*$/m;
-
-/** Give a program a file to work on. @returns what that made of it @throws CibError `EIO` */
-async function converted(
-  host: PcsdHost,
-  directory: string,
-  program: string,
-  args: readonly string[],
-  content: Uint8Array,
-): Promise<Buffer> {
-  const input = `${directory}/pcsd-input`;
-  host.write(input, content, 0o600);
-  try {
-    return await made(host, program, [...args, '-c', input]);
-  } finally {
-    host.remove(input);
-  }
-}
-
-async function made(host: PcsdHost, program: string, args: readonly string[]): Promise<Buffer> {
-  const { status, output } = await host.run(program, args);
-  const path = FILE.exec(output)?.[1];
-  const content = path === undefined ? undefined : host.read(path);
-  if (status !== 0 || !content) throw new CibError('EIO', `${program}: ${output.trim()}`);
-  return content;
-}
-
-const CLIENT = 'corosync-qdevice-net-certutil';
-
-/** What a cluster asks its device to sign. @param cluster its name @throws CibError `EIO` */
-export const certificateRequest = (host: PcsdHost, cluster: string): Promise<Buffer> =>
-  made(host, CLIENT, ['-r', '-n', cluster]);
-
-/** What the device has signed, with the key that belongs to it, as all nodes get it. @throws CibError `EIO` */
-export const withKey = (host: PcsdHost, signed: Uint8Array): Promise<Buffer> =>
-  converted(host, PATHS.qdevice, CLIENT, ['-M'], signed);
 
 const NO_DEVICE =
   'Unable to read certificate: no quorum device is set up on this host, run "pcs qdevice setup model net"';
@@ -60,56 +21,29 @@ const control = (verb: 'start' | 'stop' | 'enable' | 'disable'): Routes[string] 
   },
 });
 
+/** @param field of the form, which holds the input */
+function certificate(action: RemoteAction, field?: string): Routes[string] {
+  const isOnServer = action === 'authority' || action === 'sign';
+  return {
+    needs: isOnServer ? 'read' : 'full',
+    async run(form, host) {
+      const cluster = action === 'sign' ? (form.get('cluster_name') ?? '') : undefined;
+      if (cluster !== undefined && !/^[\w.][\w.-]*$/.test(cluster)) return refused('Invalid cluster name');
+      if (isOnServer && !host.read(AUTHORITY)) return refused(NO_DEVICE);
+      const input = field && decoded(form, field).toString('base64');
+      return ok(await handleCertificate(accessTo(host), action, input, cluster));
+    },
+  };
+}
+
 export const QDEVICE_ROUTES: Routes = {
   qdevice_client_disable: control('disable'),
   qdevice_client_enable: control('enable'),
   qdevice_client_start: control('start'),
   qdevice_client_stop: control('stop'),
-  qdevice_net_get_ca_certificate: {
-    needs: 'read',
-    run(_, host) {
-      const certificate = host.read(`${PATHS.qnetd}/qnetd-cacert.crt`);
-      return certificate ? ok(certificate.toString('base64')) : refused(NO_DEVICE);
-    },
-  },
-  qdevice_net_sign_node_certificate: {
-    needs: 'read',
-    async run(form, host) {
-      const cluster = form.get('cluster_name') ?? '';
-      if (!/^[\w.-]+$/.test(cluster) || cluster.startsWith('-')) return refused('Invalid cluster name');
-      if (!host.read(`${PATHS.qnetd}/qnetd-cacert.crt`)) return refused(NO_DEVICE);
-      const request = decoded(form, 'certificate_request');
-      const args = ['-s', '-n', cluster];
-      return ok((await converted(host, PATHS.qnetd, 'corosync-qnetd-certutil', args, request)).toString('base64'));
-    },
-  },
-  qdevice_net_client_init_certificate_storage: {
-    needs: 'full',
-    async run(form, host) {
-      const certificate = decoded(form, 'ca_certificate');
-      forgetCertificates(host);
-      const path = `${PATHS.qdevice}/qnetd-cacert.crt`;
-      host.write(path, certificate, 0o600);
-      return ran(await host.run(CLIENT, ['-i', '-c', path]));
-    },
-  },
-  qdevice_net_client_import_certificate: {
-    needs: 'full',
-    async run(form, host) {
-      const input = `${PATHS.qdevice}/pcsd-input`;
-      host.write(input, decoded(form, 'certificate'), 0o600);
-      try {
-        return ran(await host.run(CLIENT, ['-m', '-c', input]));
-      } finally {
-        host.remove(input);
-      }
-    },
-  },
-  qdevice_net_client_destroy: {
-    needs: 'full',
-    run(_, host) {
-      forgetCertificates(host);
-      return ok();
-    },
-  },
+  qdevice_net_get_ca_certificate: certificate('authority'),
+  qdevice_net_sign_node_certificate: certificate('sign', 'certificate_request'),
+  qdevice_net_client_init_certificate_storage: certificate('initialize', 'ca_certificate'),
+  qdevice_net_client_import_certificate: certificate('import', 'certificate'),
+  qdevice_net_client_destroy: certificate('delete'),
 };

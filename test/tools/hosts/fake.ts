@@ -26,6 +26,8 @@ export interface FakeCluster {
 }
 
 const QUERIES = ['test', 'printenv', 'corosync-quorumtool', 'crmadmin'];
+const NODE_FILE = /^\/(etc\/corosync|var\/lib\/(corosync|pacemaker\/(cib|pengine)))\//;
+export const CERTIFICATE = '/etc/corosync/qdevice/net/nssdb/imported';
 export const LOCK = '/run/cluster-upgrade';
 
 /** Nodes that are made up: files in memory, services that start and stop, other programs as given. @param directory of the test */
@@ -51,7 +53,11 @@ export function fakeCluster(
       const node = reach(host);
       if (argv.join(' ') === 'systemctl start corosync.service' && !node.services.get('corosync')?.active)
         node.sbdPid = (node.sbdPid ?? 1) + 1;
-      const done = systemd(argv, node) ?? script(argv, node, directory) ?? program(argv, node, String(input));
+      const done =
+        systemd(argv, node) ??
+        script(argv, node, directory) ??
+        certificates(argv, node, String(input)) ??
+        program(argv, node, String(input));
       if (
         !(
           QUERIES.includes(argv[0] ?? '') ||
@@ -112,13 +118,40 @@ function script(argv: readonly string[], node: FakeNode, directory: string): Par
       for (const path of text(first) ? [...rest, first] : []) put(path, JSON.parse(text(first) as string)[path]);
       return {};
     case 'rm':
-      if (isRecord) for (const path of rest) put(path);
-      return isRecord ? {} : undefined;
+      if (!isRecord && !(first === '-rf' && rest.some((path) => NODE_FILE.test(path)))) return undefined;
+      for (const path of rest) put(path);
+      return {};
+    case 'private-directory':
+      node.modes.set(first, 0o700);
+      return {};
+    case 'list-directory':
+      return { stdout: filesIn(node, first).join('\n') };
+    case 'list-files': {
+      const mode = (file: string): string => (node.modes.get(`${first}/${file}`) ?? 0o644).toString(8);
+      return {
+        stdout: filesIn(node, first)
+          .map((file) => `${mode(file)} ${file}\0`)
+          .join(''),
+      };
+    }
     case 'test':
       return isRecord ? { status: text(rest[0] as string) === undefined ? 1 : 0 } : undefined;
     default:
       return undefined;
   }
+}
+
+export const filesIn = ({ files }: FakeNode, directory: string): string[] =>
+  [...files.keys()].flatMap((path) => (path.startsWith(`${directory}/`) ? path.slice(directory.length + 1) : []));
+
+/** Each stage of the exchange wraps its input, so a node's certificate shows how it came about. */
+function certificates(argv: readonly string[], { name, files }: FakeNode, input: string): Partial<Ran> | undefined {
+  const action = /^(\w+)-certificate$/.exec(argv[3] ?? '')?.[1];
+  if (action === undefined) return undefined;
+  if (action === 'initialize' || action === 'delete') files.delete(CERTIFICATE);
+  if (action === 'import') files.set(CERTIFICATE, Buffer.from(input, 'base64'));
+  if (action !== 'export') return { stdout: btoa(`${action}@${name}(${atob(input)})`) };
+  return { stdout: files.has(CERTIFICATE) ? `${btoa('authority')},${files.get(CERTIFICATE)?.toString('base64')}` : '' };
 }
 
 function systemd([name, verb = '', ...args]: readonly string[], { services }: FakeNode): Partial<Ran> | undefined {

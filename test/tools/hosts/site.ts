@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Runner } from '../../../tools/hosts/runner.js';
 import type { BenchOptions } from '../../shell/harness.js';
 import { type Nodes, nodes, willing } from '../../shell/levels/cluster/nodes.js';
-import { type FakeNode, install, LOCK, type Program } from './fake.js';
+import { CERTIFICATE, type FakeNode, install, LOCK, type Program } from './fake.js';
 
 export const NAMES = ['host', 'beta', 'gamma'];
 export const SBD_FILE = '/etc/sysconfig/sbd';
@@ -61,6 +61,7 @@ export class Site {
     for (const each of this.all) install(each, 'corosync-qdevice', 'sbd');
     for (const name of members) {
       node(name).files.set(conf, Buffer.from(text)).set('/etc/corosync/authkey', Buffer.from('key'));
+      if (hasDevice) node(name).files.set(CERTIFICATE, Buffer.from('certificate'));
       if (hasSbd) node(name).files.set(SBD_FILE, Buffer.from('SBD_WATCHDOG_TIMEOUT=35\n'));
       for (const unit of [
         'corosync',

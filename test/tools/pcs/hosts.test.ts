@@ -107,7 +107,7 @@ const ADD = 'cluster node add n2 addr=127.0.0.2';
 
 /** A cluster of n1 that is stopped, and two more hosts. @param conf its corosync.conf */
 async function stoppedCluster(t: Pick<Test, 'testdir' | 'teardown'>, conf: string) {
-  const own = t.testdir({ corosync: conf });
+  const own = t.testdir({ corosync: conf, booth: {} });
   const [member, newcomer] = [new FakeHost(), new FakeHost()];
   member.files.set(PATHS.corosync, conf);
   const served = await serveHosts([member, newcomer, new FakeHost()], own);
@@ -117,7 +117,7 @@ async function stoppedCluster(t: Pick<Test, 'testdir' | 'teardown'>, conf: strin
     PCS_SETTINGS_corosync_conf_file: join(own, 'corosync'),
     PCS_SETTINGS_corosync_authkey_file: '/nonexistent',
     PCS_SETTINGS_pacemaker_authkey_file: '/nonexistent',
-    PCS_SETTINGS_booth_config_dir: own,
+    PCS_SETTINGS_booth_config_dir: join(own, 'booth'),
   };
   return { own, member, newcomer, run: (line: string) => pcs(line, { env }) };
 }
@@ -137,16 +137,16 @@ t.test('the service of a quorum device comes and goes with the cluster', async (
 
 t.test('no node is added without a certificate for the quorum device', async (t) => {
   const { member, run } = await stoppedCluster(t, ONE_NODE + DEVICE);
-  t.match(await run(ADD), { code: 1, stderr: /n3: .*no quorum device is set up/ });
+  t.match(await run(ADD), { code: 1, stderr: /Cannot copy the quorum device's certificate/ });
   t.notMatch(member.files.get(PATHS.corosync), /n2/);
 });
 
 t.test('a node that is added can run booth', async (t) => {
   const { own, newcomer, run } = await stoppedCluster(t, ONE_NODE);
   await run('booth setup sites 10.0.0.1 10.0.0.2 arbitrators 10.0.0.3 --name=geo');
-  writeFileSync(join(own, 'broken.conf'), 'nonsense');
-  t.match(await run(ADD), { code: 0, stderr: /Skipping booth instance 'broken'/ });
-  t.same(newcomer.list(PATHS.booth), ['geo.key', 'geo.conf']);
+  writeFileSync(join(own, 'booth', 'broken.conf'), 'nonsense');
+  t.match(await run(ADD), { code: 0 }, 'a broken file keeps no node out');
+  t.same(newcomer.list(PATHS.booth).sort(), ['broken.conf', 'geo.conf', 'geo.key']);
 });
 
 t.test('a Corosync that waits for its quorum device is asked again to read its file', async (t) => {

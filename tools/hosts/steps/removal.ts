@@ -1,6 +1,7 @@
 /** Steps that remove nodes from a cluster. */
 
 import { CibError } from '../../../cib/result/error.js';
+import { isSampleConfiguration } from '../../../daemon/clients/node/wipe.js';
 import { parseDocument, parseLeniently } from '../../../daemon/corosync/document.js';
 import type { Step } from '../driver.js';
 import { isUnreachable, nodesWhere, onEach } from '../fanout.js';
@@ -33,7 +34,7 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
     name: 'destroy',
     title: `Deleting the cluster configuration on ${node}`,
     isIrreversible: true,
-    run: () => hosts.destroy(node),
+    run: () => hosts.wipe(node, 'leave'),
   });
   const forget = (node: string): Step => ({
     name: 'delete',
@@ -79,7 +80,8 @@ async function unreachableNodes(
 
 /** A host that was reinstalled for another cluster must not be stopped and wiped. */
 async function checkSameCluster({ hosts }: HostEngine, node: string, configuration: string): Promise<void> {
-  const theirs = namesIn(parseLeniently(await hosts.readConfiguration(node)));
+  const text = await hosts.readConfiguration(node);
+  const theirs = isSampleConfiguration(text) ? [] : namesIn(parseLeniently(text));
   const ours = namesIn(parseDocument(configuration));
   if (theirs.includes(node) && ours.length > 0 && !theirs.some((name) => ours.includes(name)))
     throw new CibError('EBUSY', `${node} belongs to another cluster, of ${theirs.join(', ')}`, {}, [

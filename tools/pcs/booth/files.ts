@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
-import { basename, dirname, extname } from 'node:path';
+import { existsSync, mkdirSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { readWhole } from '../../../daemon/host/fs/read.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { isLab } from '../../../daemon/host/lab.js';
@@ -46,13 +46,6 @@ const directoryOf = ({ env }: PcsContext): string => placeOf(env, 'booth_config_
 function installedAs(context: PcsContext, name: string): BoothFiles {
   const stem = `${directoryOf(context)}/${name}`;
   return { name, config: `${stem}.conf`, key: `${stem}.key`, installed: true };
-}
-
-/** All instances that are configured on this host. */
-export function installedBooths(context: PcsContext): BoothFiles[] {
-  const directory = directoryOf(context);
-  const files = existsSync(directory) ? readdirSync(directory) : [];
-  return files.filter((file) => extname(file) === '.conf').map((file) => installedAs(context, basename(file, '.conf')));
 }
 
 /** @param role how messages call the file @throws Refused */

@@ -9,7 +9,7 @@ import { nodeNames } from '../corosync/save.js';
 import { demand } from '../hosts/client.js';
 import { sendFiles } from '../hosts/files.js';
 import { installedName } from './configure.js';
-import { type BoothFiles, boothFiles, boothText, installedBooths, read, readBooth, write } from './files.js';
+import { type BoothFiles, boothFiles, boothText, read, readBooth, write } from './files.js';
 
 /** Configurations of booth and their keys, on their way between hosts. */
 
@@ -17,19 +17,6 @@ import { type BoothFiles, boothFiles, boothText, installedBooths, read, readBoot
 export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   await send(context, boothFiles(context), nodeNames(readCorosync(context)));
-}
-
-/** Give new nodes every instance that this host has, so that booth can move to them. @throws Refused */
-export async function sendAllBooths(context: PcsContext, nodes: readonly string[]): Promise<void> {
-  for (const files of installedBooths(context)) {
-    try {
-      await send(context, files, nodes);
-    } catch (error) {
-      // A broken file that lies around here must not keep a node out of the cluster.
-      if (!(error instanceof Refused) || context.reports.failed) throw error;
-      context.reports.warning(`${error.message}\nSkipping booth instance '${files.name}'`);
-    }
-  }
 }
 
 async function send(context: PcsContext, files: BoothFiles, nodes: readonly string[]): Promise<void> {

@@ -1,10 +1,13 @@
 import { randomBytes } from 'node:crypto';
+import { changedHosts, knownHostsText } from '../../../daemon/clients/pcsd/known-hosts.js';
 import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
 import { readWhole } from '../../../daemon/host/fs/read.js';
+import { PATHS } from '../../../daemon/pcsd/host.js';
 import type { Step } from '../../hosts/driver.js';
 import { nodesWhere } from '../../hosts/fanout.js';
 import { lossByChange, refuseLoss, viewsOf } from '../../hosts/quorum.js';
 import { checkReload, NOT_RELOADED, reloadCluster } from '../../hosts/steps/configuration.js';
+import { wipeStep } from '../../hosts/steps/join.js';
 import { startStep } from '../../hosts/steps/stack.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -12,8 +15,8 @@ import { readCorosync, reasonOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { demand, onlineNodes } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
-import { type SentFile, type SentFiles, sendFiles } from '../hosts/files.js';
-import { knownHostsStep, reporting, requestStep } from '../hosts/steps.js';
+import { sendFiles } from '../hosts/files.js';
+import { reporting, requestStep } from '../hosts/steps.js';
 import { listed, plural } from '../output/text.js';
 import { untilStarted } from './operate.js';
 import { recordedSetup, recordSetup } from './setup-record.js';
@@ -80,18 +83,6 @@ function checkVersions({ reports }: PcsContext, infos: readonly (readonly [strin
   }
 }
 
-export const filesStep = (context: PcsContext, nodes: readonly string[], files: SentFiles): Step => ({
-  name: 'files',
-  title: `Sending ${listed(Object.keys(files))} to ${nodes.join(', ')}`,
-  run: () => sendFiles(context, nodes, files),
-});
-
-export const keyFile = (type: string, key: Buffer = randomBytes(KEY_BYTES)): SentFile => ({
-  type,
-  data: key.toString('base64'),
-  rewrite_existing: true,
-});
-
 /** @param wanted the text of corosync.conf */
 export async function setUpHosts(context: PcsContext, names: readonly string[], wanted: string): Promise<void> {
   const nodes = await onlineNodes(context, names);
@@ -126,19 +117,21 @@ async function hostsLeftToSetUp({ hosts }: PcsdEngine, nodes: readonly string[],
 /** The configuration comes last: until all hosts have the keys, none of them is a node. Only `fresh` are wiped. */
 function installSteps(engine: PcsdEngine, nodes: readonly string[], fresh: readonly string[], text: string): Step[] {
   const { pcs: context } = engine;
-  const known = Object.entries(readKnownHosts(context).known_hosts).filter(([name]) => nodes.includes(name));
+  const all = readKnownHosts(context);
+  const outsiders = Object.keys(all.known_hosts).filter((name) => !nodes.includes(name));
+  const files = [
+    { path: PATHS.knownHosts, content: Buffer.from(knownHostsText(changedHosts(all, {}, outsiders))) },
+    ...[PATHS.corosyncKey, PATHS.pacemakerKey].map((path) => ({ path, content: randomBytes(KEY_BYTES) })),
+  ];
+  const heading = `Destroying cluster on hosts: ${listed(fresh)}...`;
+  const run = async (): Promise<void> => {
+    await engine.hosts.installFiles(nodes, files);
+    recordSetup(context, text);
+    await sendFiles(context, nodes, { 'corosync.conf': { type: 'corosync_conf', data: text, rewrite_existing: true } });
+  };
   return [
-    requestStep(engine, fresh, 'cluster_destroy', {
-      heading: `Destroying cluster on hosts: ${listed(fresh)}...`,
-      success: 'Successfully destroyed cluster',
-    }),
-    knownHostsStep(engine, nodes, Object.fromEntries(known)),
-    filesStep(context, nodes, {
-      'corosync authkey': keyFile('corosync_authkey'),
-      'pacemaker authkey': keyFile('pcmk_remote_authkey'),
-    }),
-    { name: 'record', run: async () => recordSetup(context, text) },
-    filesStep(context, nodes, { 'corosync.conf': { type: 'corosync_conf', data: text, rewrite_existing: true } }),
+    wipeStep(engine, fresh, reporting(context, { heading, success: 'Successfully destroyed cluster' })),
+    { name: 'files', title: `Sending the known hosts, new keys and corosync.conf to ${nodes.join(', ')}`, run },
   ];
 }
 
@@ -170,7 +163,7 @@ export async function changeKey([path, ...others]: readonly string[], context: P
     refuseLoss(engine, loss);
     // One step, so that Ctrl-C does not leave a key that is stored but not loaded.
     const run = async (): Promise<void> => {
-      await sendFiles(context, online, { 'corosync authkey': keyFile('corosync_authkey', data) });
+      await engine.hosts.installFiles(online, [{ path: PATHS.corosyncKey, content: data }]);
       if (await reloadCluster(engine, online, await viewsOf(engine, online))) return;
       for (const node of online) reports.warning(`${node}: ${NOT_RELOADED}`);
     };

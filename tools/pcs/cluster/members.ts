@@ -1,18 +1,17 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
-import { type Section, valueIn } from '../../../daemon/corosync/document.js';
+import { parseLeniently, type Section, valueIn } from '../../../daemon/corosync/document.js';
 import { reasonOn } from '../../../daemon/host/processes/host-error.js';
-import { PATHS } from '../../../daemon/pcsd/host.js';
-import { deleteNodes, insertNode, nodeSections } from '../../hosts/corosync/edit.js';
+import { accessTo } from '../../../daemon/pcsd/host.js';
+import { insertNode, nodeSections } from '../../hosts/corosync/edit.js';
+import { removeNodes as removeSections } from '../../hosts/corosync/nodes.js';
 import { updateVotes } from '../../hosts/corosync/voters.js';
-import type { Step } from '../../hosts/driver.js';
 import { ifReachable } from '../../hosts/fanout.js';
+import { namesIn } from '../../hosts/members.js';
 import { lossByStopping } from '../../hosts/quorum.js';
 import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
-import { checkVotes, configurationStep, isHalfApplied } from '../../hosts/steps/configuration.js';
+import { isHalfApplied } from '../../hosts/steps/configuration.js';
+import { joinSteps, type NodeJoin } from '../../hosts/steps/join.js';
 import { removalSteps } from '../../hosts/steps/removal.js';
 import { startStep } from '../../hosts/steps/stack.js';
-import { sendAllBooths } from '../booth/transfer.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { distinct } from '../cli/words.js';
@@ -22,31 +21,20 @@ import { layout, readCorosync, textOf } from '../corosync/file.js';
 import { knownNodes, nodeNames, readyNodes } from '../corosync/save.js';
 import { askApi, demand } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine, pcsdEngine } from '../hosts/engine.js';
-import type { SentFiles } from '../hosts/files.js';
 import { isKnown } from '../hosts/known.js';
-import { knownHostsStep, reporting, requestStep } from '../hosts/steps.js';
+import { localHost } from '../hosts/local.js';
+import { localPlace } from '../hosts/node-files.js';
+import { reporting, requestStep } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
-import { setUpCertificates } from '../quorum/certificates.js';
 import { isSbdWord, newNodeDevices } from '../stonith/sbd-cluster.js';
-import { placeOf } from '../system/settings.js';
 import { runTool } from '../system/tool.js';
 import { checkNodes } from './check.js';
-import { checkHosts, filesStep, keyFile } from './live.js';
+import { checkHosts } from './live.js';
 import { nodesIn } from './new.js';
 import { untilStarted } from './operate.js';
 import { addressOf } from './remote-hosts.js';
 
 /** Nodes join a cluster that is there, or leave it. */
-
-const KEYS = [
-  { title: 'corosync authkey', type: 'corosync_authkey', setting: 'corosync_authkey_file', path: PATHS.corosyncKey },
-  {
-    title: 'pacemaker authkey',
-    type: 'pcmk_remote_authkey',
-    setting: 'pacemaker_authkey_file',
-    path: PATHS.pacemakerKey,
-  },
-] as const;
 
 /** `pcs cluster node add` */
 export async function addNode(words: readonly string[], context: PcsContext): Promise<void> {
@@ -60,7 +48,7 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   const existing = members.find((member) => member.name === name);
   if (existing) {
     const isSame = [...existing.addresses.values()].join() === node.addresses.join();
-    if (isSame && (await ifReachable(isHalfAdded(context, root, name)))) return admit(context, root, name, () => []);
+    if (isSame && (await ifReachable(isHalfAdded(context, root, name)))) return admit(context, root, name, words);
     reports.error(`Node names ${listed([name])} are already used by existing nodes; please, use other names`);
   }
   const used = node.addresses.filter((address) =>
@@ -79,17 +67,12 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   const transport = new Map(version === undefined ? [] : [['ip_version', version]]);
   await checkNodes(context, { nodes: [node], type: transportOf(root), transport });
   reports.check();
-  const formerNodes = nodeNames(root);
   insertNode(root, name, node.addresses);
   updateVotes(root, 'minimal');
-  if (!(await ifReachable(hasOnlyTheFile(context, root, name)))) await checkHosts(context, [name]);
-  const devices = newNodeDevices(context, name, words.filter(isSbdWord));
-  await admit(context, root, name, async (engine) =>
-    preparationSteps(engine, root, [name], await newNodeSbdSteps(engine, formerNodes, name, devices)),
-  );
+  await admit(context, root, name, words);
 }
 
-/** Whether an interrupted run has changed the local file, but not done all the rest. */
+/** Whether a listed node was rebuilt, or an interrupted run has not done all the rest. */
 async function isHalfAdded(context: PcsContext, root: Section, name: string): Promise<boolean> {
   const engine = pcsdEngine(context);
   const nodes = knownNodes(context, root);
@@ -99,39 +82,39 @@ async function isHalfAdded(context: PcsContext, root: Section, name: string): Pr
   return (context.has('start') && !running) || (context.has('enable') && !enabled);
 }
 
-/** Whether an interrupted run has left this very file on the new host, which therefore is in no other cluster. */
-async function hasOnlyTheFile(context: PcsContext, root: Section, name: string): Promise<boolean> {
-  const { hosts } = pcsdEngine(context);
-  return (await hosts.readConfiguration(name)) === layout(root) && !(await hosts.state(name, 'corosync')).running;
-}
-
-function preparationSteps(engine: PcsdEngine, root: Section, nodes: readonly string[], sbd: readonly Step[]): Step[] {
-  const { pcs: context } = engine;
-  const keys = ownKeys(context);
-  return [
-    requestStep(engine, nodes, 'cluster_destroy'),
-    ...sbd,
-    knownHostsStep(engine, nodes, readKnownHosts(context).known_hosts),
-    { name: 'qdevice', run: () => setUpCertificates(context, root, nodes) },
-    { name: 'booth', run: () => sendAllBooths(context, nodes) },
-    ...(Object.keys(keys).length > 0 ? [filesStep(context, nodes, keys)] : []),
-  ];
+/** corosync.conf is the last file that a join writes. A node that is already listed may have an older version of it. */
+async function progressOf({ hosts, pcs }: PcsdEngine, root: Section, name: string): Promise<NodeJoin['progress']> {
+  const text = await hosts.readConfiguration(name);
+  const shared = namesIn(parseLeniently(text)).filter((each) => nodeNames(readCorosync(pcs)).includes(each));
+  const isListed = shared.includes(name) && (shared.length > 1 || nodeNames(root).length === 1);
+  if ((await hosts.state(name, 'corosync')).running) return isListed ? 'running' : 'none';
+  return isListed ? 'configured' : 'none';
 }
 
 /** @param root corosync.conf with the new node */
-async function admit(
-  context: PcsContext,
-  root: Section,
-  name: string,
-  prepare: (engine: PcsdEngine) => Promise<Step[]> | Step[],
-): Promise<void> {
-  const nodes = await readyNodes(context, root);
-  const text = layout(root);
-  await changeHosts(context, 'join', { nodes }, async (engine) => {
-    await checkVotes(engine, nodes, text);
+async function admit(context: PcsContext, root: Section, name: string, words: readonly string[]): Promise<void> {
+  const devices = newNodeDevices(context, name, words.filter(isSbdWord));
+  const members = (await readyNodes(context, root)).filter((each) => each !== name);
+  await changeHosts(context, 'join', { nodes: [...members, name] }, async (engine) => {
+    const progress = await progressOf(engine, root, name);
+    // A stopped host that got this very file from an interrupted run is in no other cluster.
+    const hasFile = (await engine.hosts.readConfiguration(name)) === layout(root);
+    if (progress === 'none' && (!hasFile || (await engine.hosts.state(name, 'corosync')).running))
+      await checkHosts(context, [name]);
+    const steps = await joinSteps(engine, {
+      node: name,
+      members,
+      configuration: layout(root),
+      source: accessTo(await localHost(context)),
+      placeOf: (path) => localPlace(context, path),
+      sbd:
+        progress === 'none' || !(await engine.hosts.state(name, 'sbd')).enabled
+          ? await newNodeSbdSteps(engine, members, name, devices)
+          : [],
+      progress,
+    });
     return [
-      ...(await prepare(engine)),
-      configurationStep(engine, nodes, text),
+      ...steps,
       ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable')] : []),
       ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
     ];
@@ -154,20 +137,6 @@ export async function addOutside([member, ...words]: readonly string[], context:
     no_watchdog_validation: context.has('no-watchdog-validation'),
   });
   context.reports.check('');
-}
-
-/** Those that this cluster has: one whose messages are not encrypted needs none. */
-function ownKeys({ env }: PcsContext): SentFiles {
-  const keys = KEYS.map(({ setting, path, ...key }) => ({ ...key, place: placeOf(env, setting, path) }));
-  try {
-    return Object.fromEntries(
-      keys
-        .filter(({ place }) => existsSync(place))
-        .map(({ title, type, place }) => [title, keyFile(type, readFileSync(place))]),
-    );
-  } catch (error) {
-    throw new Refused(`Unable to read the keys of the cluster: ${(error as Error).message}`);
-  }
 }
 
 /** `pcs cluster node remove` */
@@ -196,12 +165,9 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
     }
   }
   reports.check();
-  deleteNodes(
-    root,
-    nodeSections(root).filter((node) => names.includes(valueIn(node, 'name') ?? '')),
-  );
+  const leaving = nodeSections(root).filter((node) => names.includes(valueIn(node, 'name') ?? ''));
+  removeSections(root, leaving, 'minimal');
   prune(root);
-  updateVotes(root, 'minimal');
   const nodes = [...all, ...unlisted.filter((name) => isKnown(context, name))];
   await changeHosts(context, 'remove', { nodes }, async (engine) => {
     if (!engine.isForced && (await lossByStopping(engine, names)))

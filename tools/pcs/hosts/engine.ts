@@ -18,6 +18,7 @@ import { askHosts } from './client.js';
 import { distribute } from './files.js';
 import { checkKnown, isKnown } from './known.js';
 import { askThisHost } from './local.js';
+import { pcsdNodeFiles } from './node-files.js';
 import { pcsdSbd } from './sbd.js';
 
 export type Fields = Readonly<Record<string, string>>;
@@ -153,10 +154,7 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
     start: async (node) => void (await request(node, 'cluster_start')),
     stop: async (node, component) => void (await request(node, 'cluster_stop', { component, force: '1' })),
     controlDevice: async (node, verb) => reports.info(`${node}: ${await request(node, `qdevice_client_${verb}`)}`),
-    async destroy(node) {
-      await request(node, 'cluster_destroy');
-      reports.info(`${node}: Successfully destroyed cluster`);
-    },
+    ...pcsdNodeFiles(context, request, optional),
     // The pcsd of pcs, and ours up to release 0.4.0, have no lock.
     swapLock: async (node, from, to) =>
       JSON.parse((await optional(node, 'cluster_lock', { from, to })) ?? 'null') ?? to,

@@ -1,6 +1,5 @@
 /** Steps of the host engine that report each node's result in the words of pcs. */
 
-import type { KnownHost } from '../../../daemon/clients/pcsd/known-hosts.js';
 import type { Step } from '../../hosts/driver.js';
 import { isUnreachable, onEach } from '../../hosts/fanout.js';
 import type { Fanout } from '../../hosts/steps/stack.js';
@@ -39,7 +38,6 @@ const TITLES = {
   cluster_destroy: 'Deleting the cluster configuration on',
   cluster_disable: 'Disabling the cluster services on',
   cluster_enable: 'Enabling the cluster services on',
-  known_hosts_change: 'Sending the known hosts to',
   qdevice_net_client_destroy: "Removing the quorum device's certificates from",
   sbd_disable: 'Disabling sbd on',
   sbd_enable: 'Enabling sbd on',
@@ -59,12 +57,3 @@ export const requestStep = (
   isIrreversible: true,
   run: () => reporting(pcs, wording)(nodes, (node) => request(node, action, form?.(node))),
 });
-
-export function knownHostsStep(
-  engine: PcsdEngine,
-  nodes: readonly string[],
-  added: Readonly<Record<string, KnownHost>>,
-): Step {
-  const change = { known_hosts_add: added, known_hosts_remove: {} };
-  return requestStep(engine, nodes, 'known_hosts_change', { form: () => ({ data_json: JSON.stringify(change) }) });
-}

@@ -6,15 +6,16 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';
 import { addDevice, type DeviceOptions, removeDevice, removeHeuristics, updateDevice } from '../corosync/edit.js';
-import { deviceModel, deviceOf, membersOf } from '../corosync/facts.js';
+import { deviceModel, deviceOf, membersOf, optionOf } from '../corosync/facts.js';
 import { layout, readCorosync } from '../corosync/file.js';
 import { checkCharacters, checkGroup, checkText, DEVICE, deviceNet, HEURISTICS } from '../corosync/options.js';
 import { knownNodes, readyNodes, saveCorosync } from '../corosync/save.js';
 import { changeHosts, pcsdEngine } from '../hosts/engine.js';
+import { checkKnown } from '../hosts/known.js';
 import { requestStep } from '../hosts/steps.js';
 import { emptyValue, wrongValue } from '../output/messages.js';
 import { runTool } from '../system/tool.js';
-import { setUpCertificates } from './certificates.js';
+import { exchangeStep } from './certificates.js';
 
 const KEYWORDS = ['model', 'heuristics'];
 
@@ -63,10 +64,13 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   warnOfIdleHeuristics(context, root);
   if (context.has('corosync_conf')) return saveCorosync(context, root);
   const nodes = await readyNodes(context, root, stopped);
-  const preparation = [{ name: 'qdevice', run: () => setUpCertificates(context, root, nodes) }];
-  await changeHosts(context, 'qdevice', { nodes }, (engine) =>
-    deviceSteps(engine, { nodes, configuration: layout(root), preparation, isIdle: true }),
-  );
+  const servers = model === 'net' ? [options.model.get('host') ?? ''] : [];
+  checkKnown(context, servers);
+  const cluster = optionOf(root, 'totem', 'cluster_name') ?? '';
+  await changeHosts(context, 'qdevice', { nodes }, async (engine) => {
+    const preparation = await Promise.all(servers.map((server) => exchangeStep(engine, nodes, server, cluster)));
+    return deviceSteps(engine, { nodes, configuration: layout(root), preparation, isIdle: true });
+  });
 }
 
 /** Whether this very device is configured, but an interrupted command has not made it vote. */

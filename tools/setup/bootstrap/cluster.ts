@@ -1,5 +1,4 @@
 import { CibError } from '../../../cib/result/error.js';
-import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { logFolders } from '../../../daemon/corosync/document.js';
@@ -11,9 +10,7 @@ import { rejectionOf } from '../../hosts/corosync/validate.js';
 import type { Step } from '../../hosts/driver.js';
 import { lossByStopping, refuseLossInRollback, viewOf } from '../../hosts/quorum.js';
 import { must, type Setup } from '../../hosts/setup.js';
-import { emptyCommand } from '../../hosts/ssh-hosts.js';
 import { startStep } from '../../hosts/steps/stack.js';
-import { COROSYNC_KEY, REMOTE_KEY } from './keys.js';
 import { isClusterActive } from './prerequisites.js';
 
 /** Starting the cluster on a node, and waiting for it. */
@@ -89,16 +86,3 @@ export async function checkRunning({ services }: Setup, host: string | undefined
   if ((await isActive(services, host, 'corosync')) === should) return;
   throw new CibError(should ? 'ENOTCONN' : 'EBUSY', problem);
 }
-
-/** Forget the configuration that an earlier cluster has left. */
-export const forgetCib = (setup: Setup): Promise<string> => must(setup, undefined, emptyCommand(CIB_DIRECTORY));
-
-/** Files of the cluster that a new node needs, and who may read them. */
-export const SHARED_FILES: readonly [path: string, mode: number, needed: boolean][] = [
-  [COROSYNC_KEY, 0o400, true],
-  [REMOTE_KEY, 0o640, false],
-  ['/etc/booth/booth.conf', 0o644, false],
-  ['/etc/booth/authkey', 0o600, false],
-  ['/etc/crm/crm.conf', 0o644, false],
-  ['/etc/crm/profiles.yml', 0o644, false],
-];

@@ -1,6 +1,8 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
+import { NODE_PATHS } from '../../../daemon/clients/node/access.js';
+import { eraseCib, keepCopy } from '../../../daemon/clients/node/wipe.js';
 import { setAt, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
 import { OP_DEFAULTS, RSC_DEFAULTS } from '../../configuration/kinds.js';
 import { clusterOptions, defaultsOf, primitive } from '../../configuration/make.js';
@@ -14,8 +16,9 @@ import { namesInConfiguration } from '../../hosts/members.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress, shellLine } from '../../hosts/runner.js';
 import { must, type Setup } from '../../hosts/setup.js';
-import { checkRunning, firstStartSteps, forgetCib, requireCib } from './cluster.js';
-import { makeCorosyncKey, makeRemoteKey } from './keys.js';
+import { accessTo } from '../../hosts/ssh-access.js';
+import { nameCopy } from '../../hosts/steps/join.js';
+import { checkRunning, firstStartSteps, requireCib } from './cluster.js';
 import { arrangeLogins, findKey, loginUser, ownUser } from './logins.js';
 import { checkFreeAddress, linkAddresses, multicastGroups } from './network.js';
 import { checkPrerequisites, hasSampleCluster, isClusterActive, removeSampleCluster } from './prerequisites.js';
@@ -97,6 +100,7 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
     const text = stage === undefined || stage === 'corosync' ? await corosyncText(setup, request) : '';
     const all = [
       ...accessSteps(setup, members, joining),
+      copyStep(setup, stage === 'cluster' ? stage : 'corosync'),
       ...fileSteps(setup, request, text),
       ...clusterSteps(setup, request),
     ];
@@ -165,6 +169,17 @@ const accessSteps = (setup: Setup, members: readonly string[], joining: readonly
   { name: 'csync2', run: async () => setup.note('Files are copied to the other nodes over ssh: csync2 is not needed') },
 ];
 
+const copyStep = (setup: Setup, name: InitStage): Step => ({
+  name,
+  isDone: () => isClusterActive(setup),
+  run: async () => nameCopy(setup, setup.context.host, await keepCopy(accessTo(setup), setup.context.now().getTime())),
+});
+
+async function makeKey({ context, hosts, runner, confirm }: Setup, path: string, bytes: number): Promise<void> {
+  if ((await runner.read(undefined, path)) && !(await confirm(`${path} already exists - overwrite?`))) return;
+  await hosts.installFiles([context.host], [{ path, content: randomBytes(bytes) }]);
+}
+
 /** A resumed run must not replace the files of a running node. @param text of corosync.conf */
 function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: string): Step[] {
   const steps: Step[] = [
@@ -173,11 +188,11 @@ function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: 
       title: `Configuring corosync (${transport})`,
       async run() {
         await removeSampleCluster(setup);
-        await makeCorosyncKey(setup);
+        await makeKey(setup, NODE_PATHS.corosyncKey, 256);
         await setup.runner.write(undefined, configurationFile(setup.context.env), text);
       },
     },
-    { name: 'remote_auth', run: () => makeRemoteKey(setup) },
+    { name: 'remote_auth', run: () => makeKey(setup, NODE_PATHS.pacemakerKey, 4096) },
     sbd
       ? {
           name: 'sbd',
@@ -185,7 +200,7 @@ function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: 
           run: () => setUpSbd(setup, sbd, device !== undefined || isDeviceConfigured(setup)),
         }
       : { name: 'sbd', run: () => disableSbd(setup) },
-    { name: 'cluster', run: () => forgetCib(setup) },
+    { name: 'cluster', run: () => eraseCib(accessTo(setup)) },
   ];
   return steps.map((step) => ({ ...step, isDone: () => isClusterActive(setup) }));
 }

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
+import { readSharedFiles } from '../../../daemon/clients/node/shared-files.js';
 import { parseDocument, type Section, valueIn, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
-import { hasDevice, unitsToStart } from '../../../daemon/corosync/stack.js';
+import { hasDevice } from '../../../daemon/corosync/stack.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { nodeSections } from '../../hosts/corosync/edit.js';
@@ -15,15 +16,14 @@ import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress } from '../../hosts/runner.js';
 import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
 import { mustRunTool, type Setup } from '../../hosts/setup.js';
-import { checkVotes, configurationStep } from '../../hosts/steps/configuration.js';
+import { accessTo } from '../../hosts/ssh-access.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
-import { firstStartSteps, forgetCib, requireCib, SHARED_FILES } from './cluster.js';
-import { REMOTE_KEY } from './keys.js';
+import { joinSteps } from '../../hosts/steps/join.js';
+import { firstStartSteps, requireCib } from './cluster.js';
 import { arrangeLogins, arrangeLoginTo, loginsOn, loginUser, sshDirectory, useAddress } from './logins.js';
 import { linkAddresses } from './network.js';
 import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prerequisites.js';
 import { checkDeviceClient } from './qdevice.js';
-import { fetchCertificates } from './qnetd.js';
 import { finishStep, isUnfinished, snapshotStep } from './rollback.js';
 
 export interface JoinOptions {
@@ -49,7 +49,9 @@ export async function join(setup: Setup, options: JoinOptions, stage: JoinStage 
     { name: 'ssh_merge', run: () => trustMembers(setup, seed, trusted) },
     { name: 'firewalld', title: 'Opening the firewall, if there is one', run: () => openFirewall(setup, undefined) },
   ];
-  const files: Step = { name: 'csync2', title: `Fetching the keys from ${seed}`, run: () => fetchShared(setup, seed) };
+  const fetch = async () =>
+    setup.hosts.installFiles([setup.context.host], await readSharedFiles(accessTo(setup, seed)));
+  const files: Step = { name: 'csync2', title: `Fetching the keys from ${seed}`, run: fetch };
   const first = isJoining ? access : [...access, files].filter(({ name }) => name === stage);
   await runOperation(setup, { name: 'join', nodes: [], plan: () => first });
   if (!isJoining) return;
@@ -64,7 +66,7 @@ export async function join(setup: Setup, options: JoinOptions, stage: JoinStage 
         await trustMembers(setup, seed, trusted);
         await lock.take(otherMembers(setup, await configurationOn(setup, seed)));
       }
-      return joinSteps(setup, { ...options, seed });
+      return planJoin(setup, { ...options, seed });
     },
   });
 }
@@ -118,15 +120,6 @@ function seedStep({ services }: Setup, seed: string): Step {
   };
 }
 
-async function fetchShared({ runner }: Setup, seed: string): Promise<void> {
-  for (const [path, mode, needed] of SHARED_FILES) {
-    const content = await runner.read(seed, path);
-    if (content) await runner.write(undefined, path, content, mode);
-    else if (needed) throw new HostError('ENOENT', seed, `${path}: No such file`);
-    if (content && path === REMOTE_KEY) await runner.run(undefined, ['chown', 'hacluster:haclient', path]);
-  }
-}
-
 /** What the other node knows of hosts this one need not be asked about. */
 async function mergeKnownHosts(setup: Setup, seed: string): Promise<void> {
   const { runner } = setup;
@@ -136,8 +129,7 @@ async function mergeKnownHosts(setup: Setup, seed: string): Promise<void> {
   if (lines.size > 0) await runner.write(undefined, path, [...lines, ''].join('\n'), 0o600);
 }
 
-/** Everything that can fail locally comes before the others expect this node's vote. */
-async function joinSteps(setup: Setup, { seed, interfaces }: JoinOptions): Promise<Step[]> {
+async function planJoin(setup: Setup, { seed, interfaces }: JoinOptions): Promise<Step[]> {
   const { context, runner } = setup;
   const root = await configurationOn(setup, seed);
   const others = otherMembers(setup, root);
@@ -145,31 +137,23 @@ async function joinSteps(setup: Setup, { seed, interfaces }: JoinOptions): Promi
   const isRunning = await isClusterActive(setup);
   if (isRunning && !isListed) throw alreadyActive();
   if (!isListed) addNode(root, await ownAddresses(setup, root, interfaces), context.host);
-  const text = writeDocument(root);
   if (hasDevice(root)) await checkDeviceClient(setup, context.host, root);
-  await checkVotes(setup, others, text);
   // A device that is down for the others must not keep a node from joining.
   const awaitsDevice = hasDevice(root) && (await missingDeviceVote(setup, [seed])) === undefined;
-  const prepare: Step = {
-    name: 'csync2',
-    title: `Fetching the cluster configuration from ${seed}`,
-    isDone: async () => isRunning,
-    async run() {
-      await removeSampleCluster(setup);
-      // At a boot before the others know this node, Corosync would form a cluster of its own.
-      for (const unit of unitsToStart(root)) await setup.services.disable(undefined, unit);
-      await fetchShared(setup, seed);
-      if (hasDevice(root)) await fetchCertificates(setup, seed);
-      await forgetCib(setup);
-      await runner.write(undefined, configurationFile(context.env), text);
-    },
-    undo: async () => isListed || runner.run(seed, ['crm_node', '--force', '--remove', context.host]),
-  };
+  const steps = await joinSteps(setup, {
+    node: context.host,
+    members: others,
+    configuration: writeDocument(root),
+    source: accessTo(setup, seed),
+    sbd: await newNodeSbdSteps(setup, others, context.host),
+    progress: isRunning ? 'running' : 'none',
+    hasSnapshot: true,
+  });
+  const forget = async () => isListed || runner.run(seed, ['crm_node', '--force', '--remove', context.host]);
   return [
     snapshotStep(setup, 'join'),
-    prepare,
-    ...(await newNodeSbdSteps(setup, others, context.host)),
-    configurationStep(setup, others, text),
+    { name: 'wipe', run: () => removeSampleCluster(setup), undo: forget },
+    ...steps,
     ...firstStartSteps(setup, () => missingPeers(setup, seed)),
     ...(awaitsDevice ? [{ name: 'qdevice', verify: () => missingDeviceVote(setup, [context.host]) }] : []),
     ...(others.length === 1 ? [quorumPolicyStep(setup)] : []),

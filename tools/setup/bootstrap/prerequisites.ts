@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { parseDocument, valuesAt } from '../../../daemon/corosync/document.js';
+import { isSampleConfiguration } from '../../../daemon/clients/node/wipe.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { configurationFile } from '../../hosts/corosync/file.js';
 import { has, must, type Setup } from '../../hosts/setup.js';
@@ -28,14 +28,10 @@ export async function checkPrerequisites(setup: Setup): Promise<void> {
   if (shortage) setup.note(shortage);
 }
 
-/** Debian's Corosync package starts a one-node cluster on loopback. It is a sample unless Pacemaker runs on it. */
-export async function hasSampleCluster({ runner, services, context }: Setup): Promise<boolean> {
-  const file = configurationFile(context.env);
-  const text = (await runner.read(undefined, file))?.toString('utf8') ?? '';
-  if (!/^\s*cluster_name: debian$/m.test(text)) return false;
-  const addresses = valuesAt(parseDocument(text, file), 'nodelist.node.ring0_addr');
-  return addresses.join() === '127.0.0.1' && !(await isActive(services, undefined, 'pacemaker'));
-}
+/** Debian's Corosync package starts it. It is a real cluster if Pacemaker runs on it. */
+export const hasSampleCluster = async ({ hosts, services, context }: Setup): Promise<boolean> =>
+  isSampleConfiguration(await hosts.readConfiguration(context.host)) &&
+  !(await isActive(services, undefined, 'pacemaker'));
 
 export const isClusterActive = async (setup: Setup): Promise<boolean> =>
   (await isActive(setup.services, undefined, 'corosync')) && !(await hasSampleCluster(setup));

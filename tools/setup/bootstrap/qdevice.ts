@@ -20,12 +20,14 @@ import { everywhere } from '../../hosts/fanout.js';
 import { namesIn, namesInConfiguration } from '../../hosts/members.js';
 import { parseAddress } from '../../hosts/runner.js';
 import { has, must, mustRunTool, type Setup } from '../../hosts/setup.js';
+import { accessTo } from '../../hosts/ssh-access.js';
 import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
+import { certificateStep } from '../../hosts/steps/certificates.js';
 import { type DeviceChange, deviceSteps, hasDeviceAnywhere } from '../../hosts/steps/device.js';
 import { requireCib } from './cluster.js';
 import { arrangeLoginTo, useAddress } from './logins.js';
 import { localAddresses } from './network.js';
-import { certificateStep, planServer, uniqueNameStep } from './qnetd.js';
+import { planServer, uniqueNameStep } from './qnetd.js';
 import { checkSbdForQdevice } from './sbd.js';
 
 /** Adds and removes the quorum device. */
@@ -119,7 +121,8 @@ export async function addDeviceSteps(setup: Setup, request: DeviceRequest, befor
   const { port, step: server } = await planServer(setup, host, request.port);
   setDevice(root, { ...request, host, port });
   await everywhere(nodes, (node) => checkDeviceClient(setup, node, root));
-  const certificates = request.tls === 'off' ? [] : [certificateStep(setup, host, cluster, nodes)];
+  const certificates =
+    request.tls === 'off' ? [] : [certificateStep(setup.hosts, accessTo(setup), nodes, host, cluster)];
   const preparation = [uniqueNameStep(setup, host, cluster, 0), ...certificates];
   // Another cluster of this name may connect at the same time.
   const checks = [uniqueNameStep(setup, host, cluster, nodes.length)];

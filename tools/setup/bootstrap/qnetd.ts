@@ -1,35 +1,20 @@
-/** The quorum device's server, and the certificates that it signs. */
+/** The quorum device's server. */
 
+import { handleCertificate } from '../../../daemon/clients/node/certificates.js';
 import { readSettings, settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
-import { packDirectory, replaceDirectory } from '../../hosts/copy.js';
 import type { Step } from '../../hosts/driver.js';
-import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
-import { has, must, type Setup } from '../../hosts/setup.js';
-import { DEVICE_CERTIFICATES } from '../../hosts/ssh-hosts.js';
+import { has, type Setup } from '../../hosts/setup.js';
+import { accessTo } from '../../hosts/ssh-access.js';
 
 const QNETD = 'corosync-qnetd';
-const DATABASE = '/etc/corosync/qnetd/nssdb';
-const AUTHORITY = `${DATABASE}/qnetd-cacert.crt`;
 const SETTINGS_FILES = ['/etc/sysconfig/corosync-qnetd', '/etc/default/corosync-qnetd'];
 const OPTIONS = 'COROSYNC_QNETD_OPTIONS';
 const PORT_OPTION = /(?:^|\s)-p\s*(\d+)/;
 const DEFAULT_PORT = '5403';
 const DISCONNECT_TIMEOUT_MS = 3000;
-
-/** Several clusters may use the server's database at once. */
-const LOCKED = ['flock', '/run/corosync-qnetd-setup.lock', 'sh', '-ec'];
-const INITIALIZE = `[ -e ${AUTHORITY} ] || corosync-qnetd-certutil -i`;
-/** Reads a request and prints the certificate, both in base64. */
-const SIGN = `file=$(mktemp); trap 'rm -f "$file"' EXIT; base64 -d >"$file"
-corosync-qnetd-certutil -s -c "$file" -n "$1" >&2; base64 "${DATABASE}/cluster-$1.crt"`;
-/** Starts a node's database from the authority's certificate, and prints a request. */
-const REQUEST = `rm -rf "$1"; mkdir -p -m 770 "$1"; cat >"$1/qnetd-cacert.crt"
-corosync-qdevice-net-certutil -i -c "$1/qnetd-cacert.crt" >&2
-corosync-qdevice-net-certutil -r -n "$2" >&2; base64 "$1/qdevice-net-node.crq"`;
-const IMPORT = 'base64 -d >"$1/cluster.crt"; corosync-qdevice-net-certutil -M -c "$1/cluster.crt"';
 
 /**
  * Checks the server, and plans its start.
@@ -59,7 +44,7 @@ export async function planServer(
       `${QNETD} listens on port ${configured}, not ${port}: use --qnetd-port ${configured}`,
     );
   const run = async (): Promise<void> => {
-    await must(setup, host, [...LOCKED, INITIALIZE]);
+    await handleCertificate(accessTo(setup, host), 'serve');
     if (!isRunning && port !== configured) {
       const value = `${options.replace(PORT_OPTION, '')} -p ${port}`.trim();
       await runner.write(host, settings.path, withSettings(settings.text, { [OPTIONS]: value }));
@@ -82,47 +67,3 @@ export const uniqueNameStep = ({ runner }: Setup, host: string, cluster: string,
     return `This cluster's name "${cluster}" already exists on qnetd server ${host}: choose another with 'init -n' or 'cluster rename'`;
   },
 });
-
-async function certificatesOn({ runner }: Setup, node: string): Promise<string | undefined> {
-  const { status } = await runner.run(node, ['test', '-d', DEVICE_CERTIFICATES]);
-  return status === 0 ? packDirectory(runner, node, DEVICE_CERTIFICATES) : undefined;
-}
-
-/** All nodes share one certificate, so any member can supply it. */
-export async function fetchCertificates(setup: Setup, seed: string): Promise<void> {
-  const archive = await certificatesOn(setup, seed);
-  if (archive !== undefined) await replaceDirectory(setup.runner, undefined, DEVICE_CERTIFICATES, archive);
-}
-
-export function certificateStep(setup: Setup, host: string, cluster: string, nodes: readonly string[]): Step {
-  const { runner } = setup;
-  const before = new Map<string, string | undefined>();
-  return {
-    name: 'qdevice',
-    title: `Exchanging certificates with ${host}`,
-    async run() {
-      await everywhere(nodes, async (node) => before.set(node, await certificatesOn(setup, node)));
-      const authority = await must(setup, host, ['cat', AUTHORITY]);
-      const request = await must(
-        setup,
-        undefined,
-        ['sh', '-ec', REQUEST, 'request-certificate', DEVICE_CERTIFICATES, cluster],
-        authority,
-      );
-      const signed = await must(setup, host, [...LOCKED, SIGN, 'sign-certificate', cluster], request);
-      await must(setup, undefined, ['sh', '-ec', IMPORT, 'import-certificate', DEVICE_CERTIFICATES], signed);
-      const archive = await packDirectory(runner, undefined, DEVICE_CERTIFICATES);
-      await everywhere(nodes, (node) => replaceDirectory(runner, node, DEVICE_CERTIFICATES, archive));
-    },
-    undo: () =>
-      everywhere([...before.keys()], (node) => {
-        const archive = before.get(node);
-        return archive === undefined
-          ? deleteCertificates(setup, node)
-          : replaceDirectory(runner, node, DEVICE_CERTIFICATES, archive);
-      }),
-  };
-}
-
-const deleteCertificates = (setup: Setup, node: string): Promise<string> =>
-  must(setup, node, ['rm', '-rf', DEVICE_CERTIFICATES]);

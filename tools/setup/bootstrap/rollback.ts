@@ -1,14 +1,15 @@
 /** The snapshot of a host before it becomes a node. While it exists, the `init` or `join` is unfinished. */
 
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
+import { NODE_PATHS } from '../../../daemon/clients/node/access.js';
+import { SHARED_PATHS } from '../../../daemon/clients/node/shared-files.js';
 import { SBD_FILES } from '../../../daemon/clients/sbd/sysconfig.js';
 import { UNITS, type Unit } from '../../../daemon/corosync/stack.js';
 import type { ServiceState } from '../../../daemon/host/processes/services.js';
 import { configurationFile } from '../../hosts/corosync/file.js';
 import type { Step } from '../../hosts/driver.js';
 import { must, type Setup } from '../../hosts/setup.js';
-import { DEVICE_CERTIFICATES, SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
-import { SHARED_FILES } from './cluster.js';
+import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import { isClusterActive } from './prerequisites.js';
 
 type Bootstrap = 'init' | 'join';
@@ -28,12 +29,7 @@ export const isUnfinished = async ({ runner }: Setup, operation: Bootstrap, host
 export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
   const { services, context } = setup;
   const archive = archiveOf(operation);
-  const files = [
-    configurationFile(context.env),
-    DEVICE_CERTIFICATES,
-    ...SBD_FILES,
-    ...SHARED_FILES.map(([path]) => path),
-  ];
+  const files = [configurationFile(context.env), NODE_PATHS.qdevice, ...SBD_FILES, ...SHARED_PATHS];
   const before = new Map<Unit, ServiceState>();
   return {
     name: 'snapshot',

@@ -7,7 +7,7 @@ import { carryOut, type Route } from '../../../../daemon/pcsd/routes/route.js';
 import { ROUTES } from '../../../../daemon/pcsd/routes/table.js';
 import type { Ran } from '../../../harness/invoke.js';
 import { pcs } from '../../../harness/pcs.js';
-import { contentOf, type FakeNode } from '../../../tools/hosts/fake.js';
+import { contentOf, type FakeNode, filesIn } from '../../../tools/hosts/fake.js';
 import { NAMES, Site } from '../../../tools/hosts/site.js';
 
 const KNOWN_HOSTS = JSON.stringify({
@@ -17,15 +17,6 @@ const KNOWN_HOSTS = JSON.stringify({
 });
 
 const AUTHORITY = `${PATHS.qnetd}/qnetd-cacert.crt`;
-
-/** The certificate tools of qnetd and qdevice. `-m` imports the cluster's certificate, and `-i` empties the database. */
-function certutil({ files }: FakeNode, [option]: readonly string[]) {
-  const imported = `${PATHS.qdevice}/imported`;
-  const path = option === '-m' ? imported : '/tmp/certificate';
-  if (option === '-i') files.delete(imported);
-  files.set(path, Buffer.from('certificate'));
-  return { status: 0, output: `Certificate stored in ${path}\n`, answer: '' };
-}
 
 export class PcsdSite extends Site {
   /** Called after each request that changed a node. pcsd completes a request even if its caller dies. */
@@ -46,8 +37,6 @@ export class PcsdSite extends Site {
       METRONOME_NODE: 'host',
       CIB_file: this.shell.session.env['CIB_file'],
       PCS_SETTINGS_corosync_conf_file: conf,
-      PCS_SETTINGS_corosync_authkey_file: file('authkey', 'key'),
-      PCS_SETTINGS_pacemaker_authkey_file: '/nonexistent',
       PCS_SETTINGS_pcsd_known_hosts_location: file('known-hosts', KNOWN_HOSTS),
       'PCS_SETTINGS_corosync-cmapctl_exec': file('cmapctl', `#!/bin/sh\necho '${cmap}'\n`),
       // The daemons know a node until the last step of its removal.
@@ -81,9 +70,8 @@ export class PcsdSite extends Site {
   private hostOf(node: FakeNode): PcsdHost {
     const { conf, runner } = this.shell;
     const at = (path: string): string => (path === PATHS.corosync ? conf : path);
-    const run: PcsdHost['run'] = async (program, args) => {
-      if (program.endsWith('-certutil')) return certutil(node, args);
-      const { status, stdout, stderr } = await runner.run(node.name, [program, ...args]);
+    const run: PcsdHost['run'] = async (program, args, options) => {
+      const { status, stdout, stderr } = await runner.run(node.name, [program, ...args], options?.input);
       return { status, output: stdout + stderr, answer: stdout };
     };
     return {
@@ -95,9 +83,10 @@ export class PcsdSite extends Site {
       },
       remove(path) {
         node.files.delete(at(path));
+        for (const file of filesIn(node, path)) node.files.delete(`${path}/${file}`);
         if (node.name === 'host' && at(path) === conf) rmSync(conf, { force: true });
       },
-      list: () => [],
+      list: (directory) => filesIn(node, directory),
       kind: (path) => (path === '/etc/sysconfig' ? 'other' : path.startsWith('/dev/') ? 'device' : undefined),
       async state(service) {
         const { active = false, enabled = false } = node.services.get(service) ?? {};

@@ -254,10 +254,12 @@ t.test('join gives up where it has to', async (t) => {
   t.match((await quiet.step('cluster join -y -c beta')).said, /step 'seed': Cluster is inactive on beta/);
   const keyless = nodes(t.testdir(), { conf: '', program: willing });
   for (const name of ['beta', 'gamma']) seeded(keyless.node(name), keyless.conf);
-  keyless.node('beta').files.delete('/etc/corosync/authkey');
+  const { files } = keyless.node('beta');
+  files.delete('/etc/corosync/authkey');
+  files.set(keyless.conf, Buffer.from(`${files.get(keyless.conf)}totem {\ncrypto_hash: sha256\n}\n`));
   t.match(
     (await keyless.step('cluster join -y -c beta')).said,
-    /step 'csync2': beta: \/etc\/corosync\/authkey: No such/,
+    /Cannot copy \/etc\/corosync\/authkey to host: No such/,
   );
   const busy = nodes(t.testdir(), {
     conf: '',

@@ -1,0 +1,37 @@
+/** A node's files, for the code that crm runs over SSH and pcsd runs on its own host. */
+import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
+import type { Unit } from '../../corosync/stack.js';
+import { KNOWN_HOSTS_PATH } from '../pcsd/known-hosts-file.js';
+
+export const NODE_PATHS = {
+  corosync: '/etc/corosync/corosync.conf',
+  corosyncKey: '/etc/corosync/authkey',
+  pacemakerKey: '/etc/pacemaker/authkey',
+  state: CIB_DIRECTORY,
+  secrets: '/var/lib/pacemaker/lrm/secrets',
+  booth: '/etc/booth',
+  knownHosts: KNOWN_HOSTS_PATH,
+  settings: '/var/lib/pcsd/pcs_settings.conf',
+  recovery: '/var/lib/pcsd/disaster-recovery',
+  /** The certificates of a qnetd server, and those of its client. */
+  qnetd: '/etc/corosync/qnetd/nssdb',
+  qdevice: '/etc/corosync/qdevice/net/nssdb',
+  /** The records of unfinished operations. */
+  records: '/var/lib/cluster-setup',
+  backups: '/var/lib/cluster-backups',
+} as const;
+
+/** Each method throws CibError if it fails. A missing file or directory is no failure. */
+export interface NodeAccess {
+  read(path: string): Promise<Buffer | undefined>;
+  write(path: string, content: string | Uint8Array, mode: number, owner?: string): Promise<void>;
+  list(directory: string): Promise<readonly string[]>;
+  remove(paths: readonly string[]): Promise<unknown>;
+  /** Runs a script with `sh -e`. @param args its name and arguments @returns its standard output */
+  script(text: string, args: readonly string[], input?: string): Promise<string>;
+  disable(unit: Unit): Promise<unknown>;
+}
+
+/** A lab's node has its files below its own directory. */
+export const makePrivateDirectory = (node: NodeAccess, path: string): Promise<unknown> =>
+  node.script('mkdir -p -m 700 "$METRONOME_DIR$1"', ['private-directory', path]);

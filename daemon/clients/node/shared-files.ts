@@ -1,0 +1,57 @@
+/** The files that a new node gets from a member, apart from corosync.conf. */
+import { dirname, normalize } from 'node:path';
+import { changedHosts, knownHostsText, parseKnownHosts } from '../pcsd/known-hosts.js';
+import { makePrivateDirectory, type NodeAccess, NODE_PATHS as PATHS } from './access.js';
+
+export interface SharedFile {
+  readonly path: string;
+  readonly content: Buffer;
+  /** For the files of a directory, which keep their modes. */
+  readonly mode?: number | undefined;
+}
+
+const MODES: ReadonlyMap<string, number> = new Map([
+  [PATHS.corosyncKey, 0o400],
+  [PATHS.pacemakerKey, 0o640],
+  [PATHS.knownHosts, 0o600],
+  [PATHS.settings, 0o644],
+  [PATHS.recovery, 0o644],
+  ['/etc/crm/crm.conf', 0o644],
+  ['/etc/crm/profiles.yml', 0o644],
+]);
+const DIRECTORIES: readonly string[] = [PATHS.secrets, PATHS.booth];
+const LIST_FILES = `[ ! -d "$1" ] || find -L "$1" -type f ! -name '*.conf.example' -printf '%m %P\\0'`;
+
+export const SHARED_PATHS: readonly string[] = [...MODES.keys(), ...DIRECTORIES];
+
+export const isSharedPath = (path: string): boolean =>
+  MODES.has(path) ||
+  (path === normalize(path) && !path.includes('\0') && DIRECTORIES.some((each) => path.startsWith(`${each}/`)));
+
+/** @param placeOf where the member has one of `SHARED_PATHS` */
+export async function readSharedFiles(member: NodeAccess, placeOf = (path: string) => path): Promise<SharedFile[]> {
+  const files: SharedFile[] = [];
+  const add = async (root: string, name = '', mode?: number): Promise<void> => {
+    const content = await member.read(placeOf(root) + name);
+    if (content) files.push({ path: root + name, content, mode });
+  };
+  for (const path of MODES.keys()) await add(path);
+  for (const root of DIRECTORIES) {
+    const listing = await member.script(LIST_FILES, ['list-files', placeOf(root)]);
+    for (const [, mode, name] of listing.matchAll(/(\d+) ([^\0]+)\0/g))
+      await add(root, `/${name}`, Number(`0o${mode}`));
+  }
+  return files;
+}
+
+/** The node keeps the pcsd tokens that only it has. */
+export async function installSharedFiles(node: NodeAccess, files: readonly SharedFile[]): Promise<void> {
+  for (const { path, content, mode = 0o600 } of files) {
+    if (path.startsWith(PATHS.secrets))
+      for (const directory of [PATHS.secrets, dirname(path)]) await makePrivateDirectory(node, directory);
+    const own = path === PATHS.knownHosts && parseKnownHosts((await node.read(path))?.toString('utf8'));
+    const merged = own && knownHostsText(changedHosts(own, parseKnownHosts(String(content)).known_hosts, []));
+    const owner = path === PATHS.pacemakerKey ? 'hacluster' : undefined;
+    await node.write(path, merged || content, MODES.get(path) ?? mode & 0o777, owner);
+  }
+}
