@@ -51,6 +51,7 @@ export function createNode(cluster: Cluster, id: string, name: string, kind: Nod
     failures: undefined,
     running: [],
     assigned: [],
+    omittedLoad: 0,
     priority: 0,
   };
   if (kind !== 'cluster') cluster.haveRemoteNodes = true;

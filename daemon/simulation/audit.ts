@@ -12,13 +12,17 @@ import type { Element } from '../../cib/xml/element.js';
 import { constraintOf } from '../scheduler/explain/edit.js';
 import { orderingCycles } from '../scheduler/orderings/cycles.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';
-import { blockageOf, type Effects, effectsOf } from './prediction/effects.js';
+import { blockageOf, doubleRunCause, type Effects, effectsOf } from './prediction/effects.js';
+import { failPermanently, failureByParts } from './prediction/parts.js';
 import { type Outcome, predict } from './prediction/predict.js';
+import { isolate } from './prediction/split.js';
+import type { DoubleRun } from './prediction/strays.js';
 
 /** What one failure would lead to. */
 export interface Consequence extends Effects {
   readonly failure:
     | { readonly kind: 'node'; readonly node: string }
+    | { readonly kind: 'isolation'; readonly node: string }
     | { readonly kind: 'resource'; readonly resource: string; readonly node: string };
   /** Those of `down` that location constraints allow on one node only. */
   readonly pinned: readonly string[];
@@ -27,6 +31,11 @@ export interface Consequence extends Effects {
   /** Nodes that would have to be fenced, and cannot be. */
   readonly unfenced: readonly string[];
   readonly losesQuorum: boolean;
+  /** Fencing or self-fencing would leave no cluster node. */
+  readonly losesAllNodes: boolean;
+  readonly twice: readonly (DoubleRun & { readonly cause: string })[];
+  /** Set if this is the worst of several possible results. */
+  readonly condition?: string;
   /** Why the recovery would not complete, if so. */
   readonly stalled?: string;
   /** Of the resources that are recovered after a node fails. */
@@ -39,7 +48,11 @@ export interface Consequence extends Effects {
 export interface AuditOptions {
   /** Fail all nodes, none, or the named ones. */
   readonly nodes: boolean | readonly string[];
+  /** Also isolate those nodes. */
+  readonly isolation?: boolean;
   readonly resources: boolean;
+  /** Simulate the whole cluster for each resource, as a reference for tests. */
+  readonly isPlain?: boolean;
   /** Without it no downtime is predicted. */
   readonly timing?: Timing;
 }
@@ -51,10 +64,28 @@ export const onlineNodes = ({ nodes }: Cluster): Node[] =>
       online && !unclean && (!remote || (remote.activeNodes.length > 0 && !bundleOf(remote))),
   );
 
-/** Fails each node, and each active primitive permanently on its node, one at a time. */
-export function* audit(start: Outcome, { nodes, resources, timing }: AuditOptions): IterableIterator<Consequence> {
-  for (const node of onlineNodes(start.cluster())) {
-    if (!(typeof nodes === 'boolean' ? nodes : nodes.includes(node.name))) continue;
+function subjectsOf(
+  { cluster, members }: Outcome,
+  { nodes, isolation, resources }: AuditOptions,
+): { failing: Node[]; isolated: Node[]; primitives: Primitive[] } {
+  const failing = onlineNodes(cluster()).filter(({ name }) =>
+    typeof nodes === 'boolean' ? nodes : nodes.includes(name),
+  );
+  const isolated = failing.filter(
+    ({ kind }) => isolation && (kind === 'remote' || (kind === 'cluster' && members.length > 1)),
+  );
+  return { failing, isolated, primitives: resources ? activePrimitives(cluster()) : [] };
+}
+
+/** How many consequences `audit` will yield. */
+export const auditSize = (start: Outcome, options: AuditOptions): number =>
+  Object.values(subjectsOf(start, options)).flat().length;
+
+/** Fails and isolates each node, and fails each active instance permanently on its node, one at a time. */
+export function* audit(start: Outcome, options: AuditOptions): IterableIterator<Consequence> {
+  const { timing, isPlain } = options;
+  const { failing, isolated, primitives } = subjectsOf(start, options);
+  for (const node of failing) {
     const outcome = predict(start, [{ kind: 'node-fails', node }]);
     // The time to detect the loss of another kind of node is not that of the membership layer.
     const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
@@ -63,24 +94,36 @@ export function* audit(start: Outcome, { nodes, resources, timing }: AuditOption
       downtime: own ? predictDowntime(outcome, own) : [],
     };
   }
-  if (!resources) return;
-  for (const primitive of activePrimitives(start.cluster())) {
+  for (const { name } of isolated) yield isolationOf(start, name);
+  if (primitives.length === 0) return;
+  const fail = isPlain ? (primitive: Primitive) => failPermanently(start, primitive) : failureByParts(start);
+  for (const primitive of primitives) {
     const failure = { kind: 'resource', resource: primitive.id, node: primitive.activeNodes[0]?.name ?? '' } as const;
-    const consequence = consequenceOf(failure, predict(start, [{ kind: 'crash', primitive, isPermanent: true }]));
+    const consequence = consequenceOf(failure, fail(primitive));
     const bounds = toleratingMonitors(primitive).map(({ detectionMs }) => detectionMs / 1000);
     yield bounds.length > 0 ? { ...consequence, detection: Math.max(...bounds) } : consequence;
   }
 }
 
-/** Each primitive that is active, once: of a clone, a promoted instance if there is one. A connection fails with its node. */
-function activePrimitives(cluster: Cluster): Iterable<Primitive> {
-  const chosen = new Map<Element, Primitive>();
-  for (const each of primitivesOf(cluster)) {
-    if (each.removed || each.failed || each.isRemoteConnection || !each.activeNodes[0]?.online) continue;
-    const known = chosen.get(each.xml);
-    if (!known || known.role < each.role) chosen.set(each.xml, each);
-  }
-  return chosen.values();
+/** A connection fails with its node. */
+const activePrimitives = (cluster: Cluster): Primitive[] =>
+  primitivesOf(cluster).filter(
+    (each) => !each.removed && !each.failed && !each.isRemoteConnection && each.activeNodes[0]?.online,
+  );
+
+/** The worst result of the race between the sides. */
+function isolationOf(start: Outcome, node: string): Consequence {
+  const harm = (each: Consequence): number =>
+    Number(each.losesAllNodes) +
+    Number(isHarmful(each)) +
+    each.twice.length +
+    outagesIn(each).length -
+    each.pinned.length / 2;
+  const results = isolate(start, [node]).map(({ whole, conditions }) => ({
+    ...consequenceOf({ kind: 'isolation', node }, whole),
+    ...(conditions.length > 0 && { condition: conditions.join(' and ') }),
+  }));
+  return results.reduce((worst, each) => (harm(each) > harm(worst) ? each : worst));
 }
 
 function consequenceOf(failure: Consequence['failure'], outcome: Outcome): Consequence {
@@ -88,7 +131,12 @@ function consequenceOf(failure: Consequence['failure'], outcome: Outcome): Conse
   const effects = effectsOf(outcome);
   const stalled = blockageOf(outcome);
   const pinned = effects.down.filter((service) =>
-    before.get(service)?.every(({ primitive, node }) => node === failure.node && isPinned(primitive)),
+    before
+      .get(service)
+      ?.every(
+        ({ primitive, node }) =>
+          (node === failure.node || (failure.kind === 'isolation' && fenced.includes(node))) && isPinned(primitive),
+      ),
   );
   return {
     failure,
@@ -97,6 +145,8 @@ function consequenceOf(failure: Consequence['failure'], outcome: Outcome): Conse
     fenced,
     unfenced,
     losesQuorum: !hasQuorum,
+    losesAllNodes: outcome.members.length === 0 && fenced.length > 0,
+    twice: outcome.twice.map((each) => ({ ...each, cause: doubleRunCause(outcome) })),
     ...(stalled !== undefined && { stalled }),
     downtime: [],
     assumptions,
@@ -124,14 +174,19 @@ function isDeliberate(cib: Element, { id }: Location): boolean {
   return !constraint.some((each) => each.name.endsWith('expression') && each.get('attribute') !== '#uname');
 }
 
+export const causesOutage = (consequence: Consequence): boolean =>
+  outagesIn(consequence).length > 0 || consequence.stalled !== undefined || consequence.losesAllNodes;
+
 export const isHarmful = (consequence: Consequence): boolean =>
-  outagesIn(consequence).length > 0 || consequence.stalled !== undefined;
+  causesOutage(consequence) || consequence.twice.length > 0;
 
 /** The only harm is to resources that are meant to run on that node alone. */
 export const harmsOnlyPinned = (consequence: Consequence): boolean =>
   consequence.pinned.length > 0 &&
   outagesIn(consequence).length === consequence.pinned.length &&
-  consequence.stalled === undefined;
+  consequence.stalled === undefined &&
+  consequence.twice.length === 0 &&
+  !consequence.losesAllNodes;
 
 /** Outages and faults that need no failure. */
 export function existingFaults(start: Outcome): string[] {

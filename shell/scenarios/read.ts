@@ -20,6 +20,22 @@ import { located } from '../grammar/fault.js';
 import { Reader } from '../grammar/reader.js';
 import { logicalLines, splitWords } from '../grammar/words.js';
 
+const EVENTS = [
+  'fail',
+  'return',
+  'shutdown',
+  'isolate',
+  'split',
+  'heal',
+  'quorum',
+  'standby',
+  'online',
+  'attribute',
+  'cleanup',
+  'ticket',
+  'time',
+] as const;
+const COMMANDS = ['move', 'ban', 'clear', 'stop', 'start', 'maintenance'] as const;
 const TASKS = ['start', 'stop', 'promote', 'demote'];
 
 /** @throws CibError with every error and its place */
@@ -62,14 +78,25 @@ function oneOf<const Word extends string>(reader: Reader, ...words: readonly Wor
 }
 
 function readStatement(reader: Reader, now: Date): Statement {
-  const verb = oneOf(reader, 'expect', 'fail', 'return', 'standby', 'online', 'attribute', 'cleanup', 'ticket', 'time');
+  const verb = oneOf(reader, 'expect', ...EVENTS, ...COMMANDS);
   switch (verb) {
     case 'expect':
       return { expectation: readExpectation(reader) };
     case 'fail':
       return { event: readFailure(reader) };
     case 'return':
+      if (phrase(reader, 'quorum device')) return { event: { kind: 'quorum-device', change: verb } };
       return { event: { kind: verb, node: readNode(reader) } };
+    case 'shutdown':
+    case 'isolate':
+      return { event: { kind: verb, node: readNode(reader) } };
+    case 'split':
+      return { event: readSplit(reader) };
+    case 'heal':
+      return { event: { kind: verb } };
+    case 'quorum':
+      oneOf(reader, 'device');
+      return { event: { kind: 'quorum-device', change: reader.done ? 'ffsplit' : oneOf(reader, 'ffsplit', 'lms') } };
     case 'standby':
     case 'online':
       return {
@@ -92,10 +119,43 @@ function readStatement(reader: Reader, now: Date): Statement {
       };
     case 'time':
       return { event: readTime(reader, now) };
+    default:
+      return { event: readCommand(reader, verb) };
   }
 }
 
+/** Reads all of these words or none, since a node or a resource may have the first one as its name. */
+function phrase(reader: Reader, text: string): boolean {
+  const words = text.split(' ');
+  const isThere = words.every((word, at) => reader.words[reader.at + at]?.text.toLowerCase() === word);
+  if (isThere) for (const word of words) reader.keyword(word);
+  return isThere;
+}
+
+function readSplit(reader: Reader): ScenarioEvent {
+  const sides = [readNode(reader)];
+  while (reader.keyword('from')) sides.push(readNode(reader));
+  return { kind: 'split', sides };
+}
+
+function readCommand(reader: Reader, kind: (typeof COMMANDS)[number]): ScenarioEvent {
+  if (kind === 'move' || kind === 'ban') {
+    const resource = readResource(reader);
+    if (reader.done) return { kind: 'ban', resource, node: undefined };
+    oneOf(reader, kind === 'move' ? 'to' : 'from');
+    return { kind, resource, node: readNode(reader) };
+  }
+  if (kind !== 'maintenance') return { kind, resource: readId(reader) };
+  const isOn = oneOf(reader, 'on', 'off') === 'on';
+  if (reader.done) return { kind: 'cluster-maintenance', isOn };
+  oneOf(reader, 'for');
+  if (reader.keyword('resource')) return { kind: 'resource-maintenance', resource: readId(reader), isOn };
+  return { kind: 'attribute', node: readNode(reader), name: kind, value: String(isOn) };
+}
+
 function readFailure(reader: Reader): ScenarioEvent {
+  if (phrase(reader, 'quorum device')) return { kind: 'quorum-device', change: 'fail' };
+  if (reader.left === 2 && reader.keyword('device')) return { kind: 'fail-device', resource: readId(reader) };
   const task = reader.keyword('resource', 'monitor', ...TASKS);
   if (task === undefined) return { kind: 'fail-node', node: readNode(reader) };
   if (task !== 'resource') oneOf(reader, 'of');
@@ -127,6 +187,17 @@ function readResource(reader: Reader): ResourceReference {
 }
 
 function readNode(reader: Reader): NodeReference {
+  const first = readOneNode(reader);
+  const items = [first];
+  while (reader.keyword('and')) items.push(readOneNode(reader));
+  return items.length > 1 ? { kind: 'list', items } : first;
+}
+
+function readOneNode(reader: Reader): NodeReference {
+  if (phrase(reader, 'nodes with')) {
+    const [, name = '', value = ''] = reader.need(/([^=]+)=(.+)/, 'Expected <name>=<value>');
+    return { kind: 'selection', name, value };
+  }
   const kind = reader.keyword('each', 'all', 'that', 'node');
   if (kind === 'each' || kind === 'all' || kind === 'that') {
     oneOf(reader, kind === 'all' ? 'nodes' : 'node');
@@ -150,17 +221,21 @@ function readExpectation(reader: Reader): ScenarioExpectation {
     oneOf(reader, 'after');
     return { kind: 'order', second, first: readOperation(reader) };
   }
+  if (phrase(reader, 'no resource active twice')) return { kind: 'none-twice' };
+  if (phrase(reader, 'one node fenced')) return { kind: 'one-fenced' };
   if (reader.takeLast(/fenced/i)) {
     if (!reader.keyword('no')) return { kind: 'fenced', node: readNode(reader), is: !reader.keyword('not') };
     oneOf(reader, 'node');
     return { kind: 'fenced', node: { kind: 'all' }, is: false };
   }
-  const resource = readId(reader);
+  const takesRole = reader.words.slice(reader.at + 1, reader.at + 3).some(({ text }) => /^restarted$/i.test(text));
+  const resource = takesRole ? readResource(reader) : readId(reader);
   const isNegated = reader.keyword('not') !== undefined;
+  if (phrase(reader, 'active twice')) return { kind: 'twice', resource, is: !isNegated };
   const state = isNegated
     ? oneOf(reader, 'restarted', 'promoted')
     : oneOf(reader, 'started', 'promoted', 'unpromoted', 'stopped', 'restarted');
-  if (state === 'restarted') return { kind: state, resource, is: !isNegated };
+  if (state === 'restarted') return { kind: state, resource, node: readPlace(reader), is: !isNegated };
   const role = state === 'promoted' || state === 'unpromoted' ? state : undefined;
   if (state === 'stopped' || isNegated)
     return { kind: 'stopped', resource: { ...resource, role }, node: readPlace(reader) };

@@ -2,6 +2,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
+import { fencingDoubts } from '../../daemon/simulation/prediction/doubts.js';
 import type { Reviewer } from '../../tools/configuration/commit/review.js';
 import { runScenarios, type ScenarioResult } from '../../tools/prediction/scenarios/run.js';
 import type { TestFile } from '../../tools/prediction/scenarios/scenario.js';
@@ -25,7 +26,9 @@ export async function runTests(
   const progress = session.isOnTerminal ? session.console.progress : undefined;
   const results: ScenarioResult[] = [];
   const base = (await target?.call({ operation: 'query' }))?.output ?? cib;
-  for (const result of runScenarios(tests, await baselineAfterCommit(session, base, cib))) {
+  const start = await baselineAfterCommit(session, base, cib);
+  for (const doubt of fencingDoubts(start.cluster())) session.say('warning', doubt);
+  for (const result of runScenarios(tests, start)) {
     results.push(result);
     progress?.(`${results.length} simulated`);
   }
@@ -40,6 +43,8 @@ export async function testGate(session: Session, file: string): Promise<NonNulla
     const results = await runTests(session, tests, await withCurrentStatus(client, cib), client);
     await warnOfOtherScheduler(session, client);
     const failed = results.filter(({ passed }) => !passed);
+    for (const each of results.filter(({ passed }) => passed))
+      for (const text of each.warnings ?? []) session.say('warning', `${each.name}: ${text}`);
     for (const each of failed) session.say('error', resultText(each, session.console.paint).trimEnd());
     if (failed.length > 0) throw new CibError('EINVAL', `${countText(results)}; nothing was changed`, { file });
     session.say('info', `${file}: ${countText(results)}`);

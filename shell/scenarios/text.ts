@@ -7,7 +7,8 @@ const titleOf = ({ name, node }: ScenarioResult): string => (node === undefined 
 
 const indented = (text: string, indent: string): string => text.replace(/^(?=.)/gm, indent);
 
-const failuresText = ({ file, failures }: ScenarioResult): string =>
+const failuresText = ({ file, failures, warnings = [] }: ScenarioResult): string =>
+  warnings.map((text) => `  WARNING: ${text}\n`).join('') +
   failures
     .map(
       ({ line, statement, problem, why }) =>

@@ -49,7 +49,7 @@ async function compare(t: Test, cluster: WitnessCluster, predicted: Consequence)
   const { failure } = predicted;
   const [before, seen] = [placesOf(cluster.running()), cluster.log.length];
   cluster.hosts.fenced.length = 0;
-  if (failure.kind === 'node') await cluster.failNode(failure.node);
+  if (failure.kind !== 'resource') await cluster.failNode(failure.node);
   else await cluster.failService(failure.resource.replace(/:\d+$/, ''), failure.node);
   const after = placesOf(cluster.running());
   const real = [

@@ -2,10 +2,11 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, primitivesOf } from '../../cib/cluster/model/relations.js';
-import { type Consequence, harmsOnlyPinned, isHarmful } from '../../daemon/simulation/audit.js';
+import { type Consequence, causesOutage, harmsOnlyPinned, isHarmful } from '../../daemon/simulation/audit.js';
 import { downtimeText } from '../../daemon/simulation/downtime.js';
 
 const MAX_NAMES = 8;
+const NODE_EVENTS = { node: 'fails', isolation: 'is isolated' };
 
 /** A verb phrase in the singular and in the plural. */
 type Predicate = readonly [one: string, many: string];
@@ -15,7 +16,11 @@ const is = (rest: string): Predicate => [`is ${rest}`, `are ${rest}`];
 const has = (rest: string): Predicate => [`has ${rest}`, `have ${rest}`];
 const does = (verb: string, rest: string): Predicate => [`${verb}s ${rest}`, `${verb} ${rest}`];
 
-const outageStatements = ({ down, unpromoted }: Consequence): Statement[] => [
+const outageStatements = ({ down, unpromoted, twice }: Consequence): Statement[] => [
+  ...twice.map(({ resource, nodes }): Statement => {
+    const text = `would run twice, on ${nodes.join(' and ')}`;
+    return [resource, [text, text]];
+  }),
   ...down.map((resource): Statement => [resource, is('not recovered')]),
   ...unpromoted.map((resource): Statement => [resource, has('no promoted instance')]),
 ];
@@ -27,7 +32,7 @@ function recoveryStatements(
 ): Statement[] {
   const origin = (word: string, from: readonly string[]): string =>
     isFull && from.length > 0 ? ` ${word} ${from.join(', ')}` : '';
-  const showsAll = isFull || failure.kind !== 'node';
+  const showsAll = isFull || failure.kind === 'resource';
   return [
     ...promoted.map(
       ({ resource, from, to }): Statement => [
@@ -49,8 +54,21 @@ function recoveryStatements(
   ];
 }
 
-const remarksOf = ({ stalled, losesQuorum, detection }: Consequence): string[] => [
-  ...(losesQuorum ? ['the cluster has no quorum'] : []),
+const remarksOf = ({
+  failure,
+  condition,
+  stalled,
+  losesQuorum,
+  losesAllNodes,
+  twice,
+  detection,
+}: Consequence): string[] => [
+  ...(condition === undefined ? [] : [`at worst, ${condition}`]),
+  ...(losesAllNodes
+    ? [failure.kind === 'isolation' ? 'both sides would be fenced' : 'all remaining nodes would self-fence']
+    : []),
+  ...new Set(twice.map(({ cause }) => cause)),
+  ...(losesQuorum && !losesAllNodes ? ['the cluster has no quorum'] : []),
   ...(stalled === undefined ? [] : [stalled]),
   ...(detection === undefined ? [] : [`with max-fail-ignore, detection takes up to ${detection}s`]),
 ];
@@ -59,8 +77,8 @@ const remarksOf = ({ stalled, losesQuorum, detection }: Consequence): string[] =
 export function consequenceText(consequence: Consequence): string {
   const { failure, downtime } = consequence;
   const what =
-    failure.kind === 'node'
-      ? `node ${failure.node} fails`
+    failure.kind !== 'resource'
+      ? `node ${failure.node} ${NODE_EVENTS[failure.kind]}`
       : `resource ${failure.resource} keeps failing on ${failure.node}`;
   const statements = [...outageStatements(consequence), ...recoveryStatements(consequence, true)];
   const lines = [
@@ -73,10 +91,16 @@ export function consequenceText(consequence: Consequence): string {
 
 export function auditSummary(consequences: readonly Consequence[], faults: readonly string[] = []): string {
   if (consequences.length === 0) return 'No failure was simulated: no node is online, or no resource is active.\n';
-  const [harmful, pinned] = [consequences.filter(isHarmful).length, consequences.filter(harmsOnlyPinned).length];
+  const [harmful, pinned] = [consequences.filter(causesOutage).length, consequences.filter(harmsOnlyPinned).length];
   const count = `${consequences.length} ${consequences.length === 1 ? 'failure' : 'failures'} simulated`;
-  if (harmful > 0)
-    return `${count}: ${harmful} of them would cause a lasting outage${pinned > 0 ? ` (${pinned} only of pinned resources)` : ''}.\n`;
+  const doubled = consequences.filter(({ twice }) => twice.length > 0).length;
+  const verdicts = [
+    ...(doubled > 0 ? [`after ${doubled} of them a resource would run twice`] : []),
+    ...(harmful > 0
+      ? [`${harmful} of them would cause a lasting outage${pinned > 0 ? ` (${pinned} only of pinned resources)` : ''}`]
+      : []),
+  ];
+  if (verdicts.length > 0) return `${count}: ${verdicts.join('; ')}.\n`;
   return `${count}: ${faults.length > 0 ? 'the errors above need attention' : 'no single point of failure'}.\n`;
 }
 
@@ -134,25 +158,46 @@ function briefText(consequence: Consequence, names: ResourceNames): string {
 }
 
 const subjectOf = ({ failure }: Consequence): string =>
-  failure.kind === 'node' ? failure.node : withoutInstance(failure.resource);
+  failure.kind !== 'resource' ? failure.node : withoutInstance(failure.resource);
 
-/** The members of a group share a line. If they cause outages, it shows the largest. */
+/** The members of a group share a line. If they cause outages, it shows the largest. Isolation shows if it differs. */
 function briefLines(consequences: readonly Consequence[], names: ResourceNames): string[] {
   const keyOf = (each: Consequence): string => {
     const group = each.failure.kind === 'resource' && names.groupOf(subjectOf(each));
     return `${each.failure.kind} ${group && isHarmful(each) ? group : briefText(each, names)}`;
   };
-  return groupBy(consequences, keyOf).map((alike) => {
+  const isLikeFailure = (each: Consequence): boolean =>
+    each.failure.kind === 'isolation' &&
+    consequences.some(
+      (other) =>
+        other.failure.kind === 'node' &&
+        other.failure.node === each.failure.node &&
+        briefText({ ...other, downtime: [] }, names) === briefText(each, names),
+    );
+  return groupBy(
+    consequences.filter((each) => !isLikeFailure(each)),
+    keyOf,
+  ).map((alike) => {
     const worst = alike.reduce((a, b) => (outageStatements(b).length > outageStatements(a).length ? b : a));
     const subjects = names.shorten(alike.map(subjectOf)).join(' or ');
-    const what = worst.failure.kind === 'node' ? `node ${subjects} fails` : `resource ${subjects} keeps failing`;
+    const { kind } = worst.failure;
+    const instances = alike.filter(
+      ({ failure }) => failure.kind === 'resource' && withoutInstance(failure.resource) !== failure.resource,
+    );
+    const place =
+      instances.length === alike.length
+        ? ` on ${[...new Set(alike.map(({ failure }) => failure.node))].sort().join(' or ')}`
+        : '';
+    const what =
+      kind === 'resource' ? `resource ${subjects} keeps failing${place}` : `node ${subjects} ${NODE_EVENTS[kind]}`;
     const text = briefText(worst, names);
     return `If ${what}: ${alike.every((each) => briefText(each, names) === text) ? '' : 'at worst, '}${text}`;
   });
 }
 
 function pinnedLines(consequences: readonly Consequence[], names: ResourceNames): string[] {
-  return groupBy(consequences, ({ failure }) => failure.node).map(
+  const failures = consequences.filter(({ failure }) => failure.kind !== 'isolation');
+  return groupBy(failures, ({ failure }) => failure.node).map(
     (alike) => `Only on ${alike[0].failure.node}: ${listText(names.shorten(alike.flatMap(({ pinned }) => pinned)))}`,
   );
 }
@@ -167,13 +212,15 @@ export const assumptionsText = (assumptions: readonly string[]): string =>
   );
 
 export function auditDetails(consequences: readonly Consequence[], cluster: Cluster, isFull: boolean): string {
-  const outages = consequences.filter((each) => isHarmful(each) && !harmsOnlyPinned(each));
+  const doubled = consequences.filter(({ twice }) => twice.length > 0);
+  const outages = consequences.filter((each) => each.twice.length === 0 && isHarmful(each) && !harmsOnlyPinned(each));
   const pinned = consequences.filter(harmsOnlyPinned);
   const recovered = consequences.filter((each) => !isHarmful(each));
   const assumptions = assumptionsText(consequences.flatMap((each) => each.assumptions));
-  if (isFull) return [...outages, ...pinned, ...recovered].map(consequenceText).join('') + assumptions;
+  if (isFull) return [...doubled, ...outages, ...pinned, ...recovered].map(consequenceText).join('') + assumptions;
   const names = new ResourceNames(cluster);
   return [
+    section('Split brain:', briefLines(doubled, names)),
     section('Lasting outages:', briefLines(outages, names)),
     section('Pinned resources, which are not recovered on another node:', pinnedLines(pinned, names)),
     section('Recovered:', briefLines(recovered, names)),

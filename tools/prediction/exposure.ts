@@ -5,10 +5,10 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import type { QuorumVotes } from '../../daemon/protection/votes.js';
 import { audit, type Consequence, isHarmful } from '../../daemon/simulation/audit.js';
 import { baseline, type Outcome } from '../../daemon/simulation/prediction/predict.js';
+import { relatedIds, restrictedTo } from '../../daemon/simulation/prediction/related.js';
 import type { Exposure, ScheduledChange } from '../configuration/impact/impact.js';
 import { ResourceNames } from './audit-text.js';
 import { infrastructureOf } from './infrastructure.js';
-import { relatedIds, restrictedTo } from './related.js';
 
 export function addedExposures({ base, before, after }: ScheduledChange, votes: QuorumVotes | undefined): Exposure[] {
   // Suspending all recovery is the purpose of maintenance mode.

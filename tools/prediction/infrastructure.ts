@@ -1,44 +1,86 @@
-/** Answers a prediction's questions about fencing with the fencer's own reading of the CIB. */
+/** Answers a prediction's questions about fencing from the description of the cluster's protection. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Configuration } from '../../daemon/fencer/configuration.js';
 import { hostCheck } from '../../daemon/fencer/device.js';
 import type { QuorumVotes } from '../../daemon/protection/votes.js';
-import type { Infrastructure } from '../../daemon/simulation/prediction/world.js';
-import { canFence, fencingPlan, usesSbd } from '../protection/fencing-plan.js';
+import type { FencingAnswer, Infrastructure } from '../../daemon/simulation/prediction/world.js';
+import {
+  canFence,
+  type FencingPlan,
+  fencingPlan,
+  heuristicLevels,
+  total,
+  usesSbd,
+  whyImpossible,
+} from '../protection/fencing-plan.js';
 import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
 
-/** @param facts with a rehearsal, only the devices that passed it count */
+type Observed = Pick<Protection, 'sbd' | 'rehearsals'>;
+
+/** @param observed with a rehearsal, only the devices that passed it count */
 export function infrastructureOf(
   cluster: Cluster,
   votes?: QuorumVotes,
-  { sbd, rehearsals }: Pick<Protection, 'sbd' | 'rehearsals'> = { sbd: new Map(), rehearsals: new Map() },
+  observed: Observed = { sbd: new Map(), rehearsals: new Map() },
+  cib = cluster.cib,
 ): Infrastructure {
+  const { sbd, rehearsals } = observed;
   const known = new Map<string, Configuration>();
   const fencerOf = (node: string): Configuration => {
-    const fencer = known.get(node) ?? fencerOn(cluster, node, sbd);
+    const fencer = known.get(node) ?? fencerOn({ cib, run: cluster.run }, node, sbd);
     known.set(node, fencer);
     return fencer;
   };
   return {
     votes,
+    reconfigured: (changed) => infrastructureOf(cluster, votes, observed, changed),
     isDiskless() {
-      if (!cluster.options.haveWatchdog || cluster.options.noQuorumPolicy === 'ignore') return false;
-      return membersOf(cluster)
-        .map(({ name }) => fencerOf(name))
-        .every(({ watchdog, devices }) => watchdog && !devices.some(usesSbd));
-    },
-    fencing(target, survivors) {
-      const plan = fencingPlan(
-        { fencers: new Map(survivors.map((node) => [node, fencerOf(node)])), sbd, rehearsals },
-        target,
+      const running = [...sbd.values()].flatMap((each) => each.running ?? []);
+      if (running.length > 0) return running.some(({ disks }) => disks.length === 0);
+      return (
+        cluster.options.haveWatchdog &&
+        membersOf(cluster)
+          .map(({ name }) => fencerOf(name))
+          .every(({ watchdog, devices }) => watchdog && !devices.some(usesSbd))
       );
-      const unproven = plan.effective?.find(
-        ({ device, provenOn }) => provenOn.length === 0 && hostCheck(device) !== 'static-list',
-      );
-      return {
-        isPossible: canFence(plan),
-        assumption: unproven && `${unproven.device.id}, which has no host list, can fence any node`,
-      };
     },
+    fencing(target, members, works) {
+      // Only the last member may fence itself.
+      const names = members.length > 1 ? members.filter((node) => node !== target) : members;
+      const broken = names.flatMap((node) => fencerOf(node).devices.filter(({ id }) => !works(id, node)));
+      const fencers = new Map(
+        names.map((node) => [
+          node === target ? '' : node,
+          { ...fencerOf(node), devices: fencerOf(node).devices.filter((device) => !broken.includes(device)) },
+        ]),
+      );
+      const plan = fencingPlan({ fencers, sbd, rehearsals }, target);
+      const ids = [...new Set(broken.map(({ id }) => id))].join(', ');
+      return answerOf(plan, ids ? `${ids} does not work` : whyImpossible({ fencers, sbd, rehearsals }, plan));
+    },
+  };
+}
+
+function answerOf(plan: FencingPlan, obstacle: string): FencingAnswer {
+  const { effective, levels, hasTopology, watchdog = 0 } = plan;
+  const secondsAt = (end: 'base' | 'max'): number =>
+    effective ? total(plan, ({ delay, agentDelay }) => Math.max(delay.base, delay[end]) + agentDelay) : watchdog;
+  const delay = { min: secondsAt('base'), max: secondsAt('max') };
+  // Without a topology, the fencer may try any device first.
+  const [useless] = heuristicLevels(plan).filter(
+    (level) => !hasTopology || !effective || levels.indexOf(level) < levels.indexOf(effective),
+  );
+  if (useless) {
+    const ids = useless.map(({ device }) => device.id).join(', ');
+    return { effect: 'nothing', delay, reason: `${ids} reports success, but fences nothing` };
+  }
+  if (!canFence(plan)) return { effect: 'impossible', delay, reason: obstacle };
+  const unproven = effective?.find(
+    ({ device, provenOn }) => provenOn.length === 0 && hostCheck(device) !== 'static-list',
+  );
+  return {
+    effect: 'fences',
+    delay,
+    assumption: unproven && `${unproven.device.id}, which has no host list, can fence any node`,
   };
 }

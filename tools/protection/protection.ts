@@ -45,7 +45,11 @@ const DEFAULT_WATCHDOG_SECONDS = 5;
 export const setupsOf = (sbd: NodeSbd | undefined): SbdSetup[] =>
   [sbd?.running, sbd?.configured].flatMap((setup) => setup ?? []);
 
-export function fencerOn({ cib, run }: Cluster, node: string, sbd: Protection['sbd']): Configuration {
+export function fencerOn(
+  { cib, run }: Pick<Cluster, 'cib' | 'run'>,
+  node: string,
+  sbd: Protection['sbd'],
+): Configuration {
   const [setup] = [sbd.get(node), ...sbd.values()].flatMap(setupsOf);
   return readConfiguration(cib, { node, now: run.now, watchdogSeconds: setup?.watchdog ?? DEFAULT_WATCHDOG_SECONDS });
 }

@@ -75,6 +75,8 @@ export interface RunOptions {
    * cluster always does. The default is whether a metronome DC has written the CIB.
    */
   readonly safeguards?: boolean | undefined;
+  /** Called when it is a top-level resource's turn to be assigned. */
+  readonly beforeAssignment?: (resource: Resource) => void;
   /** Of earlier runs with this very configuration. */
   readonly configurationCache?: ConfigurationCache;
 }

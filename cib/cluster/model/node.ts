@@ -53,6 +53,8 @@ export interface Node {
   readonly running: Resource[];
   /** Assigned here by the placement, in order. */
   readonly assigned: Resource[];
+  /** How many more there would be by now, if the CIB is only a part of the cluster's. */
+  omittedLoad: number;
   /** Sum of the priorities of what is active here; for priority-fencing-delay. */
   priority: number;
 }

@@ -26,6 +26,7 @@ export function assignResources(cluster: Cluster): void {
     }
   }
   for (const resource of [...cluster.resources]) {
+    cluster.run.beforeAssignment?.(resource);
     if (!resource.isRemoteConnection) kindOf(resource).assign(resource, undefined, true);
   }
   recordCapacities(cluster, 'Remaining');

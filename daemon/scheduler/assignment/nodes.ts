@@ -61,7 +61,7 @@ function compareEqual({ options }: Cluster, a: Node, b: Node, active: Node | und
   if (placementStrategy !== 'minimal') {
     const room = placementStrategy === 'balanced' ? compareCapacities(a, b) : 0;
     if (room !== 0) return room;
-    const load = a.assigned.length - b.assigned.length;
+    const load = a.assigned.length + a.omittedLoad - b.assigned.length - b.omittedLoad;
     if (load !== 0) return load;
     if (a === active) return -1;
     if (b === active) return 1;

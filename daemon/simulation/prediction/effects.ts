@@ -87,6 +87,20 @@ function without(list: readonly string[], others: readonly string[]): string[] {
 }
 
 /** Why the cluster cannot complete its recovery, other than for the lack of quorum. */
-export function blockageOf({ stalled, unfenced, hasQuorum }: Outcome): string | undefined {
-  return hasQuorum && unfenced.length > 0 ? `${unfenced.join(', ')} cannot be fenced, which blocks recovery` : stalled;
+export function blockageOf({ stalled, unfenced, hasQuorum, fencingProblems }: Outcome): string | undefined {
+  if (!hasQuorum || unfenced.length === 0) return stalled;
+  // Without any device, the scheduler does not even ask for fencing.
+  const reasons = new Set(unfenced.map((node) => fencingProblems.get(node) ?? 'no fence device is configured'));
+  return `${unfenced.join(', ')} cannot be fenced, which blocks recovery: ${[...reasons].join('; ')}`;
 }
+
+/** Why nothing has kept resources from running twice. */
+export function doubleRunCause({ cluster, fencingProblems }: Outcome): string {
+  if (!cluster().options.fencingEnabled) return 'fencing is disabled';
+  return [...new Set(fencingProblems.values())].join('; ') || 'its start does not wait for fencing';
+}
+
+export const doubleRunTexts = (outcome: Outcome): string[] =>
+  outcome.twice.map(
+    ({ resource, nodes }) => `${resource} runs twice, on ${nodes.join(' and ')}: ${doubleRunCause(outcome)}`,
+  );

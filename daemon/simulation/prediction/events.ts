@@ -6,21 +6,31 @@ import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js
 import { Role } from '../../../cib/cluster/model/role.js';
 import {
   configuredOperations,
-  findConfig,
   isForPromoted,
   isRecurringMonitor,
   type OperationConfig,
 } from '../../../cib/cluster/operations/config.js';
-import { metaOf } from '../../../cib/cluster/operations/shared-meta.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import { clearFailures, raiseFailCount, record } from './history.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { withdrawAttributes } from './attributes.js';
+import { clearFailures, eraseHistory, isFailureEntry, raiseFailCount, record } from './history.js';
+import { assumeScores } from './promotion.js';
+import type { QuorumState } from './quorum.js';
+import { leaveStrays } from './strays.js';
 import { type Fault, instanceKey, type World } from './world.js';
 
 export type TicketChange = 'grant' | 'revoke' | 'standby' | 'activate';
 
 /** Nodes and primitives are those of the cluster that the event happens to. */
 export type ClusterEvent =
-  | { readonly kind: 'node-fails' | 'node-returns'; readonly node: Node }
+  | { readonly kind: 'node-fails' | 'node-returns' | 'shutdown'; readonly node: Node }
+  /** A remote node loses or regains its network. */
+  | { readonly kind: 'remote-isolated' | 'remote-reachable'; readonly node: Node }
+  /** A node of another side joins, with the state that it has there. */
+  | { readonly kind: 'node-merges'; readonly node: Node; readonly state: Element }
+  /** Another side has stopped an instance on a remote node. */
+  | { readonly kind: 'stopped'; readonly primitive: Primitive; readonly node: Node }
+  | { readonly kind: 'quorum'; readonly change: Partial<QuorumState> }
+  | { readonly kind: 'configuration'; readonly configuration: Element }
   | { readonly kind: 'attribute'; readonly node: Node; readonly name: string; readonly value: string }
   /** An active instance ends, and its monitor reports that. If that is permanent, it cannot start there again. */
   | { readonly kind: 'crash'; readonly primitive: Primitive; readonly isPermanent: boolean }
@@ -37,10 +47,37 @@ const ASSUMED_MONITOR_INTERVAL_MS = 10_000;
 export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent): void {
   switch (event.kind) {
     case 'node-fails':
+      world.endStrays(event.node);
       failNode(world, event.node);
+      break;
+    case 'shutdown':
+      world.setAttribute(event.node, 'shutdown', String(world.simulated.now));
+      break;
+    case 'remote-isolated':
+      leaveStrays(world, cluster, event.node);
+      world.facts.isolated = [...world.facts.isolated, event.node.name];
+      failNode(world, event.node);
+      break;
+    case 'remote-reachable':
+      reconnect(world, event.node);
+      break;
+    case 'node-merges':
+      world.stateOf(event.node).remove();
+      world.cib.child('status')?.append(event.state.clone());
+      world.facts.off.delete(event.node.name);
+      break;
+    case 'stopped':
+      recordStopped(world, event.primitive, event.node);
+      break;
+    case 'quorum':
+      world.changeQuorum(event.change);
+      break;
+    case 'configuration':
+      world.setConfiguration(event.configuration);
       break;
     case 'node-returns':
       world.powerOn(event.node);
+      withdrawAttributes(world, cluster, event.node);
       if (isPrimitive(event.node.remote)) cleanUp(world, event.node.remote);
       break;
     case 'attribute':
@@ -69,6 +106,20 @@ function failNode(world: World, node: Node): void {
   if (node.kind === 'remote' && node.remote) crash(world, node.remote, false);
 }
 
+/** The probes find what has kept running. */
+function reconnect(world: World, node: Node): void {
+  const strays = world.facts.strays.filter(({ place }) => place.name === node.name);
+  world.powerOn(node);
+  if (isPrimitive(node.remote)) cleanUp(world, node.remote);
+  for (const { primitive, isPromoted } of strays)
+    record(world, { primitive, node, task: isPromoted ? 'promote' : 'start', intervalMs: 0 }, OCF_SUCCESS, OCF_SUCCESS);
+}
+
+function recordStopped(world: World, primitive: Primitive, node: Node): void {
+  eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry));
+  record(world, { primitive, node, task: 'stop', intervalMs: 0 }, OCF_SUCCESS, OCF_SUCCESS);
+}
+
 function setAttribute(world: World, node: Node, name: string, value: string): void {
   const saved = world.facts.off.get(node.name);
   if (saved) world.facts.off.set(node.name, new Map([...saved, [name, value]]));
@@ -91,28 +142,19 @@ function crash(world: World, primitive: Resource, isPermanent: boolean): void {
   const monitor = { primitive, node, task: 'monitor', intervalMs };
   if (!monitorOf(primitive)) world.assumptions.add('the cluster notices the failure of a resource that has no monitor');
   record(world, monitor, OCF_NOT_RUNNING, primitive.role === Role.promoted ? OCF_RUNNING_PROMOTED : OCF_SUCCESS);
-  const restarts = (task: string, interval: number): boolean =>
-    (metaOf(primitive, node, task, interval, findConfig(primitive, task, interval)).get('on-fail') ?? 'restart') ===
-    'restart';
-  // The restart would fail and ban the node. Banning it now gives the same result, and saves a scheduler run.
-  const endsInBan =
-    isPermanent &&
-    primitive.cluster.options.startFailureIsFatal &&
-    restarts('monitor', intervalMs) &&
-    restarts('start', 0);
-  raiseFailCount(world, monitor, endsInBan ? INFINITY_SCORE : 1);
+  raiseFailCount(world, monitor);
+  if (primitive.role === Role.promoted) assumeScores(world, primitive, 'crash');
   if (isPermanent)
     world.facts.faults = [...world.facts.faults, { resource: primitive.xml.id ?? '', task: 'start', node: node.name }];
 }
 
 function cleanUp(world: World, primitive: Primitive): void {
   const { facts, nodes } = world;
-  facts.faults = facts.faults.filter(({ resource }) => resource !== primitive.xml.id);
+  facts.faults = facts.faults.filter(({ resource, exit }) => resource !== primitive.xml.id || exit !== undefined);
   for (const node of nodes.filter(({ online }) => online)) {
     clearFailures(world, primitive, node);
     // The probe after the cleanup finds it stopped.
-    if (facts.crashed.delete(instanceKey(primitive, node)))
-      record(world, { primitive, node, task: 'stop', intervalMs: 0 }, OCF_SUCCESS, OCF_SUCCESS);
+    if (facts.crashed.delete(instanceKey(primitive, node))) recordStopped(world, primitive, node);
   }
 }
 

@@ -12,7 +12,7 @@ import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { resourceXml } from '../../scheduler/graph/graph-xml.js';
 import { nextCallId, recordResult } from '../result.js';
-import { transientPairs, type World } from './world.js';
+import { type Fault, transientPairs, type World } from './world.js';
 
 export interface Operation {
   readonly primitive: Primitive;
@@ -116,7 +116,29 @@ export function completePending({ cib, simulated, assumptions }: World): boolean
   return true;
 }
 
-/** The transient attributes that rules read. Agents such as ping maintain them. */
+export function setShutdownLock(world: World, { primitive, node }: Operation, since: number): void {
+  const history = historyOf(world, primitive, node);
+  if (since > 0) history.set('shutdown-lock', String(since));
+  else history.unset('shutdown-lock');
+}
+
+/** Invalid parameters for this host, missing privileges and missing software. */
+const HOST_ERRORS: ReadonlySet<number> = new Set([2, 4, 5]);
+
+/** The failures in a status that no reboot or cleanup cures. */
+export function hostFaults({ cib }: World): Fault[] {
+  return (cib.child('status')?.elements('node_state') ?? []).flatMap((state) =>
+    (state.child('lrm')?.child('lrm_resources')?.elements() ?? []).flatMap((history) =>
+      history.elements().flatMap((entry) => {
+        const [task = '', exit] = [entry.get('operation'), int(entry.get('rc-code'), 0)];
+        if (!HOST_ERRORS.has(exit) || intervalOf(entry) > 0 || !['monitor', 'start'].includes(task)) return [];
+        return { resource: withoutInstance(history.id ?? ''), task, node: state.get('uname'), exit };
+      }),
+    ),
+  );
+}
+
+/** The transient attributes that rules read. */
 export function attributesInRules({ cib }: World): string[] {
   const pairs = cib.child('status')?.elements('node_state').flatMap(transientPairs) ?? [];
   const transient = new Set(pairs.map((pair) => pair.get('name')));

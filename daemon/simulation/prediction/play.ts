@@ -16,6 +16,7 @@ import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { eventKind } from '../../scheduler/graph/graph-xml.js';
 import { type ActionResult, execute } from '../execute.js';
+import { updateAttribute } from './attributes.js';
 import {
   clearFailures,
   eraseHistory,
@@ -24,8 +25,10 @@ import {
   raiseFailCount,
   record,
   recordReload,
+  setShutdownLock,
 } from './history.js';
-import { type Fault, instanceKey, type World } from './world.js';
+import { leaveStrays } from './strays.js';
+import { type Fault, type FencingAnswer, instanceKey, type World } from './world.js';
 
 const OCF_ERR_GENERIC = 1;
 
@@ -41,29 +44,44 @@ export interface PlayedTransition {
   readonly operations: PlayedOperation[];
   /** A node was fenced, unfenced or shut down. */
   changesNodes: boolean;
-  /** No action was left waiting. */
-  isComplete: boolean;
+  /** With the least and the most seconds until each target is hit. */
+  readonly fencings: { readonly target: string; readonly min: number; readonly max: number }[];
 }
 
 export function play(world: World, cluster: Cluster): PlayedTransition {
-  const played: PlayedTransition = { cluster, operations: [], changesNodes: false, isComplete: false };
+  const played: PlayedTransition = { cluster, operations: [], changesNodes: false, fencings: [] };
   if (world.members.length === 0) return played;
   const all = cluster.graph?.synapses ?? [];
   // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
   const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
-  played.isComplete =
-    execute({ synapses }, ({ action }) => perform(world, action, played)) && synapses.length === all.length;
+  execute({ synapses }, ({ action }) => perform(world, action, played));
   return played;
 }
 
-function isImpossibleFencing(world: World, { task, pseudo, node, meta }: Action): boolean {
-  if (task !== 'stonith' || pseudo || !node || meta.get('stonith_action') === 'on') return false;
-  const survivors = world.members.map(({ name }) => name).filter((name) => name !== node.name);
-  // Only the last member may fence itself.
-  if (survivors.length === 0) return false;
-  const { isPossible, assumption } = world.infrastructure.fencing(node.name, survivors);
+/** Undefined unless the action asks the fencer to fence a node. */
+function fencingOf(
+  { members, facts, infrastructure }: World,
+  { task, pseudo, node, meta }: Action,
+): FencingAnswer | undefined {
+  if (task !== 'stonith' || pseudo || !node || meta.get('stonith_action') === 'on') return undefined;
+  const works = (device: string, host: string): boolean =>
+    !facts.faults.some((fault) => fault.resource === device && fault.task === 'start' && (fault.node ?? host) === host);
+  const answer = infrastructure.fencing(
+    node.name,
+    members.map(({ name }) => name),
+    works,
+  );
+  const requested = int(meta.get('priority-fencing-delay'), 0);
+  return { ...answer, delay: { min: answer.delay.min + requested, max: answer.delay.max + requested } };
+}
+
+function isImpossibleFencing(world: World, action: Action): boolean {
+  const answer = action.task === 'stonith' && fencingOf(world, action);
+  if (!answer) return false;
+  const { effect, reason, assumption } = answer;
   if (assumption !== undefined) world.assumptions.add(assumption);
-  return !isPossible;
+  if (reason !== undefined) world.fencingProblems.set(action.node?.name ?? '', reason);
+  return effect === 'impossible' || (effect === 'fences' && world.isFencingPending);
 }
 
 function perform(world: World, action: Action, played: PlayedTransition): ActionResult {
@@ -72,7 +90,7 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
   if (task === 'stonith' || task === 'do_shutdown') {
     played.changesNodes = true;
     const quorum = world.cib.get('have-quorum');
-    changeNode(world, node, action);
+    changeNode(world, node, action, played);
     // The loss of quorum aborts the transition.
     return world.cib.get('have-quorum') === '0' && quorum !== '0' ? 'failed' : 'done';
   }
@@ -80,24 +98,33 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
   const operation = { primitive: resource, node, task, intervalMs: int(meta.get('interval'), 0) };
   const fault = faultOf(world, operation);
   played.operations.push({ ...operation, action, fault });
-  if (fault) fail(world, operation);
-  else succeed(world, operation, Math.max(0, int(meta.get('op_target_rc'), 0)));
-  return fault ? 'failed' : 'done';
+  const expected = Math.max(0, int(meta.get('op_target_rc'), 0));
+  if (!fault) succeed(world, operation, expected);
+  else if (task === 'monitor') record(world, operation, fault.exit ?? OCF_ERR_GENERIC, expected);
+  else fail(world, operation, fault);
+  return fault || updateAttribute(world, operation) ? 'failed' : 'done';
 }
 
-function changeNode(world: World, node: Node, { task, meta }: Action): void {
+function changeNode(world: World, node: Node, action: Action, played: PlayedTransition): void {
+  const { task, meta } = action;
   if (meta.get('stonith_action') === 'on') {
     world.setAttribute(node, UNFENCED, String(world.simulated.now));
     for (const name of ['digests-all', 'digests-secure']) world.setAttribute(node, `#${name}`, meta.get(name) ?? '');
     return;
   }
-  if (task === 'stonith' && hostOf(node, 'current') === node) world.fenced.add(node.name);
+  const answer = fencingOf(world, action);
+  if (answer?.effect !== 'nothing') {
+    if (task === 'stonith' && hostOf(node, 'current') === node) world.fenced.add(node.name);
+    if (answer) played.fencings.push({ target: node.name, ...answer.delay });
+    world.endStrays(node);
+  } else if (!world.facts.off.has(node.name)) leaveStrays(world, played.cluster, node);
   world.confirmDown(node);
   // A guest is fenced by the stop of its container, and returns with the next start.
   if (node.kind === 'guest') world.powerOn(node);
 }
 
-function faultOf({ facts }: World, { primitive, node, task }: Operation): Fault | undefined {
+function faultOf({ facts }: World, { primitive, node, task, intervalMs }: Operation): Fault | undefined {
+  if (intervalMs > 0) return undefined;
   const starts = task === 'start' || task === 'migrate_from';
   if (starts && primitive.isRemoteConnection && facts.off.has(primitive.id))
     return { resource: primitive.id, task, node: undefined };
@@ -108,11 +135,11 @@ function faultOf({ facts }: World, { primitive, node, task }: Operation): Fault 
   );
 }
 
-function fail(world: World, given: Operation): void {
+function fail(world: World, given: Operation, { exit = OCF_ERR_GENERIC }: Fault): void {
   const operation = given.task === 'migrate_from' ? { ...given, task: 'start' } : given;
   const { task, primitive, node } = operation;
   const { migrationThreshold, cluster } = primitive;
-  record(world, operation, OCF_ERR_GENERIC, 0);
+  record(world, operation, exit, 0);
   if (task === 'start') world.facts.crashed.add(instanceKey(primitive, node));
   // Endless attempts to start a connection or a fence device keep no service down.
   const isFatal =
@@ -158,6 +185,7 @@ function succeed(world: World, operation: Operation, expected: number): void {
       // It supersedes all earlier results but a failure, which counts until it is cleaned up.
       eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry));
       record(world, operation, expected, expected);
+      noteStop(world, operation);
       break;
     default:
       if (intervalMs > 0) eraseHistory(world, primitive, node, isSameRecurring);
@@ -165,7 +193,18 @@ function succeed(world: World, operation: Operation, expected: number): void {
   }
 }
 
-function noteStart(world: World, { primitive, node }: Operation): void {
+function noteStop(world: World, operation: Operation): void {
+  const { primitive, node } = operation;
+  if (primitive.lockNode === node) setShutdownLock(world, operation, primitive.lockTime);
+  const remote = primitive.isRemoteConnection && world.nodes.find(({ name }) => name === primitive.id);
+  if (!remote || !Number(world.simulated.attribute(world.stateOf(remote), 'shutdown'))) return;
+  world.confirmDown(remote);
+  world.stateOf(remote).set('node_fenced', '0');
+}
+
+function noteStart(world: World, operation: Operation): void {
+  const { primitive, node } = operation;
+  setShutdownLock(world, operation, 0);
   world.facts.crashed.delete(instanceKey(primitive, node));
   const remote = primitive.isRemoteConnection && world.nodes.find(({ name }) => name === primitive.id);
   if (remote) world.stateOf(remote).set('in_ccm', 'true').set('node_fenced', '0');

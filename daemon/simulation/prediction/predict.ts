@@ -1,17 +1,25 @@
 /** The prediction: applies events to a cluster, then plays transitions until it is idle. No input is changed. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Verb } from '../../../cib/cluster/model/graph.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, isGuest, printableId } from '../../../cib/cluster/model/relations.js';
+import { isGuest, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
-import { hostOf, type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
-import { nodesOf, type Placement, placementOf, promotedOf } from '../../../cib/cluster/placement/services.js';
+import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import {
+  nodesOf,
+  type Placement,
+  placementOf,
+  promotedOf,
+  serviceOf,
+} from '../../../cib/cluster/placement/services.js';
+import { defaultVotes } from '../../protection/votes.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
+import { attributeOf } from './attributes.js';
 import { applyEvent, type ClusterEvent } from './events.js';
-import { attributesInRules, completePending } from './history.js';
+import { attributesInRules, completePending, hostFaults } from './history.js';
 import { type PlayedTransition, play } from './play.js';
-import { scoreAssumption, updateScores } from './promotion.js';
+import { assumeScores, updateScores } from './promotion.js';
+import { type DoubleRun, doubleRunsIn, unionOf } from './strays.js';
 import { type Infrastructure, instanceKey, World, type WorldState } from './world.js';
 
 /** A start that fails everywhere takes a transition for each node in addition. */
@@ -19,7 +27,6 @@ const MAX_TRANSITIONS = 16;
 
 /** An idle cluster, and how it got there. It is the starting point for further events. */
 export interface Outcome extends WorldState {
-  /** Calculated on first use. */
   cluster(): Cluster;
   /** Before the events. */
   readonly before: Placement;
@@ -30,6 +37,12 @@ export interface Outcome extends WorldState {
   readonly fenced: readonly string[];
   /** Nodes that must be fenced, and cannot be. */
   readonly unfenced: readonly string[];
+  /** Why fencing left these nodes running. */
+  readonly fencingProblems: ReadonlyMap<string, string>;
+  /** At any time since the events. */
+  readonly twice: readonly DoubleRun[];
+  /** The cluster nodes that run. */
+  readonly members: readonly string[];
   /** False if the lack of quorum restricts the cluster. */
   readonly hasQuorum: boolean;
   /** Why the cluster never becomes idle. */
@@ -42,35 +55,58 @@ export interface Outcome extends WorldState {
  */
 export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outcome {
   const { cib, safeguards, configurationCache, nodes } = cluster;
-  const facts = { faults: [], off: new Map(), crashed: new Set<string>(), awaitsAll: false };
+  const members = nodes.filter(({ kind }) => kind === 'cluster');
+  const votes = infrastructure.votes ?? defaultVotes(members.map(({ name }) => name));
+  const quorum = { votes, isQuorate: cluster.quorate, isDeviceDown: false, isDeviceTaken: false };
+  const facts = {
+    faults: [],
+    off: new Map(),
+    crashed: new Set<string>(),
+    strays: [],
+    isolated: [],
+    connectivity: new Map(),
+    quorum,
+  };
   const run = { now: cluster.run.now, safeguards, configurationCache, noCounts: true };
   const world = new World({ cib, run, infrastructure, facts, assumptions: [] }, nodes);
   const isNew = !cib.child('status')?.child('node_state');
   if (isNew) {
     world.assumptions.add('all nodes are online, since the CIB has no status');
-    for (const node of nodes.filter(({ kind }) => kind === 'cluster')) world.powerOn(node);
+    for (const node of members) world.powerOn(node);
+    world.updateQuorum();
   }
+  world.facts.faults = hostFaults(world);
   if (!isNew && cluster.changes.some((change) => change.kind === 'node' || !change.blocked))
     world.assumptions.add('the pending actions complete first');
-  for (const name of attributesInRules(world)) world.assumptions.add(`agents do not change the node attribute ${name}`);
+  const maintained = new Set(primitivesOf(cluster).map((primitive) => attributeOf(primitive)));
+  for (const name of attributesInRules(world))
+    if (!maintained.has(name)) world.assumptions.add(`agents do not change the node attribute ${name}`);
   const before = placementOf(cluster, (primitive) =>
     instancesWithin(primitive).filter(({ state, place }) => state !== 'failed' && isRunning(world, place)),
   );
   return playUntilIdle(world, cluster, before, completePending(world) || isNew ? world.schedule() : cluster);
 }
 
-/** @param events happen at the same time */
-export function predict(from: Outcome, events: readonly ClusterEvent[]): Outcome {
+/**
+ * @param events happen at the same time
+ * @param isFencingPending predicts only what the cluster does before any fencing completes
+ */
+export function predict(from: Outcome, events: readonly ClusterEvent[], isFencingPending = false): Outcome {
   const cluster = from.cluster();
   const world = new World(from, cluster.nodes);
   for (const event of events) applyEvent(world, cluster, event);
+  world.updateQuorum();
+  world.isFencingPending = isFencingPending;
   return playUntilIdle(world, cluster, from.placement, world.schedule());
 }
 
 function playUntilIdle(world: World, origin: Cluster, before: Placement, first: Cluster): Outcome {
   const transitions: PlayedTransition[] = [];
+  // Each start and stop of these can abort a transition, as can each fault.
+  const aborts =
+    primitivesOf(first).filter(({ agent }) => agent.type === 'attribute').length + world.facts.faults.length;
   for (let cluster = first; ; cluster = world.schedule()) {
-    if (transitions.length > MAX_TRANSITIONS + world.nodes.length) {
+    if (transitions.length > MAX_TRANSITIONS + world.nodes.length + 2 * aborts) {
       return outcomeOf(world, cluster, { before, transitions, stalled: loopText(transitions) });
     }
     const played = play(world, cluster);
@@ -79,25 +115,8 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
     }
     transitions.push(played);
     for (const operation of played.operations) if (!operation.fault) updateScores(world, origin, operation);
-    if (isLast(played)) return outcomeOf(world, cluster, { before, transitions, stalled: undefined }, played);
   }
 }
-
-const PLAIN_CHANGES: ReadonlySet<Verb> = new Set(['Start', 'Move', 'Migrate', 'Restart', 'Recover']);
-const PLAIN_TASKS: ReadonlySet<string> = new Set(['start', 'stop', 'monitor', 'migrate_to', 'migrate_from']);
-
-/**
- * Like the DC, the prediction needs no further scheduler run after a transition that went as planned, and that changed
- * no node and no attribute. It does run again if a resource stays stopped, to be sure that the outage lasts.
- */
-const isLast = ({ cluster, operations, changesNodes, isComplete }: PlayedTransition): boolean =>
-  isComplete &&
-  !changesNodes &&
-  cluster.changes.every((each) => each.kind === 'resource' && !each.blocked && PLAIN_CHANGES.has(each.change)) &&
-  operations.every(
-    ({ primitive, task, fault }) =>
-      !fault && PLAIN_TASKS.has(task) && !primitive.isRemoteConnection && !cloneOf(primitive),
-  );
 
 /** A transition can be left with the monitors of resources that do not start. That alone does no harm. */
 function stallText(cluster: Cluster): string | undefined {
@@ -127,45 +146,44 @@ function isRunning(world: World, node: Node): boolean {
 const isAlive = (world: World, resource: Resource, node: Node): boolean =>
   isRunning(world, node) && (world.facts.crashed.size === 0 || !world.facts.crashed.has(instanceKey(resource, node)));
 
-/** @param last a transition that was played after the cluster was unpacked */
 function outcomeOf(
   world: World,
   cluster: Cluster,
   course: Pick<Outcome, 'before' | 'transitions' | 'stalled'>,
-  last?: PlayedTransition,
 ): Outcome {
-  const starts = last?.operations.filter(({ task }) => task === 'start' || task === 'migrate_from');
-  const started = new Set(starts?.map(({ primitive }) => primitive));
   // Unlike the cluster, the prediction knows whether an unreachable node runs.
-  const living = (primitive: Primitive): Instance[] => {
-    const place = started.has(primitive) && primitive.assigned;
-    if (place) return [{ primitive, place, node: hostOf(place, 'assigned').name, state: 'active', isPromoted: false }];
-    return instancesWithin(primitive).filter((instance) => isAlive(world, primitive, instance.place));
-  };
-  const placement = placementOf(cluster, (primitive) => living(primitive).filter(({ state }) => state !== 'failed'));
+  const living = (primitive: Primitive): Instance[] =>
+    instancesWithin(primitive).filter((instance) => isAlive(world, primitive, instance.place));
+  const known = placementOf(cluster, (primitive) => living(primitive).filter(({ state }) => state !== 'failed'));
+  const { strays } = world.facts;
+  const straysOf = (service: string): Instance[] => strays.filter(({ primitive }) => serviceOf(primitive) === service);
+  const placement =
+    strays.length > 0 ? unionOf([known, new Map([...known.keys()].map((id) => [id, straysOf(id)]))]) : known;
   for (const [service, instances] of course.before) {
     const lost = instances.find(
       ({ node, isPromoted }) => isPromoted && !nodesOf(promotedOf(placement.get(service))).includes(node),
     );
-    if (lost) world.assumptions.add(scoreAssumption(lost.primitive));
+    if (lost) assumeScores(world, lost.primitive, 'switchover');
   }
   const { cib, run, infrastructure, facts } = world;
   const { quorate, options, nodes } = cluster;
-  let idle = last ? undefined : cluster;
   return {
     cib,
     run,
     infrastructure,
     facts,
     ...course,
-    cluster: () => (idle ??= world.schedule()),
+    cluster: () => cluster,
     placement,
     doubtful: () => placementOf(cluster, (primitive) => living(primitive).filter(({ state }) => state === 'failed')),
     assumptions: [...world.assumptions],
     fenced: [...world.fenced],
+    fencingProblems: world.fencingProblems,
+    twice: strays.length > 0 ? doubleRunsIn(placement) : [],
+    members: world.members.map(({ name }) => name),
     unfenced: nodes
       .filter(({ unclean, kind }) => unclean && kind !== 'guest' && options.fencingEnabled)
       .map(({ name }) => name),
-    hasQuorum: quorate || options.noQuorumPolicy === 'ignore',
+    hasQuorum: quorate || (options.noQuorumPolicy === 'ignore' && world.members.length > 0),
   };
 }

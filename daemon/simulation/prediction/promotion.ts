@@ -1,5 +1,7 @@
 /** Stands in for the agents of promotable clones, whose future scores no CIB shows. */
 
+import { switchesAfterCrash, switchoverCaveat } from '../../../cib/cluster/agent-caveats.js';
+import { parameters } from '../../../cib/cluster/meta.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
@@ -31,7 +33,20 @@ function scoreOf(primitive: Primitive, node: Node, when: 'current' | 'assigned')
   };
 }
 
-export const scoreAssumption = ({ xml }: Primitive): string => `the replicas of ${xml.id} keep their promotion scores`;
+/** Names what the prediction takes for granted when a primary is lost, and where its agent is known to differ. */
+export function assumeScores({ assumptions }: World, primary: Primitive, loss: 'crash' | 'switchover'): void {
+  const { xml, agent, activeNodes } = primary;
+  const parameter = (name: string): string | undefined => parameters(primary, activeNodes[0]).get(name);
+  const differs = `, which is FALSE for the agent ${agent.type}: `;
+  if (loss === 'crash') {
+    const caveat = switchesAfterCrash(agent.type, parameter) ? `${differs}it promotes a replica` : '';
+    assumptions.add(`a crashed primary of ${xml.id} keeps its promotion score${caveat}`);
+    return;
+  }
+  assumptions.add(`the replicas of ${xml.id} keep their promotion scores`);
+  const caveat = switchoverCaveat(agent.type, parameter);
+  if (caveat) assumptions.add(`${xml.id} can fail over and back by itself${differs}${caveat}`);
+}
 
 /**
  * An instance that starts gets the lowest positive score of its peers, and a new primary trades scores with the old one.

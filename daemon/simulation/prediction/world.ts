@@ -1,16 +1,24 @@
 /** The state of a predicted cluster: its CIB, and the facts that no CIB records. */
 import type { Cluster, RunOptions } from '../../../cib/cluster/model/cluster.js';
+import { ConfigurationCache } from '../../../cib/cluster/model/configuration-cache.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isMember } from '../../../cib/cluster/node-state.js';
+import type { Instance } from '../../../cib/cluster/placement/instances.js';
 import { SNAPSHOT_ELEMENT } from '../../../cib/document/snapshot.js';
 import { Element } from '../../../cib/xml/element.js';
-import { defaultVotes, hasQuorum, type QuorumVotes } from '../../protection/votes.js';
+import { disklessSbdResets, type QuorumVotes } from '../../protection/votes.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { SimulatedCluster } from '../simulated-cluster.js';
+import { nextQuorum, type QuorumState } from './quorum.js';
 
 export interface FencingAnswer {
-  readonly isPossible: boolean;
+  /** `nothing`: a device reports success, and the target keeps running. */
+  readonly effect: 'fences' | 'nothing' | 'impossible';
+  /** Why it is not `fences`. */
+  readonly reason?: string | undefined;
+  /** Seconds until the target is hit. */
+  readonly delay: { readonly min: number; readonly max: number };
   readonly assumption?: string | undefined;
 }
 
@@ -18,9 +26,15 @@ export interface FencingAnswer {
 export interface Infrastructure {
   /** Undefined if they are unknown. */
   readonly votes: QuorumVotes | undefined;
-  /** With diskless SBD, a node that loses quorum self-fences. */
   isDiskless(): boolean;
-  fencing(target: string, survivors: readonly string[]): FencingAnswer;
+  /** @param works whether a node can use a device that its configuration gives it */
+  fencing(
+    target: string,
+    survivors: readonly string[],
+    works: (device: string, node: string) => boolean,
+  ): FencingAnswer;
+  /** The same after a change of the configuration. */
+  reconfigured(cib: Element): Infrastructure;
 }
 
 /** An operation that fails whenever the cluster runs it. */
@@ -30,16 +44,23 @@ export interface Fault {
   readonly task: string;
   /** Undefined for all nodes. */
   readonly node: string | undefined;
+  /** Set if the real cluster has recorded that the node cannot run the resource. */
+  readonly exit?: number;
 }
 
 export interface Facts {
   faults: readonly Fault[];
-  /** Nodes that are powered off, with the transient attributes that they will set again. */
+  /** Nodes that are powered off or on another side of a split, with the transient attributes that they will set again. */
   readonly off: Map<string, ReadonlyMap<string, string>>;
   /** Instances that have crashed and were not stopped since, by `instanceKey`. */
   readonly crashed: Set<string>;
-  /** All cluster nodes were down, and `wait_for_all` withholds quorum. */
-  awaitsAll: boolean;
+  /** Instances that keep running on a node that the cluster has lost, and has not really fenced. */
+  strays: readonly Instance[];
+  /** Remote nodes that run, but cannot be reached. */
+  isolated: readonly string[];
+  /** The values that ping resources will find when they start, by node and attribute. */
+  readonly connectivity: Map<string, string>;
+  quorum: QuorumState;
 }
 
 export interface WorldState {
@@ -63,12 +84,17 @@ export const transientPairs = (state: Element): Element[] =>
 /** A private copy of a state. The configuration is shared with the original, and is never changed. */
 export class World {
   readonly cib: Element;
-  readonly infrastructure: Infrastructure;
   readonly facts: Facts;
   readonly assumptions: Set<string>;
   readonly fenced = new Set<string>();
+  /** Why fencing left these nodes running. */
+  readonly fencingProblems = new Map<string, string>();
+  /** No fencing completes, as in the first seconds after a split. */
+  isFencingPending = false;
+  infrastructure: Infrastructure;
   run: RunOptions;
   simulated: SimulatedCluster;
+  private hasNewMembers = false;
 
   constructor(
     { cib, run, infrastructure, facts, assumptions }: WorldState,
@@ -81,13 +107,24 @@ export class World {
       if (each.name !== SNAPSHOT_ELEMENT) status.append(each.clone());
     this.run = run;
     this.infrastructure = infrastructure;
-    this.facts = { ...facts, off: new Map(facts.off), crashed: new Set(facts.crashed) };
+    this.facts = {
+      ...facts,
+      off: new Map(facts.off),
+      crashed: new Set(facts.crashed),
+      connectivity: new Map(facts.connectivity),
+    };
     this.assumptions = new Set(assumptions);
     this.simulated = new SimulatedCluster(this.cib, Math.floor(run.now / 1000));
   }
 
   schedule(): Cluster {
     return schedule(this.cib, this.run);
+  }
+
+  setConfiguration(configuration: Element): void {
+    this.cib.children[0] = configuration;
+    this.run = { ...this.run, configurationCache: new ConfigurationCache() };
+    this.infrastructure = this.infrastructure.reconfigured(this.cib);
   }
 
   setTime(now: number): void {
@@ -123,46 +160,82 @@ export class World {
     if (node.kind !== 'cluster' || !isMember(state)) return;
     state.set('in_ccm', 'false').set('crmd', 'offline').set('join', 'down').set('expected', 'member');
     state.child('transient_attributes')?.remove();
-    if (this.updateQuorum() || !this.infrastructure.isDiskless()) return;
-    for (const member of this.members) {
-      this.fenced.add(member.name);
-      this.powerOff(member);
-    }
+    this.hasNewMembers = true;
   }
 
-  /** The cluster knows that the node is down. */
+  /** Whatever still ran on a lost node has ended. */
+  endStrays({ name }: Node): void {
+    const { facts } = this;
+    facts.strays = facts.strays.filter(({ place }) => machineOf(place).name !== name);
+    facts.isolated = facts.isolated.filter((node) => node !== name);
+  }
+
+  /** The cluster believes that the node is down. */
   confirmDown(node: Node): void {
     this.powerOff(node);
     const state = this.stateOf(node);
     if (node.kind === 'cluster') this.simulated.setOnline(state, false);
     else state.set('in_ccm', 'false').set('node_fenced', String(this.simulated.now));
-    this.simulated.forget(state);
+    this.forgetUnlocked(state);
+    this.updateQuorum();
   }
 
   /** The node boots. A remote node is online only when its connection has started. */
   powerOn(node: Node): void {
     const state = this.stateOf(node);
-    this.simulated.forget(state);
+    this.forgetUnlocked(state);
+    this.endStrays(node);
     for (const [name, value] of this.facts.off.get(node.name) ?? []) this.setAttribute(node, name, value);
     this.facts.off.delete(node.name);
     if (node.kind !== 'cluster') return;
     this.simulated.setOnline(state, true);
-    this.updateQuorum();
+    this.hasNewMembers = true;
   }
 
-  /** @returns whether the members have quorum */
-  private updateQuorum(): boolean {
+  /** With `shutdown-lock`, the history of a locked resource outlasts the node's absence. */
+  private forgetUnlocked(state: Element): void {
+    const histories = state.child('lrm')?.child('lrm_resources')?.elements() ?? [];
+    this.simulated.forget(state);
+    for (const locked of histories.filter((history) => Number(history.get('shutdown-lock')) > 0)) {
+      const kept = this.simulated.addHistory(state, locked.id ?? '', {});
+      for (const name of ['class', 'provider', 'type', 'shutdown-lock'])
+        if (locked.has(name)) kept.set(name, locked.get(name) as string);
+      for (const entry of locked.elements()) if (entry.get('operation') === 'stop') kept.append(entry.clone());
+    }
+  }
+
+  changeQuorum(change: Partial<QuorumState>): void {
+    this.facts.quorum = { ...this.facts.quorum, ...change };
+    this.hasNewMembers = true;
+  }
+
+  /** Applies all changes of the membership since the last call as one. */
+  updateQuorum(): void {
+    if (!this.hasNewMembers) return;
+    this.hasNewMembers = false;
     const { cib, facts, infrastructure, members } = this;
-    const all = this.nodes.filter(({ kind }) => kind === 'cluster').map(({ name }) => name);
-    const votes = infrastructure.votes ?? defaultVotes(all);
+    const names = members.map(({ name }) => name);
+    const before = facts.quorum;
+    facts.quorum = nextQuorum(before, names);
+    const { votes, isQuorate } = facts.quorum;
     if (!infrastructure.votes)
       this.assumptions.add(`each node has one vote${votes.twoNode ? ', and two_node is set' : ''}`);
-    if (members.length === 0) facts.awaitsAll = votes.waitForAll;
-    if (members.length === all.length) facts.awaitsAll = false;
-    const names = members.map(({ name }) => name);
-    const isQuorate = !facts.awaitsAll && hasQuorum(votes, names);
+    if (votes.lastManStanding) this.assumptions.add('last_man_standing_window passes between two events');
     cib.set('have-quorum', isQuorate ? '1' : '0');
+    if (isQuorate || members.length === 0) cib.unset('no-quorum-panic');
+    else if (before.isQuorate) cib.set('no-quorum-panic', '1');
     if (members[0] && !members.some(({ id }) => id === cib.get('dc-uuid'))) cib.set('dc-uuid', members[0].id);
-    return isQuorate;
+    if (!before.isQuorate || !disklessSbdResets(votes, names, isQuorate) || !infrastructure.isDiskless()) return;
+    for (const member of members) {
+      this.fenced.add(member.name);
+      this.powerOff(member);
+    }
+    this.updateQuorum();
   }
+}
+
+/** The node whose power a node depends on. */
+export function machineOf(node: Node): Node {
+  const host = node.remote?.container?.activeNodes[0];
+  return host ? machineOf(host) : node;
 }

@@ -9,6 +9,7 @@ const SHIFTS = list('resource', object({ resource: text(), from: list('node', te
 
 const FAILURE = either(
   object({ kind: oneOf(['node']), node: text() }),
+  object({ kind: oneOf(['isolation']), node: text() }),
   object({ kind: oneOf(['resource']), resource: text(), node: text() }),
 );
 
@@ -24,7 +25,7 @@ export const DOWNTIME = object({
 export const AUDIT = command({
   name: 'audit',
   summary: 'Audit the cluster for single points of failure',
-  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, until the cluster is idle again. It accounts for quorum and fencing, and includes staged edits. Lasting outages come first, then the recoveries and the assumptions. `nodes` or `resources` limits the audit to those. `full` lists every consequence, with the predicted downtime of each resource.\n\nThe command fails if a failure would cause a lasting outage, if an enabled resource is already down, if the ordering constraints have a cycle, or if nothing could be simulated. `allow-pinned` accepts the outage of resources that location constraints allow on one node only.',
+  help: 'Simulates the failure and the isolation of each node, and the permanent local failure of each active instance, one at a time, until the cluster is idle again. It accounts for quorum and fencing, and includes staged edits. Split brain and lasting outages come first, then the recoveries and the assumptions. `nodes` or `resources` limits the audit to those. `full` lists every consequence, with the predicted downtime of each resource.\n\nThe command fails if a failure would cause a lasting outage or run a resource twice, if an enabled resource is already down, if the ordering constraints have a cycle, or if nothing could be simulated. `allow-pinned` accepts the outage of resources that location constraints allow on one node only.',
   examples: ['audit', 'audit nodes full', 'audit allow-pinned'],
   grammar: flags('nodes', 'resources', 'full', 'allow-pinned'),
   output: list(
@@ -45,6 +46,13 @@ export const AUDIT = command({
       fenced: list('node', text()),
       unfenced: list('node', text(), 'Nodes that would have to be fenced, and cannot be'),
       losesQuorum: flag('The remaining nodes would have no quorum'),
+      losesAllNodes: flag('Fencing or self-fencing would leave no cluster node'),
+      twice: list(
+        'resource',
+        object({ resource: text(), nodes: list('node', text()), cause: text() }),
+        'Resources that would run twice',
+      ),
+      condition: maybe(text('Which result of a race this is; it is the worst one')),
       assumptions: list('assumption', text()),
       stalled: maybe(text('Why the recovery would not complete')),
       downtime: list('resource', DOWNTIME, 'Empty unless a node fails'),
@@ -52,8 +60,11 @@ export const AUDIT = command({
     }),
   ),
   async run(given, session) {
-    const { audit, existingFaults, harmsOnlyPinned, isHarmful } = await import('../../../daemon/simulation/audit.js');
+    const { audit, auditSize, existingFaults, harmsOnlyPinned, isHarmful } = await import(
+      '../../../daemon/simulation/audit.js'
+    );
     const { auditDetails, auditSummary } = await import('../../../tools/prediction/audit-text.js');
+    const { fencingDoubts } = await import('../../../daemon/simulation/prediction/doubts.js');
     const { timedBaseline } = await import('../../../tools/prediction/start.js');
     const { start, timing } = await timedBaseline(session, await stagedCib(session));
     await warnOfOtherScheduler(session, await session.cib());
@@ -61,11 +72,14 @@ export const AUDIT = command({
     const progress = session.isOnTerminal ? session.console.progress : undefined;
     const faults = existingFaults(start);
     for (const fault of faults) session.say('error', fault);
+    for (const doubt of fencingDoubts(start.cluster())) session.say('warning', doubt);
     const consequences: Consequence[] = [];
     const [nodes, resources] = [given.has('nodes'), given.has('resources')];
-    for (const each of audit(start, { nodes: nodes || !resources, resources: resources || !nodes, timing })) {
+    const options = { nodes: nodes || !resources, isolation: true, resources: resources || !nodes, timing };
+    const size = auditSize(start, options);
+    for (const each of audit(start, options)) {
       consequences.push(each);
-      progress?.(`${consequences.length} simulated`);
+      progress?.(`${consequences.length} of ${size} simulated`);
     }
     progress?.('');
     const summary = auditSummary(consequences, faults);

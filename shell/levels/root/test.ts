@@ -22,7 +22,16 @@ const HELP = `Runs each scenario of the file on a simulation of the cluster, wit
 
 After each event, the cluster runs until it is idle:
 
-  {fail|return|standby|online} <node>
+  {fail|shutdown|return|standby|online|isolate} <node>
+  split <node> [from <node> ...]
+  heal
+  quorum device [ffsplit|lms]
+  {fail|return} quorum device
+  fail device <rsc>
+  move <rsc> [to <node>]
+  ban <rsc> [from <node>]
+  {clear|stop|start} <rsc>
+  maintenance {on|off} [for {<node>|resource <rsc>}]
   fail monitor of <rsc> [on <node>]
   fail resource <rsc> [on <node>]
   fail {start|stop|promote|demote} of <rsc> [on <node>]
@@ -36,12 +45,14 @@ Expectations:
   expect <rsc> {started|promoted|unpromoted} [[not] on <node>]
       [with <rsc>] [apart from <rsc>] [instances <n>]
   expect <rsc> {stopped|not promoted} [on <node>]
-  expect <rsc> [not] restarted
+  expect <rsc>[:<role>] [not] restarted [on <node>]
+  expect <rsc> [not] active twice
+  expect no resource active twice
   expect <operation> of <rsc> after <operation> of <rsc>
   expect <node> [not] fenced
-  expect no node fenced
+  expect {no|one} node fenced
 
-A <node> is a name, \`node of <rsc>\`, \`that node\` (of the latest event), \`all nodes\`, or \`each node\`, which repeats the scenario for every online node.`;
+A <node> is a name, \`node of <rsc>\`, \`that node\` (of the latest event), \`all nodes\`, \`nodes with <name>=<value>\`, \`<node> and <node>\`, or \`each node\`, which repeats the scenario for every online node. Where the sides of a split race, an expectation must hold for every result.`;
 
 export const TEST = command({
   name: 'test',
@@ -67,6 +78,7 @@ export const TEST = command({
         }),
       ),
       assumptions: list('assumption', text()),
+      warnings: maybe(list('warning', text(), 'Double runs that no expectation asks about')),
     }),
   ),
   async run({ file, isTap }, session) {

@@ -15,7 +15,7 @@ function consequences(situation: Situation, what: 'nodes' | 'resources'): Record
   const found = [...audit(baselineOf(cib), { nodes: what === 'nodes', resources: what === 'resources' })];
   t.equal(serialize(cib), before, 'the CIB is only read');
   return Object.fromEntries(
-    found.map((each) => [each.failure.kind === 'node' ? each.failure.node : each.failure.resource, each]),
+    found.map((each) => [each.failure.kind !== 'resource' ? each.failure.node : each.failure.resource, each]),
   );
 }
 
@@ -49,7 +49,13 @@ t.test('quorum', (t) => {
   const three = consequences({ resources: primitive('x'), nodes, active: { x: 'n1' } }, 'nodes');
   t.match(three['n2'], { down: ['x'] }, 'one of three is not enough');
   const two = consequences({ resources: primitive('x'), nodes: ['n1', 'n2'], active: { x: 'n1' } }, 'nodes');
-  t.match(two['n1'], { down: [], moved: [{ resource: 'x', to: ['n2'] }] }, 'one of two is');
+  t.match(two['n1'], { down: ['x'], losesAllNodes: true }, 'with diskless SBD, nor is one of two');
+  const resources = `${primitive('x')}<primitive id="power" class="stonith" type="fence_power"/>`;
+  const pair = consequences(
+    { resources, options: { 'fencing-enabled': 'true' }, nodes: ['n1', 'n2'], active: { x: 'n1' } },
+    'nodes',
+  );
+  t.match(pair['n1'], { down: [], moved: [{ resource: 'x', to: ['n2'] }] }, 'with a fence device, it is');
   t.end();
 });
 

@@ -37,7 +37,7 @@ t.test('audit', async (t) => {
   t.equal(await run('audit nodes'), false, 'it fails if anything would go down');
   t.match(
     output(),
-    /^2 failures simulated: 1 of them.*\n\nLasting outages:\nIf node alpha fails: vip, web are not recovered\n/,
+    /^WARNING: fencing is disabled.*\n4 failures simulated: 1 of them.*\n\nLasting outages:\nIf node alpha fails: vip, web are not recovered\n/,
   );
   const json = bench(t.testdir({}), { cib: UP, now: NOW, options: { format: 'json' } });
   await json.run('audit nodes');

@@ -83,7 +83,10 @@ t.test('impact and a commit on a terminal warn only of added outages', async (t)
   for (const [edit, ...warnings] of [
     [PIN, 'if node1 fails, web would not be recovered'],
     ['order o Mandatory: job site', 'if node2 fails, site would not be recovered'],
-    ['set power.pcmk_host_list "node1 node2"', 'if node3 fails, node3 cannot be fenced, which blocks recovery'],
+    [
+      'set power.pcmk_host_list "node1 node2"',
+      'if node3 fails, node3 cannot be fenced, which blocks recovery: no working device has it as a target (tried power)',
+    ],
     ['set job.x 2'],
     ['location fine ip -inf: node3'],
     ['property maintenance-mode=true'],

@@ -164,7 +164,7 @@ export const HEALTHY: Readonly<Record<string, Variation>> = {
   'diskless SBD with a qdevice, as set up': {
     ...diskless('70s', 35),
     nodes: ['n1', 'n2'],
-    membership: { qdevice: QDEVICE },
+    membership: { qdevice: QDEVICE, votes: votes([1, 1], 3, { device: 1 }) },
   },
   'heuristics on the level of a real device': { ...HEURISTICS, topology: level(1, 'ping,power') },
   'an SBD disk by another of its names': sbdWith({ devices: '/dev/disk/by-id/b' }),
@@ -330,7 +330,7 @@ export const BROKEN: Broken = {
   'SBD on a disk without a watchdog': [disk(5, 10, { ...MONITORING, hasWatchdog: false }), 'sbd-no-watchdog'],
   'a watchdog timeout with disks': [diskless('15s', 5, { disks: [DISK] }), 'sbd-disk-with-watchdog-timeout'],
   'diskless SBD on an older build': [diskless('15s', 5, { monitoring: undefined }), 'not-checked'],
-  'diskless SBD on two nodes': [{ ...PAIR, ...diskless('15s') }, 'sbd-two-node'],
+  'diskless SBD on two nodes': [{ ...PAIR, ...diskless('15s') }, 'no-failover', 'sbd-two-node'],
   'two nodes without two_node': [{ ...PAIR, membership: { essential: ['n1', 'n2'] } }, 'quorum-at-risk'],
   'one of three nodes offline': [
     { nodes: ['n1', 'n2', '!n3'], membership: { essential: ['n1', 'n2'] } },

@@ -21,6 +21,8 @@ t.test("the agents' signs in the CIB", async (t) => {
     ['drbd', { 'master-db': 10_000 }, true],
     ['drbd', { 'master-db': 1000 }, false],
     ['drbd', { 'master-db': 10 }, false],
+    ['drbd', { 'master-db': 9999 }, true],
+    ['drbd', { 'master-db': 3 }, false, { adjust_master_score: '1 2 3 4' }],
     ['drbd', { 'master-db': 75 }, true, { adjust_master_score: '0 5 10 75' }],
     ['mysql', { readable: 1 }, true],
     ['mysql', {}, false],

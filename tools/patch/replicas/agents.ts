@@ -1,6 +1,7 @@
 /** How the common agents show that a replica is up to date. For these, a positive promotion score does not. */
+
+import { switchoverCaveat } from '../../../cib/cluster/agent-caveats.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { isTrue } from '../../../cib/options/boolean.js';
 import type { Instance } from '../services.js';
 
 /** A busy server's lag is seldom 0. The agent applies the rest of the relay log before it promotes. */
@@ -18,12 +19,18 @@ export interface Sign {
 const topScore = ({ parameter }: Instance): number =>
   Number(parameter('adjust_master_score')?.trim().split(/\s+/)[3] ?? 10_000);
 
+/** DRBD 9 gives one less to a diskless client that reaches an up-to-date disk. */
+function isUpToDate(replica: Instance): boolean {
+  const lower = replica.parameter('adjust_master_score')?.trim().split(/\s+/).slice(0, 3).map(Number) ?? [];
+  return (
+    replica.score >= topScore(replica) || (replica.score === topScore(replica) - 1 && !lower.includes(replica.score))
+  );
+}
+
 const DRBD: Sign = {
   describe: (replica) => `its promotion score is ${topScore(replica)}`,
   problem: (replica) =>
-    replica.score >= topScore(replica)
-      ? undefined
-      : `its promotion score is ${replica.score}, not ${topScore(replica)}`,
+    isUpToDate(replica) ? undefined : `its promotion score is ${replica.score}, not ${topScore(replica)}`,
 };
 
 const dataStatus = ({ id }: Instance): string => `${withoutInstance(id)}-data-status`;
@@ -91,11 +98,6 @@ export function scoreShowsLag({ resource: { agent }, parameter }: Instance): boo
 
 /** Why a run cannot finish by itself with this agent. */
 export function caveatOf({ resource: { agent }, parameter }: Instance): string | undefined {
-  if (agent.type === 'pgsql')
-    return 'the former primary does not start until you resynchronize it, remove PGSQL.lock and clean up the resource';
-  if (/^SAPHana(?:Controller)?$/.test(agent.type) && !isTrue(parameter('AUTOMATED_REGISTER')))
-    return 'without AUTOMATED_REGISTER=true, the former primary stays down until you register it and clean up the resource';
-  if (agent.type === 'mariadb')
-    return 'its agent scores only the primary, so no takeover can be predicted: patch these nodes by hand';
-  return undefined;
+  const caveat = switchoverCaveat(agent.type, parameter);
+  return agent.type === 'mariadb' ? `${caveat}: patch these nodes by hand` : caveat;
 }

@@ -1,12 +1,16 @@
 /** Turns an event of a scenario into events of the prediction. An event that would change nothing is refused. */
 
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
+import type { DeviceAlgorithm } from '../../../daemon/protection/votes.js';
 import { onlineNodes } from '../../../daemon/simulation/audit.js';
 import { type ClusterEvent, monitorOf } from '../../../daemon/simulation/prediction/events.js';
+import { withQuorumDevice } from '../../../daemon/simulation/prediction/quorum.js';
+import { configurationAfter } from './commands.js';
 import { primitivesNamed } from './names.js';
 import { nodeNames, nodesNamed, type Progress, StepFailure } from './progress.js';
-import { referenceText, type ScenarioEvent } from './scenario.js';
+import { type NodeReference, referenceText, type ScenarioEvent } from './scenario.js';
 
 export interface Resolved {
   readonly events: readonly ClusterEvent[];
@@ -14,18 +18,18 @@ export interface Resolved {
   readonly nodes?: readonly string[] | undefined;
 }
 
+/** An event that changes no network connection between nodes. */
+export type SideEvent = Exclude<ScenarioEvent, { kind: 'split' | 'heal' | 'isolate' }>;
+
 /** @throws StepFailure */
-export function resolveEvent(progress: Progress, event: ScenarioEvent): Resolved {
+export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
   const { current } = progress;
   const nodes = 'node' in event && event.node ? nodeNames(progress, event.node) : undefined;
   switch (event.kind) {
     case 'fail-node':
-    case 'return': {
-      const [online, fails] = [onlineNodes(current.cluster()), event.kind === 'fail-node'];
-      const affected = nodesNamed(progress, event.node).filter((node) => online.includes(node) === fails);
-      if (affected.length === 0) throw new StepFailure(`${nodes?.join(', ')}: already ${fails ? 'offline' : 'online'}`);
-      return { nodes, events: affected.map((node) => ({ kind: fails ? 'node-fails' : 'node-returns', node })) };
-    }
+    case 'shutdown':
+    case 'return':
+      return { nodes, events: powerEvents(progress, event.kind, event.node) };
     case 'attribute':
       return { nodes, events: nodesNamed(progress, event.node).map((node) => ({ ...event, node })) };
     case 'crash':
@@ -48,7 +52,56 @@ export function resolveEvent(progress: Progress, event: ScenarioEvent): Resolved
       return { events: [event] };
     case 'time':
       return { events: [{ kind: 'time', now: event.ms + (event.isRelative ? current.run.now : 0) }] };
+    case 'quorum-device':
+      return { events: [quorumDeviceEvent(progress, event.change)] };
+    case 'fail-device':
+      return { events: primitivesNamed(current.cluster(), event.resource.id).flatMap(deviceFailure) };
+    default: {
+      if (current.members.length === 0) throw new StepFailure('no node is online to run the command');
+      const targets = 'node' in event && event.node ? nodesNamed(progress, event.node) : [];
+      const configuration = configurationAfter(current.cluster(), event, targets);
+      return { nodes, events: [{ kind: 'configuration', configuration }] };
+    }
   }
+}
+
+const POWER_EVENTS = { 'fail-node': 'node-fails', return: 'node-returns', shutdown: 'shutdown' } as const;
+
+function powerEvents(progress: Progress, kind: keyof typeof POWER_EVENTS, reference: NodeReference): ClusterEvent[] {
+  const { current } = progress;
+  const running = [
+    ...onlineNodes(current.cluster()).map(({ name }) => name),
+    ...current.members,
+    ...current.facts.isolated,
+  ];
+  const named = nodesNamed(progress, reference);
+  const affected = named.filter(({ name }) => running.includes(name) !== (kind === 'return'));
+  if (affected.length === 0)
+    throw new StepFailure(
+      `${named.map(({ name }) => name).join(', ')}: already ${kind === 'return' ? 'online' : 'offline'}`,
+    );
+  const hosts = affected.filter((node) => kind !== 'shutdown' || node.kind !== 'guest');
+  if (hosts.length === 0) throw new StepFailure('a guest node shuts down when its resource stops: use stop');
+  return hosts.map((node) => ({ kind: POWER_EVENTS[kind], node }));
+}
+
+function quorumDeviceEvent({ current }: Progress, change: DeviceAlgorithm | 'fail' | 'return'): ClusterEvent {
+  const { votes, isDeviceDown } = current.facts.quorum;
+  if (change !== 'fail' && change !== 'return')
+    return { kind: 'quorum', change: { votes: withQuorumDevice(votes, change), isDeviceDown: false } };
+  if (votes.device === 0) throw new StepFailure("no quorum device votes: declare one with 'quorum device'");
+  if (isDeviceDown === (change === 'fail'))
+    throw new StepFailure(`the quorum device is already ${isDeviceDown ? 'down' : 'up'}`);
+  return { kind: 'quorum', change: { isDeviceDown: change === 'fail' } };
+}
+
+/** A node on which a fence device cannot start cannot use it either. */
+function deviceFailure(primitive: Primitive): ClusterEvent[] {
+  const fault: ClusterEvent = {
+    kind: 'fault',
+    fault: { resource: primitive.xml.id ?? '', task: 'start', node: undefined },
+  };
+  return monitorOf(primitive) ? [fault, { kind: 'crash', primitive, isPermanent: false }] : [fault];
 }
 
 /** Of a group, the first member fails. */

@@ -2,8 +2,8 @@
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
 import { nodesOf, serviceOf } from '../../../cib/cluster/placement/services.js';
-import { effectsOf, startsOf } from '../../../daemon/simulation/prediction/effects.js';
-import type { Outcome } from '../../../daemon/simulation/prediction/predict.js';
+import { doubleRunTexts } from '../../../daemon/simulation/prediction/effects.js';
+import { doubleRunsIn } from '../../../daemon/simulation/prediction/strays.js';
 import {
   doubtfulIn,
   instancesIn,
@@ -14,20 +14,54 @@ import {
   servicesNamed,
   stateText,
 } from './progress.js';
+import { checkRestarts } from './restarts.js';
 import type { Condition, OperationReference, ResourceReference, ScenarioExpectation } from './scenario.js';
 
 /** @throws StepFailure */
 export function checkExpectation(progress: Progress, expectation: ScenarioExpectation): void {
-  if (expectation.kind === 'order') {
-    checkOrder(progress, expectation.first, expectation.second);
-    return;
+  const fenced = [...new Set(progress.outcomes.flatMap((outcome) => outcome.fenced))];
+  switch (expectation.kind) {
+    case 'order':
+      checkOrder(progress, expectation.first, expectation.second);
+      break;
+    case 'fenced': {
+      const odd = nodeNames(progress, expectation.node).find((node) => fenced.includes(node) !== expectation.is);
+      if (odd !== undefined) throw new StepFailure(`${odd} is ${expectation.is ? 'not ' : ''}fenced`);
+      break;
+    }
+    case 'one-fenced':
+      if (fenced.length !== 1)
+        throw new StepFailure(fenced.length > 1 ? `${fenced.join(', ')} are fenced` : 'no node is fenced');
+      break;
+    case 'none-twice':
+      checkDoubleRuns(progress, [...progress.current.placement.keys()], false);
+      break;
+    case 'twice':
+      checkDoubleRuns(progress, servicesNamed(progress, expectation.resource.id), expectation.is);
+      break;
+    case 'restarted':
+      checkRestarts(progress, expectation);
+      break;
+    default:
+      checkPlacement(progress, expectation);
   }
-  if (expectation.kind === 'fenced') {
-    const fenced = progress.outcomes.flatMap((outcome) => outcome.fenced);
-    const odd = nodeNames(progress, expectation.node).find((node) => fenced.includes(node) !== expectation.is);
-    if (odd !== undefined) throw new StepFailure(`${odd} is ${expectation.is ? 'not ' : ''}fenced`);
-    return;
-  }
+}
+
+function checkDoubleRuns({ outcomes }: Progress, services: readonly string[], isWanted: boolean): void {
+  const texts = new Map(
+    outcomes.flatMap((outcome) => {
+      const twice = [...doubleRunsIn(outcome.placement), ...outcome.twice];
+      return doubleRunTexts({ ...outcome, twice }).map((text, at) => [twice[at]?.resource, text] as const);
+    }),
+  );
+  const odd = services.find((service) => texts.has(service) !== isWanted);
+  if (odd !== undefined) throw new StepFailure(texts.get(odd) ?? `${odd} does not run twice`);
+}
+
+function checkPlacement(
+  progress: Progress,
+  expectation: Extract<ScenarioExpectation, { kind: 'active' | 'stopped' }>,
+): void {
   const { id, role } = expectation.resource;
   if (expectation.kind === 'stopped') {
     const named = expectation.node && nodeNames(progress, expectation.node);
@@ -40,10 +74,7 @@ export function checkExpectation(progress: Progress, expectation: ScenarioExpect
     return;
   }
   for (const { service, nodes } of placesOf(progress, expectation.resource)) {
-    const problems =
-      expectation.kind === 'active'
-        ? expectation.conditions.map((condition) => violationOf(progress, condition, service, role, nodes))
-        : [restartViolation(progress, service, expectation.is)];
+    const problems = expectation.conditions.map((condition) => violationOf(progress, condition, service, role, nodes));
     const problem = problems.find((text) => text !== undefined);
     if (problem !== undefined) throw new StepFailure(problem, service);
   }
@@ -64,7 +95,7 @@ function violationOf(
     case 'not-on':
       return nodeNames(progress, condition.node).some((node) => possible.includes(node)) ? state : undefined;
     case 'instances':
-      return nodes.length === condition.count ? undefined : state;
+      return nodes.length === condition.count && possible.length === condition.count ? undefined : state;
     case 'with':
     case 'apart': {
       const odd = placesOf(progress, condition.resource).find((other) => {
@@ -104,18 +135,4 @@ function prerequisitesOf(action: Action, graph: Graph | undefined): Set<Action> 
   const found = new Set(inputs.get(action));
   for (const each of found) for (const input of inputs.get(each) ?? []) found.add(input);
   return found;
-}
-
-function restartViolation(progress: Progress, service: string, isWanted: boolean): string | undefined {
-  if (progress.outcomes.some((outcome) => restarts(outcome, service)) === isWanted) return undefined;
-  return `${stateText(progress, service)}, and was ${isWanted ? 'not ' : ''}restarted`;
-}
-
-/** An instance was restarted on its node, or no instance ran throughout. */
-function restarts(outcome: Outcome, service: string): boolean {
-  if (!outcome.before.get(service)?.length) return false;
-  const starts = startsOf(outcome).get(service) ?? [];
-  const nodes = nodesOf(outcome.placement.get(service));
-  const areAllNew = starts.length >= nodes.length && nodes.every((node) => starts.includes(node));
-  return areAllNew || effectsOf(outcome).restarted.some(({ resource }) => resource === service);
 }

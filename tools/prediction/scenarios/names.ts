@@ -46,6 +46,8 @@ function* problemsOf(step: ScenarioStep, cluster: Cluster): Iterable<string> {
   }
   if (!('event' in step)) return;
   const { event } = step;
+  if (event.kind === 'fail-device' && primitivesNamed(cluster, event.resource.id).some((each) => !each.fenceDevice))
+    yield `resource '${event.resource.id}' is not a fence device`;
   if (event.kind === 'ticket') yield* unknown('ticket', event.ticket, [...cluster.tickets.keys()]);
   if (event.kind === 'attribute' && !event.name.startsWith('#health'))
     yield* unknown('node attribute', event.name, attributeNames(cluster));

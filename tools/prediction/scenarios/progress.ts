@@ -63,6 +63,17 @@ export function nodeNames(progress: Progress, reference: NodeReference): readonl
   switch (reference.kind) {
     case 'name':
       return [reference.name];
+    case 'list':
+      return [...new Set(reference.items.flatMap((item) => nodeNames(progress, item)))];
+    case 'selection': {
+      const { name, value } = reference;
+      const { cluster, facts } = progress.current;
+      const selected = hostsOf(cluster()).filter(
+        (node) => (facts.off.get(node.name)?.get(name) ?? node.attributes.get(name)) === value,
+      );
+      if (selected.length === 0) throw new StepFailure(`no node has ${name}=${value}`);
+      return selected.map((node) => node.name);
+    }
     case 'each':
       return progress.each === undefined ? [] : [progress.each];
     case 'all':

@@ -4,14 +4,13 @@ import { explain } from '../../../daemon/scheduler/explain/explain.js';
 import { explanationText } from '../../../daemon/scheduler/explain/text.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { onlineNodes } from '../../../daemon/simulation/audit.js';
-import { blockageOf } from '../../../daemon/simulation/prediction/effects.js';
-import { type Outcome, predict } from '../../../daemon/simulation/prediction/predict.js';
-import type { Fault } from '../../../daemon/simulation/prediction/world.js';
-import { resolveEvent } from './events.js';
+import { blockageOf, doubleRunTexts } from '../../../daemon/simulation/prediction/effects.js';
+import type { Outcome } from '../../../daemon/simulation/prediction/predict.js';
+import { advance, type Branch, firstBranch } from './branches.js';
 import { checkExpectation } from './expectations.js';
 import { checkNames } from './names.js';
-import { type Progress, StepFailure } from './progress.js';
-import { referencesIn, type Scenario, type ScenarioStep, type TestFile } from './scenario.js';
+import { StepFailure } from './progress.js';
+import { referencesIn, type Scenario, type ScenarioEvent, type ScenarioStep, type TestFile } from './scenario.js';
 
 export interface FailedStep {
   readonly line: number;
@@ -30,6 +29,8 @@ export interface ScenarioResult {
   readonly passed: boolean;
   readonly failures: readonly FailedStep[];
   readonly assumptions: readonly string[];
+  /** Double runs that no expectation asks about. */
+  readonly warnings?: readonly string[];
 }
 
 /** @throws CibError if the file has an unknown name, or the cluster has no online node */
@@ -41,70 +42,84 @@ export function* runScenarios(tests: TestFile, start: Outcome): Iterable<Scenari
     const repeats = scenario.steps.some((step) => referencesIn(step).nodes.some(({ kind }) => kind === 'each'));
     for (const node of repeats ? online : [undefined]) {
       const { name, line } = scenario;
-      const { failures, assumptions } = runScenario(scenario, start, node);
+      const result = runScenario(scenario, start, node);
       yield {
         name,
         file: tests.file,
         line,
         ...(node !== undefined && { node }),
-        passed: failures.length === 0,
-        failures,
-        assumptions,
+        passed: result.failures.length === 0,
+        ...result,
       };
     }
   }
 }
 
+/** Each race multiplies the possible courses. */
+const MAX_BRANCHES = 256;
+
 function runScenario(
   { steps }: Scenario,
   start: Outcome,
   each: string | undefined,
-): Pick<ScenarioResult, 'failures' | 'assumptions'> {
-  let progress: Progress = { current: start, outcomes: [start], each, that: [] };
+): Pick<ScenarioResult, 'failures' | 'assumptions' | 'warnings'> {
+  let branches = [firstBranch(start, each)];
   const failures: FailedStep[] = [];
-  const faults = new Map<ScenarioStep, Fault[]>();
   for (const step of steps) {
-    try {
-      if ('event' in step) {
-        const { events, nodes = progress.that } = resolveEvent(progress, step.event);
-        if (step.event.kind === 'fault')
-          faults.set(
-            step,
-            events.flatMap((event) => (event.kind === 'fault' ? event.fault : [])),
-          );
-        const current = predict(progress.current, events);
-        progress = {
-          current,
-          outcomes: [...progress.outcomes.filter((outcome) => outcome !== start), current],
-          each,
-          that: nodes,
-        };
-      } else checkExpectation(progress, step.expectation);
-      if (progress.current.stalled !== undefined) throw new StepFailure(progress.current.stalled);
-    } catch (error) {
-      if (!(error instanceof StepFailure)) throw error;
-      failures.push(failureOf(step, error, progress.current));
-      // The later steps would be about another situation than their author meant.
-      if ('event' in step) break;
-    }
+    const result = runStep(branches, step);
+    branches = result.branches;
+    if (result.failure) failures.push(result.failure);
+    // The later steps would be about another situation than their author meant.
+    if (result.failure && 'event' in step) break;
   }
+  const isExpected = steps.some((step) => 'expectation' in step && step.expectation.kind.endsWith('twice'));
+  const warnings = isExpected ? [] : branches.flatMap(({ outcomes }) => outcomes.flatMap(doubleRunTexts));
   return {
-    failures: failures.length > 0 ? failures : unusedFaults(faults, progress),
-    assumptions: progress.current.assumptions,
+    failures: failures.length > 0 ? failures : unusedFaults(steps, branches),
+    assumptions: [...new Set(branches.flatMap(({ current }) => current.assumptions))],
+    ...(warnings.length > 0 && { warnings: [...new Set(warnings)] }),
   };
 }
 
-/** A scenario whose faulty operation never ran has not tested what it says. */
-function unusedFaults(faults: ReadonlyMap<ScenarioStep, readonly Fault[]>, { outcomes }: Progress): FailedStep[] {
-  const operations = outcomes.flatMap(({ transitions }) => transitions).flatMap((transition) => transition.operations);
-  const problem = 'the cluster never ran this operation: add a later event that causes it';
-  return [...faults]
-    .filter(([, own]) => !operations.some(({ fault }) => fault && own.includes(fault)))
-    .map(([{ line, text }]) => ({ line, statement: text, problem }));
+/** A step has to succeed in every branch. */
+function runStep(before: Branch[], step: ScenarioStep): { branches: Branch[]; failure?: FailedStep | undefined } {
+  const branches: Branch[] = [];
+  for (const branch of before) {
+    try {
+      if ('expectation' in step) checkExpectation(branch, step.expectation);
+      branches.push(...('event' in step ? advance(branch, step.event) : [branch]));
+      if (branches.length > MAX_BRANCHES)
+        throw new StepFailure(`the races have more than ${MAX_BRANCHES} results: divide the scenario`);
+    } catch (error) {
+      if (!(error instanceof StepFailure)) throw error;
+      return { branches: before, failure: failureOf(step, error, branch) };
+    }
+  }
+  const stalled = branches.find(({ current }) => current.stalled !== undefined);
+  return { branches, failure: stalled && failureOf(step, new StepFailure(stalled.current.stalled ?? ''), stalled) };
 }
 
-function failureOf({ line, text }: ScenarioStep, { message, resource }: StepFailure, outcome: Outcome): FailedStep {
-  const problem = [...new Set([message, blockageOf(outcome) ?? message])].join('; ');
+/** A scenario whose faulty operation never ran has not tested what it says. */
+function unusedFaults(steps: readonly ScenarioStep[], branches: readonly Branch[]): FailedStep[] {
+  const hasRun = (event: ScenarioEvent): boolean =>
+    branches.some(({ outcomes, faults }) =>
+      outcomes
+        .flatMap(({ transitions }) => transitions)
+        .some(({ operations }) => operations.some(({ fault }) => fault && faults.get(event)?.includes(fault))),
+    );
+  const problem = 'the cluster never ran this operation: add a later event that causes it';
+  return steps
+    .filter((step) => 'event' in step && step.event.kind === 'fault' && !hasRun(step.event))
+    .map(({ line, text }) => ({ line, statement: text, problem }));
+}
+
+function failureOf(
+  { line, text }: ScenarioStep,
+  { message, resource }: StepFailure,
+  { current: outcome, conditions }: Branch,
+): FailedStep {
+  const premise = conditions.length > 0 ? `if ${conditions.join(' and ')}: ` : '';
+  const problem = premise + [...new Set([message, blockageOf(outcome) ?? message])].join('; ');
   if (resource === undefined) return { line, statement: text, problem };
   const cluster = schedule(outcome.cib, { ...outcome.run, explain: true });
   // A suggested command would be meant for the predicted cluster, but would be run on the real one.

@@ -1,4 +1,5 @@
 /** A file of failover tests, as data. */
+import type { DeviceAlgorithm } from '../../../daemon/protection/votes.js';
 import type { TicketChange } from '../../../daemon/simulation/prediction/events.js';
 
 export interface ResourceReference {
@@ -9,11 +10,28 @@ export interface ResourceReference {
 export type NodeReference =
   | { readonly kind: 'name'; readonly name: string }
   | { readonly kind: 'host'; readonly resource: ResourceReference }
+  | { readonly kind: 'list'; readonly items: readonly NodeReference[] }
+  /** The nodes whose attribute has this value. */
+  | { readonly kind: 'selection'; readonly name: string; readonly value: string }
   /** `each` repeats the scenario for every node; `that` is the node of the latest event that had one. */
   | { readonly kind: 'each' | 'all' | 'that' };
 
+/** What `crm resource` and `crm maintenance` do. A node's maintenance mode is an attribute. */
+export type OperatorEvent =
+  | { readonly kind: 'move' | 'ban'; readonly resource: ResourceReference; readonly node: NodeReference | undefined }
+  | { readonly kind: 'clear' | 'stop' | 'start'; readonly resource: ResourceReference }
+  | { readonly kind: 'resource-maintenance'; readonly resource: ResourceReference; readonly isOn: boolean }
+  | { readonly kind: 'cluster-maintenance'; readonly isOn: boolean };
+
 export type ScenarioEvent =
-  | { readonly kind: 'fail-node' | 'return'; readonly node: NodeReference }
+  | { readonly kind: 'fail-node' | 'return' | 'shutdown'; readonly node: NodeReference }
+  | { readonly kind: 'isolate'; readonly node: NodeReference }
+  /** The cluster nodes that no side names form one more. */
+  | { readonly kind: 'split'; readonly sides: readonly NodeReference[] }
+  | { readonly kind: 'heal' }
+  | { readonly kind: 'quorum-device'; readonly change: DeviceAlgorithm | 'fail' | 'return' }
+  | { readonly kind: 'fail-device'; readonly resource: ResourceReference }
+  | OperatorEvent
   | { readonly kind: 'attribute'; readonly node: NodeReference; readonly name: string; readonly value: string }
   | {
       readonly kind: 'crash';
@@ -46,7 +64,14 @@ export type ScenarioExpectation =
   | { readonly kind: 'order'; readonly first: OperationReference; readonly second: OperationReference }
   | { readonly kind: 'active'; readonly resource: ResourceReference; readonly conditions: readonly Condition[] }
   | { readonly kind: 'stopped'; readonly resource: ResourceReference; readonly node: NodeReference | undefined }
-  | { readonly kind: 'restarted'; readonly resource: ResourceReference; readonly is: boolean }
+  | {
+      readonly kind: 'restarted';
+      readonly resource: ResourceReference;
+      readonly node?: NodeReference | undefined;
+      readonly is: boolean;
+    }
+  | { readonly kind: 'twice'; readonly resource: ResourceReference; readonly is: boolean }
+  | { readonly kind: 'none-twice' | 'one-fenced' }
   | { readonly kind: 'fenced'; readonly node: NodeReference; readonly is: boolean };
 
 export type Statement = { readonly event: ScenarioEvent } | { readonly expectation: ScenarioExpectation };
@@ -70,7 +95,8 @@ export function referencesIn(step: Statement): { nodes: NodeReference[]; resourc
     own,
     ...(own.kind === 'active' ? own.conditions : own.kind === 'order' ? [own.first, own.second] : []),
   ];
-  const nodes = parts.flatMap((part) => ('node' in part && part.node) || []);
+  const given = own.kind === 'split' ? own.sides : parts.flatMap((part) => ('node' in part && part.node) || []);
+  const nodes = given.flatMap((node) => (node.kind === 'list' ? node.items : node));
   return { nodes, resources: [...parts, ...nodes].flatMap((part) => ('resource' in part ? part.resource : [])) };
 }
 

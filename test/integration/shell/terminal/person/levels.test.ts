@@ -93,6 +93,6 @@ for (const size of SIZES) {
 scene('progress is shown on one line, which is erased at the end', async (t, person) => {
   const terminal = await person.begin();
   const output = await outputOf(terminal, 'audit');
-  t.match(terminal.raw, '\r1 simulated');
+  t.match(terminal.raw, /\r1 of \d+ simulated/);
   t.notMatch(output, /\d simulated/);
 });

@@ -1,6 +1,6 @@
-/** Finds the part of a configuration whose failover a change can affect, so that only this part is simulated. */
-import { withoutInstance } from '../../cib/cluster/find.js';
-import { type Element, equal } from '../../cib/xml/element.js';
+/** Finds the part of a configuration that a change or a failure can affect, so that only this part is simulated. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { type Element, equal } from '../../../cib/xml/element.js';
 
 const SECTIONS: ReadonlySet<string> = new Set(['resources', 'constraints', 'tags']);
 const COLLECTIVES: ReadonlySet<string> = new Set(['group', 'clone', 'master']);
@@ -13,13 +13,14 @@ const sectionsOf = (cib: Element): Element[] => cib.child('configuration')?.elem
 const objectsOf = (cib: Element): Element[] =>
   sectionsOf(cib).flatMap((section) => (SECTIONS.has(section.name) ? section.elements() : []));
 
-/** It provides fencing or a node, or can refer to any resource. */
+/** It provides fencing, a node or a node attribute, or can refer to any resource. */
 const affectsAll = (element: Element): boolean =>
   element.name === 'nvpair'
     ? element.get('name') === 'remote-node'
     : element.name === 'bundle' ||
       element.get('class') === 'stonith' ||
-      element.get('type') === 'remote' ||
+      ['remote', 'ping', 'attribute'].includes(element.get('type') ?? '') ||
+      /^(?:master|fail-count|last-failure)-/.test(element.get('attribute') ?? element.get('score-attribute') ?? '') ||
       element.has('rsc-pattern');
 
 function idsIn(element: Element, found: string[] = []): string[] {
@@ -29,6 +30,38 @@ function idsIn(element: Element, found: string[] = []): string[] {
   if (element.get('name') === 'container') found.push(element.get('value') ?? '');
   for (const child of element.children) if (child.kind === 'element') idsIn(child, found);
   return found;
+}
+
+/** @returns a function that adds to some objects all that refer to them, or that they refer to */
+function tiesAmong(all: readonly Element[]): (objects: readonly Element[]) => Element[] {
+  const users = new Map<string, Element[]>();
+  for (const object of all) for (const id of idsIn(object)) if (!users.get(id)?.push(object)) users.set(id, [object]);
+  return (objects) => {
+    const found = new Set(objects);
+    const ids = new Set(objects.flatMap((object) => idsIn(object)));
+    for (const id of ids) {
+      for (const user of users.get(id) ?? []) {
+        if (!found.has(user)) for (const next of idsIn(user)) ids.add(next);
+        found.add(user);
+      }
+    }
+    return [...found];
+  };
+}
+
+/** The IDs of the objects that all others rely on, and of each set of other objects that nothing ties to the rest. */
+export function independentParts(cib: Element): { shared: ReadonlySet<string>; parts: ReadonlySet<string>[] } {
+  const all = objectsOf(cib);
+  const tiedTo = tiesAmong(all);
+  const left = new Set(all);
+  const take = (objects: readonly Element[]): Set<string> => {
+    const tied = tiedTo(objects);
+    for (const object of tied) left.delete(object);
+    return new Set(tied.flatMap((object) => idsIn(object)));
+  };
+  const settings = sectionsOf(cib).filter(({ name }) => !SECTIONS.has(name) && !IRRELEVANT.has(name));
+  const shared = take([...settings, ...all.filter((object) => object.some(affectsAll))]);
+  return { shared, parts: Array.from(left.values(), (object) => take([object])) };
 }
 
 /**
@@ -49,13 +82,7 @@ export function relatedIds(before: Element, after: Element): ReadonlySet<string>
     return !(old && equal(old, object) && replaced.delete(object.id));
   });
   const all = [...current, ...replaced.values()];
-  const users = new Map<string, Element[]>();
-  for (const object of all) for (const id of idsIn(object)) if (!users.get(id)?.push(object)) users.set(id, [object]);
-  const tiedTo = (objects: readonly Element[]): Element[] => {
-    const found = new Set(objects);
-    for (const object of found) for (const id of idsIn(object)) for (const user of users.get(id) ?? []) found.add(user);
-    return [...found];
-  };
+  const tiedTo = tiesAmong(all);
   const changed = tiedTo([...added, ...replaced.values()]);
   if (changed.some((object) => object.some(affectsAll))) return undefined;
   const shared = tiedTo([...later, ...all.filter((object) => object.some(affectsAll))]);

@@ -1,0 +1,48 @@
+/** Stands in for the agents `ping` and `attribute`, which maintain a node attribute. */
+import { parameters } from '../../../cib/cluster/meta.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import type { Operation } from './history.js';
+import type { World } from './world.js';
+
+/** The attribute that a primitive maintains on a node, if any. */
+export function attributeOf(primitive: Primitive, node?: Node): string | undefined {
+  const { provider, type } = primitive.agent;
+  if (provider !== 'pacemaker' || (type !== 'ping' && type !== 'attribute')) return undefined;
+  return parameters(primitive, node).get('name') || (type === 'ping' ? 'pingd' : `opa-${printableId(primitive)}`);
+}
+
+/** @returns whether the change aborts the transition; that of ping is dampened */
+export function updateAttribute(world: World, { primitive, node, task }: Operation): boolean {
+  const name = attributeOf(primitive, node);
+  const starts = task === 'start' || task === 'migrate_from';
+  if (name === undefined || (!starts && task !== 'stop')) return false;
+  const given = parameters(primitive, node);
+  if (primitive.agent.type === 'attribute') {
+    const value = starts ? given.get('active_value') || '1' : given.get('inactive_value') || '0';
+    const isNew = world.simulated.attribute(world.stateOf(node), name) !== value;
+    world.setAttribute(node, name, value);
+    return isNew;
+  }
+  withdraw(world, node, name);
+  if (!starts) return false;
+  const known = world.facts.connectivity.get(`${node.name} ${name}`);
+  const hosts = given.get('host_list')?.match(/\S+/g)?.length ?? 0;
+  if (known === undefined) world.assumptions.add(`${primitive.xml.id} reaches all its hosts when it starts`);
+  world.setAttribute(node, name, known ?? String(hosts * Number(given.get('multiplier') || 1)));
+  return false;
+}
+
+function withdraw(world: World, node: Node, name: string): void {
+  const value = world.simulated.attribute(world.stateOf(node), name);
+  if (value !== undefined) world.facts.connectivity.set(`${node.name} ${name}`, value);
+  world.deleteAttributes(node, (each) => each === name);
+}
+
+/** A node that has just booted runs none of these agents. */
+export function withdrawAttributes(world: World, cluster: Cluster, node: Node): void {
+  for (const name of new Set(primitivesOf(cluster).flatMap((each) => attributeOf(each, node) ?? [])))
+    withdraw(world, node, name);
+}

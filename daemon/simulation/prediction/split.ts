@@ -1,0 +1,224 @@
+/**
+ * Network splits. Each side is predicted as a cluster that has lost the other nodes. The sides affect each other by
+ * fencing, by the quorum device's vote and on remote nodes, so there can be several results.
+ */
+import type { ClusterEvent } from './events.js';
+import { type Outcome, predict } from './predict.js';
+import { firstToFence } from './race.js';
+import { doubleRunsIn, unionOf } from './strays.js';
+import { machineOf } from './world.js';
+
+/** One possible state of a cluster. */
+export interface Situation {
+  /** The partitions that have a running node, or else any one. The first is where an operator would work. */
+  readonly sides: readonly [Outcome, ...Outcome[]];
+  /** All sides together; the CIB is that of the first. */
+  readonly whole: Outcome;
+  /** What sets it apart from the other possible ones. */
+  readonly conditions: readonly string[];
+}
+
+export const undivided = (whole: Outcome): Situation => ({ sides: [whole], whole, conditions: [] });
+
+/** A side, and what happens to it. */
+export interface SideEvents {
+  readonly from: Outcome;
+  readonly members: readonly string[];
+  readonly events: readonly ClusterEvent[];
+}
+
+const nodeEvents = (
+  from: Outcome,
+  kind: 'node-fails' | 'remote-isolated' | 'remote-reachable',
+  names: readonly string[],
+): ClusterEvent[] => from.cluster().nodes.flatMap((node) => (names.includes(node.name) ? { kind, node } : []));
+
+/** Cuts nodes off from all others and from the quorum device. */
+export function isolate(from: Outcome, names: readonly string[]): Situation[] {
+  const [inside, outside] = [true, false].map((is) => from.members.filter((name) => names.includes(name) === is)) as [
+    string[],
+    string[],
+  ];
+  const remotes = nodeEvents(
+    from,
+    'remote-isolated',
+    names.filter((name) => !inside.includes(name)),
+  );
+  return divide(
+    from,
+    [outside, inside].filter((side) => side.length > 0),
+    outside,
+    remotes,
+  );
+}
+
+/** @param sides all members; each side reaches the quorum device, which prefers the largest */
+export function split(from: Outcome, sides: readonly (readonly string[])[]): Situation[] {
+  const { votes, isDeviceDown } = from.facts.quorum;
+  const largest = sides.filter((side) => sides.every((other) => other.length <= side.length));
+  if (votes.device === 0 || isDeviceDown || largest.length === 1) return divide(from, sides, largest[0]);
+  return largest.flatMap((chosen) =>
+    divide(from, sides, chosen).map((each) => ({
+      ...each,
+      conditions: [`the quorum device votes for ${chosen.join(', ')}`, ...each.conditions],
+    })),
+  );
+}
+
+function divide(
+  from: Outcome,
+  sides: readonly (readonly string[])[],
+  withDevice: readonly string[] | undefined,
+  more: readonly ClusterEvent[] = [],
+): Situation[] {
+  return predictSides(
+    from,
+    sides.map((members) => {
+      const lost = nodeEvents(
+        from,
+        'node-fails',
+        from.members.filter((name) => !members.includes(name)),
+      );
+      return {
+        from,
+        members,
+        events: [...lost, ...more, { kind: 'quorum', change: { isDeviceTaken: members !== withDevice } }],
+      };
+    }),
+  );
+}
+
+interface Side extends SideEvents {
+  /** Before any fencing has completed. */
+  readonly early: Outcome;
+  /** If no other side interferes. */
+  readonly alone: Outcome;
+}
+
+/** @param before the whole cluster */
+export function predictSides(before: Outcome, given: readonly SideEvents[]): Situation[] {
+  const sides = given.map((side): Side => {
+    const alone = predict(side.from, side.events);
+    const isRace =
+      (given.length > 1 || side.events.some(({ kind }) => kind === 'remote-isolated')) &&
+      alone.transitions.some(({ fencings }) => fencings.length > 0);
+    return { ...side, alone, early: isRace ? predict(side.from, side.events, true) : alone };
+  });
+  const [only, second] = sides;
+  if (only && !second)
+    return [undivided({ ...only.alone, twice: only.alone.twice.length > 0 ? only.alone.twice : only.early.twice })];
+  const rivalsOf = (side: Side): string[] => sides.flatMap((other) => (other === side ? [] : other.members));
+  const attacks = sides.map((side) => ({
+    side,
+    fencings: side.alone.transitions
+      .flatMap(({ fencings }) => fencings)
+      .filter(({ target }) => rivalsOf(side).includes(target)),
+  }));
+  return firstToFence(attacks).flatMap(({ first, condition, assumption }) => {
+    const dead = new Set(first.flatMap(({ fencings }) => fencings.map(({ target }) => target)));
+    for (const { side, fencings } of attacks)
+      if (side.members.some((name) => !dead.has(name))) for (const { target } of fencings) dead.add(target);
+    const hasStops = sides.some((side) => remoteStops(side).length > 0);
+    return (hasStops ? [true, false] : [false]).map((areStopped) => {
+      const stopsFor = (side: Side) => (areStopped ? sides.filter((other) => other !== side).flatMap(remoteStops) : []);
+      const results = sides.map((side) => afterFencing(side, dead, stopsFor(side)));
+      const conditions = [
+        condition ?? [],
+        areStopped ? 'a side first stops the resources on its remote nodes' : [],
+      ].flat();
+      return { ...combine(before, sides, results, dead, assumption), conditions };
+    });
+  });
+}
+
+const remoteStops = ({ early }: Side): ClusterEvent[] =>
+  early.transitions
+    .flatMap(({ operations }) => operations)
+    .filter(({ task, node, fault }) => task === 'stop' && !fault && machineOf(node).kind === 'remote')
+    .map(({ primitive, node }) => ({ kind: 'stopped', primitive, node }));
+
+function afterFencing(
+  { from, members, events, alone }: Side,
+  dead: ReadonlySet<string>,
+  stops: readonly ClusterEvent[],
+): Outcome {
+  const more = [
+    ...stops,
+    ...nodeEvents(
+      from,
+      'node-fails',
+      members.filter((name) => dead.has(name)),
+    ),
+  ];
+  return more.length > 0 ? predict(from, [...events, ...more]) : alone;
+}
+
+function combine(
+  before: Outcome,
+  given: readonly Side[],
+  results: readonly Outcome[],
+  dead: ReadonlySet<string>,
+  assumption: string | undefined,
+): Omit<Situation, 'conditions'> {
+  const rank = ({ members, facts }: Outcome): number =>
+    members.length + (facts.quorum.isQuorate ? before.members.length : 0);
+  const [main, ...rest] = results.toSorted((a, b) => rank(b) - rank(a)) as [Outcome, ...Outcome[]];
+  const sides = [main, ...rest.filter(({ members }) => members.length > 0)] as const;
+  const placement = unionOf(sides.map((side) => side.placement));
+  // Nothing makes a start on one side wait for a stop on another.
+  const overlaps = given.map((side) =>
+    unionOf([side.early.placement, ...given.filter((other) => other !== side).map(heldBy)]),
+  );
+  const twice = [...overlaps, placement].flatMap(doubleRunsIn);
+  const whole: Outcome = {
+    ...main,
+    before: before.placement,
+    placement,
+    doubtful: () => unionOf(sides.map((side) => side.doubtful())),
+    transitions: sides.flatMap((side) => side.transitions),
+    fenced: [...new Set([...dead, ...results.flatMap((side) => side.fenced)])],
+    fencingProblems: new Map(results.flatMap((side) => [...side.fencingProblems])),
+    twice: [...new Map(twice.map((each) => [each.resource, each])).values()],
+    members: sides.flatMap((side) => side.members),
+    stalled: sides.find((side) => side.stalled !== undefined)?.stalled,
+    assumptions: [...new Set([...results.flatMap((side) => side.assumptions), ...(assumption ? [assumption] : [])])],
+  };
+  return { sides, whole };
+}
+
+/** What ran on a side's nodes when its events began, unless they cut those nodes' power. */
+function heldBy({ from, members, events }: Side): Outcome['placement'] {
+  const alive = members.filter(
+    (name) => !events.some((event) => event.kind === 'node-fails' && event.node.name === name),
+  );
+  return new Map(
+    [...from.placement].map(([service, instances]) => [
+      service,
+      instances.filter(({ place }) => alive.includes(machineOf(place).name)),
+    ]),
+  );
+}
+
+/** Ends a split. The configuration is that of the first side. */
+export function heal({ sides: [main, ...others], whole }: Situation): Outcome {
+  const merges = others.flatMap(({ cib, members, cluster }) =>
+    cluster().nodes.flatMap((node): ClusterEvent[] => {
+      const state = cib
+        .child('status')
+        ?.elements('node_state')
+        .find((each) => each.get('uname') === node.name);
+      const [host] = node.remote?.activeNodes ?? [node];
+      return state && host && members.includes(host.name) ? [{ kind: 'node-merges', node, state }] : [];
+    }),
+  );
+  const facts = {
+    ...main.facts,
+    faults: [...new Set([main, ...others].flatMap((side) => side.facts.faults))],
+    crashed: new Set([main, ...others].flatMap((side) => [...side.facts.crashed])),
+  };
+  return predict({ ...whole, facts }, [
+    ...merges,
+    ...nodeEvents(main, 'remote-reachable', facts.isolated),
+    { kind: 'quorum', change: { isDeviceTaken: false } },
+  ]);
+}

@@ -1,0 +1,57 @@
+/** Instances that run where the cluster cannot see them, and the double runs that result. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import { type Placement, promotedOf, servesClients } from '../../../cib/cluster/placement/services.js';
+import { instanceKey, machineOf, type World } from './world.js';
+
+/** The cluster is about to lose a node that keeps running. */
+export function leaveStrays({ facts }: World, cluster: Cluster, node: Node): void {
+  const running = primitivesOf(cluster)
+    .flatMap(instancesWithin)
+    .filter(
+      ({ primitive, place }) =>
+        machineOf(place).name === node.name && !facts.crashed.has(instanceKey(primitive, place)),
+    );
+  facts.strays = [...facts.strays, ...running];
+}
+
+/** An instance that several placements have counts once, in its highest role. */
+export function unionOf(placements: readonly Placement[]): Placement {
+  const services = new Set(placements.flatMap((placement) => [...placement.keys()]));
+  return new Map(
+    [...services].map((service) => {
+      const all = placements.flatMap((placement) => placement.get(service) ?? []);
+      const distinct = new Map(
+        [...all, ...promotedOf(all)].map((each) => [`${each.node} ${instanceKey(each.primitive, each.place)}`, each]),
+      );
+      return [service, [...distinct.values()].sort((a, b) => (a.node < b.node ? -1 : 1))];
+    }),
+  );
+}
+
+export interface DoubleRun {
+  readonly resource: string;
+  readonly nodes: readonly string[];
+}
+
+/** The services that have more instances, or more promoted ones, than they may have. */
+export function doubleRunsIn(placement: Placement): DoubleRun[] {
+  return [...placement].flatMap(([resource, instances]) => {
+    const nodes = excessOf(instances).map(({ node }) => node);
+    return nodes.length > 0 ? { resource, nodes } : [];
+  });
+}
+
+function excessOf(instances: readonly Instance[]): readonly Instance[] {
+  const [first, second] = instances;
+  if (!first || !second || !servesClients(first.primitive)) return [];
+  const [clone, promoted] = [cloneOf(first.primitive), promotedOf(instances)];
+  if (clone && promoted.length > Math.max(1, clone.promotedMax)) return promoted;
+  if (clone && !first.primitive.unique) return instances.length > clone.cloneMax ? instances : [];
+  if (!clone && !bundleOf(first.primitive)) return instances;
+  return instances.filter((each) =>
+    instances.some((other) => other !== each && other.primitive.id === each.primitive.id),
+  );
+}

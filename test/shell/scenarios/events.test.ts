@@ -1,0 +1,284 @@
+/** Splits, operators' commands, and the rules of votequorum and sbd. The expected results follow their manuals. */
+import { writeFileSync } from 'node:fs';
+import t, { type Test } from 'tap';
+import { clusterOf, DATABASE, POWER, service, start, type TestedCluster } from './cluster.js';
+
+const WEB = [service('web'), 'location l web 50: node1', 'rsc_defaults resource-stickiness=100'];
+const DISKLESS = 'property have-watchdog=true stonith-watchdog-timeout=20';
+const PING_ONLY = 'primitive p stonith:fence_heuristics_ping';
+const power = (more: string): string => `primitive power stonith:fence_power params ${more}`;
+const directory = t.testdir();
+
+async function running(statements: readonly string[], nodes = 3, votes?: object): Promise<TestedCluster> {
+  const cluster = await clusterOf(directory, statements.join('\n'), { nodes });
+  start(cluster);
+  const members = Array.from({ length: nodes }, (_, at) => ({ name: `node${at + 1}`, votes: 1 }));
+  const json = JSON.stringify({
+    nodes: members,
+    expected: nodes,
+    device: 0,
+    twoNode: false,
+    waitForAll: false,
+    ...votes,
+  });
+  if (votes)
+    writeFileSync(
+      cluster.file,
+      cluster.saved().replace('</status>', `<metronome_snapshot format="1" votes='${json}'/>$&`),
+    );
+  return cluster;
+}
+
+/** @param problem of the last step; without it, the scenario passes */
+async function check(t: Test, { test }: TestedCluster, steps: string, problem?: string | RegExp): Promise<string> {
+  const result = await test(`scenario s\n${steps.replaceAll('; ', '\n')}`);
+  t.match(result, { ok: problem === undefined, said: problem ?? 'PASS' }, steps);
+  if (problem) t.same(result.said.match(/f\.test:\d+/g), [`f.test:${steps.split('; ').length + 1}`]);
+  return result.said;
+}
+
+t.test('a majority fences the isolated node', async (t) => {
+  const on = await running([POWER, ...WEB]);
+  await check(
+    t,
+    on,
+    'isolate node of web; expect that node fenced; expect one node fenced; expect web started not on node1; expect no resource active twice',
+  );
+  await check(t, on, 'isolate node2; heal; return node2; expect web not restarted');
+  await check(
+    t,
+    on,
+    'split node1 from node2; expect web stopped; expect no node fenced; heal; expect web started instances 1',
+  );
+  await check(t, on, 'fail device power; isolate node1; expect web started', /cannot be fenced.*power does not work/);
+  await check(t, on, 'fail device power; isolate node1; cleanup power; expect node1 fenced; expect web started');
+  await check(t, on, 'fail node1 and node2; expect web stopped; expect no node fenced');
+  t.match(await on.test('scenario s\nisolate node2\nreturn node2\nexpect web started'), {
+    ok: false,
+    said: "add 'heal'",
+  });
+  t.match(await on.test('scenario s\nsplit node1 from node1 and nod2\nexpect web started'), {
+    ok: false,
+    said: "unknown node 'nod2'",
+  });
+});
+
+t.test('two nodes race', async (t) => {
+  const equal = await running([POWER, ...WEB], 2);
+  await check(t, equal, 'isolate node2; expect web started', 'if the sides fence each other at the same time');
+  t.match(await equal.step('audit'), { ok: false, said: 'both sides would be fenced' });
+  const random = await running([power('pcmk_delay_max=10'), ...WEB], 2);
+  await check(
+    t,
+    random,
+    'isolate node2; expect web started; expect one node fenced; expect web not restarted',
+    'if the side of node2 fences first',
+  );
+  await check(
+    t,
+    await running([power('pcmk_delay_base=node1:10'), ...WEB], 2),
+    'isolate node1; expect node2 fenced; expect web not restarted',
+  );
+  const priority = [
+    power('pcmk_delay_max=10'),
+    service('web', 'meta priority=1'),
+    'property priority-fencing-delay=20',
+  ];
+  await check(t, await running(priority, 2), 'isolate each node; expect web not restarted');
+});
+
+t.test('a quorum device', async (t) => {
+  const on = await running([POWER, ...WEB], 2);
+  await check(t, on, 'quorum device; isolate node1; expect web started on node2; expect one node fenced');
+  await check(
+    t,
+    on,
+    'quorum device; split node1; expect web started; expect node2 fenced',
+    'if the quorum device votes for node2',
+  );
+  await check(
+    t,
+    on,
+    'quorum device; fail quorum device; expect web not restarted; fail node2; expect web stopped; return quorum device; expect web started',
+  );
+  await check(
+    t,
+    await running([POWER, ...WEB]),
+    'quorum device lms; fail node1 and node2; expect web started on node3',
+  );
+});
+
+t.test('double runs', async (t) => {
+  const ping = await running([PING_ONLY, ...WEB], 2);
+  await check(
+    t,
+    ping,
+    'isolate node1; expect no node fenced; expect web started instances 2; expect web not active twice',
+    'p reports success, but fences nothing',
+  );
+  t.match(await check(t, ping, 'isolate node1; heal; expect web started instances 1'), 'WARNING: web runs twice');
+  t.match(await ping.step('audit'), { ok: false, said: 'web would run twice, on node1 and node2' });
+  await check(
+    t,
+    await running([PING_ONLY, ...WEB]),
+    'fail stop of web on node1; standby node1; expect web active twice',
+  );
+  const off = await running(['property stonith-enabled=false', DATABASE, ...WEB]);
+  await check(t, off, 'isolate node1; expect web active twice; expect web started instances 1');
+  await check(t, off, 'isolate node of db:Promoted; expect db active twice');
+  const hasty = await running([POWER, service('job', 'meta requires=quorum'), 'location j job 50: node1', ...WEB]);
+  await check(t, hasty, 'isolate node1; expect job active twice; expect web not active twice');
+});
+
+t.test('remote nodes', async (t) => {
+  const remote = [
+    'primitive far ocf:pacemaker:remote op monitor interval=10',
+    service('app'),
+    'location a app 50: far',
+    'location f far 50: node1',
+  ];
+  const on = await running([POWER, ...remote]);
+  await check(t, on, 'isolate far; expect far fenced; expect app started not on far; expect app not active twice');
+  await check(
+    t,
+    on,
+    'shutdown far; expect far fenced; expect app started not on far; return far; expect app started on far',
+  );
+  await check(t, on, 'isolate node1; expect app started on far; expect app not restarted', 'first stops');
+  await check(
+    t,
+    await running(['property stonith-enabled=false', ...remote]),
+    'isolate far; expect app active twice; heal; expect app started instances 1',
+  );
+});
+
+t.test('votequorum and sbd', async (t) => {
+  await check(t, await running([DISKLESS, ...WEB], 2), 'fail node2; expect node1 fenced; expect web stopped');
+  await check(t, await running([DISKLESS, ...WEB], 2), 'shutdown node2; expect node1 fenced');
+  await check(
+    t,
+    await running([DISKLESS, ...WEB]),
+    'isolate node1; expect one node fenced; expect web started; expect web not active twice',
+  );
+  await check(
+    t,
+    await running([`${DISKLESS} no-quorum-policy=ignore`, ...WEB]),
+    'fail node2; fail node3; expect web stopped',
+  );
+  await check(
+    t,
+    await running([POWER, 'property no-quorum-policy=suicide', ...WEB]),
+    'fail node2 and node3; expect node1 fenced',
+  );
+  await check(
+    t,
+    await running([POWER, ...WEB], 3, { waitForAll: true }),
+    'fail node1; fail node2; return node2; expect web stopped; return node1; expect web started',
+  );
+  const any = [power('pcmk_host_check=none'), ...WEB];
+  const four = await running(any, 4, { tieBreaker: 'node1', tieBreakers: ['node1', 'node2', 'node3', 'node4'] });
+  await check(t, four, 'fail node1; fail node4; expect web started');
+  await check(t, four, 'fail node1 and node4; expect web stopped');
+  await check(t, await running(any, 4, { lastManStanding: true }), 'fail node1; fail node2; expect web started');
+});
+
+t.test("an operator's commands", async (t) => {
+  const on = await running([
+    POWER,
+    DATABASE,
+    'node 2: node2 attributes site=b',
+    'node 3: node3 attributes site=b',
+    ...WEB,
+  ]);
+  await check(
+    t,
+    on,
+    'move web to node3; expect web started on node3; move web to node2; clear web; expect web started on node2',
+  );
+  await check(t, on, 'ban web from nodes with site=b; ban web; expect web stopped; clear web; expect web started');
+  await check(t, on, 'stop web; expect web stopped; start web; expect web restarted');
+  await check(t, on, 'stop power; fail node1; expect web started', 'no other node may use a fence device');
+  for (const scope of ['', ' for node1', ' for resource web'])
+    await check(
+      t,
+      on,
+      `maintenance on${scope}; stop web; expect web not restarted; maintenance off${scope}; expect web stopped`,
+    );
+  await check(t, on, 'shutdown node1; expect no node fenced; expect web started not on node1');
+  await check(
+    t,
+    on,
+    'ban db:Promoted; expect db not restarted on all nodes; expect db:Promoted not restarted',
+    'demoted',
+  );
+  await check(t, on, 'fail monitor of db on node2; expect db restarted on node2; expect db not restarted on node3');
+  await check(
+    t,
+    await running([POWER, 'property shutdown-lock=true', ...WEB]),
+    'shutdown node1; expect web stopped; return node1; expect web started on node1; standby node1; expect web started',
+  );
+});
+
+t.test('verdicts that depend on the course of a recovery', async (t) => {
+  const stack = await running([
+    POWER,
+    service('store'),
+    service('api'),
+    'clone stores store',
+    'clone apis api',
+    'order o Mandatory: stores apis',
+  ]);
+  await check(t, stack, 'fail resource store on node1; expect apis not restarted', 'due to required stores');
+  const shared = [
+    service('vip'),
+    service('web'),
+    service('fs'),
+    'clone fss fs',
+    'colocation c1 inf: web vip',
+    'colocation c2 inf: web fss',
+    'rsc_defaults resource-stickiness=100',
+  ];
+  for (const node of ['node1', 'node3'])
+    t.match(await (await running([POWER, ...shared, `location l web 50: ${node}`])).step('audit resources'), {
+      ok: false,
+      said: `fs keeps failing on ${node}: web is not recovered`,
+    });
+  const blocked = await running([POWER, service('a', 'op stop on-fail=block'), 'clone as a']);
+  await check(t, blocked, 'fail stop of a on node1; standby node1; expect a started instances 2', 'may be active');
+  const renamed = await running([POWER, service('a'), service('b'), 'group g a b']);
+  await renamed.run('configure', 'rename b c');
+  await check(t, renamed, 'expect a not restarted; expect g not restarted', 'it replaces b');
+});
+
+t.test('what agents do', async (t) => {
+  const flag = 'primitive flag ocf:pacemaker:attribute params name=ready';
+  const guarded = await running([
+    POWER,
+    ...WEB,
+    service('mnt'),
+    flag,
+    'group g mnt flag',
+    'clone gs g',
+    'location guard web rule -inf: ready ne 1',
+  ]);
+  await check(t, guarded, 'fail resource mnt on node of web; expect web started not on that node');
+  const ping = 'primitive p ocf:pacemaker:ping params host_list="a b" multiplier=10';
+  const pinged = await running([
+    POWER,
+    ...WEB,
+    ping,
+    'clone ps p',
+    'location guard web rule -inf: not_defined pingd or pingd lt 20',
+  ]);
+  await check(
+    t,
+    pinged,
+    'attribute node1 pingd=10; stop p; expect web stopped; start p; expect web started not on node1',
+  );
+  const missing = await running([POWER, ...WEB], 2);
+  writeFileSync(missing.file, missing.saved().replace(/(operation_key="web_monitor_0".*rc-code=)"7"/, '$1"5"'));
+  await check(t, missing, 'fail node2; return node2; standby node1; expect web stopped');
+  const pgsql = await running([POWER, DATABASE.replace('test:Service', 'test:pgsql')]);
+  t.match(await check(t, pgsql, 'fail node of db:Promoted; expect db promoted'), /FALSE.*PGSQL.lock/);
+  t.match(await check(t, pgsql, 'fail monitor of db:Promoted; expect db promoted'), /keeps its promotion score.*FALSE/);
+});
