@@ -9,6 +9,7 @@ import { flag, value } from '../daemon/host/options/option.js';
 import type { Args } from '../daemon/host/options/parse.js';
 import { command } from './command/command.js';
 import { type Context, LOG_LEVELS } from './command/context.js';
+import { heuristicsWarnings } from './configuration/checks/heuristics.js';
 import { verifyCib } from './configuration/verification.js';
 
 interface Value {
@@ -84,6 +85,8 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
       if (wordiness === verbosity || LOG_LEVELS.indexOf(level) <= wordiness) context.log(level, source, text);
     },
   });
+  if (!args.has('quiet'))
+    for (const text of await heuristicsWarnings(root, context.now().getTime())) context.warn(`warning: ${text}\n`);
   if (verdict !== 'valid' && !args.has('quiet')) {
     say(`Configuration ${VERDICTS[verdict]}${verbose ? '' : ' (-V may provide more detail)'}`);
   }

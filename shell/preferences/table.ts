@@ -92,6 +92,7 @@ const CORE: readonly Preference[] = [
   flag('core.has_ra_advised_op', 'no', 'add advised operations to new resources'),
   flag('core.has_fa_advised_op', 'no', 'add advised operations to new fence devices'),
   flag('core.OCF_1_1_SUPPORT', 'no', 'write roles as Promoted and Unpromoted'),
+  string('core.ignore_advice', '', 'advice that verify and health leave out, as CODE or CODE:RESOURCE'),
   string('core.obscure_pattern', 'passw*', 'attributes whose values are not shown'),
 ];
 

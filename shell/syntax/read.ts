@@ -1,3 +1,4 @@
+import { pastedReportAdvice } from '../../cib/document/pasted.js';
 import { CibError, throwAll } from '../../cib/result/error.js';
 import { Comment, Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
@@ -102,6 +103,8 @@ export function readText(text: string, reading: ParseContext, file?: string): Pl
       errors.push(located(error, statement.line, file));
     }
   }
+  const advice = errors.length > 0 && drafts.length === 0 && pastedReportAdvice(text);
+  if (advice) throw new CibError('EINVAL', advice, file === undefined ? {} : { file });
   throwAll(errors);
   return drafts.map((draft) => (monitored.has(draft.element) ? { ...draft, isUnchanged: false } : draft));
 }

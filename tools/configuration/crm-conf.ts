@@ -63,6 +63,12 @@ export function configuredSecrets(env: Environment = process.env): RegExp {
   return secretNamesWith(patterns.map(glob));
 }
 
+/** The entries of core.ignore_advice in the system's and the user's file. */
+export const ignoredAdvice = (env: Environment): string[] =>
+  [systemFile(env), userFile(env)].flatMap(
+    (file) => ifValid(() => file && readValues(file).get('core.ignore_advice'))?.split(/[\s,]+/) ?? [],
+  );
+
 const patternsIn = (file: string): string[] =>
   (ifValid(() => readValues(file).get('core.obscure_pattern')) ?? '').split(/[\s|]+/).filter(Boolean);
 

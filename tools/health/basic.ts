@@ -4,6 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { reasonOn } from '../../daemon/host/processes/host-error.js';
 import { servicesBy } from '../../daemon/host/processes/services.js';
 import { installPrefix } from '../../daemon/host/processes/subdaemon.js';
+import { hasNeverRun } from '../../daemon/simulation/prediction/predict.js';
 import { FAILED_VALIDATION, verifyCib } from '../configuration/verification.js';
 import type { SetupContext } from '../hosts/context.js';
 import { configurationFile } from '../hosts/corosync/file.js';
@@ -88,7 +89,11 @@ export async function verifyConfiguration(context: SetupContext): Promise<Health
     const { output } = await (await context.cib()).call({ operation: 'query' });
     if (!output) throw new CibError('EACCES');
     const verdict = await verifyCib(output, context.now().getTime(), {
-      fault: ({ level, text }) => found.set(text, level === 'error' ? 'error' : 'warning'),
+      fault({ level, text }) {
+        // Without a status, every node looks lost.
+        if (!hasNeverRun(output) || !text.includes(' is unclean'))
+          found.set(text, level === 'error' ? 'error' : 'warning');
+      },
       notice: (text) => notices.push(text),
       invalid: ignore,
       remark: ignore,

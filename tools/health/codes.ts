@@ -52,6 +52,12 @@ export const CODES = {
   'commit-unconfirmed': ['configuration', 'warning'],
   'rollback-failed': ['configuration', 'error'],
 
+  'primary-unmonitored': ['advice', 'warning'],
+  'colocation-without-effect': ['advice', 'warning'],
+  'address-not-colocated': ['advice', 'warning'],
+  'clones-not-interleaved': ['advice', 'warning'],
+  'ping-unused': ['advice', 'warning'],
+
   'monitor-tolerance': ['downtime', 'ok'],
   downtime: ['downtime', 'ok'],
 } as const satisfies Record<string, readonly [area: string, severity: Severity]>;

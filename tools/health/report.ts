@@ -9,8 +9,10 @@ import { isBound } from '../../daemon/clients/cib/guard.js';
 import { openLive } from '../../daemon/clients/cib/live.js';
 import { pendingTrial } from '../../daemon/clients/cib/trial.js';
 import { isLab } from '../../daemon/host/lab.js';
+import { adviceOn } from '../configuration/checks/advice.js';
 import type { SetupContext } from '../hosts/context.js';
 import { clusterNodes } from '../hosts/members.js';
+import { asIfStarted } from '../prediction/start.js';
 import { membersOf } from '../protection/protection.js';
 import { assess } from './assess.js';
 import { basicChecks, verifyConfiguration } from './basic.js';
@@ -50,12 +52,16 @@ export async function healthReport(context: SetupContext, given: HealthRequest):
   const facts = obstacle === undefined ? await collect(context, cluster, request) : [];
   const skipped = obstacle === undefined ? [] : [`cannot check fence devices, agents, Corosync and SBD: ${obstacle}`];
   if (request.local) skipped.push('cannot check the other nodes: --local was given');
-  const findings = assess(cluster.cib, facts, cluster.run.now, await pendingTrial(await context.cib()));
+  const { cib, note } = await asIfStarted(context, cluster.cib);
+  if (note) skipped.push(`cannot check the state of the nodes: ${note}`);
+  const advice = obstacle === RESTRICTED ? [] : await adviceOn(cib, context.env, cluster.run.now);
+  const findings = assess(cib, facts, cluster.run.now, await pendingTrial(await context.cib()));
   const members = membersOf(cluster).map(({ name }) => name);
   return [
     ...(await basics(context, request, members, facts)),
     ...skipped.map((text) => finding('not-checked', text, { requested: obstacle !== RESTRICTED })),
     ...findings.filter(({ node }) => !request.local || node === undefined || isThisHost(context, node)),
+    ...advice.map(({ code, text, ...details }) => finding(code, text, details)),
   ];
 }
 

@@ -8,7 +8,7 @@ import { openAdministration } from '../../daemon/clients/membership/open.js';
 import type { QuorumVotes } from '../../daemon/protection/votes.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import type { Timing } from '../../daemon/simulation/downtime.js';
-import { baseline, type Outcome } from '../../daemon/simulation/prediction/predict.js';
+import { baseline, hasNeverRun, NO_STATUS, type Outcome } from '../../daemon/simulation/prediction/predict.js';
 import { withStatus } from '../configuration/impact/edits.js';
 import { heldCopy } from '../configuration/live/held.js';
 import { needingStop } from '../configuration/live/removed.js';
@@ -46,7 +46,14 @@ export async function baselineFor(context: SetupContext, cib: Element): Promise<
   return baseline(cluster, infrastructureOf(cluster, await votesOf(context, cluster)));
 }
 
-/** The same after a commit, which first stops the running resources that it removes. Both CIBs have the status. */
+/** For a file or a shadow copy that has nodes but no status: the CIB once they have started, and a note that says so. */
+export async function asIfStarted(context: SetupContext, cib: Element): Promise<{ cib: Element; note?: string }> {
+  const hasNodes = cib.child('configuration')?.child('nodes')?.child('node') !== undefined;
+  if (!hasNeverRun(cib) || !hasNodes || (await context.cib()).backend === 'live') return { cib };
+  return { cib: (await baselineFor(context, cib)).cib.clone(), note: `assuming that ${NO_STATUS}` };
+}
+
+/** The baseline after a commit, which first stops the running resources that it removes. Both CIBs have the status. */
 export async function baselineAfterCommit(context: SetupContext, base: Element, cib: Element): Promise<Outcome> {
   const removed = removedIds({ base, cib });
   const ids = removed.length > 0 ? await needingStop(removed, base, cib, context.now().getTime()) : [];

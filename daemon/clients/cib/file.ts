@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { Cib } from '../../../cib/document/cib.js';
+import { pastedReportAdvice } from '../../../cib/document/pasted.js';
 import { type OperationOutput, perform } from '../../../cib/operations/perform.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { isChange } from '../../../cib/operations/table.js';
@@ -130,13 +131,14 @@ function stampOf(path: string): string {
 async function read(path: string): Promise<Loaded> {
   const stamp = stampOf(path);
   if (stamp === '') throw new CibError('ENXIO', undefined, { file: path });
-  let text: string;
+  let text = '';
   let root: Element;
   try {
     text = await currentText(path);
     root = parseDocument(text);
   } catch (error) {
-    throw unreadable(path, fromSystemError(error));
+    const advice = pastedReportAdvice(text);
+    throw unreadable(path, advice ? new CibError('bad_xml', advice) : fromSystemError(error));
   }
   if (!root.child('status')) root.append(new Element('status'));
   return { cib: new Cib(root), text, stamp };

@@ -132,7 +132,8 @@ function* waits(primitive: Primitive): IterableIterator<Obstacle> {
   if (!start || (start.optional && start.runnable)) return;
   for (const { action } of start.before) {
     if (action.task === 'stonith' && !action.optional) {
-      yield { kind: 'fencing', resource: id, text: `${id} is waiting for ${action.node?.name} to be fenced` };
+      const state = action.meta.get('stonith_action') === 'on' ? 'unfenced' : 'fenced';
+      yield { kind: 'fencing', resource: id, text: `${id} is waiting for ${action.node?.name} to be ${state}` };
     }
   }
   if (start.runnable || destinationOf(primitive)) return;

@@ -12,6 +12,7 @@ import {
   promotedOf,
   serviceOf,
 } from '../../../cib/cluster/placement/services.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { defaultVotes } from '../../protection/votes.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import { attributeOf } from './attributes.js';
@@ -24,6 +25,10 @@ import { type Infrastructure, instanceKey, World, type WorldState } from './worl
 
 /** A start that fails everywhere takes a transition for each node in addition. */
 const MAX_TRANSITIONS = 16;
+
+export const NO_STATUS = 'all nodes are online, since the CIB has no status';
+
+export const hasNeverRun = (cib: Element): boolean => !cib.child('status')?.child('node_state');
 
 /** An idle cluster, and how it got there. It is the starting point for further events. */
 export interface Outcome extends WorldState {
@@ -69,9 +74,9 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outc
   };
   const run = { now: cluster.run.now, safeguards, configurationCache, noCounts: true };
   const world = new World({ cib, run, infrastructure, facts, assumptions: [] }, nodes);
-  const isNew = !cib.child('status')?.child('node_state');
+  const isNew = hasNeverRun(cib);
   if (isNew) {
-    world.assumptions.add('all nodes are online, since the CIB has no status');
+    world.assumptions.add(NO_STATUS);
     for (const node of members) world.powerOn(node);
     world.updateQuorum();
   }

@@ -45,8 +45,10 @@ export const HEALTH = command({
     const sbdSetup = sbd && !options.cibOnly ? await sbd.checkSbdSetup(session, options.local) : [];
     const report = await healthReport(session, { ...options, progress });
     const value = sbd ? [...sbdSetup, ...report.filter(sbd.concernsSbd)] : report;
-    const failed = value.some(({ state, code, requested }) =>
-      options.strict ? state !== 'ok' && !requested : state === 'error' && (!code || sbd !== undefined),
+    const failed = value.some(({ check, state, code, requested }) =>
+      options.strict
+        ? state !== 'ok' && !requested && check !== 'advice'
+        : state === 'error' && (!code || sbd !== undefined),
     );
     return { value, failed };
   },

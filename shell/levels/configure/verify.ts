@@ -8,7 +8,7 @@ export const VERIFY = command({
   summary: 'Check the configuration',
   help:
     'Validates the configuration against its schema, checks references and ordering cycles, and checks parameters and timeouts against ' +
-    'agent metadata. `commit` runs the same checks on changed objects.',
+    'agent metadata. `commit` runs the same checks on changed objects.\n\nIt also names common mistakes, with a code in brackets. This advice does not change the exit status, and the option core.ignore_advice turns it off by code.',
   grammar: nothing,
   async run(_, session) {
     const { pendingCommit } = await import('../../following.js');
@@ -16,6 +16,13 @@ export const VERIFY = command({
     const [workspace, client] = [await pendingCommit(session, 'error'), await session.cib()];
     const { errors, findings, accepted } = await verify(workspace, client, await checkSettings(session), session.now());
     const messages: Message[] = [...errors.map((text) => ({ level: 'error' as const, text })), ...findings];
+    const { adviceOn } = await import('../../../tools/configuration/checks/advice.js');
+    const advice =
+      session.options.regression || errors.length > 0
+        ? []
+        : await adviceOn(workspace.cib, session.env, session.now().getTime());
+    for (const { text, code, fix } of advice)
+      messages.push({ level: 'warning', text: `${text}${fix ? `: run \`${fix}\`` : ''} [${code}]` });
     return { messages, failed: !accepted || session.conflict !== undefined };
   },
 });

@@ -4,7 +4,7 @@ import { flag, list, maybe, number, object, oneOf, text } from '../../answer/sha
 import { optional, sequence } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { node, resource } from '../arguments.js';
-import { scheduleNow } from '../schedule.js';
+import { currentCib } from '../schedule.js';
 
 const PARTS = list(
   'part',
@@ -77,10 +77,12 @@ export const WHY = command({
   examples: ['why web', 'why web beta'],
   grammar: sequence({ id: resource, name: optional(node) }),
   async run({ id, name }, session) {
-    const [cluster, { explain }] = await Promise.all([
-      scheduleNow(session, { explain: true }),
-      import('../../../daemon/scheduler/explain/explain.js'),
-    ]);
+    const { explain } = await import('../../../daemon/scheduler/explain/explain.js');
+    const { schedule } = await import('../../../daemon/scheduler/schedule.js');
+    const { asIfStarted } = await import('../../../tools/prediction/start.js');
+    const { cib, note } = await asIfStarted(session, await currentCib(session));
+    if (note) session.say('info', note);
+    const cluster = schedule(cib, { now: session.now().getTime(), explain: true });
     const { withIgnoredFailures } = await import('../../../tools/resources/why/ignored.js');
     return { value: await withIgnoredFailures(session, cluster, explain(cluster, id, name)) };
   },

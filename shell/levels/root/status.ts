@@ -5,8 +5,10 @@ import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/
 import { UNWATCHED_PATH, unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { secondsLeft } from '../../../cib/time/left.js';
 import { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { readCompatibility } from '../../../daemon/clients/cib/compatibility.js';
 import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
+import { heuristicsWarnings, isHeuristicAgent } from '../../../tools/configuration/checks/heuristics.js';
 import { droppedChanges, failedRollbacks, visibleElements } from '../../../tools/configuration/journal/dropped.js';
 import { queryBlocks } from '../../../tools/status/blocks.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
@@ -48,6 +50,7 @@ const FOR_PROGRAMS = ['html', 'xml', 'simple'];
 async function showNotices(session: Session, isText: boolean): Promise<void> {
   // crm_mon has already reported a CIB that cannot be opened.
   const client = await session.cib().catch(() => undefined);
+  if (client) await warnOfHeuristics(session, client);
   if (client?.backend !== 'live') return;
   const [dropped, trial, failures, blocks, storage, unwatched] = await Promise.all([
     droppedChanges(client),
@@ -81,6 +84,14 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   if (text === '') return;
   if (isText) session.console.out(`\n${text}\n`);
   else session.say('warning', text);
+}
+
+async function warnOfHeuristics(session: Session, client: CibClient): Promise<void> {
+  const devices = await visibleElements(client, "/cib/configuration/resources//*[@class='stonith']");
+  if (!devices.some(isHeuristicAgent)) return;
+  const { output } = await client.call({ operation: 'query' });
+  for (const text of output ? await heuristicsWarnings(output, session.now().getTime()) : [])
+    session.say('warning', text);
 }
 
 const trialElement = ({ revision, user, deadline }: Trial, now: number): Element =>

@@ -4,6 +4,7 @@ import type { Environment } from '../../../daemon/agents/name.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { changedObjects } from '../changes.js';
 import { type CheckFinding, warning, withHint } from '../checks/finding.js';
+import { heuristicsWarnings, newHeuristicsWarnings } from '../checks/heuristics.js';
 import { KnownProblems } from '../checks/known.js';
 import { removalFindings } from '../checks/removals.js';
 import { stallFindings } from '../checks/stall.js';
@@ -77,6 +78,7 @@ export async function verify(
   const findings = [
     ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
     ...cluster,
+    ...(await heuristicsWarnings(workspace.cib, now.getTime())).map(warning),
     ...(await watchdogFindings({ base: workspace.base, cib: workspace.cib }, client, settings.env, now.getTime())),
     ...(await checkObjects(workspace, workspace.objects, settings, true)),
     ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
@@ -114,6 +116,7 @@ export async function verifyChange(
     ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
     ...(wasInvalid.size > 0 ? invalid.filter((text) => !wasInvalid.has(text)).map(warning) : []),
     ...newInCluster,
+    ...(await newHeuristicsWarnings({ base, cib }, now.getTime())).map(warning),
     ...(await watchdogFindings({ base, cib }, client, settings.env, now.getTime())),
     ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? warning(finding.text) : finding)),
     ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),

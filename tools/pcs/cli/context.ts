@@ -7,6 +7,7 @@ import { forced } from '../../../daemon/clients/cib/forced.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import type { Context } from '../../command/context.js';
 import { newCycles } from '../../configuration/checks/cycles.js';
+import { newHeuristicsWarnings } from '../../configuration/checks/heuristics.js';
 import type { RemovalPolicy } from '../../configuration/commit/removal.js';
 import { watchingTrials } from '../../configuration/trial/watch.js';
 import { commit } from '../../configuration/workspace/commit.js';
@@ -111,6 +112,7 @@ export class PcsContext {
       if (!(error instanceof CibError)) throw error;
       throw new Refused(['Unable to update cib', error.located, ...error.details].join('\n'));
     }
+    for (const text of await newHeuristicsWarnings(workspace, this.world.now().getTime())) this.reports.warning(text);
     // A file is verified when it is pushed.
     if (!this.isAboutCluster) return;
     for (const text of await newCycles(workspace, this.world.now().getTime())) this.reports.warning(text);

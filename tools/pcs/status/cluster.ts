@@ -1,6 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
+import { heuristicsWarnings } from '../../configuration/checks/heuristics.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -27,7 +28,12 @@ export async function fullStatus(words: readonly string[], context: PcsContext):
   const root = !isLive || hasConfiguration(context) ? readCorosync(context) : undefined;
   const name = root ? optionOf(root, 'totem', 'cluster_name') : nameInCib(cib);
   const trial = await pendingTrial(await context.cib());
-  const warnings = [...complaints, ...warningsOf(cib, context.world.now(), trial), ...(await verification(context))];
+  const warnings = [
+    ...complaints,
+    ...(await heuristicsWarnings(cib, context.world.now().getTime())),
+    ...warningsOf(cib, context.world.now(), trial),
+    ...(await verification(context)),
+  ];
   const tickets = context.has('full') ? ['', 'Tickets:', ...indented(await ticketLines(context))] : [];
   const pcsd = isLive && context.has('full') && root ? await pcsdStatus(context) : [];
   const daemons = isLive ? ['', 'Daemon Status:', ...indented(services)] : [];

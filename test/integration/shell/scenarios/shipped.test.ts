@@ -2,7 +2,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { parseXml } from '../../../../cib/xml/parse.js';
 import { logicalLines } from '../../../../shell/grammar/words.js';
+import { adviceOn } from '../../../../tools/configuration/checks/advice.js';
 import { NOUNS } from '../../../../tools/pcs/nouns.js';
 import { runLine } from '../../../../tools/pcs/run.js';
 import { blocksOf } from '../../../harness/debian/manual.js';
@@ -78,6 +80,7 @@ for (const [file, { crm, pcs = [], nodes = 3, mistake }] of FILES) {
     }
     const { ok, said } = await cluster.test(readPage(file));
     t.ok(ok, 'passes', { said });
+    t.same(await adviceOn(parseXml(cluster.saved()), {}, Date.UTC(2026, 0, 1)), [], 'needs no advice');
     const deletions = [...cluster.saved().matchAll(/<rsc_(?:location|colocation|order)\b[^>]* id="([^"]+)"/g)].map(
       ([, id]) => `delete ${id}`,
     );

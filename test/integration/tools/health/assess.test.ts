@@ -10,6 +10,7 @@ import { meta, primitive } from '../../../harness/cib.js';
 import { CRM } from '../../../harness/crm.js';
 import { problemCodes } from '../../../harness/health.js';
 import { repository } from '../../../harness/repository.js';
+import { MISTAKES } from '../../../shell/scenarios/mistakes.js';
 import {
   BROKEN,
   BROKEN_IN_CIB,
@@ -94,7 +95,7 @@ t.test('every code is documented, and every problem has a broken cluster', async
   const documented = [...page.matchAll(/^\| `([\w-]+)` \| (ok|warning|error) \|/gm)].map((row) => row.slice(1));
   const codes = Object.entries(CODES).map(([code, [, severity]]) => [code, severity]);
   t.same(documented.toSorted(), codes.toSorted());
-  const tested = new Set<unknown>(Object.values(BROKEN).flat());
+  const tested = new Set<unknown>([...Object.values(BROKEN).flat(), ...MISTAKES.map(([code]) => code)]);
   t.same(
     codes.filter(([code, severity]) => severity !== 'ok' && !tested.has(code)),
     [],

@@ -1,0 +1,32 @@
+/** Common mistakes, each with its code, a scenario that shows its consequence, and a correction. */
+import { DATABASE, service } from './cluster.js';
+
+export const MISTAKES: [code: string, statements: string, scenario: string, correction?: string][] = [
+  [
+    'primary-unmonitored',
+    `${service('db')}\nclone dbs db meta promotable=true`,
+    'fail monitor of db:Promoted\nexpect db promoted',
+  ],
+  [
+    'colocation-without-effect',
+    `${DATABASE}\n${service('ip')}\ncolocation c inf: ip:Promoted dbs:Promoted\nlocation l ip 50: node3`,
+    'ban db:Promoted from node3\nexpect ip started with db:Promoted',
+    `configure filter "sed s/ip:Promoted/ip/" c`,
+  ],
+  [
+    'address-not-colocated',
+    `${DATABASE}\nprimitive ip ocf:test:IPaddr2\norder o Mandatory: dbs:promote ip:start\ncolocation c inf: ip dbs\nlocation l ip 50: node3`,
+    'ban db:Promoted from node3\nexpect ip started with db:Promoted',
+  ],
+  [
+    'clones-not-interleaved',
+    `${service('a')}\n${service('b')}\nclone as a\nclone bs b\norder o Mandatory: as bs`,
+    'fail monitor of a on node1\nexpect b not restarted on node2',
+  ],
+  [
+    'ping-unused',
+    `primitive p ocf:pacemaker:ping params host_list=gate\nclone ps p\n${service('a')}`,
+    'attribute node of a pingd=0\nexpect a started not on that node',
+    'configure location guard a rule -inf: not_defined pingd or pingd lt 1',
+  ],
+];
