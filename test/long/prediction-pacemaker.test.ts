@@ -15,9 +15,20 @@ import { REMOTE_PACKAGES, type Running, WitnessCluster } from './prediction/clus
 import { drawLayout } from './prediction/layouts.js';
 
 const FAILURES = Number(process.env['FAILURES'] ?? 20);
+const SPLITS = Number(process.env['SPLITS'] ?? 20);
 const FAILURES_PER_SEED = 4;
 
-const total = { failures: 0, outages: 0, missed: 0, falseAlarms: 0, otherNode: 0, otherFencing: 0, otherRestarts: 0 };
+const total = {
+  failures: 0,
+  splits: 0,
+  doubleRuns: 0,
+  outages: 0,
+  missed: 0,
+  falseAlarms: 0,
+  otherNode: 0,
+  otherFencing: 0,
+  otherRestarts: 0,
+};
 
 /** The nodes of each service, and of its promoted role. */
 function placesOf(running: readonly Running[]): Map<string, string[]> {
@@ -49,7 +60,8 @@ async function compare(t: Test, cluster: WitnessCluster, predicted: Consequence)
   const { failure } = predicted;
   const [before, seen] = [placesOf(cluster.running()), cluster.log.length];
   cluster.hosts.fenced.length = 0;
-  if (failure.kind !== 'resource') await cluster.failNode(failure.node);
+  if (failure.kind === 'node') await cluster.failNode(failure.node);
+  else if (failure.kind === 'isolation') await cluster.isolate(failure.node);
   else await cluster.failService(failure.resource.replace(/:\d+$/, ''), failure.node);
   const after = placesOf(cluster.running());
   const real = [
@@ -63,8 +75,11 @@ async function compare(t: Test, cluster: WitnessCluster, predicted: Consequence)
       : [],
   );
   const announced = predicted.restarted.map(({ resource }) => resource).filter((name) => before.has(name));
+  const twice = failure.kind === 'isolation' ? cluster.doubleRuns(['cache', 'db']) : [];
   const found = {
-    failures: true,
+    failures: failure.kind !== 'isolation',
+    splits: failure.kind === 'isolation',
+    doubleRuns: twice.length > 0,
     outages: real.length > 0,
     missed: real.some((name) => !expected.includes(name)),
     falseAlarms: expected.some((name) => !real.includes(name)),
@@ -78,6 +93,36 @@ async function compare(t: Test, cluster: WitnessCluster, predicted: Consequence)
     JSON.stringify({ names, predicted, before: [...before], after: [...after], restarted, fenced: [...fenced] }),
   );
   t.same(expected.sort(), real.sort(), `outages after the failure of ${Object.values(failure).join(' ')}`);
+  if (failure.kind !== 'isolation') return;
+  t.same(
+    twice.filter((name) => !predicted.twice.some(({ resource }) => resource === name)),
+    [],
+    'no double run is missed',
+  );
+  t.same([...fenced].sort(), predicted.fenced.toSorted(), 'the fenced nodes');
+}
+
+/** Isolates a node of a new cluster. A delay decides any race, so that there is one result to compare. */
+async function playSplit(t: Test, cluster: WitnessCluster, seed: number): Promise<void> {
+  const random = new Random(seed);
+  let layout = drawLayout(random);
+  // A remote node would be on one side here, but the prediction lets both reach it.
+  while (layout.hasRemote) layout = drawLayout(random);
+  const [node = '', ...others] = random.shuffle(Object.keys(layout.votes));
+  const delays = random.pick([[node], others]).map((name) => `${name}:20s`);
+  const statements = layout.statements.map((line) =>
+    line.replace('pcmk_host_list', `pcmk_delay_base="${delays.join(';')}" $&`),
+  );
+  if (random.chance(0.25)) statements.push('property unsafe: stonith-enabled=false');
+  t.comment(JSON.stringify({ ...layout, statements }));
+  await cluster.start({ ...layout, statements });
+  const all: Consequence[] = JSON.parse(await cluster.sh('mcrm -o json audit nodes')).result;
+  await keep(cluster, `${seed}-split`);
+  await compare(
+    t,
+    cluster,
+    all.find(({ failure }) => failure.kind === 'isolation' && failure.node === node) as Consequence,
+  );
 }
 
 async function playSeed(t: Test, cluster: WitnessCluster, seed: number): Promise<void> {
@@ -117,8 +162,10 @@ if (withDebianHosts(PACKAGES, () => debianImage(REMOTE_PACKAGES))) {
     const lastSeed = FIRST_SEED + (process.env['SEED'] === undefined ? FAILURES : 0);
     for (let seed = FIRST_SEED; seed <= lastSeed && total.failures < FAILURES; seed++)
       await t.test(`SEED=${seed}`, (t) => playSeed(t, cluster, seed));
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + (process.env['SEED'] === undefined ? SPLITS : 1); seed++)
+      await t.test(`a split, SEED=${seed}`, (t) => playSplit(t, cluster, seed));
     t.comment(JSON.stringify(total));
-    t.ok(total.failures > 0, 'failures were caused');
+    t.ok(total.failures + total.splits > 0, 'failures were caused');
   } finally {
     await cluster.hosts.end();
   }

@@ -1,3 +1,4 @@
+import { findElements } from '../../../daemon/clients/cib/find.js';
 import { impactText } from '../../../tools/configuration/impact/impact.js';
 import { flag, list, maybe, object, type Shape, text } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
@@ -44,7 +45,14 @@ export const IMPACT = command({
     'happen anyway. It also lists what maintenance mode defers, and warns if the loss of a node would newly cause ' +
     'a lasting outage. On a terminal, `commit` shows the same summary and asks before interrupting a running resource.',
   grammar: nothing,
-  run: async (_, session) => ({ value: await impactNow(session) }),
+  async run(_, session) {
+    const value = await impactNow(session);
+    const hasStatus = async () => (await findElements(await session.cib(), '/cib/status/node_state', true)).length > 0;
+    const isFile = (await session.cib()).backend !== 'live';
+    if (isFile && session.openWorkspace?.isChanged && value.effects.length === 0 && !(await hasStatus()))
+      session.say('info', 'the CIB has no status, so no node is online; `audit` and `test` assume that all start');
+    return { value };
+  },
   output: IMPACT_OUTPUT,
   render: { text: (impact, { env }) => impactText(impact, env['CIB_shadow'] !== undefined) },
 });

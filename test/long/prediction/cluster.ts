@@ -51,6 +51,11 @@ export class WitnessCluster {
       (host) => new Container(host, debianImage(host === REMOTE ? REMOTE_PACKAGES : PACKAGES)),
     );
     hosts.bootsAfterFencing = false;
+    const fence = hosts.fence.bind(hosts);
+    hosts.fence = async (host, action) => {
+      await fence(host, action);
+      fs.appendFileSync(join(RECORDS, 'log'), `${Date.now()} ${host} - Fenced\n`);
+    };
     await hosts.each(async (host) => {
       await hosts.write(host, `${AGENTS}/Witness`, witness.replace('@RECORDS@', '/mnt/shared'), '755');
       await hosts.write(host, `${AGENTS}/Replica`, REPLICA, '755');
@@ -74,6 +79,7 @@ export class WitnessCluster {
   async start({ votes, twoNode, hasRemote, statements }: Layout): Promise<void> {
     const { hosts } = this;
     await hosts.each(hosts.crash);
+    hosts.heal();
     for (const name of fs.readdirSync(RECORDS)) fs.rmSync(join(RECORDS, name), { recursive: true });
     for (const name of ['faults', 'monitored', ...hosts.names.map((host) => `up/${host}`)])
       fs.mkdirSync(join(RECORDS, name), { recursive: true });
@@ -121,6 +127,27 @@ export class WitnessCluster {
     await this.waitForIdle();
   }
 
+  async isolate(node: string): Promise<void> {
+    this.hosts.cut(node);
+    await this.waitForIdle(node);
+  }
+
+  /** The services of which two instances have run, or were promoted, at once. Clones' instances do not count. */
+  doubleRuns(clones: readonly string[]): string[] {
+    const holders = new Map<string, Set<string>>();
+    const found = new Set<string>();
+    for (const [, node = '', service = '', state] of this.log.matchAll(
+      /^\d+ (\S+) ([^\s:]+)\S* (Started|Promoted|Stopped|Fenced)$/gm,
+    )) {
+      const nodes = holders.get(service) ?? new Set();
+      holders.set(service, nodes);
+      if (state === (clones.includes(service) ? 'Promoted' : 'Started')) nodes.add(node);
+      else for (const each of state === 'Fenced' ? holders.values() : [nodes]) each.delete(node);
+      if (nodes.size > 1) found.add(service);
+    }
+    return [...found];
+  }
+
   /** The service ends, and cannot be started on that node until the cluster is idle again. */
   async failService(service: string, node: string): Promise<void> {
     const [fault, seen] = [join(RECORDS, 'faults', `${node}.${service}.start`), this.log.length];
@@ -138,23 +165,32 @@ export class WitnessCluster {
   }
 
   /** The states come from the logs: every controller has joined, and the DC has been idle for a while. */
-  private async waitForIdle(): Promise<void> {
+  private async waitForIdle(isolated?: string): Promise<void> {
     let [last, since] = ['', Date.now()];
     await this.until('the cluster is idle', async () => {
-      const { members } = this;
-      const changes = members.map((node) => {
-        const log = `/run/disks/${node}/upper/var/log/pacemaker/pacemaker.log`;
-        return (fs.existsSync(log) && fs.readFileSync(log, 'utf8').match(/(?<=State transition \w+ -> )\w+/g)) || [];
-      });
-      const isIdle =
-        changes
-          .map((states) => states.at(-1))
-          .filter((state) => state !== 'S_NOT_DC')
-          .join() === 'S_IDLE';
-      const partition = isIdle ? (await this.sh('corosync-quorumtool -l')).match(/node\d/g) : [];
-      const state = JSON.stringify([changes, partition]);
+      const sides = [true, false].map((is) => this.members.filter((node) => (node === isolated) === is));
+      const states = await Promise.all(sides.filter((side) => side.length > 0).map((side) => this.stateOf(side)));
+      const state = JSON.stringify(states);
       if (state !== last) [last, since] = [state, Date.now()];
-      return members.length === 0 || (partition?.sort().join() === members.join() && Date.now() - since >= QUIET_MS);
+      return states.every(({ isIdle }) => isIdle && Date.now() - since >= QUIET_MS);
     });
+  }
+
+  private async stateOf(side: readonly string[]) {
+    const changes = side.map((node) => {
+      const log = `/run/disks/${node}/upper/var/log/pacemaker/pacemaker.log`;
+      return (fs.existsSync(log) && fs.readFileSync(log, 'utf8').match(/(?<=State transition \w+ -> )\w+/g)) || [];
+    });
+    const coordinators = changes.map((states) => states.at(-1)).filter((state) => state !== 'S_NOT_DC');
+    if (coordinators.join() !== 'S_IDLE') return { changes, isIdle: false };
+    const { output } = await this.hosts.attempt(side[0] ?? '', 'corosync-quorumtool -l');
+    return {
+      changes,
+      isIdle:
+        output
+          .match(/node\d/g)
+          ?.sort()
+          .join() === side.join(),
+    };
   }
 }
