@@ -35,6 +35,7 @@ const DOWNTIME = object(
   {
     seconds: number('From detection, or the beginning of the stop, to the end of the start or promotion'),
     detection: maybe(number('Upper bound of the seconds before detection; absent if unknown')),
+    unconfirmed: maybe(number('The part of seconds in which a lost node may still have served')),
     atLeast: number('Lower bound of the whole downtime'),
     atMost: maybe(number('Upper bound of the whole downtime; absent if unknown')),
     fencing: number(),

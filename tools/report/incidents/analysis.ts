@@ -6,6 +6,7 @@ import { Causes } from './causes/causes.js';
 import { causeKey, failureText } from './causes/trace.js';
 import { detectionMs } from './detection.js';
 import {
+  certainlyDownSince,
   downtimeOf,
   fencingSpans,
   type Neighbourhood,
@@ -194,7 +195,9 @@ export class Analysis {
     const detection = await detectionMs(this.evidence, this.transitions, outage);
     const { start } = outage;
     const isEndExact = end.action !== 'monitor' && !this.mayHaveRunUnseen(outage, end);
-    return downtimeOf(start, Math.max(start, end.at), await this.spansOf(outage), detection, isEndExact);
+    const until = Math.max(start, end.at);
+    const downSince = certainlyDownSince(this.evidence.facts, outage, until);
+    return downtimeOf(start, until, await this.spansOf(outage), detection, isEndExact, downSince);
   }
 
   /** The scheduler's inputs show the operations of a node without a log, but those that it saved as DC are missing. */

@@ -2,6 +2,7 @@
 import { actionName, operationText } from './causes/trace.js';
 import { beginOf, type Fact, type Operation, ofKind, pendingFencing } from './evidence.js';
 import { type Downtime, type Step, timeText } from './incident.js';
+import { foundStopped, type Outage } from './outages.js';
 
 /** A `Step` with its times in milliseconds. */
 export interface Span extends Omit<Step, 'start' | 'end'> {
@@ -25,6 +26,28 @@ export function fencingSpans(facts: readonly Fact[]): Span[] {
     if (action === 'on' || start === undefined) return [];
     return [{ kind: 'fencing', node, text: `fencing of ${node}`, start, end, failed: !succeeded }];
   });
+}
+
+/** A lost node may only be cut off, and then serves until it is fenced, restarts or stops the resource. */
+export function certainlyDownSince(
+  facts: readonly Fact[],
+  { onset, node, resource, start }: Outage,
+  end: number,
+): number {
+  if (onset.kind !== 'lost' && onset.kind !== 'fenced') return start;
+  const times = [
+    ...ofKind(facts, 'fenced').filter(
+      ({ target, succeeded, action }) => target === node && succeeded && action !== 'on',
+    ),
+    ...ofKind(facts, 'started').filter((fact) => fact.node === node),
+    ...ofKind(facts, 'action').filter(
+      (each) =>
+        each.target === node &&
+        each.resource === resource &&
+        ((each.action === 'stop' && !each.failed) || foundStopped(each)),
+    ),
+  ];
+  return times.reduce((first, { at }) => (at >= start ? Math.min(first, at) : first), end);
 }
 
 type Edges = ReadonlyMap<string, readonly string[]>;
@@ -52,6 +75,7 @@ export type Neighbourhood = Readonly<Record<'dependencies' | 'dependants', Reado
 /**
  * Where fencing and an agent run at the same time, that time counts for the agent.
  * @param isEndExact a start or promotion ended it; otherwise a monitor found that it had ended
+ * @param downSince from when the service was certainly down
  */
 export function downtimeOf(
   start: number,
@@ -59,6 +83,7 @@ export function downtimeOf(
   spans: readonly Span[],
   detection: number | undefined,
   isEndExact: boolean,
+  downSince = start,
 ): Downtime {
   const clipped = spans
     .map((span) => ({ ...span, start: Math.max(start, span.start), end: Math.min(end, span.end) }))
@@ -73,7 +98,8 @@ export function downtimeOf(
   return {
     seconds: inSeconds(end - start),
     detection: detection === undefined ? undefined : inSeconds(detection),
-    atLeast: isEndExact ? inSeconds(end - start) : 0,
+    atLeast: isEndExact ? inSeconds(end - downSince) : 0,
+    ...(isEndExact && downSince > start && { unconfirmed: inSeconds(downSince - start) }),
     atMost: detection === undefined ? undefined : inSeconds(end - start + detection),
     fencing: inSeconds(end - start - agents - waiting),
     waiting: inSeconds(waiting),

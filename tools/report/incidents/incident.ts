@@ -69,6 +69,8 @@ export interface Downtime {
   readonly seconds: number;
   /** Upper bound of the time before that; absent if unknown. */
   readonly detection?: number | undefined;
+  /** The part of `seconds` in which a lost node may still have served. */
+  readonly unconfirmed?: number | undefined;
   /** The bounds of the whole downtime. They are equal if it is known exactly. */
   readonly atLeast: number;
   readonly atMost?: number | undefined;

@@ -60,13 +60,14 @@ export const longestFirst = (interruptions: readonly Interruption[]): Interrupti
   interruptions.toSorted((a, b) => lengthOf(b) - lengthOf(a));
 
 function downtimeLines(downtime: Downtime): string[] {
-  const { seconds, detection, atLeast, fencing, waiting, agents, slowest } = downtime;
-  if (atLeast === 0) return [`${boundsText(downtime)}: the cluster did not see it end`];
+  const { seconds, detection, atLeast, unconfirmed, fencing, waiting, agents, slowest } = downtime;
+  if (atLeast === 0 && !unconfirmed) return [`${boundsText(downtime)}: the cluster did not see it end`];
   const bound = detection === undefined ? 'an unknown time' : `up to ${secondsText(detection)}`;
   return [
     `${secondsText(seconds)}${detection === 0 ? '' : `, plus ${bound} before detection`}`,
     `fencing ${secondsText(fencing)}, waiting ${secondsText(waiting)}, agents ${secondsText(agents)}`,
     `slowest step: ${slowest.text} (${secondsText(slowest.seconds)})`,
+    ...(unconfirmed ? [`up to ${secondsText(unconfirmed)} less if the node was only cut off and kept serving`] : []),
   ];
 }
 

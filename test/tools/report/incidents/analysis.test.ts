@@ -54,7 +54,7 @@ const why = (analysis: Analysis, resource = 'web') => analysis.last([resource], 
 t.test('the downtime is split without counting a moment twice', async (t) => {
   const analysis = analyse([lost(10, 'b', 'a'), ...fencing(11, 16, 'b', 'a'), operation(19, 'b', 'start')]);
   t.same((await why(analysis))?.downtime, {
-    ...{ seconds: 9, detection: 3, atLeast: 9, atMost: 12, fencing: 5, waiting: 3, agents: 1 },
+    ...{ seconds: 9, detection: 3, unconfirmed: 6, atLeast: 3, atMost: 12, fencing: 5, waiting: 3, agents: 1 },
     slowest: { text: 'fencing of a', seconds: 5 },
   });
 });
@@ -130,7 +130,7 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
   [
     'a lost node',
     [lost(10, 'b', 'a'), operation(12, 'b', 'start')],
-    'a was lost; web down 2.0s to 5.0s moved from a to b',
+    'a was lost; web down up to 5.0s moved from a to b',
   ],
   ['a service outlasts a partition', [lost(10, 'b', 'a'), member(18, 'b', 'a'), monitor(25, 'a')], ''],
   [
@@ -148,7 +148,7 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
       lost(50, 'b', 'a'),
       operation(60, 'b', 'start'),
     ],
-    'a was lost; web down 50.0s to 53.0s moved from a to b',
+    'a was lost; web down 48.0s to 53.0s moved from a to b',
   ],
   ['an ignored error', [monitor(10, 'a', { failed: true, result: 'Error' }), monitor(20, 'a')], ''],
   [
