@@ -4,7 +4,7 @@ import t from 'tap';
 import { serialize } from '../../cib/xml/serialize.js';
 import { runFenceAgent } from '../../daemon/agents/fence.js';
 import type { Fencer } from '../../daemon/clients/fencer/fencer.js';
-import { validationText, validationXml } from '../../tools/fencing/validate.js';
+import { validate, validationText, validationXml } from '../../tools/fencing/validate.js';
 import { stonithAdmin } from '../../tools/stonith_admin.js';
 import { invoke } from '../harness/invoke.js';
 
@@ -77,6 +77,14 @@ t.test('an agent gets its action and parameters on standard input', async (t) =>
   t.same(ended, { exit: 3, stdout: 'action=validate-all\nip=10.0.0.9\n', stderr: 'trouble\n' });
   const missing = await runFenceAgent(join(t.testdirName, 'none'), 'status', parameters, 60_000);
   t.match(missing, { exit: 1, stderr: /ENOENT/ });
+});
+
+t.test('an agent gets a target also if all parameters are those of the fencer', async (t) => {
+  const directory = t.testdir();
+  writeFileSync(join(directory, 'fence_plug'), '#!/bin/sh\ngrep ^plug=\n', { mode: 0o755 });
+  const parameters = new Map([['pcmk_host_argument', 'plug']]);
+  const result = await validate('fence_plug', undefined, parameters, 60_000, { METRONOME_FENCE_AGENTS: directory });
+  t.match(result, { verdict: 'valid', stdout: 'plug=node1' });
 });
 
 t.test('how a verdict looks', async (t) => {

@@ -32,7 +32,7 @@ export async function validate(
     return { ...about, verdict: 'no such agent', stdout: '', stderr: `Agent ${agent} not found` };
   }
   const own = new Map([...parameters].filter(([name]) => !OF_THE_CLUSTER.test(name)));
-  if (own.size > 0) {
+  if (parameters.size > 0) {
     own.set('nodename', ANY_TARGET);
     const plug = parameters.get('pcmk_host_argument') ?? (await targetParameter(agent, env));
     if (plug !== undefined && plug !== 'none' && (own.get(plug) ?? 'dynamic') === 'dynamic') own.set(plug, ANY_TARGET);
