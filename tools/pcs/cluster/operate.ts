@@ -3,6 +3,7 @@ import type { Reply } from '../../../daemon/clients/pcsd/request.js';
 import { COMPONENTS, type Component } from '../../../daemon/corosync/stack.js';
 import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
+import { longestStallMs } from '../../hosts/corosync/timing.js';
 import type { Step } from '../../hosts/driver.js';
 import { onEach } from '../../hosts/fanout.js';
 import { lossByStopping, viewOf, viewsOf } from '../../hosts/quorum.js';
@@ -24,6 +25,7 @@ import { byCharacters, listed } from '../output/text.js';
 import { localRunner } from '../system/services.js';
 import { runTool } from '../system/tool.js';
 import { secondsIn } from '../validation/values.js';
+import { joinState, type NodeQueries } from './joined.js';
 
 /** `pcs cluster start`, `stop` and the like: on this host, on those that are named, or on all. */
 
@@ -68,21 +70,35 @@ export async function start(words: readonly string[], context: PcsContext): Prom
 /** Milliseconds between two questions whether nodes have started, and seconds until that is given up. */
 const [PAUSE, LONGEST] = [1000, 900];
 
+function nodeQueries(context: PcsContext, isDirect = false): NodeQueries {
+  const engine = pcsdEngine(context, isDirect);
+  return {
+    status: async (node) => JSON.parse(await engine.request(node, 'pacemaker_node_status')),
+    view: (node) => viewOf(engine, node),
+  };
+}
+
 /** For --wait, after the lock is released. */
 export async function untilStarted(context: PcsContext, { nodes, isDirect }: Targets): Promise<void> {
   if (!context.has('wait') || context.has('dry-run')) return;
-  const { request } = pcsdEngine(context, isDirect);
+  const queries = nodeQueries(context, isDirect);
   const { reports, world } = context;
   const given = context.value('wait') ?? '';
   const seconds = given === '' ? LONGEST : secondsIn(given);
   if (seconds === undefined) throw new Refused(`'${given}' is not a valid number of seconds to wait`);
   reports.info('Waiting for node(s) to start...');
   const end = world.now().getTime() + seconds * 1000;
+  const configured = hasConfiguration(context)
+    ? membersOf(readCorosync(context)).flatMap(({ name }) => name ?? [])
+    : nodes;
+  // The node may have another name than its host.
+  const peers = isDirect ? configured.filter((name) => name !== findOwnName(context)) : configured;
+  const linksUpAt = Math.min(end, world.now().getTime() + longestStallMs(context.env));
   let waiting = [...nodes];
   while (waiting.length > 0) {
-    for (const result of await onEach(waiting, (node) => request(node, 'pacemaker_node_status'))) {
-      const status = result.ok ? JSON.parse(result.value) : {};
-      if (status.online !== true || status.pending !== false) continue;
+    for (const result of await onEach(waiting, (node) => joinState(queries, node, peers))) {
+      if (!result.ok || result.value === 'waiting') continue;
+      if (result.value === 'unconfirmed' && world.now().getTime() < linksUpAt) continue;
       waiting = waiting.filter((other) => other !== result.node);
       reports.info(`${result.node}: Started`);
     }
