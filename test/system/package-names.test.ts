@@ -3,7 +3,6 @@ import { basename } from 'node:path';
 import t from 'tap';
 import { buildPackages } from '../harness/debian/cluster.js';
 import { withDebianHosts } from '../harness/debian/hosts.js';
-import { followManual } from '../harness/debian/manual.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 
 const NAMES = 'pacemaker pacemaker-cli-utils crmsh pcs ldirectord';
@@ -58,7 +57,7 @@ const STAGES: Record<string, Stage> = {
 
   async 'the way back'(t, hosts) {
     await hosts.run('node1', 'apt-get install -y ./metronome-as-*.deb');
-    await followManual(hosts, 'install', 'Go back to Pacemaker');
+    await hosts.run('node1', 'apt remove -y metronome; apt install -y pacemaker pacemaker-cli-utils pcs crmsh');
     t.equal(await hosts.run('node1', 'cat /usr/sbin/pcs'), 'upstream\n');
   },
 

@@ -6,6 +6,7 @@ import { checkAgents, checkDrill } from './checks/agents.js';
 import { checkNames, checkVersions } from './checks/consistency.js';
 import { checkFailover } from './checks/failover.js';
 import { checkFencing } from './checks/fencing.js';
+import { checkLinks } from './checks/links.js';
 import { checkOperations } from './checks/operations.js';
 import { checkOrderings } from './checks/orderings.js';
 import { checkQuorum } from './checks/quorum.js';
@@ -28,6 +29,7 @@ const CHECKS = [
   checkOperations,
   checkFencing,
   checkQuorum,
+  checkLinks,
   checkAgents,
   checkDrill,
   checkVersions,

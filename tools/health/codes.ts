@@ -25,6 +25,7 @@ export const CODES = {
 
   'quorum-at-risk': ['quorum', 'error'],
   'qdevice-no-vote': ['quorum', 'warning'],
+  'link-disconnected': ['quorum', 'warning'],
   // No warning: a bonded link is as good as two, and many hosts cannot have another.
   'single-link': ['quorum', 'ok'],
 

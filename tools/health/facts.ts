@@ -11,6 +11,14 @@ export interface BasicFacts {
   readonly digest?: string | undefined;
 }
 
+/** A Corosync link from this node to a peer. */
+export interface PeerLink {
+  readonly peer: string;
+  readonly number: number;
+  readonly source: string;
+  readonly destination: string;
+}
+
 /** The running membership engine. Times are in milliseconds. */
 export interface MembershipFacts {
   readonly token: number;
@@ -26,6 +34,8 @@ export interface MembershipFacts {
   readonly twoNode: boolean;
   /** Corosync has one link between the nodes; absent on the embedded engine, which cannot have more. */
   readonly hasSingleLink?: boolean | undefined;
+  /** Absent on the embedded engine, and if the node runs an older build. */
+  readonly disconnected?: readonly PeerLink[] | undefined;
   readonly qdevice?: { readonly timeout: number; readonly syncTimeout: number; readonly voting: boolean } | undefined;
 }
 
@@ -150,6 +160,7 @@ const NODE_FACTS = record({
       configuredVotes: optional(QUORUM_VOTES),
       twoNode: isFlag,
       hasSingleLink: optional(isFlag),
+      disconnected: optional(records({ peer: isText, number: isNumber, source: isText, destination: isText })),
       qdevice: optional(record({ timeout: isNumber, syncTimeout: isNumber, voting: isFlag })),
     }),
   ),

@@ -11,6 +11,7 @@ import { pendingTrial } from '../../daemon/clients/cib/trial.js';
 import { isLab } from '../../daemon/host/lab.js';
 import { adviceOn } from '../configuration/checks/advice.js';
 import type { SetupContext } from '../hosts/context.js';
+import { withUnrecordedNodes } from '../hosts/corosync/unrecorded.js';
 import { clusterNodes } from '../hosts/members.js';
 import { asIfStarted } from '../prediction/start.js';
 import { membersOf } from '../protection/protection.js';
@@ -104,9 +105,11 @@ async function whyNoFacts(context: SetupContext): Promise<string | undefined> {
 }
 
 async function readCluster(context: SetupContext): Promise<Cluster> {
-  const { output } = await (await context.cib()).call({ operation: 'query' });
+  const client = await context.cib();
+  const { output } = await client.call({ operation: 'query' });
   if (!output) throw new CibError('EACCES');
-  return unpack((await upgradeConfigured(output)).root, { now: context.now().getTime() });
+  const cib = client.backend === 'live' ? withUnrecordedNodes(output, context.env) : output;
+  return unpack((await upgradeConfigured(cib)).root, { now: context.now().getTime() });
 }
 
 const isThisHost = ({ host }: SetupContext, node: string): boolean => node === host || node === hostname();

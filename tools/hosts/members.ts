@@ -6,6 +6,7 @@ import type { SetupContext } from './context.js';
 import { nodeSections } from './corosync/edit.js';
 import { configurationFile, readConfiguration } from './corosync/file.js';
 import { labelsOf } from './corosync/nodes.js';
+import { withUnrecordedNodes } from './corosync/unrecorded.js';
 
 /**
  * Names of the nodes of the cluster that can be logged in to: those of the CIB, remote nodes by
@@ -25,7 +26,9 @@ export const otherNodes = async (context: SetupContext): Promise<string[]> =>
 async function namesInCib(context: SetupContext): Promise<string[] | undefined> {
   let cib: Element | undefined;
   try {
-    cib = (await (await context.cib()).call({ operation: 'query' })).output;
+    const client = await context.cib();
+    cib = (await client.call({ operation: 'query' })).output;
+    if (cib && client.backend === 'live') cib = withUnrecordedNodes(cib, context.env);
   } catch (error) {
     if (error instanceof CibError) return undefined;
     throw error;

@@ -63,6 +63,8 @@ export async function lookAt(cib: Element, choice: Choice, args: Args<Name>, con
   }
   const { sections, show, banPrefix } = choice;
   const now = context.now().getTime();
+  if (!isFile(args, context) && root.get('have-quorum') === '0')
+    root = (await import('../hosts/corosync/unrecorded.js')).withUnrecordedNodes(root, context.env);
   const cluster = unpack(root, { now });
   if (sections.has('bans') || sections.has('tickets')) {
     const { unpackConstraints } = await import('../../daemon/scheduler/constraints/constraints.js');

@@ -1,11 +1,12 @@
 usage() {
     cat <<END
-Usage: install.sh [--prefix DIR] [--destdir DIR]
+Usage: install.sh [--prefix DIR] [--destdir DIR | --uninstall]
 
 Installs metronome. Existing configuration files and Pacemaker's agents are kept.
 
   --prefix DIR    default: /usr/local; use /opt/metronome beside a running Pacemaker
   --destdir DIR   only copy the files, below DIR
+  --uninstall     remove this build from a stopped node; the CIB and changed files stay
 END
 }
 
@@ -14,10 +15,11 @@ refuse() {
     exit 64
 }
 
-prefix=/usr/local destdir=
+prefix=/usr/local destdir= uninstall=
 while [ $# -gt 0 ]; do
     case $1 in
     -h | --help) usage && exit ;;
+    --uninstall) uninstall=yes ;;
     --prefix=*) prefix=${1#*=} ;;
     --destdir=*) destdir=${1#*=} ;;
     --prefix | --destdir)
@@ -60,7 +62,45 @@ copy_system_files() {
     done
 }
 
-if [ -n "$destdir" ]; then
+# A file that differs was edited, or belongs to another package by now. Arguments: our tree, and where it was copied.
+remove_files() {
+    find "$1" ! -type d -printf '%P\n' | while read -r file; do
+        case $file in
+        *.service) sed "s,@SBIN@,$prefix/sbin," "$1/$file" | cmp -s - "$2/$file" ;;
+        *) diff -q --no-dereference "$1/$file" "$2/$file" >/dev/null 2>&1 ;;
+        esac || continue
+        # The unit of that name may be Pacemaker's.
+        case $file in *.service)
+            active=$(service_manager show --value -p FragmentPath "${file##*/}")
+            [ ! "$active" -ef "$2/$file" ] || service_manager disable "${file##*/}"
+            ;;
+        esac
+        rm "$2/$file"
+    done
+}
+
+uninstall() {
+    [ -z "$destdir" ] || refuse "--uninstall excludes --destdir"
+    cmp -s "$from/prefix/lib/metronome/build-id" "$prefix/lib/metronome/build-id" ||
+        refuse "this build is not installed in $prefix: use the installed build's tarball and prefix"
+    ! grep -qsF "=$prefix/" /etc/systemd/system/pacemaker.service.d/stack.conf || [ ! -e /usr/sbin/crm_node.displaced ] ||
+        refuse "the cluster was migrated from Pacemaker: run 'crm cluster migrate --back' first"
+    for build in "$prefix/lib/metronome" "$prefix"/lib/metronome-builds/*; do
+        ! is_running "$build" || refuse "metronome is running: stop the cluster, pcsd and its other services first"
+    done
+    remove_files "$from/prefix" "$prefix"
+    if [ "$(id -u)" = 0 ]; then
+        # Another installation, or Pacemaker, may use the agents and the files in /etc.
+        [ -e /usr/sbin/pacemakerd ] || remove_files "$from/system" ''
+        after_removal
+    fi
+    echo "Removed metronome from $prefix"
+}
+
+if [ -n "$uninstall" ]; then
+    uninstall
+    exit
+elif [ -n "$destdir" ]; then
     copy_prefix
     copy_system_files
 elif [ "$(id -u)" = 0 ]; then

@@ -31,28 +31,41 @@ const SETTINGS: readonly Setting[] = [
   ),
 ];
 
-function reasonFor(pair: Element, version: string | undefined): string | undefined {
+export interface IgnoredSetting {
+  readonly pair: Element;
+  readonly reason: string;
+  /** The older spelling of the same setting. */
+  readonly replacement?: readonly [attribute: 'name' | 'value', text: string];
+}
+
+function ifIgnored(pair: Element, version: string | undefined): IgnoredSetting | undefined {
   const [set, name, value] = [pair.parent?.name, pair.get('name'), pair.get('value')?.toLowerCase()];
   const isOurs = name === (set === 'cluster_property_set' ? 'start-interlock' : MAX_FAIL_IGNORE);
-  if (isOurs) return `${name} needs metronome's daemons`;
+  if (isOurs) return { pair, reason: `${name} needs metronome's daemons` };
   const setting = SETTINGS.find((each) => each.name === name && each.set === set && (each.value ?? value) === value);
   if (!setting || version === undefined) return undefined;
   const { since, instead } = setting;
   const first = since.find((each) => Number.parseInt(each, 10) === Number.parseInt(version, 10)) ?? since[0];
   if (!isOlder(version, first)) return undefined;
   const remedy = instead ? `use ${instead}` : `it needs ${first} or later`;
-  return `Pacemaker ${version} ignores ${name}${setting.value ? `=${value}` : ''}: ${remedy}`;
+  const reason = `Pacemaker ${version} ignores ${name}${setting.value ? `=${value}` : ''}: ${remedy}`;
+  return { pair, reason, ...(instead && { replacement: [setting.value ? 'value' : 'name', instead] }) };
 }
+
+export const ignoredSettings = (cib: Element, version: string | undefined): IgnoredSetting[] =>
+  [...(cib.child('configuration')?.walk() ?? [])].flatMap(
+    (each) => (each.name === 'nvpair' && ifIgnored(each, version)) || [],
+  );
 
 /** @throws CibError `ENOTSUP` if a change adds such a setting, or gives it another value */
 export function refuseIgnoredSettings(before: Element, after: Element): void {
   const version = dcVersionOf(before);
   const ignoredIn = (cib: Element): Map<string, string> =>
     new Map(
-      [...(cib.child('configuration')?.walk() ?? [])].flatMap((each) => {
-        const reason = each.name === 'nvpair' && reasonFor(each, version);
-        return reason ? [[JSON.stringify([each.id, each.get('name'), each.get('value')]), reason] as const] : [];
-      }),
+      ignoredSettings(cib, version).map(({ pair, reason }) => [
+        JSON.stringify([pair.id, pair.get('name'), pair.get('value')]),
+        reason,
+      ]),
     );
   const known = ignoredIn(before);
   for (const [setting, reason] of ignoredIn(after))

@@ -91,6 +91,18 @@ export function servicesBy(runner: ProgramRunner): Services {
   };
 }
 
+/** systemctl does not name it. It is often sbd, which Debian enables although it is not configured. */
+async function failedDependency(
+  runner: ProgramRunner,
+  host: ServiceHost,
+  service: string,
+): Promise<string | undefined> {
+  const { stdout } = await runner.run(host, ['systemctl', 'show', '--property=Requires', '--value', unit(service)]);
+  for (const name of stdout.match(/\S+\.service\b/g) ?? [])
+    if ((await runner.run(host, ['systemctl', 'is-failed', '--quiet', name])).status === 0) return name;
+  return undefined;
+}
+
 function systemd(runner: ProgramRunner): Services {
   const act = (verb: string) => async (host: ServiceHost, service: string) => {
     const done = await runner.run(host, ['systemctl', verb, unit(service)]);
@@ -98,9 +110,13 @@ function systemd(runner: ProgramRunner): Services {
     const error = refused(host, verb, service, { ...done, stderr: done.stderr.replace(/\nSee "systemctl.*/, '') });
     if (verb !== 'start') throw error;
     // systemctl only refers to the journal, which has the daemon's own error.
-    const journal = ['journalctl', '--quiet', '--output=cat', '--since=-2min', '--lines=8', '--unit', unit(service)];
-    const { stdout } = await runner.run(host, journal);
-    throw new HostError('EIO', host, error.reason, stdout.split('\n').filter(Boolean));
+    const journal = ['journalctl', '--quiet', '--output=cat', '--since=-2min', '--lines=8', '--unit'];
+    const dependency = done.stderr.includes('dependency') ? await failedDependency(runner, host, service) : undefined;
+    const reason = dependency
+      ? `cannot start ${service}: it requires ${dependency}, which failed. Repair that, or disable it if the cluster does not use it`
+      : error.reason;
+    const { stdout } = await runner.run(host, [...journal, dependency ?? unit(service)]);
+    throw new HostError('EIO', host, reason, stdout.split('\n').filter(Boolean));
   };
   return {
     async state(host, service) {

@@ -1,5 +1,6 @@
 import { level } from '../define.js';
 import { CRASH_TEST } from './crash_test.js';
+import { DOWNGRADE } from './downgrade.js';
 import { COPY, DIFF, RUN } from './files.js';
 import { GEO_INIT, GEO_INIT_ARBITRATOR, GEO_JOIN } from './geo.js';
 import { HEALTH } from './health.js';
@@ -32,6 +33,7 @@ export const CLUSTER = level({
     DIFF,
     RENAME,
     MIGRATE,
+    DOWNGRADE,
     UPGRADE,
     PATCH,
     CRASH_TEST,

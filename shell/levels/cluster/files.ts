@@ -28,7 +28,9 @@ export const RUN: Command = command({
   skill: 'expert',
   async run({ line, nodes }, session): Promise<CommandResult<NodeRun[]>> {
     const runner = await session.runner();
-    const wanted = nodes.length > 0 ? nodes : await clusterNodes(session);
+    // This fails on a removed node, which still has its SSH keys.
+    const members = await clusterNodes(session);
+    const wanted = nodes.length > 0 ? nodes : members;
     const results = await onEach(wanted, (node) =>
       runner.run(node === session.host ? undefined : node, ['sh', '-c', line]),
     );

@@ -70,13 +70,23 @@ export class DebianHosts {
 
   static async startOn(count: number, machineFor: (host: string) => Machine, polling = POLLING): Promise<DebianHosts> {
     const hosts = new DebianHosts(count, machineFor, polling);
-    const addresses = hosts.names.map((host) => `${addressOf(host)} ${host}\n`).join('');
-    await hosts.each(async (host) => {
-      await hosts.boot(host);
-      await hosts.write(host, '/etc/hosts', `127.0.0.1 localhost\n${addresses}`);
-      await hosts.write(host, '/usr/sbin/fence_power', fenceAgent(GATEWAY), '755');
-    });
+    await hosts.each((host) => hosts.firstBoot(host));
     return hosts;
+  }
+
+  private async firstBoot(host: string): Promise<void> {
+    const addresses = this.names.map((name) => `${addressOf(name)} ${name}\n`).join('');
+    await this.boot(host);
+    await this.write(host, '/etc/hosts', `127.0.0.1 localhost\n${addresses}`);
+    await this.write(host, '/usr/sbin/fence_power', fenceAgent(GATEWAY), '755');
+  }
+
+  /** Boots a container with a fresh disk and new SSH host keys. */
+  async reinstall(host: string): Promise<void> {
+    await this.crash(host);
+    this.machine(host).discard();
+    await this.firstBoot(host);
+    await this.run(host, 'rm /etc/ssh/ssh_host_*; ssh-keygen -A; systemctl restart ssh');
   }
 
   each = <Result>(task: (host: string) => Promise<Result>): Promise<Result[]> => Promise.all(this.names.map(task));

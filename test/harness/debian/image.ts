@@ -37,6 +37,23 @@ chroot merged apt-get clean
 rm -r merged/usr/sbin/policy-rc.d merged/var/lib/apt/lists/*
 ' "$@"`;
 
+/** Downloads packages of the base image's release, without their dependencies, and indexes them for apt. */
+const DOWNLOAD = `mkdir root upper work merged
+unshare --mount --pid --fork sh -ec '
+mount -t overlay overlay -o "lowerdir=$0,upperdir=$PWD/upper,workdir=$PWD/work" merged
+for file in /etc/hosts /etc/resolv.conf; do touch merged$file; mount --bind -o ro $file merged$file; done
+unset TMPDIR
+chroot merged apt-get update
+chroot merged apt-get download "$@"
+mv merged/*.deb root
+' "$@"
+rm -r upper work merged
+cd root
+for file in *.deb; do
+  dpkg-deb --field $file
+  printf "Filename: $file\\nSize: $(stat -c %s $file)\\nSHA256: $(sha256sum < $file | cut -c-64)\\n\\n"
+done > Packages`;
+
 function layer(script: string, args: readonly string[]): string {
   const digest = createHash('sha256').update(JSON.stringify([script, args]));
   return `${cachedDirectory(`image-${digest.digest('hex').slice(0, 12)}`, script, args)}/root`;
@@ -50,6 +67,9 @@ export function debianImage(packages: readonly string[] = []): string {
   const base = layer(BOOTSTRAP, [process.env['DEBIAN_RELEASE'] ?? '', ...BASE_PACKAGES]);
   return packages.length === 0 ? base : `${layer(ADD_LAYER, [base, ...[...packages].sort()])}:${base}`;
 }
+
+/** The directory of an apt repository with these packages. The first call needs the package mirror. */
+export const debianRepository = (packages: readonly string[]): string => layer(DOWNLOAD, [debianImage(), ...packages]);
 
 /** Mounts an image read-only in the test's namespace. @param packages at least one */
 export function mountImage(packages: readonly string[], directory: string): void {

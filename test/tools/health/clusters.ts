@@ -278,6 +278,10 @@ export const BROKEN: Broken = {
     'version-differs',
   ],
   'a patched agent': [{ facts: dummy('a'), onN2: dummy('b') }, 'agent-differs'],
+  'a disconnected link': [
+    { membership: { disconnected: [{ peer: 'n2', number: 1, source: '10.1.0.1', destination: '10.1.0.2' }] } },
+    'link-disconnected',
+  ],
   'an outdated address': [{ facts: resolves('n1', '10.0.0.1'), onN2: resolves('n1', '10.0.0.9') }, 'name-differs'],
   "a node's own name on another address": [
     { facts: resolves('n2', '10.0.0.2'), onN2: resolves('n2', '10.0.0.9') },

@@ -1,5 +1,6 @@
 /** Do all nodes have the same software, and the same addresses for each other? */
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { isLoopback } from '../../hosts/corosync/loopback.js';
 import { shellLine } from '../../hosts/runner.js';
 import { crm } from '../../protection/fixes.js';
 import { membersOf } from '../../protection/protection.js';
@@ -41,8 +42,6 @@ export function* checkVersions({ cluster, facts }: Survey): Iterable<HealthFindi
     yield finding('agent-differs', `the agent ${agent} differs: ${variants}`);
   }
 }
-
-const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
 
 export function* checkNames({ cluster, facts }: Survey): Iterable<HealthFinding> {
   for (const { name } of membersOf(cluster)) {

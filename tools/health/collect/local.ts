@@ -33,7 +33,7 @@ import type { AgentFacts, MembershipFacts, NodeFacts, RecordedDuration, SbdFacts
 import { agentSpec } from '../survey.js';
 import { durationsIn } from './events.js';
 import { resolveNames, scriptDigest, stackVersions } from './installation.js';
-import { membershipFacts } from './membership.js';
+import { disconnectedLinks, membershipFacts } from './membership.js';
 import { rehearse } from './rehearsal.js';
 
 const EVENTS_TAIL_BYTES = 4 * 1024 * 1024;
@@ -86,7 +86,10 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
 async function askEngine({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
   const engine = await openAdministration(env, 'crm');
   try {
-    return { ...(await membershipFacts(engine, membersOf(cluster))), configuredVotes: configuredVotes(env) };
+    const facts = await membershipFacts(engine, membersOf(cluster));
+    const isCorosync = facts.hasSingleLink !== undefined;
+    const disconnected = isCorosync ? await disconnectedLinks(engine, membersOf(cluster)) : undefined;
+    return { ...facts, disconnected, configuredVotes: configuredVotes(env) };
   } finally {
     engine.close();
   }

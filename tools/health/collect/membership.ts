@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Administration, Votes } from '../../../daemon/clients/membership/administration.js';
 import { totemSettings } from '../../../daemon/membership/totem/settings.js';
 import { deviceAlgorithmOf, hasQuorum, type QuorumVotes, tieBreakersOf } from '../../../daemon/protection/votes.js';
-import type { MembershipFacts } from '../facts.js';
+import type { MembershipFacts, PeerLink } from '../facts.js';
 
 const QDEVICE_TIMEOUT_MS = 10_000;
 
@@ -43,6 +43,20 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
       voting: votes?.device?.alive === true && votes.device.casts,
     },
   };
+}
+
+export async function disconnectedLinks(engine: Administration, nodes: readonly Member[]): Promise<PeerLink[]> {
+  const found: PeerLink[] = [];
+  for (const { id, name: peer } of nodes.filter(({ id }) => Number(id) !== engine.self)) {
+    // The CIB can have a node that Corosync does not know.
+    const links = await engine.links(Number(id)).catch((error) => {
+      if (error instanceof CibError) return [];
+      throw error;
+    });
+    for (const { number, connected, source, destination } of links)
+      if (!connected) found.push({ peer, number, source, destination });
+  }
+  return found;
 }
 
 async function essentialNodes(engine: Engine, nodes: readonly Member[]): Promise<string[]> {

@@ -1,5 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
+import { isLoopback } from '../../hosts/corosync/loopback.js';
 import type { PcsContext } from '../cli/context.js';
 import { checkGroup, checkText, KNET_LINK, TOTEM, UDP_LINK } from '../corosync/options.js';
 import { emptyValue, wrongValue } from '../output/messages.js';
@@ -88,6 +89,10 @@ export async function checkNodes(
   const all = nodes.flatMap(({ addresses }) => addresses);
   const unknown = new Set(all.filter((_, at) => types.flat()[at] === 'unresolvable'));
   if (unknown.size > 0) reports.objection(`Unable to resolve addresses: ${listed(unknown)}`);
+  await warnOfLoopback(
+    reports,
+    all.filter((address) => !unknown.has(address)),
+  );
   const twice = new Set(all.filter((address, at) => all.indexOf(address) !== at));
   if (twice.size > 0) reports.error(`Node addresses must be unique, duplicate addresses: ${listed(twice)}`);
   checkCounts(reports, type, nodes);
@@ -100,6 +105,24 @@ export async function checkNodes(
       `Using both IPv4 and IPv6 on one link is not allowed; please, use either IPv4 or IPv6 on link(s): ${listed(mixed.map(String))}`,
     );
   }
+}
+
+/** Debian maps a host's own name to 127.0.1.1. Nodes that are all on loopback share a host, and reach each other. */
+async function warnOfLoopback(reports: PcsContext['reports'], addresses: readonly string[]): Promise<void> {
+  const resolved = await Promise.all(
+    addresses.map((name) =>
+      lookup(name).then(
+        ({ address }) => address,
+        () => name,
+      ),
+    ),
+  );
+  if (resolved.every(isLoopback)) return;
+  for (const [at, address] of resolved.entries())
+    if (isLoopback(address))
+      reports.warning(
+        `Address '${addresses[at]}' resolves to the loopback address ${address}, which other nodes cannot reach: correct /etc/hosts, or specify addr=`,
+      );
 }
 
 function checkCounts(reports: PcsContext['reports'], type: string, nodes: readonly NewNode[]): void {

@@ -1,18 +1,18 @@
-import { lchownSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { lchownSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { signatureOf } from '../../../cib/store/disk.js';
-import { continuesCibFile } from '../../../daemon/cib/store/stored.js';
+import { detachCibFile } from '../../../daemon/cib/store/stored.js';
 import { parseDocument } from '../../../daemon/corosync/document.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
 import { unpack } from '../../../daemon/host/fs/packing.js';
 import { readWhole } from '../../../daemon/host/fs/read.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { isLab } from '../../../daemon/host/lab.js';
+import { PATHS } from '../../../daemon/pcsd/host.js';
 import { type Files, untar } from '../../report/collect/files.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { reasonOf } from '../corosync/file.js';
+import { pathOf, reasonOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { demand } from '../hosts/client.js';
 import { listed } from '../output/text.js';
@@ -96,18 +96,14 @@ async function restoreHere(context: PcsContext, files: Files): Promise<void> {
       }
     }
     const cib = partsOf(context).find(({ name }) => name === 'cib.xml');
-    if (cib) detach(cib.path);
+    if (cib) detachCibFile(dirname(cib.path));
   } catch (error) {
     const text = error instanceof CibError ? error.message : (error as Error).message;
     throw new Refused(`unable to restore the cluster: ${text}`);
   }
-}
-
-/** The old signature would make a restored CIB look damaged, and the old journal would be replayed on top of it. */
-function detach(cibFile: string): void {
-  const directory = dirname(cibFile);
-  rmSync(signatureOf(cibFile), { force: true });
-  for (const name of readdirSync(directory).filter(continuesCibFile)) rmSync(join(directory, name));
+  const isDisabled = (await services.state(undefined, 'pacemaker')).enabled === 'disabled';
+  if (isDisabled && pathOf(context) === PATHS.corosync)
+    context.reports.warning("The cluster does not start at boot on this node: run 'pcs cluster enable'");
 }
 
 /** @param isOwn who runs this has all files of the node */

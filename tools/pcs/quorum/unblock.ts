@@ -18,7 +18,11 @@ export async function unblock(words: readonly string[], context: PcsContext): Pr
   const waits = await runTool(context, 'corosync-cmapctl', ['-g', 'runtime.votequorum.wait_for_all_status']);
   const isUnknown = waits.status === 1 && `${waits.output}${waits.complaints}`.includes('CS_ERR_NOT_EXIST');
   if (isUnknown || (waits.status === 0 && waits.output.split('=').at(-1)?.trim() !== '1')) {
-    throw new Refused('cluster is not waiting for nodes to establish quorum');
+    const { output } = await runTool(context, 'corosync-quorumtool', ['-s']);
+    const advice = /^Quorate: +No/m.test(output)
+      ? "\nIf the missing nodes are powered off, lower the expected votes with 'pcs quorum expected-votes'"
+      : '';
+    throw new Refused(`cluster is not waiting for nodes to establish quorum${advice}`);
   }
   if (waits.status !== 0) throw new Refused('unable to check quorum status');
   const missing = await missingNodes(context);

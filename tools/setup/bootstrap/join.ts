@@ -38,7 +38,7 @@ export type JoinStage = (typeof JOIN_STAGES)[number];
 /** Adds this node to the cluster of another node. @throws CibError with the step and the node */
 export async function join(setup: Setup, options: JoinOptions, stage: JoinStage | undefined): Promise<void> {
   const isResumed = await isUnfinished(setup, 'join');
-  if (stage !== 'ssh' && !isResumed && (await isClusterActive(setup))) throw alreadyActive();
+  if (!stage?.startsWith('ssh') && !isResumed && (await isClusterActive(setup))) throw alreadyActive();
   const seed = useAddress(setup, options.seed);
   const isJoining = stage === undefined || stage === 'cluster';
   if (isJoining) await checkPrerequisites(setup);

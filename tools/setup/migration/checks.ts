@@ -1,7 +1,9 @@
 /** What a migration checks before it changes anything. */
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { ignoredSettings } from '../../../daemon/clients/pacemaker/ignored.js';
 import { everywhere } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
 import type { ClusterState, StackTools } from './stack.js';
@@ -33,7 +35,19 @@ async function checkConfiguration(setup: Setup, old: StackTools, next: StackTool
   cib.set('crm_feature_set', await next.featureSet(undefined));
   const simulate = next.command('crm_simulate', '--xml-pipe', '--run');
   const { status, stderr } = await setup.runner.run(undefined, simulate, serializePretty(cib));
-  if (status === 0) return;
+  if (status === 0) return next.stack.name === 'Pacemaker' ? checkSettings(setup, cib, next) : undefined;
   const message = `${next.stack.name} rejects this configuration (schema ${cib.get('validate-with')})`;
   throw new CibError('ENOTSUP', message, {}, stderr.split('\n').filter(Boolean));
+}
+
+/** @throws CibError if Pacemaker would ignore a property, such as a fencing timeout, that it knows by an older name */
+async function checkSettings({ warn }: Setup, cib: Element, pacemaker: StackTools): Promise<void> {
+  const version = /\d+\.\d+\.\d+/.exec((await pacemaker.run('pacemakerd', '--version')).stdout)?.[0];
+  for (const { pair, reason, replacement } of ignoredSettings(cib, version)) {
+    const hasOldName = pair.parent
+      ?.elements('nvpair')
+      .some((each) => each.get('name') === replacement?.[1] && each.get('value') === pair.get('value'));
+    if (!replacement) warn(reason);
+    else if (!hasOldName) throw new CibError('ENOTSUP', reason);
+  }
 }

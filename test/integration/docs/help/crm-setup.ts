@@ -13,7 +13,7 @@ export const NOT_SIMULATED: readonly (readonly [example: RegExp, reason: string]
   [/^(watch|web)\b/, 'runs until it is interrupted'],
   [/^configure load push -$/, 'reads standard input'],
   [/^(lab|resource secret|cluster (patch|health --strict))\b/, 'needs all daemons'],
-  [/^cluster (migrate|upgrade)\b/, 'needs installed packages'],
+  [/^cluster (migrate|upgrade|downgrade)\b/, 'needs installed packages'],
   [/^cib (redo|dismiss) 0/, 'needs a change that was lost in a partition'],
   [/^snapshot \S+$/, "runs this machine's fence agents"],
   [/^ra .* systemd/, "reads this machine's systemd units"],

@@ -22,6 +22,7 @@ export const CLUSTER_ROWS: LevelRows = {
       { run: 'cluster patch apt-get upgrade', fails: true, prints: /Expected one command, in quotes/ },
       { run: 'cluster patch --abort true', fails: true, prints: /cannot be combined/ },
     ],
+    downgrade: [{ run: 'cluster downgrade', fails: true, prints: /version/ }],
     migrate: [
       { run: 'cluster migrate', fails: true, prints: /./ },
       { run: 'cluster migrate report', fails: true, prints: /Unexpected argument 'report'/ },

@@ -1,0 +1,3 @@
+import { testWayBack } from './recovery/way-back.js';
+
+testWayBack('2.1.5');
