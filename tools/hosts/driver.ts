@@ -43,6 +43,8 @@ export interface HostOperation {
   plan(lock: ClusterLock): Promise<readonly Step[]> | readonly Step[];
   /** New errors in the cluster's protection that this operation only warns of. */
   readonly tolerated?: readonly ProtectionCode[];
+  /** The plan is judged from an empty state, since it erases what the nodes have. */
+  readonly createsCluster?: boolean;
   /** How to go on after a run that was not fully rolled back; by default, run the command again. */
   advice?(): Promise<readonly string[]>;
   /** Runs last under the lock, also after a failure or Ctrl-C. */
@@ -94,7 +96,8 @@ async function guardedPlan(engine: HostEngine, operation: HostOperation, lock: C
     import('./protection/guard.js'),
     import('./protection/read.js'),
   ]);
-  await guardProtection(engine, await readSetup(engine, operation.nodes), effects, operation.tolerated);
+  const present = await readSetup(engine, operation.createsCluster ? [] : operation.nodes);
+  await guardProtection(engine, present, effects, operation.tolerated);
   return steps;
 }
 

@@ -1,12 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { pathsOf, type Section, setAt, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
-import {
-  configurationFile,
-  configurationText,
-  readConfiguration,
-  writeConfiguration,
-} from '../../../tools/hosts/corosync/file.js';
+import { configurationFile, configurationText, readConfiguration } from '../../../tools/hosts/corosync/file.js';
 import { addNode, removeNode } from '../../../tools/hosts/corosync/nodes.js';
 import { checkChange } from '../../../tools/hosts/corosync/validate.js';
 import { ELEMENTS, Elements } from '../../answer/elements.js';
@@ -19,6 +14,7 @@ import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
 import { level } from '../define.js';
 import { DIFF, PULL, PUSH, RELOAD } from './nodes.js';
+import { saveLocalFile } from './operation.js';
 import { STATUS } from './status.js';
 
 const PATH: Expectation = {
@@ -35,9 +31,10 @@ const PATH: Expectation = {
 /** Changes the local file, unless Corosync would reject the result. */
 async function changeConfiguration(session: Session, change: (root: Section) => unknown): Promise<void> {
   const root = readConfiguration(session.env);
+  const before = configurationText(session.env);
   await change(root);
   await checkChange(session, await session.runner(), undefined, writeDocument(root));
-  writeConfiguration(root, session.env);
+  await saveLocalFile(session, root, before);
 }
 
 /** Other nodes have the old one still. */
@@ -105,7 +102,7 @@ const EDIT = command({
     if (after === undefined) return { failed: true };
     if (after === before) return undefined;
     await checkChange(session, await session.runner(), undefined, after);
-    writeConfiguration(parseDocument(after), session.env);
+    await saveLocalFile(session, parseDocument(after), before);
     return changed(session);
   },
 });

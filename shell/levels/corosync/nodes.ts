@@ -1,17 +1,17 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, writeDocument } from '../../../daemon/corosync/document.js';
-import { configurationFile, readConfiguration, writeConfiguration } from '../../../tools/hosts/corosync/file.js';
+import { configurationFile, readConfiguration } from '../../../tools/hosts/corosync/file.js';
 import { runOperation, type Step } from '../../../tools/hosts/driver.js';
 import { otherNodes } from '../../../tools/hosts/members.js';
 import { viewsOf } from '../../../tools/hosts/quorum.js';
-import { lossByLoading, reloadSteps } from '../../../tools/hosts/steps/configuration.js';
+import { checkEditedFile, lossByLoading, reloadSteps } from '../../../tools/hosts/steps/configuration.js';
 import { many, nothing } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
 import { COMPARISON_OUTPUT, compare, compared, comparison, push } from '../cluster/files.js';
-import { checkLocalFile, engineFor, withDryRun, withThisHost } from './operation.js';
+import { checkLocalFile, engineFor, saveLocalFile, withDryRun, withThisHost } from './operation.js';
 
 /** corosync.conf of several nodes. */
 
@@ -34,6 +34,7 @@ export const PUSH = command({
       await checkLocalFile(setup);
       const loss = lossByLoading(await viewsOf(setup, [session.host]), text);
       if (loss !== undefined) setup.warn(loss);
+      await checkEditedFile(setup, withThisHost(session, nodes), text);
       return [{ name: 'push', title: `Copying corosync.conf to ${nodes.join(', ')}`, run }];
     };
     await runOperation(setup, { name: 'push', nodes: withThisHost(session, nodes), plan });
@@ -70,7 +71,7 @@ export const PULL = command({
     const content = await runner.read(from, path);
     if (!content) throw new CibError('ENOENT', `Failed to retrieve ${path} from ${from}: No such file`);
     if ((await runner.read(undefined, path))?.equals(content)) return remarks('No change.');
-    writeConfiguration(parseDocument(content.toString('utf8'), `${from}:${path}`), session.env);
+    await saveLocalFile(session, parseDocument(content.toString('utf8'), `${from}:${path}`));
     return remarks(`${path} copied from ${from}`);
   },
 });

@@ -1,7 +1,11 @@
 /** What the commands share that take corosync.conf to other nodes. */
 
+import { existsSync } from 'node:fs';
+import { CibError } from '../../../cib/result/error.js';
+import { parseLeniently, type Section, writeDocument } from '../../../daemon/corosync/document.js';
 import { isLab } from '../../../daemon/host/lab.js';
-import { configurationText } from '../../../tools/hosts/corosync/file.js';
+import { quorumOption, votesIn } from '../../../daemon/protection/votes.js';
+import { configurationFile, configurationText, writeConfiguration } from '../../../tools/hosts/corosync/file.js';
 import { rejectionOf } from '../../../tools/hosts/corosync/validate.js';
 import type { Setup } from '../../../tools/hosts/setup.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -28,4 +32,17 @@ export const withThisHost = ({ env, host }: Session, nodes: readonly string[]): 
 export async function checkLocalFile({ context, runner, isForced }: Setup): Promise<void> {
   const rejection = await rejectionOf(context, runner, undefined, configurationText(context.env));
   if (rejection && !isForced) throw rejection;
+}
+
+/** Writes the local file, and warns of what it would do to the cluster. @param before the text that was edited */
+export async function saveLocalFile(session: Session, root: Section, before?: string): Promise<void> {
+  const { env } = session;
+  const current = existsSync(configurationFile(env)) ? configurationText(env) : undefined;
+  if (before !== undefined && current !== before)
+    throw new CibError('EBUSY', 'Another command changed corosync.conf meanwhile: repeat the edit');
+  writeConfiguration(root, env);
+  const votesOf = (file: Section): string => JSON.stringify([votesIn(file), quorumOption(file, 'device.sync_timeout')]);
+  if (current === undefined || votesOf(parseLeniently(current)) === votesOf(root)) return;
+  const { warnOfEdit } = await import('../../../tools/hosts/protection/edited.js');
+  await warnOfEdit(await engineFor(session, false), current, writeDocument(root));
 }

@@ -4,9 +4,15 @@ import type { Element } from '../../../cib/xml/element.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
 import type { NodeSbd } from '../../../daemon/protection/description.js';
 import { quorumOption } from '../../../daemon/protection/votes.js';
+import type { ProtectionCode } from '../../protection/findings.js';
 import type { ClusterSetup } from './setup.js';
 
 export type Effect = (setup: ClusterSetup) => ClusterSetup;
+
+/** A node's fence device is usually configured after the node, so operations that add one only warn of these. */
+export const UNFENCED: readonly ProtectionCode[] = ['fencing-impossible', 'fencing-heuristics-alone'];
+/** A cluster grows one node at a time, and so passes through two. */
+export const WHILE_GROWING: readonly ProtectionCode[] = [...UNFENCED, 'sbd-two-node'];
 
 const NO_SBD: NodeSbd = { configured: undefined, running: undefined, headers: [] };
 

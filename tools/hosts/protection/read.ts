@@ -1,4 +1,6 @@
 /** Reads a `ClusterSetup` from the hosts. */
+
+import { isSampleConfiguration } from '../../../daemon/clients/node/wipe.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
 import type { NodeSbd } from '../../../daemon/protection/description.js';
 import { quorumOption, votesIn } from '../../../daemon/protection/votes.js';
@@ -12,7 +14,11 @@ import type { ClusterSetup } from './setup.js';
 export async function readSetup(engine: HostEngine, candidates: readonly string[]): Promise<ClusterSetup> {
   const { hosts } = engine;
   let configuration = '';
-  for (const node of candidates) configuration ||= (await ifReachable(hosts.readConfiguration(node))) ?? '';
+  // A peer may have been rebuilt, and have no file or Debian's sample.
+  for (const node of [...candidates.filter((each) => each === engine.context.host), ...candidates]) {
+    configuration ||= (await ifReachable(hosts.readConfiguration(node))) ?? '';
+    if (candidates.length > 1 && isSampleConfiguration(configuration)) configuration = '';
+  }
   const root = parseLeniently(configuration);
   const sbd = new Map<string, NodeSbd>();
   await everywhere(namesIn(root), async (node) => {

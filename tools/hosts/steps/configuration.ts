@@ -5,6 +5,7 @@ import { parseLeniently, type Section } from '../../../daemon/corosync/document.
 import type { Step } from '../driver.js';
 import { everywhere, ifReachable, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
+import { writesConfiguration } from '../protection/effects.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewsOf } from '../quorum.js';
 import { matchesConfiguration, type QuorumView, withConfiguration } from '../votes.js';
 
@@ -62,7 +63,12 @@ export async function checkReload(engine: HostEngine, views: ReadonlyMap<string,
   const files = await filesOf(engine, [...new Set(members)]);
   if (files.length > 1) engine.warn('corosync.conf differs between the nodes, and each loads its own');
   refuseLoss(engine, files.map((text) => lossByLoading(views, text)).find(Boolean));
+  for (const text of files) await checkEditedFile(engine, [...views.keys()], text);
 }
+
+/** The rules load the scheduler, which most users of this file do not need. */
+export const checkEditedFile = async (engine: HostEngine, nodes: readonly string[], text: string): Promise<void> =>
+  (await import('../protection/edited.js')).guardEditedFile(engine, nodes, text);
 
 /** Reloads the partition of one node. */
 export async function reloadSteps(engine: HostEngine, node: string): Promise<Step[]> {
@@ -78,6 +84,7 @@ export function configurationStep(engine: HostEngine, nodes: readonly string[], 
   return {
     name: 'corosync',
     title: `Propagating corosync.conf to ${nodes.join(', ')}`,
+    effect: writesConfiguration(text),
     async run() {
       await everywhere(nodes, async (node) => {
         const found = await hosts.readConfiguration(node);

@@ -7,7 +7,7 @@ import type { Step } from '../driver.js';
 import { isUnreachable, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
-import { lossByStopping, refuseLoss, UnknownVotes, viewOf } from '../quorum.js';
+import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../quorum.js';
 import { configurationStep } from './configuration.js';
 import { leaveSteps } from './stack.js';
 
@@ -30,6 +30,7 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
   const remaining = removal.remaining.filter((node) => !down.includes(node));
   for (const node of leaving) await checkSameCluster(engine, node, removal.configuration);
   if (!engine.isForced) refuseLoss(engine, await lossByStopping(engine, leaving));
+  if (remaining.length === 1) await checkLastNode(engine, remaining[0] as string);
   const destroy = (node: string): Step => ({
     name: 'destroy',
     title: `Deleting the cluster configuration on ${node}`,
@@ -76,6 +77,16 @@ async function unreachableNodes(
     onUnreachable(node, error);
     return [node];
   });
+}
+
+/** Until the reload, the remaining node of a pair has only the quorum of `two_node`, which sbd distrusts. */
+async function checkLastNode(engine: HostEngine, node: string): Promise<void> {
+  const view = (await viewsOf(engine, [node])).get(node);
+  if (!view?.isTwoNode || view.members.length < 2) return;
+  if ((await engine.hosts.readSbd(node)).running?.disks.length !== 0) return;
+  const text = `Stopping its peer would make diskless SBD reset ${node}`;
+  if (!engine.isForced) throw new CibError('EBUSY', `${text}: remove SBD first, or put --force before the command`);
+  engine.warn(text);
 }
 
 /** A host that was reinstalled for another cluster must not be stopped and wiped. */

@@ -4,6 +4,7 @@ import { COMPONENTS, type Component, type Unit } from '../../../daemon/corosync/
 import { type Step, waitUntil } from '../driver.js';
 import { everywhere, nodesWhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
+import { stopsNodes } from '../protection/effects.js';
 import { lossByStopping, refuseLoss } from '../quorum.js';
 
 /** Runs a task on the nodes of a step. A front end can supply one that records a failure and goes on. */
@@ -54,6 +55,7 @@ export const leaveSteps = (engine: HostEngine, nodes: readonly string[]): Step[]
     let running: readonly string[] = [];
     return {
       ...step,
+      ...(component === 'corosync' && { effect: stopsNodes(nodes) }),
       async run() {
         const found = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, component)).running);
         refuseLoss(engine, await lossByStopping(engine, nodes));

@@ -236,8 +236,8 @@ export const CLUSTER: Noun = {
       otherwise: 'corosync',
       commands: {
         corosync: {
-          help: 'Copy the local corosync.conf to all nodes.',
-          options: ['request-timeout', 'dry-run'],
+          help: 'Copy the local corosync.conf to all nodes. A file that would leave the cluster unsafe needs --force.',
+          options: ['force', 'request-timeout', 'dry-run'],
           run: sync,
         },
       },

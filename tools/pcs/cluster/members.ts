@@ -6,6 +6,7 @@ import { removeNodes as removeSections } from '../../hosts/corosync/nodes.js';
 import { updateVotes } from '../../hosts/corosync/voters.js';
 import { ifReachable } from '../../hosts/fanout.js';
 import { namesIn } from '../../hosts/members.js';
+import { WHILE_GROWING } from '../../hosts/protection/effects.js';
 import { lossByStopping } from '../../hosts/quorum.js';
 import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
 import { isHalfApplied } from '../../hosts/steps/configuration.js';
@@ -26,6 +27,7 @@ import { localHost } from '../hosts/local.js';
 import { localPlace } from '../hosts/node-files.js';
 import { reporting, requestStep } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
+import { breakTies } from '../quorum/tie-breaker.js';
 import { isSbdWord, newNodeDevices } from '../stonith/sbd-cluster.js';
 import { runTool } from '../system/tool.js';
 import { checkNodes } from './check.js';
@@ -95,7 +97,8 @@ async function progressOf({ hosts, pcs }: PcsdEngine, root: Section, name: strin
 async function admit(context: PcsContext, root: Section, name: string, words: readonly string[]): Promise<void> {
   const devices = newNodeDevices(context, name, words.filter(isSbdWord));
   const members = (await readyNodes(context, root)).filter((each) => each !== name);
-  await changeHosts(context, 'join', { nodes: [...members, name] }, async (engine) => {
+  await changeHosts(context, 'join', { nodes: [...members, name], tolerated: WHILE_GROWING }, async (engine) => {
+    await breakTies(engine, root, members);
     const progress = await progressOf(engine, root, name);
     // A stopped host that got this very file from an interrupted run is in no other cluster.
     const hasFile = (await engine.hosts.readConfiguration(name)) === layout(root);
@@ -172,6 +175,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
   await changeHosts(context, 'remove', { nodes }, async (engine) => {
     if (!engine.isForced && (await lossByStopping(engine, names)))
       throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
+    await breakTies(engine, root, nodeNames(root));
     const steps = await removalSteps(engine, {
       leaving: names,
       remaining: nodeNames(root),

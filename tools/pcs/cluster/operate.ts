@@ -7,7 +7,7 @@ import { longestStallMs } from '../../hosts/corosync/timing.js';
 import type { Step } from '../../hosts/driver.js';
 import { onEach } from '../../hosts/fanout.js';
 import { lossByStopping, viewOf, viewsOf } from '../../hosts/quorum.js';
-import { checkReload } from '../../hosts/steps/configuration.js';
+import { checkEditedFile, checkReload } from '../../hosts/steps/configuration.js';
 import { startStep, stopStep } from '../../hosts/steps/stack.js';
 import { killPrograms } from '../../lab/processes.js';
 import type { Answer } from '../cli/command.js';
@@ -209,13 +209,16 @@ export async function showCorosync(words: readonly string[], context: PcsContext
 export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const nodes = nodeNames(readCorosync(context));
-  await changeHosts(context, 'sync', { nodes }, (engine) => [
-    requestStep(engine, nodes, 'set_corosync_conf', {
-      form: () => ({ corosync_conf: textOf(context) }),
-      success: 'Succeeded',
-      failure: 'unable to sync all nodes',
-    }),
-  ]);
+  await changeHosts(context, 'sync', { nodes }, async (engine) => {
+    await checkEditedFile(engine, nodes, textOf(context));
+    return [
+      requestStep(engine, nodes, 'set_corosync_conf', {
+        form: () => ({ corosync_conf: textOf(context) }),
+        success: 'Succeeded',
+        failure: 'unable to sync all nodes',
+      }),
+    ];
+  });
   if (context.has('dry-run')) return;
   context.reports.warning(
     "Corosync configuration has been synchronized, please reload corosync daemon using 'pcs cluster reload corosync' command.",

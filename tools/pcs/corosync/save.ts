@@ -1,5 +1,6 @@
 import type { Section } from '../../../daemon/corosync/document.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { UNFENCED } from '../../hosts/protection/effects.js';
 import { checkVotes, configurationStep, isInAnyFile } from '../../hosts/steps/configuration.js';
 import { deviceSteps } from '../../hosts/steps/device.js';
 import type { PcsContext } from '../cli/context.js';
@@ -63,7 +64,8 @@ export async function readyNodes(context: PcsContext, root: Section, stopped = f
 async function update(context: PcsContext, root: Section, { stopped, device }: ChangeNeeds): Promise<void> {
   const nodes = await readyNodes(context, root, stopped);
   const configuration = layout(root);
-  await changeHosts(context, 'reconfiguration', { nodes }, async (engine) => {
+  // A node is renamed in corosync.conf before it is in the fence devices.
+  await changeHosts(context, 'reconfiguration', { nodes, tolerated: UNFENCED }, async (engine) => {
     if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
     if (!stopped) await checkVotes(engine, nodes, configuration);
     return [configurationStep(engine, nodes, configuration, !stopped)];

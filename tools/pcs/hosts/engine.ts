@@ -71,7 +71,12 @@ export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
 export async function changeHosts(
   context: PcsContext,
   name: string,
-  { nodes, isDirect, takesLock = true }: Targets & { readonly takesLock?: boolean },
+  {
+    nodes,
+    isDirect,
+    takesLock = true,
+    tolerated = [],
+  }: Targets & Pick<HostOperation, 'tolerated'> & { readonly takesLock?: boolean },
   plan: (engine: PcsdEngine) => ReturnType<HostOperation['plan']>,
 ): Promise<void> {
   if (!isDirect) checkKnown(context, nodes);
@@ -81,7 +86,7 @@ export async function changeHosts(
     ...(!takesLock && { interruption: new Interruption((task) => task()) }),
   };
   try {
-    await runOperation(engine, { name, nodes: takesLock ? nodes : [], plan: () => plan(engine) });
+    await runOperation(engine, { name, nodes: takesLock ? nodes : [], tolerated, plan: () => plan(engine) });
   } catch (error) {
     throw error instanceof CibError ? new Refused([error.message, ...error.details].join('\n')) : error;
   }

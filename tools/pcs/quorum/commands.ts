@@ -12,7 +12,7 @@ import { unblock } from './unblock.js';
 
 const remove: PcsCommand = {
   help: 'Remove the quorum device.',
-  options: ['corosync_conf', 'skip-offline', 'request-timeout', 'dry-run'],
+  options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout', 'dry-run'],
   run: removeDeviceCommand,
 };
 const removeHeuristics: PcsCommand = {

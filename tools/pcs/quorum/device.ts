@@ -16,6 +16,7 @@ import { requestStep } from '../hosts/steps.js';
 import { emptyValue, wrongValue } from '../output/messages.js';
 import { runTool } from '../system/tool.js';
 import { exchangeStep } from './certificates.js';
+import { breakTies } from './tie-breaker.js';
 
 const KEYWORDS = ['model', 'heuristics'];
 
@@ -107,10 +108,13 @@ export async function removeDeviceCommand(words: readonly string[], context: Pcs
   if (context.has('corosync_conf')) return saveCorosync(context, root);
   const nodes = await readyNodes(context, root);
   const wording = { heading: 'Removing qdevice certificates from nodes...', success: 'Succeeded' };
-  await changeHosts(context, 'qdevice', { nodes }, async (engine) => [
-    ...(await deviceSteps(engine, { nodes, configuration: layout(root), isIdle: true })),
-    ...(model === 'net' ? [requestStep(engine, nodes, 'qdevice_net_client_destroy', wording)] : []),
-  ]);
+  await changeHosts(context, 'qdevice', { nodes }, async (engine) => {
+    await breakTies(engine, root, nodes);
+    return [
+      ...(await deviceSteps(engine, { nodes, configuration: layout(root), isIdle: true })),
+      ...(model === 'net' ? [requestStep(engine, nodes, 'qdevice_net_client_destroy', wording)] : []),
+    ];
+  });
 }
 
 /** `pcs quorum device heuristics remove` */

@@ -13,8 +13,9 @@ import { runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesInConfiguration } from '../../hosts/members.js';
+import { WHILE_GROWING, writesConfiguration } from '../../hosts/protection/effects.js';
 import { viewOf } from '../../hosts/quorum.js';
-import { parseAddress, shellLine } from '../../hosts/runner.js';
+import { parseAddress, type Runner, shellLine } from '../../hosts/runner.js';
 import { must, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { nameCopy } from '../../hosts/steps/join.js';
@@ -110,7 +111,8 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
     const voting = device ? await addDeviceSteps(setup, device, text) : [];
     return [snapshotStep(setup, 'init'), ...steps, ...voting];
   };
-  await runOperation(setup, { name: 'init', nodes: stage === 'ssh' ? [] : members, plan });
+  const fresh = !isActive && stage !== 'sbd' && { createsCluster: true, tolerated: WHILE_GROWING };
+  await runOperation(setup, { name: 'init', nodes: stage === 'ssh' ? [] : members, plan, ...fresh });
   if (stage !== undefined) return;
   // Each join takes the lock itself.
   const joins = [...joining.map((address) => joinStep(setup, request, address)), finishStep(setup, 'init')];
@@ -186,6 +188,7 @@ function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: 
     {
       name: 'corosync',
       title: `Configuring corosync (${transport})`,
+      effect: writesConfiguration(text),
       async run() {
         await removeSampleCluster(setup);
         await makeKey(setup, NODE_PATHS.corosyncKey, 256);
@@ -278,7 +281,13 @@ function joinStep(setup: Setup, { interfaces }: InitRequest, address: string): S
       const line = ['crm', 'cluster', 'join', '-y', '-c', seed, ...interfaces.flatMap((name) => ['-i', name])];
       setup.note(`Running command on ${host}: ${shellLine(line)}`);
       const forwardsAgent = setup.usesAgent && (await findKey(setup, host)) === undefined;
-      await must({ runner: await context.runner({ forwardsAgent }) }, host, line);
+      const runner = await context.runner({ forwardsAgent });
+      const run: Runner['run'] = async (...command) => {
+        const done = await runner.run(...command);
+        for (const [, text] of done.stderr.matchAll(/^WARNING: (.*)$/gm)) setup.warn(`${host}: ${text}`);
+        return done;
+      };
+      await must({ runner: { ...runner, run } }, host, line);
     },
   };
 }

@@ -12,6 +12,7 @@ import { runOperation, type Step } from '../../hosts/driver.js';
 import { onEach } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesIn } from '../../hosts/members.js';
+import { WHILE_GROWING } from '../../hosts/protection/effects.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress } from '../../hosts/runner.js';
 import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
@@ -59,6 +60,7 @@ export async function join(setup: Setup, options: JoinOptions, stage: JoinStage 
   await runOperation(setup, {
     name: 'join',
     nodes: otherMembers(setup, await configurationOn(setup, seed)),
+    tolerated: WHILE_GROWING,
     lockTimeoutSeconds: setup.lockTimeoutSeconds,
     async plan(lock) {
       // Another node may have joined while this one waited for the lock

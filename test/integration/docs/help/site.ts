@@ -87,6 +87,7 @@ function programs(): Program {
     if (name === 'ip') return { stdout: args.includes('route') ? 'default via 10.0.0.254 dev eth0\n' : ADDRESSES };
     if (name === 'ssh-keygen') files.set(`${args.at(-1)}.pub`, Buffer.from('ssh-ed25519 KEY host\n'));
     if (args.at(-1) === 'monitor') return { status: OCF_NOT_RUNNING };
+    if (name === 'cibadmin' && args[0] === '--query') return { stdout: CIB };
     if (name === 'pidof') return { stdout: String(pid++) };
     if (name === 'sbd') return { stdout: SBD_HEADER };
     if (name === 'sh' && /^(firewall-cmd|ufw)$/.test(args[2] ?? '')) return { status: 1 };

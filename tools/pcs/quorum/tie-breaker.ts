@@ -1,0 +1,23 @@
+import type { Section } from '../../../daemon/corosync/document.js';
+import { hasDevice } from '../../../daemon/corosync/stack.js';
+import { quorumOption } from '../../../daemon/protection/votes.js';
+import { totalVotes } from '../../hosts/corosync/voters.js';
+import { ifReachable, nodesWhere } from '../../hosts/fanout.js';
+import type { HostEngine } from '../../hosts/hosts.js';
+import { viewsOf } from '../../hosts/quorum.js';
+import { setQuorumOptions } from '../corosync/edit.js';
+
+/**
+ * With diskless SBD, a tie resets both sides. Corosync reads `auto_tie_breaker` only when it starts, so a running
+ * cluster is left to the guard. @param root the planned corosync.conf, which this edits
+ */
+export async function breakTies(engine: HostEngine, root: Section, members: readonly string[]): Promise<void> {
+  if (totalVotes(root) % 2 === 1 || hasDevice(root) || quorumOption(root, 'auto_tie_breaker') === '1') return;
+  const isDiskless = async (node: string): Promise<boolean> =>
+    (await ifReachable(engine.hosts.readSbd(node)))?.configured?.disks.length === 0;
+  if ((await nodesWhere(members, isDiskless)).length === 0) return;
+  if ((await viewsOf(engine, members)).size > 0)
+    return engine.warn('Diskless SBD needs auto_tie_breaker here, which pcs enables only if the cluster is stopped');
+  engine.warn('auto_tie_breaker quorum option will be enabled to make SBD fencing effective');
+  setQuorumOptions(root, new Map([['auto_tie_breaker', '1']]));
+}
