@@ -159,7 +159,11 @@ export class Session implements SetupContext {
   /** The CIB that the environment names. */
   async cib(): Promise<CibClient> {
     throwIfInterrupted();
-    this.client ??= this.openCib({ ...this.env });
+    // The command may start the cluster, and connect again.
+    this.client ??= this.openCib({ ...this.env }).catch((error) => {
+      this.client = undefined;
+      throw error;
+    });
     return this.options.force ? forced(await this.client) : this.client;
   }
 

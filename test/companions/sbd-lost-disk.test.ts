@@ -16,7 +16,6 @@ if (inNamespace([...PROGRAMS, 'fence_sbd', 'losetup']))
     const numbers = execFileSync('stat', ['--format=0x%t 0x%T', disk.device], { encoding: 'utf8' }).trim();
     for (const node of NODES) site.must(t, node, `mknod /dev/shared b ${numbers}`);
     await site.setUpByCrm(t, '-s /dev/shared');
-    site.must(t, 'node1', 'crm resource param stonith-sbd set pcmk_delay_max 0');
     // Its watcher cannot open it again
     site.must(t, 'node3', 'rm /dev/shared', "kill -KILL $(pgrep -f '^sbd: watcher: /dev')");
     t.same(await site.casualties(), []);

@@ -1,6 +1,7 @@
 /** What the steps that crm and pcs share need from their front end. */
 
 import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../../daemon/clients/cib/client.js';
 import type { RemoteAction } from '../../daemon/clients/node/certificates.js';
 import type { SharedFile } from '../../daemon/clients/node/shared-files.js';
 import type { WipeReason } from '../../daemon/clients/node/wipe.js';
@@ -20,6 +21,8 @@ export interface SbdHosts {
   checkSbd(node: string, needs: { watchdog?: string; disks: readonly string[]; isDiskless: boolean }): Promise<void>;
   writeSbd(node: string, settings: string): Promise<unknown>;
   controlSbd(node: string, verb: 'enable' | 'disable'): Promise<unknown>;
+  /** Runs `sbd` on this host. */
+  runSbd(args: readonly string[]): Promise<unknown>;
   /** As `cibadmin --modify`, in the cluster of a running node. */
   modifyCib(node: string, xml: string): Promise<unknown>;
 }
@@ -28,6 +31,8 @@ export interface SbdHosts {
 export interface Hosts extends SbdHosts {
   /** The text of corosync.conf; undefined if there is none. */
   readConfiguration(node: string): Promise<string | undefined>;
+  /** Connects to the CIB of this host's cluster. */
+  openCib(): Promise<CibClient>;
   /** Replaces corosync.conf atomically on each node. */
   writeConfiguration(nodes: readonly string[], text: string): Promise<void>;
   /** Makes all members of the node's partition reload corosync.conf. */

@@ -40,6 +40,7 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
       return text === undefined ? undefined : parseXml(text.toString());
     },
     ...sshSbd(runner, services),
+    openCib: () => context.cib(),
     readConfiguration: read,
     async writeConfiguration(nodes, text) {
       await everywhere(nodes.slice(0, 1), (node) => checkChange(context, runner, node, text));

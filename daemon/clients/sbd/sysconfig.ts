@@ -64,3 +64,21 @@ export const effectiveLines = ({ text }: Pick<Settings, 'text'>): string[] =>
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'));
+
+/** The watchdog timeout during a crash dump; 0 if none is set. */
+export const crashdumpSeconds = (settings: Pick<Settings, 'text'>): number =>
+  Number(/-C\s*(\d+)/.exec(settingOf(settings, 'SBD_OPTS') ?? '')?.[1] ?? 0);
+
+/**
+ * Diskless sbd needs `-Z` to dump before the watchdog fires. A second one would turn self-fencing off.
+ * @param seconds 0 to turn crash dumps off
+ */
+export function crashdumpSettings(settings: Pick<Settings, 'text'>, seconds: number): Record<string, string> {
+  const others = (settingOf(settings, 'SBD_OPTS') ?? '').replace(/(?:^|\s+)-(?:C\s*\d+|Z+)(?!\S)/g, '');
+  const action = settingOf(settings, 'SBD_TIMEOUT_ACTION') ?? '';
+  if (seconds === 0) return { SBD_OPTS: others.trim(), SBD_TIMEOUT_ACTION: action.replace('crashdump', 'reboot') };
+  return {
+    SBD_OPTS: `${others} -C ${seconds}${devicesOf(settings).length === 0 ? ' -Z' : ''}`.trim(),
+    SBD_TIMEOUT_ACTION: `${action.includes('noflush') ? 'noflush' : 'flush'},crashdump`,
+  };
+}

@@ -1,29 +1,28 @@
-import { watchdogOption } from '../../../cib/options/self-fencing.js';
-import {
-  fencingTimeoutFor,
-  fencingWatchdogSeconds,
-  msgwaitFor,
-  selfFencingTime,
-  watchdogSeconds,
-  withMargin,
-} from '../../../cib/options/watchdog.js';
+import { msgwaitFor, watchdogForQdevice } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import { effectiveLines, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
-import type { SbdChange } from '../../../tools/setup/sbd/change.js';
+import { type SbdReport, setupIn, startDelayIn, type Timeouts } from '../../../daemon/clients/sbd/node.js';
 import {
   crashdumpSeconds,
   crashdumpSettings,
-  nodesWithoutDumpFencing,
-  nodesWithoutKdump,
-} from '../../../tools/setup/sbd/crashdump.js';
-import { checkDevices, DEFAULTS, dump, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
+  devicesOf,
+  effectiveLines,
+  settingOf,
+} from '../../../daemon/clients/sbd/sysconfig.js';
+import { parseLeniently } from '../../../daemon/corosync/document.js';
+import { isActive } from '../../../daemon/host/processes/services.js';
+import { deviceSyncSeconds } from '../../../tools/hosts/corosync/timing.js';
+import { nodesWhere } from '../../../tools/hosts/fanout.js';
+import { sameTimeouts } from '../../../tools/hosts/sbd/disks.js';
+import { must, type Setup } from '../../../tools/hosts/setup.js';
+import { DEBUG_FRACTION } from '../../../tools/protection/rules/timeouts.js';
+import { startDelay } from '../../../tools/setup/bootstrap/sbd.js';
+import type { SbdRecord } from '../../../tools/setup/sbd/change.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { assignments } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { wholeCib } from '../node/show.js';
-import { scheduleNow } from '../schedule.js';
-import { applyChange, hostOf, needsRunning, type SbdState, sbdState, withForce } from './state.js';
+import { applyChange, requireSbd, type SbdState, sbdState, withForce } from './state.js';
 
 const VIEWS = ['disk_metadata', 'sysconfig', 'property'] as const;
 type View = (typeof VIEWS)[number];
@@ -36,9 +35,11 @@ const SETTINGS = [
   'watchdog-device',
 ];
 
+type Changes = ReadonlyMap<string, string>;
+
 interface SbdRequest {
   readonly show?: readonly View[];
-  readonly changes: ReadonlyMap<string, string>;
+  readonly changes: Changes;
 }
 
 const GRAMMAR: Grammar<SbdRequest> = {
@@ -74,7 +75,9 @@ const PROPERTIES = /^(have-watchdog|(fencing|stonith)-(enabled|timeout|watchdog-
 async function shown(state: SbdState, views: readonly View[]): Promise<string> {
   const { devices, runner, settings, session } = state;
   const parts: string[] = [];
-  if (views.includes('disk_metadata')) for (const device of devices) parts.push((await dump(runner, device)).trimEnd());
+  if (views.includes('disk_metadata'))
+    for (const device of devices)
+      parts.push((await must({ runner }, undefined, ['sbd', '-d', device, 'dump'])).trimEnd());
   if (views.includes('sysconfig')) {
     // With disks, their own timeout of the watchdog counts.
     const lines = effectiveLines(settings).filter(
@@ -94,7 +97,7 @@ async function shown(state: SbdState, views: readonly View[]): Promise<string> {
 }
 
 /** Of two that belong together, one is made to fit the other. */
-function timeoutsWanted(now: Timeouts, changes: ReadonlyMap<string, string>, dumpSeconds: number): Timeouts {
+function timeoutsWanted(now: Timeouts, changes: Changes, dumpSeconds: number): Timeouts {
   const given = (name: string) => {
     const value = changes.get(`${name}-timeout`);
     return value === undefined ? undefined : Number(value);
@@ -114,90 +117,83 @@ function timeoutsWanted(now: Timeouts, changes: ReadonlyMap<string, string>, dum
   };
 }
 
-const changesResetTime = (changes: ReadonlyMap<string, string>): boolean =>
+const changesResetTime = (changes: Changes): boolean =>
   changes.has('watchdog-timeout') || changes.has('crashdump-watchdog-timeout');
 
-const same = (a: Timeouts, b: Timeouts): boolean =>
-  (Object.keys(a) as (keyof Timeouts)[]).every((name) => a[name] === b[name]);
+/** @returns undefined if the disks have these timeouts */
+function newHeaders(local: SbdReport, changes: Changes, dumpSeconds: number): SbdRecord['disks'] {
+  const devices = devicesOf(local);
+  const headers = devices.map((device) => {
+    const header = local.headers.find(({ path }) => path === device);
+    if (header) return header;
+    throw new CibError('EIO', `Cannot get metadata from SBD device ${device}: replace it first`);
+  });
+  const timeouts = timeoutsWanted(headers[0] as Timeouts, changes, dumpSeconds);
+  return headers.every((header) => sameTimeouts(header, timeouts)) ? undefined : { devices, timeouts };
+}
 
-/** The cluster has to wait for longer than the disks and watchdogs do. */
-const fencingTimeout = (seconds: number): number => fencingTimeoutFor(30 + seconds);
+/** @returns whether fence_sbd can request a dump, which not every distribution's can */
+async function checkCrashdump(
+  { runner, services, warn }: Setup,
+  nodes: readonly string[],
+  isDiskless: boolean,
+): Promise<boolean> {
+  const lacking = await nodesWhere(
+    nodes,
+    async (node) => !(await isActive(services, node, 'kdump')) && !(await isActive(services, node, 'kdump-tools')),
+  );
+  if (lacking.length > 0) warn(`kdump is not active on ${lacking.join(', ')}: a crash dump needs it`);
+  if (isDiskless) return false;
+  const unable = await nodesWhere(
+    nodes,
+    async (node) => !(await runner.run(node, ['fence_sbd', '-o', 'metadata'])).stdout.includes('name="crashdump"'),
+  );
+  if (unable.length > 0)
+    warn(`fence_sbd has no crashdump parameter on ${unable.join(', ')}: only a node that self-fences takes a dump`);
+  return unable.length === 0;
+}
 
-type PartialChange = Omit<SbdChange, 'summary'>;
-
-async function planDiskless(
-  { session, settings }: SbdState,
-  changes: ReadonlyMap<string, string>,
-  dumpSeconds: number,
-): Promise<PartialChange> {
-  const refused = ['allocate-timeout', 'loop-timeout', 'msgwait-timeout'].find((name) => changes.has(name));
-  if (refused !== undefined) throw new CibError('EINVAL', `${refused} applies only to disk-based SBD`);
-  if (!changesResetTime(changes)) return {};
-  const given = changes.get('watchdog-timeout');
-  const former = watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? DEFAULTS.watchdog;
-  const seconds = selfFencingTime(Number(given ?? former)) + dumpSeconds;
-  const current = fencingWatchdogSeconds(watchdogOption(await wholeCib(session), session.now().getTime()), former);
-  const { fencingTimeoutMs } = (await scheduleNow(session, { validateOnly: true })).options;
-  const properties = {
-    'stonith-watchdog-timeout': `${seconds}s`,
-    ...(fencingTimeoutMs < 1000 * withMargin(seconds) && { 'stonith-timeout': `${fencingTimeoutFor(seconds)}s` }),
+async function plan(
+  setup: Setup,
+  nodes: readonly string[],
+  local: SbdReport,
+  changes: Changes,
+): Promise<SbdRecord | undefined> {
+  requireSbd(local);
+  const isDiskless = devicesOf(local).length === 0;
+  const refused = isDiskless && ['allocate', 'loop', 'msgwait'].find((name) => changes.has(`${name}-timeout`));
+  if (refused) throw new CibError('EINVAL', `${refused}-timeout applies only to disk-based SBD`);
+  const [dumping, device] = [changes.get('crashdump-watchdog-timeout'), changes.get('watchdog-device')];
+  const dumpSeconds = Number(dumping ?? crashdumpSeconds(local));
+  const disks = isDiskless ? undefined : newHeaders(local, changes, dumpSeconds);
+  const setsWait = isDiskless && changesResetTime(changes);
+  if (!disks && !setsWait && !dumping && (!device || device === settingOf(local, 'SBD_WATCHDOG_DEV'))) return undefined;
+  if (disks && disks.timeouts.msgwait < msgwaitFor(disks.timeouts.watchdog) + dumpSeconds)
+    setup.warn(
+      `It's recommended to set msgwait timeout >= 2*watchdog timeout${dumpSeconds ? ' + crashdump watchdog timeout' : ''}`,
+    );
+  const root = parseLeniently(await setup.hosts.readConfiguration(setup.context.host));
+  const sync = deviceSyncSeconds(root);
+  const least = Math.max(setupIn(local.text).watchdog, dumping && sync ? watchdogForQdevice(sync) / DEBUG_FRACTION : 0);
+  const watchdog = disks?.timeouts.watchdog ?? Math.ceil(Number(changes.get('watchdog-timeout') ?? least));
+  const delay = startDelayIn(local.text);
+  const timeouts = {
+    SBD_WATCHDOG_TIMEOUT: String(watchdog),
+    ...(delay > 1 && { SBD_DELAY_START: String(Math.max(delay, startDelay(root, watchdog, disks?.timeouts.msgwait))) }),
   };
+  const settings = {
+    ...(device && { SBD_WATCHDOG_DEV: device }),
+    ...((disks || setsWait) && timeouts),
+    ...(dumping && crashdumpSettings(local, dumpSeconds)),
+  };
+  const dumps = dumping && (await checkCrashdump(setup, nodes, isDiskless));
   return {
-    settings: given === undefined ? {} : { SBD_WATCHDOG_TIMEOUT: given },
-    ...(seconds < (current ?? selfFencingTime(former)) ? { propertiesAfterRestart: properties } : { properties }),
+    settings,
+    disks,
+    setsWait,
+    ...(dumps && { fencesWithCrashdump: true }),
+    summary: 'SBD configuration updated',
   };
-}
-
-async function planDisks(
-  state: SbdState,
-  changes: ReadonlyMap<string, string>,
-  dumpSeconds: number,
-): Promise<PartialChange> {
-  const { devices, runner, session } = state;
-  await checkDevices(
-    runner,
-    devices,
-    state.nodes.map((node) => hostOf(state, node)),
-  );
-  const now = timeoutsIn(await dump(runner, devices[0] as string), devices[0] as string);
-  const timeouts = timeoutsWanted(now, changes, dumpSeconds);
-  if (timeouts.msgwait < msgwaitFor(timeouts.watchdog) + dumpSeconds) {
-    const extra = dumpSeconds > 0 ? ' + crashdump watchdog timeout' : '';
-    session.say('warning', `It's recommended to set msgwait timeout >= 2*watchdog timeout${extra}`);
-  }
-  if (same(now, timeouts)) return {};
-  return { disks: { devices, timeouts }, properties: { 'stonith-timeout': `${fencingTimeout(timeouts.msgwait)}s` } };
-}
-
-async function planCrashdump(
-  { session, runner, nodes, devices, settings: former }: SbdState,
-  seconds: number,
-): Promise<PartialChange> {
-  const lacking = await nodesWithoutKdump(runner, nodes);
-  if (lacking.length > 0) session.say('warning', `kdump is not active on ${lacking.join(', ')}: a crash dump needs it`);
-  const settings = crashdumpSettings(former, seconds, devices.length === 0);
-  if (devices.length === 0) return { settings };
-  const unable = await nodesWithoutDumpFencing(runner, nodes);
-  if (unable.length === 0) return { settings, fencesWithCrashdump: true };
-  session.say(
-    'warning',
-    `fence_sbd has no crashdump parameter on ${unable.join(', ')}: only a node that self-fences takes a dump`,
-  );
-  return { settings };
-}
-
-async function plan(state: SbdState, changes: ReadonlyMap<string, string>): Promise<SbdChange | undefined> {
-  await needsRunning(state, 'pacemaker', 'sbd');
-  const dumping = changes.get('crashdump-watchdog-timeout');
-  const dumpSeconds = Number(dumping ?? crashdumpSeconds(state.settings));
-  const timeouts = await (state.devices.length === 0 ? planDiskless : planDisks)(state, changes, dumpSeconds);
-  const crashdump = dumping === undefined ? {} : await planCrashdump(state, dumpSeconds);
-  const device = changes.get('watchdog-device');
-  const settings = { ...(device && { SBD_WATCHDOG_DEV: device }), ...timeouts.settings, ...crashdump.settings };
-  const change = { ...timeouts, ...crashdump, settings, summary: 'SBD configuration updated' };
-  const changesFile = Object.entries(settings).some(([name, value]) => settingOf(state.settings, name) !== value);
-  const changesCib = change.properties ?? change.propertiesAfterRestart ?? change.fencesWithCrashdump;
-  return changesFile || changesCib ? change : undefined;
 }
 
 export const CONFIGURE = command({
@@ -207,7 +203,8 @@ export const CONFIGURE = command({
     'Shows the disk metadata, the sysconfig file and the related cluster properties, or sets the watchdog device ' +
     'and timeouts (in seconds). Timeouts are written to the disk metadata. If only one of two related timeouts is ' +
     'given, the other is derived from it. With `crashdump-watchdog-timeout`, sbd takes a kernel crash dump instead of ' +
-    'rebooting, and fencing waits that much longer.',
+    'rebooting, and fencing waits that much longer. Fencing waits less only once sbd has restarted: use --force, ' +
+    'or run the command again after the restart.',
   examples: [
     'configure show',
     'configure show sysconfig',
@@ -220,6 +217,9 @@ export const CONFIGURE = command({
     const { show, changes } = given.input;
     const state = await sbdState(session);
     if (show) return { value: await shown(state, show) };
-    return applyChange(state, given, { command: JSON.stringify([...changes]), plan: () => plan(state, changes) });
+    return applyChange(state, given, {
+      command: JSON.stringify([...changes]),
+      plan: (local, setup) => plan(setup, state.nodes, local, changes),
+    });
   },
 });

@@ -1,63 +1,64 @@
+import { msgwaitFor } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { SbdChange } from '../../../tools/setup/sbd/change.js';
-import { checkDevices, dump, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { DEFAULTS, type SbdReport, setupIn } from '../../../daemon/clients/sbd/node.js';
+import { crashdumpSeconds, devicesOf } from '../../../daemon/clients/sbd/sysconfig.js';
+import { checkDiskList, usesDisk } from '../../../tools/hosts/sbd/disks.js';
+import { fenceDevices, parametersOf, SBD_AGENTS } from '../../../tools/hosts/steps/cib.js';
+import { diskParameter, splitDisks } from '../../../tools/protection/rules/sbd.js';
+import { disksToInitialize, keptHeaders } from '../../../tools/setup/bootstrap/sbd.js';
+import type { SbdRecord } from '../../../tools/setup/sbd/change.js';
 import { choice, many, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { applyChange, hostOf, needsRunning, type SbdState, sbdState, withForce } from './state.js';
+import type { Session } from '../../session.js';
+import { applyChange, sbdState, withForce } from './state.js';
 
 export const DEVICE = command({
   name: 'device',
   summary: 'Add or remove a shared disk',
-  help: 'Adding a device initializes it and destroys its contents, unless it already has SBD metadata and you decline. The last device cannot be removed.',
+  help: 'Adding a device initializes it and destroys its contents, unless it already has SBD metadata and you decline. The last device cannot be removed. The fence device follows the change.',
   examples: ['device add /dev/disk/by-id/c', 'device remove /dev/disk/by-id/a'],
   grammar: withForce(sequence({ action: choice('add', 'remove'), devices: many(word(FILE), 1) })),
   async run(given, session): Promise<CommandResult<never>> {
-    const state = await sbdState(session);
-    const { action, devices } = given.input;
-    return applyChange(state, given, {
+    const named = given.input.devices.flatMap((text) => text.split(';')).filter(Boolean);
+    return applyChange(await sbdState(session), given, {
       command: JSON.stringify(given.input),
-      plan: () => plan(state, action === 'add', devices),
+      async plan(local, { hosts }) {
+        if (devicesOf(local).length === 0)
+          throw new CibError('EINVAL', 'Only works for disk-based SBD', {}, [
+            'Please use `cluster init sbd -s <dev1> [-s <dev2> [-s <dev3>]]` to configure the disk-based SBD first',
+          ]);
+        if (given.input.action === 'add') return add(session, await hosts.readSbd(session.host, named), named);
+        return remove(local, await hosts.readCib(session.host, local.running !== undefined), named);
+      },
     });
   },
 });
 
-async function plan(state: SbdState, adds: boolean, devices: readonly string[]): Promise<SbdChange> {
-  await needsRunning(state, 'pacemaker');
-  if (state.devices.length === 0) {
-    throw new CibError('EINVAL', 'Only works for disk-based SBD', {}, [
-      'Please use `cluster init sbd -s <dev1> [-s <dev2> [-s <dev3>]]` to configure the disk-based SBD first',
-    ]);
-  }
-  const named = devices.flatMap((text) => text.split(';')).filter(Boolean);
-  const disks = adds ? await disksToInitialize(state, named) : undefined;
-  const left = (adds ? [...state.devices, ...named] : removed(state, named)).join(';');
-  return { disks, settings: { SBD_DEVICE: left }, summary: `Configured sbd devices: ${left}` };
+const withDevices = (devices: readonly string[]): SbdRecord => ({
+  settings: { SBD_DEVICE: devices.join(';') },
+  summary: `Configured sbd devices: ${devices.join(';')}`,
+});
+
+async function add(session: Session, local: SbdReport, named: readonly string[]): Promise<SbdRecord> {
+  const all = [...devicesOf(local), ...named];
+  checkDiskList(all);
+  const { watchdog } = setupIn(local.text);
+  const ifAllFailed = { ...DEFAULTS, watchdog, msgwait: msgwaitFor(watchdog) + crashdumpSeconds(local) };
+  const timeouts = local.headers.find(({ path }) => usesDisk(local, path)) ?? ifAllFailed;
+  const kept = await keptHeaders(local.headers, named, (question) => session.ask(question));
+  return { ...withDevices(all), disks: disksToInitialize(named, kept, timeouts) };
 }
 
-async function disksToInitialize(state: SbdState, devices: readonly string[]): Promise<SbdChange['disks']> {
-  const { runner, session } = state;
-  const all = [...state.devices, ...devices];
-  await checkDevices(
-    runner,
-    all,
-    state.nodes.map((node) => hostOf(state, node)),
-  );
-  const first = state.devices[0] as string;
-  const timeouts = timeoutsIn(await dump(runner, first), first);
-  const chosen: string[] = [];
-  for (const device of devices) {
-    const used = (await runner.run(undefined, ['sbd', '-d', device, 'dump'])).status === 0;
-    const question = `${device} has already been initialized by SBD - overwrite?`;
-    if (!used || (await session.ask(question))) chosen.push(device);
-  }
-  return { devices: chosen, timeouts };
-}
-
-function removed({ devices }: SbdState, gone: readonly string[]): string[] {
-  const unknown = gone.find((device) => !devices.includes(device));
+/** A disk that only the fence device still names can be removed again, which finishes its removal. */
+function remove(local: SbdReport, cib: Element | undefined, named: readonly string[]): SbdRecord {
+  const written = fenceDevices(cib, SBD_AGENTS)
+    .flatMap((device) => parametersOf(device, diskParameter(device.get('type') ?? '')))
+    .flatMap((pair) => splitDisks(pair.get('value')));
+  const unknown = named.find((device) => ![...devicesOf(local), ...written].includes(device));
   if (unknown !== undefined) throw new CibError('ENXIO', `Device ${unknown} is not in config`);
-  const left = devices.filter((device) => !gone.includes(device));
+  const left = devicesOf(local).filter((device) => !named.includes(device));
   if (left.length === 0) throw new CibError('EINVAL', 'Not allowed to remove all devices');
-  return left;
+  return withDevices(left);
 }

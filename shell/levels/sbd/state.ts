@@ -1,8 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
+import type { SbdReport } from '../../../daemon/clients/sbd/node.js';
 import { devicesOf, readSettings, type Settings } from '../../../daemon/clients/sbd/sysconfig.js';
-import { isActive, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
+import { type Services, servicesBy } from '../../../daemon/host/processes/services.js';
 import { clusterNodes } from '../../../tools/hosts/members.js';
-import type { Host, Runner } from '../../../tools/hosts/runner.js';
+import type { Runner } from '../../../tools/hosts/runner.js';
 import { changeSbd, type SbdOperation } from '../../../tools/setup/sbd/change.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { CommandResult } from '../../level.js';
@@ -33,14 +34,8 @@ export async function sbdState(session: Session): Promise<SbdState> {
   return { session, runner, services: servicesBy(runner), settings, devices: devicesOf(settings), nodes };
 }
 
-export const hostOf = ({ session }: SbdState, node: string): Host => (node === session.host ? undefined : node);
-
-/** @throws CibError `ENOTCONN` if one of the services does not run here */
-export async function needsRunning(state: SbdState, ...names: readonly string[]): Promise<void> {
-  for (const name of names) {
-    if (!(await isActive(state.services, undefined, name)))
-      throw new CibError('ENOTCONN', `${name}.service is not active`);
-  }
+export function requireSbd({ running, configured }: SbdReport): void {
+  if (!running && !configured) throw new CibError('ENOTCONN', 'sbd.service is not active');
 }
 
 /** What a command takes, and whether --force stands behind it. */

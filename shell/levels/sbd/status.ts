@@ -2,7 +2,7 @@ import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
-import { hostOf, type SbdState, sbdState } from './state.js';
+import { type SbdState, sbdState } from './state.js';
 
 /** SBD on a node. */
 interface NodeSbd {
@@ -24,12 +24,11 @@ const BUSY = /\[\d+\] (\/dev\/\S+)\nIdentity: Busy: .*sbd.*\nDriver: (.*)/;
 
 async function nodeStatus(state: SbdState, node: string): Promise<NodeSbd> {
   const { services, runner } = state;
-  const host = hostOf(state, node);
-  const { active, enabled } = await services.state(host, 'sbd');
+  const { active, enabled } = await services.state(node, 'sbd');
   const property = active === 'active' ? 'ActiveEnterTimestamp' : 'ActiveExitTimestamp';
-  const since = await runner.run(host, ['systemctl', 'show', 'sbd.service', `--property=${property}`, '--value']);
-  const [, device, driver] = BUSY.exec((await runner.run(host, ['sbd', 'query-watchdog'])).stdout) ?? [];
-  const threshold = (await runner.read(host, '/proc/sys/kernel/watchdog_thresh'))?.toString().trim() ?? 'N/A';
+  const since = await runner.run(node, ['systemctl', 'show', 'sbd.service', `--property=${property}`, '--value']);
+  const [, device, driver] = BUSY.exec((await runner.run(node, ['sbd', 'query-watchdog'])).stdout) ?? [];
+  const threshold = (await runner.read(node, '/proc/sys/kernel/watchdog_thresh'))?.toString().trim() ?? 'N/A';
   return {
     node,
     active,

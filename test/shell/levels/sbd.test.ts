@@ -1,11 +1,10 @@
 import t from 'tap';
 import { install, type Program } from '../../tools/hosts/fake.js';
 import type { BenchOptions } from '../harness.js';
-import { CIB, nodes } from './cluster/nodes.js';
+import { CIB, CONF, nodes } from './cluster/nodes.js';
 
 const SETTINGS = '# SBD\nSBD_DEVICE="/dev/a;/dev/b"\nSBD_WATCHDOG_DEV=/dev/watchdog\nSBD_WATCHDOG_TIMEOUT=5\n';
 const DUMP = `==Dumping header on disk /dev/a
-UUID               : 1
 Timeout (watchdog) : 5
 Timeout (allocate) : 2
 Timeout (loop)     : 1
@@ -16,12 +15,12 @@ Timeout (msgwait)  : 10
 const sbd: Program = (argv, { name }) => {
   const line = argv.join(' ');
   if (/^sbd -d \/dev\/[ab] dump$/.test(line)) return { stdout: DUMP };
-  if (/^sbd .* create$/.test(line)) return {};
+  if (/^sbd .* (create|allocate \w+)$/.test(line)) return {};
   if (line === 'sbd query-watchdog') {
     return { stdout: name === 'host' ? '[1] /dev/watchdog\nIdentity: Busy: PID 7 (sbd)\nDriver: iTCO_wdt\n' : '' };
   }
   if (argv[0] === 'sbd') return { status: 1, stderr: 'no header\n' };
-  return argv[0] === 'true' || argv[0] === 'test' ? {} : undefined;
+  return argv[0] === 'sh' || argv[0] === 'test' ? {} : undefined;
 };
 
 const CONFIGURED = CIB.replace(
@@ -34,6 +33,7 @@ function site(directory: string, settings = SETTINGS, options: BenchOptions & { 
   for (const name of ['host', 'beta', 'gamma']) {
     const node = made.node(name);
     install(node, 'sbd');
+    node.files.set(made.conf, Buffer.from(CONF));
     for (const service of ['corosync', 'pacemaker', 'sbd']) node.services.set(service, { active: true, enabled: true });
     if (settings !== '') node.files.set('/etc/sysconfig/sbd', Buffer.from(settings));
   }
@@ -86,7 +86,7 @@ t.test('timeouts are written to the disks, and the cluster waits for longer', as
   const dumping = await step('sbd configure crashdump-watchdog-timeout=60 --force');
   t.ok(dumping.ok, dumping.said);
   t.match(of('beta'), 'SBD_OPTS="-C 60"\n');
-  t.match(dumping.log.join('\n'), /-4 70 [\s\S]*systemctl stop pacemaker[\s\S]*systemctl start pacemaker/);
+  t.match(dumping.log.join('\n'), /systemctl stop corosync.*-4 70 .*systemctl start corosync/s);
 });
 
 t.test('the watchdog alone', async (t) => {
@@ -123,7 +123,7 @@ t.test('crash dumps', async (t) => {
     );
   t.match(await step('sbd configure msgwait-timeout=30'), { ok: false, said: /expected at least 62/ });
   t.match(await step('sbd purge crashdump'), { ok: true });
-  t.equal(of('gamma'), `${SETTINGS}SBD_TIMEOUT_ACTION="noflush,reboot"\n`);
+  t.equal(of('gamma'), `${SETTINGS.replace('=5', '=20')}SBD_TIMEOUT_ACTION="noflush,reboot"\n`);
   t.notMatch(saved(), 'crashdump');
 });
 
@@ -134,10 +134,10 @@ for (const name of ['stonith-watchdog-timeout', 'fencing-watchdog-timeout'])
     const values = () => [...saved().matchAll(/watchdog-timeout" value="(\w+)"/g)].map(([, value]) => value);
     const line = 'sbd configure watchdog-timeout=5';
     for (const run of ['first', 'second']) {
-      t.match(await step(line), { ok: true, said: /After the restart, run .*watchdog-timeout=15s/ });
+      t.match(await step(line), { ok: true, said: /Run this command again after every node has restarted/ });
       t.same(values(), ['70s'], `${run} run`);
     }
-    t.match(await step(`${line} --force`), { ok: true, said: /Starting.*Setting \w+-watchdog-timeout/s });
+    t.match(await step(`${line} --force`), { ok: true, said: /Starting.*Updating SBD fencing/s });
     t.same([...new Set(values())], ['15s']);
   });
 
@@ -165,7 +165,7 @@ t.test('disks', async (t) => {
     program: (argv, node, input) =>
       argv[0] === 'test' && node.name === 'beta' ? { status: 1 } : sbd(argv, node, input),
   });
-  t.match(await block.step('sbd device add /dev/c'), { ok: false, said: /\/dev\/a is not a block device on beta/ });
+  t.match(await block.step('sbd device add /dev/c'), { ok: false, said: /beta: \/dev\/c is not a block device/ });
 });
 
 t.test('purge', async (t) => {
@@ -188,7 +188,7 @@ t.test('what is missing is named', async (t) => {
   const none = site(t.testdir(), '');
   t.match(await none.step('sbd status'), { ok: false, said: /SBD configuration file \/etc\/sysconfig\/sbd not found/ });
   const stopped = site(t.testdir());
-  stopped.node('host').services.set('sbd', { active: false, enabled: true });
+  stopped.node('host').services.set('sbd', { active: false, enabled: false });
   t.match(await stopped.step('sbd purge'), { ok: false, said: /sbd\.service is not active/ });
   stopped.node('host').services.set('sbd', { active: true, enabled: true });
   stopped.node('beta').down = true;

@@ -58,10 +58,6 @@ t.test('SBD is enabled where all nodes can have it', async (t) => {
     stderr: /n3: sbd enabled\nWarning: Cluster restart is required/,
   });
   t.match(configured()[2], /SBD_OPTS="-n n3"\n(?:.*\n)*SBD_WATCHDOG_DEV=\/dev\/watchdog1\nSBD_WATCHDOG_TIMEOUT=10\n/);
-  t.match(
-    hosts[0]?.ran.findLast((line) => line.startsWith('pcs')),
-    'pcs property set stonith-watchdog-timeout= --force',
-  );
   t.match(await pcs('stonith sbd config', { env }), { stdout: /Watchdogs:\n {2}n1: \/dev\/watchdog\n/ });
   t.match(await pcs('stonith sbd status', { env }), { stdout: /n1: YES \| YES \| {2}NO\n/ });
 });

@@ -11,8 +11,8 @@ import { connectFencer } from '../../../daemon/clients/fencer/live.js';
 import { connectLauncher } from '../../../daemon/clients/launcher/launcher.js';
 import { openAdministration } from '../../../daemon/clients/membership/open.js';
 import { findPacemaker } from '../../../daemon/clients/pacemaker/commands.js';
-import { devicesOf, readSettings, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
-import { disklessSbd } from '../../../daemon/executor/watchdog/settings.js';
+import { readSbd, setupIn } from '../../../daemon/clients/sbd/node.js';
+import { readSettings, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
 import { hostFenceAgents } from '../../../daemon/fencer/agents.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';
 import { UNKNOWN_AGENT } from '../../../daemon/fencer/device.js';
@@ -25,9 +25,9 @@ import { type QuorumVotes, votesIn } from '../../../daemon/protection/votes.js';
 import type { SetupContext } from '../../hosts/context.js';
 import { readConfiguration as readCorosyncConf } from '../../hosts/corosync/file.js';
 import type { Runner } from '../../hosts/runner.js';
+import { sbdHost } from '../../hosts/sbd/ssh.js';
 import type { DeviceRehearsal } from '../../protection/protection.js';
 import { fencingTargets, membersOf } from '../../protection/protection.js';
-import { DEFAULTS, dump, timeoutsIn } from '../../setup/sbd/disk.js';
 import { basicFacts } from '../basic.js';
 import type { AgentFacts, MembershipFacts, NodeFacts, RecordedDuration, SbdFacts, SbdMonitoring } from '../facts.js';
 import { agentSpec } from '../survey.js';
@@ -127,15 +127,13 @@ async function askFencer(context: SetupContext, cluster: Cluster, node: string):
 
 async function sbdFacts(runner: Runner): Promise<SbdFacts> {
   const services = servicesBy(runner);
-  const active = (await isActive(services, undefined, 'sbd')) || (await isActive(services, undefined, 'sbd_remote'));
-  const settings = await readSettings(runner, undefined);
-  const disks = (active ? devicesOf(settings) : []).map(async (path) => {
-    const { watchdog, msgwait } = timeoutsIn(await dump(runner, path), path);
-    return { path, watchdog, msgwait };
-  });
-  const variables = ['SBD_WATCHDOG_TIMEOUT', 'SBD_OPTS'].map((name) => [name, settingOf(settings, name)]);
-  const watchdog = disklessSbd(Object.fromEntries(variables))?.seconds ?? DEFAULTS.watchdog;
-  return { active, watchdog, disks: await Promise.all(disks) };
+  const unit = (await isActive(services, undefined, 'sbd_remote')) ? 'sbd_remote' : 'sbd';
+  const { text, ...setup } = await readSbd(sbdHost(runner, services, undefined, unit));
+  const { running, headers } = setup;
+  const unreadable = running?.disks.find((disk) => !headers.some(({ path }) => path === disk));
+  if (unreadable) throw new CibError('EIO', `Cannot get metadata from SBD device ${unreadable}`);
+  const disks = headers.filter(({ path }) => running?.disks.includes(path));
+  return { active: running !== undefined, watchdog: (running ?? setupIn(text)).watchdog, disks, setup };
 }
 
 async function sbdMonitoring(context: SetupContext): Promise<SbdMonitoring> {

@@ -20,13 +20,17 @@ export function detectionMs(document: Section): number {
   return settings.token + settings.consensus;
 }
 
+/** How long a node can wait for the vote of the quorum device; 0 without one. */
+export const deviceSyncSeconds = (document: Section): number =>
+  valuesAt(document, 'quorum.device.model').length > 0
+    ? numberAt(document, 'quorum.device.sync_timeout') / 1000 || DEVICE_SYNC
+    : 0;
+
 /** For how long this host's cluster may deliver nothing after the loss of a node; 0 without a readable configuration. */
 export function longestStallMs(env: NodeJS.ProcessEnv): number {
   try {
     const document = readConfiguration(env);
-    const hasDevice = valuesAt(document, 'quorum.device.model').length > 0;
-    const vote = hasDevice ? numberAt(document, 'quorum.device.sync_timeout') || 1000 * DEVICE_SYNC : 0;
-    return detectionMs(document) + vote;
+    return detectionMs(document) + 1000 * deviceSyncSeconds(document);
   } catch (error) {
     if (error instanceof CibError) return 0;
     throw error;

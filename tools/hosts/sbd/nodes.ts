@@ -3,26 +3,20 @@ import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { type SbdReport, setupIn } from '../../../daemon/clients/sbd/node.js';
+import { setupIn } from '../../../daemon/clients/sbd/node.js';
 import { settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import type { Step } from '../driver.js';
 import { ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { changesSbd, editsCib } from '../protection/effects.js';
-import { fenceDevices, parametersOf, SBD_AGENTS } from './cib.js';
+import { fenceDevices, parametersOf, SBD_AGENTS } from '../steps/cib.js';
+import { checkSameDisks } from './disks.js';
 
 export const WATCHDOG = '/dev/watchdog';
 
 /** @param options `SBD_OPTS`, which may name another node */
 export const withNodeName = (options: string | undefined, name: string | undefined): string =>
   `${options?.replace(/(?:^|\s)-n\s*\S+/g, '') ?? ''} ${name ? `-n ${name}` : ''}`.trim();
-
-/** One path can name different disks on two nodes. @throws CibError `ENXIO` */
-export function checkSameDisks(node: string, own: SbdReport, other: SbdReport, disks: readonly string[]): void {
-  for (const { path, uuid } of own.isPartial ? [] : other.headers)
-    if (disks.includes(path) && !own.headers.some((header) => header.uuid === uuid))
-      throw new CibError('ENXIO', `${node} cannot read the SBD disk ${path} (UUID ${uuid}): it must be shared storage`);
-}
 
 /**
  * Checks that a new node can run SBD as the members do. The steps belong before the members learn of the node.
@@ -37,7 +31,7 @@ export async function newNodeSbdSteps(
   const reports = await Promise.all(members.map((member) => ifReachable(hosts.readSbd(member))));
   const model = reports.find((report) => report?.configured);
   if (!model?.configured) {
-    if (!own?.watchdog && !own?.disks.length) return [unusedSbdStep({ hosts }, node)];
+    if (!own?.watchdog && !own?.disks.length) return [];
     throw new CibError('EINVAL', `Cannot set a watchdog or device for node '${node}': the cluster does not use SBD`);
   }
   const isDiskless = model.configured.disks.length === 0;
@@ -65,13 +59,6 @@ export async function newNodeSbdSteps(
   const active = members.find((_, at) => reports[at]?.running);
   return [step, ...(active === undefined ? [] : [hostListStep({ hosts }, active, members, node)])];
 }
-
-/** Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured. */
-export const unusedSbdStep = ({ hosts }: Pick<HostEngine, 'hosts'>, node: string): Step => ({
-  name: 'sbd',
-  run: async () => (await hosts.state(node, 'sbd')).enabled && hosts.controlSbd(node, 'disable'),
-  effect: changesSbd([node], (sbd) => ({ ...sbd, configured: undefined })),
-});
 
 /** An SBD device that lists all members gets the new node, too. */
 function hostListStep(

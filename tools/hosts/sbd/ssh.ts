@@ -24,6 +24,7 @@ export const sshSbd = (runner: Runner, services: Services): SbdHosts => ({
   readSbd: (node, disks) => readSbd(sbdHost(runner, services, node), disks),
   writeSbd: (node, text) => writeSbd(sbdHost(runner, services, node), text),
   controlSbd: (node, verb) => services[verb](node, 'sbd'),
+  runSbd: (args) => must({ runner }, undefined, ['sbd', ...args]),
   modifyCib: (node, xml) => must({ runner }, node, ['cibadmin', '--modify', '--xml-text', xml]),
   async checkSbd(node, { watchdog, disks, isDiskless }) {
     const need = async (flag: string, path: string, code: HostError['code'], problem: string): Promise<void> => {

@@ -10,6 +10,7 @@ import type { HostEngine, ServiceVerb } from '../hosts.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewOf, viewsOf } from '../quorum.js';
 import { type QuorumView, withConfiguration, withoutDevice } from '../votes.js';
 import { configurationStep, lossByLoading } from './configuration.js';
+import { withRaceDelays } from './race.js';
 
 export interface DeviceChange {
   readonly nodes: readonly string[];
@@ -40,9 +41,16 @@ export async function deviceSteps(given: HostEngine, change: DeviceChange): Prom
     refuseLoss(engine, loss);
   }
   const [stop, propagate] = [stopDeviceStep(engine, nodes), configurationStep(engine, nodes, configuration)];
-  if (!hasDevice(root)) return [bootStep(engine, nodes, 'disable'), stop, propagate];
+  if (!hasDevice(root))
+    return withRaceDelays(engine, configuration, [bootStep(engine, nodes, 'disable'), stop, propagate]);
   const enable = change.keepsBootState ? [] : [bootStep(engine, nodes, 'enable')];
-  return [stop, ...preparation, ...enable, propagate, startDeviceStep(engine, nodes)];
+  return withRaceDelays(engine, configuration, [
+    stop,
+    ...preparation,
+    ...enable,
+    propagate,
+    startDeviceStep(engine, nodes),
+  ]);
 }
 
 const lossByStoppingDevice = async (engine: HostEngine, nodes: readonly string[]): Promise<string | undefined> =>

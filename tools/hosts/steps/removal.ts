@@ -9,6 +9,7 @@ import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
 import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../quorum.js';
 import { configurationStep } from './configuration.js';
+import { withRaceDelays } from './race.js';
 import { leaveSteps } from './stack.js';
 
 export interface NodeRemoval {
@@ -49,9 +50,12 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
         engine.warn(`${node} stays in the CIB: run 'crm_node --force -R ${node}' once the cluster runs`);
     },
   });
-  return [
+  const votes = [
     ...(leaving.length > 0 ? leaveSteps(engine, leaving) : []),
     ...(remaining.length > 0 ? [configurationStep(engine, remaining, removal.configuration)] : []),
+  ];
+  return [
+    ...withRaceDelays(engine, removal.configuration, votes),
     ...leaving.filter((node) => node !== context.host).map(destroy),
     ...removal.leaving.map(forget),
     ...leaving.filter((node) => node === context.host).map(destroy),

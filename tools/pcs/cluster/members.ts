@@ -11,6 +11,7 @@ import { lossByStopping } from '../../hosts/quorum.js';
 import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
 import { isHalfApplied } from '../../hosts/steps/configuration.js';
 import { joinSteps, type NodeJoin } from '../../hosts/steps/join.js';
+import { withRaceDelays } from '../../hosts/steps/race.js';
 import { removalSteps } from '../../hosts/steps/removal.js';
 import { startStep } from '../../hosts/steps/stack.js';
 import type { PcsContext } from '../cli/context.js';
@@ -117,7 +118,7 @@ async function admit(context: PcsContext, root: Section, name: string, words: re
       progress,
     });
     return [
-      ...steps,
+      ...withRaceDelays(engine, layout(root), steps),
       ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable')] : []),
       ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
     ];

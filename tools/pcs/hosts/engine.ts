@@ -126,6 +126,7 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
   };
   return {
     ...pcsdSbd(context, send, bodyOf),
+    openCib: () => context.cib(),
     async readConfiguration(node) {
       const reply = await send(node, 'get_corosync_conf');
       const isAbsent =

@@ -1,10 +1,13 @@
 /** The SBD requests of `Hosts`, over pcsd. */
+
+import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { Reply } from '../../../daemon/clients/pcsd/request.js';
 import { setupIn } from '../../../daemon/clients/sbd/node.js';
 import type { SbdHosts } from '../../hosts/hosts.js';
 import type { PcsContext } from '../cli/context.js';
 import type { PcsdEngine, Send } from './engine.js';
+import { localHost } from './local.js';
 
 export interface SbdCheck {
   readonly sbd: { readonly installed: boolean; readonly enabled: boolean; readonly running: boolean };
@@ -29,6 +32,10 @@ export function pcsdSbd(context: PcsContext, send: Send, bodyOf: (node: string, 
     },
     writeSbd: (node, config) => request(node, 'set_sbd_config', { config }),
     controlSbd: (node, verb) => request(node, `sbd_${verb}`),
+    async runSbd(args) {
+      const { status, output } = await (await localHost(context)).run('sbd', args);
+      if (status !== 0) throw new CibError('EIO', `sbd ${args.join(' ')} failed: ${output.trim()}`);
+    },
     modifyCib: async (_, xml) => (await context.cib()).call({ operation: 'modify', input: parseXml(xml) }),
     async checkSbd(node, { watchdog, disks }) {
       const found = await check(node, context.has('no-watchdog-validation') ? '' : watchdog, disks);

@@ -39,10 +39,7 @@ const TITLES = {
   cluster_disable: 'Disabling the cluster services on',
   cluster_enable: 'Enabling the cluster services on',
   qdevice_net_client_destroy: "Removing the quorum device's certificates from",
-  sbd_disable: 'Disabling sbd on',
-  sbd_enable: 'Enabling sbd on',
   set_corosync_conf: 'Copying corosync.conf to',
-  set_sbd_config: 'Writing the SBD configuration on',
 } as const;
 
 /** One request to each node. These are safe to repeat, and are not undone. */

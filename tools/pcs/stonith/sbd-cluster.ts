@@ -1,10 +1,13 @@
 import { isAbsolute } from 'node:path';
 import { type Form, problemOf } from '../../../daemon/clients/pcsd/request.js';
-import { effectiveLines, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
+import { DEFAULTS } from '../../../daemon/clients/sbd/node.js';
+import { devicesOf, effectiveLines, readSettings, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
 import type { Section } from '../../../daemon/corosync/document.js';
 import type { Step } from '../../hosts/driver.js';
+import { type SbdChange, sbdSteps } from '../../hosts/sbd/change.js';
+import { MAX_DISKS } from '../../hosts/sbd/disks.js';
+import { WATCHDOG } from '../../hosts/sbd/nodes.js';
 import { configurationStep } from '../../hosts/steps/configuration.js';
-import { DEFAULTS } from '../../setup/sbd/disk.js';
 import type { Answer, Noun } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -13,18 +16,16 @@ import { setQuorumOptions } from '../corosync/edit.js';
 import { deviceModel, optionOf } from '../corosync/facts.js';
 import { layout, readCorosync } from '../corosync/file.js';
 import { isAnyNodeBehind, nodeNames, readyNodes } from '../corosync/save.js';
-import { askHosts, demand, onlineNodes } from '../hosts/client.js';
+import { askHosts, onlineNodes } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
-import { requestStep } from '../hosts/steps.js';
+import type { SbdCheck } from '../hosts/sbd.js';
+import { reporting } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
 import { localRunner } from '../system/services.js';
 import { COUNT, checkNames, checkValue, type Options, oneOf } from '../validation/checks.js';
 
 /** SBD on all nodes of the cluster, through their pcsd. */
 
-export const WATCHDOG = '/dev/watchdog';
-/** Disks that SBD can have. */
-const DISKS = 3;
 /** What a node does whose time is over: what becomes of its disks, how it ends, or both in any order. */
 const [FLUSHES, ENDS] = [
   ['flush', 'noflush'],
@@ -72,7 +73,7 @@ interface Wanted {
   readonly options: Options;
 }
 
-export function wantedIn(words: readonly string[]): Wanted {
+function wantedIn(words: readonly string[]): Wanted {
   const [watchdogs, devices] = [perNode(words, 'watchdog'), perNode(words, 'device')];
   if (watchdogs.all.length > 1) throw new CommandLineError('Multiple watchdog definitions.');
   for (const [node, paths] of watchdogs.of) {
@@ -82,11 +83,7 @@ export function wantedIn(words: readonly string[]): Wanted {
   return { watchdogs, devices, options: new Map([...others].map(([name, value]) => [name.toUpperCase(), value])) };
 }
 
-export function checkWanted(
-  { reports }: PcsContext,
-  names: readonly string[],
-  { watchdogs, devices, options }: Wanted,
-): void {
+function checkWanted({ reports }: PcsContext, names: readonly string[], { watchdogs, devices, options }: Wanted): void {
   for (const name of new Set([...watchdogs.of.keys(), ...devices.of.keys()])) {
     if (!names.includes(name)) reports.error(`Node '${name}' does not appear to exist in configuration`);
   }
@@ -96,9 +93,9 @@ export function checkWanted(
   for (const name of usesDisks(devices) ? names : []) {
     const paths = devices.of.get(name) ?? devices.all;
     if (paths.length === 0) reports.error(`No SBD device specified for node '${name}'`);
-    if (paths.length > DISKS) {
+    if (paths.length > MAX_DISKS) {
       reports.error(
-        `At most ${DISKS} SBD devices can be specified for a node, ${listed(paths)} specified for node '${name}'`,
+        `At most ${MAX_DISKS} SBD devices can be specified for a node, ${listed(paths)} specified for node '${name}'`,
       );
     }
     for (const path of paths.filter((each) => !isAbsolute(each))) {
@@ -124,23 +121,6 @@ export function newNodeDevices(context: PcsContext, name: string, words: readonl
 
 const usesDisks = ({ all, of }: PerNode): boolean => all.length > 0 || of.size > 0;
 
-export interface SbdCheck {
-  readonly sbd: { readonly installed: boolean; readonly enabled: boolean; readonly running: boolean };
-  readonly watchdog?: { readonly path: string; readonly exist: boolean; readonly is_supported?: boolean };
-  readonly device_list?: readonly { readonly path: string; readonly exist: boolean; readonly block_device: boolean }[];
-}
-
-export function problemsOf(name: string, { sbd, watchdog, device_list: devices = [] }: SbdCheck): string[] {
-  return [
-    ...(sbd.installed ? [] : [`${name}: Required cluster services not installed: 'sbd'`]),
-    ...(watchdog && !watchdog.exist ? [`Watchdog '${watchdog.path}' does not exist on node '${name}'`] : []),
-    ...devices.flatMap(({ path, exist, block_device: isDisk }) => {
-      if (!exist) return [`${name}: device '${path}' not found`];
-      return isDisk ? [] : [`${name}: device '${path}' is not a block device`];
-    }),
-  ];
-}
-
 /** `pcs stonith sbd enable`: nothing is changed unless all nodes can have it. */
 async function enable(words: readonly string[], context: PcsContext): Promise<void> {
   const wanted = wantedIn(words);
@@ -153,40 +133,22 @@ async function enable(words: readonly string[], context: PcsContext): Promise<vo
     wanted.watchdogs.of.get(name)?.[0] ?? wanted.watchdogs.all[0] ?? WATCHDOG;
   const disksOf = (name: string): readonly string[] => devices.of.get(name) ?? devices.all;
   const online = await onlineNodes(context, names);
-  const isUnchecked = context.has('no-watchdog-validation');
-  if (isUnchecked) reports.warning('Not validating the watchdog');
-  reports.info('Running SBD pre-enabling checks...');
-  const checked = await Promise.all(
-    online.map((name) =>
-      demand(context, [name], 'check_sbd', {
-        watchdog: isUnchecked ? '' : watchdogOf(name),
-        device_list: JSON.stringify(disksOf(name)),
-      }),
-    ),
-  );
-  for (const [name, body] of checked.flatMap((one) => [...one])) {
-    const problems = problemsOf(name, JSON.parse(body) as SbdCheck);
-    for (const problem of problems) reports.error(problem);
-    if (problems.length === 0) reports.info(`${name}: SBD pre-enabling checks done`);
-  }
-  reports.check();
+  if (context.has('no-watchdog-validation')) reports.warning('Not validating the watchdog');
   const needsTieBreaker = !usesDisks(devices) && names.length % 2 === 0 && !deviceModel(root);
-  const form = (name: string): { config: string } => {
+  const fileOf = (name: string): string => {
     const settings = new Map([...Object.entries(INITIAL), ...options, ['SBD_OPTS', `"-n ${name}"`]]);
     settings.set('SBD_WATCHDOG_DEV', watchdogOf(name));
     if (disksOf(name).length > 0) settings.set('SBD_DEVICE', `"${disksOf(name).join(';')}"`);
     const lines = [...settings].sort().map(([key, value]) => `${key}=${value}\n`);
-    return { config: `# This file has been generated by pcs.\n${lines.join('')}` };
+    return `# This file has been generated by pcs.\n${lines.join('')}`;
   };
-  await changeHosts(context, 'sbd', { nodes: online }, async (engine) => [
-    ...(needsTieBreaker ? await tieBreakerSteps(engine, root) : []),
-    requestStep(engine, online, 'set_sbd_config', {
-      form,
-      heading: 'Distributing SBD config...',
-      success: 'SBD config saved',
-    }),
-    ...switchSteps(engine, online, 'enable'),
-  ]);
+  const files = Object.fromEntries(online.map((name) => [name, fileOf(name)]));
+  await changeHosts(context, 'sbd', { nodes: online }, async (engine) => {
+    reports.info('Running SBD pre-enabling checks...');
+    const steps = await switchSteps(engine, online, { files, service: 'enable' });
+    for (const name of online) reports.info(`${name}: SBD pre-enabling checks done`);
+    return [...(needsTieBreaker ? await tieBreakerSteps(engine, root) : []), ...steps];
+  });
 }
 
 async function tieBreakerSteps(engine: PcsdEngine, root: Section): Promise<Step[]> {
@@ -203,26 +165,16 @@ async function tieBreakerSteps(engine: PcsdEngine, root: Section): Promise<Step[
 async function disable(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const online = await onlineNodes(context, nodeNames(readCorosync(context)));
-  await changeHosts(context, 'sbd', { nodes: online }, (engine) => switchSteps(engine, online, 'disable'));
+  await changeHosts(context, 'sbd', { nodes: online }, (engine) => switchSteps(engine, online, { service: 'disable' }));
 }
 
-/** The cluster must not count on watchdogs that are being added or removed, so their timeout is reset first. */
-function switchSteps(engine: PcsdEngine, nodes: readonly string[], verb: 'enable' | 'disable'): Step[] {
-  const action = verb === 'enable' ? 'remove_stonith_watchdog_timeout' : 'set_stonith_watchdog_timeout_to_zero';
-  const resetTimeout = async (): Promise<void> => {
-    for (const name of nodes) {
-      const [reply] = (await askHosts(engine.pcs, [name], action)).values();
-      const problem = reply && problemOf(name, reply);
-      if (problem === undefined) return;
-      engine.warn(problem);
-    }
-  };
-  const heading = `${verb === 'enable' ? 'Enabling' : 'Disabling'} sbd...`;
-  return [
-    { name: 'property', title: 'Resetting stonith-watchdog-timeout', run: resetTimeout },
-    requestStep(engine, nodes, `sbd_${verb}`, { heading, success: `sbd ${verb}d` }),
-    { name: 'report', run: async () => engine.warn(RESTART) },
-  ];
+async function switchSteps(engine: PcsdEngine, nodes: readonly string[], change: SbdChange): Promise<Step[]> {
+  const heading = `${change.service === 'enable' ? 'Enabling' : 'Disabling'} sbd...`;
+  const steps = await sbdSteps(engine, nodes, change, {
+    writing: reporting(engine.pcs, { heading: 'Distributing SBD config...', success: 'SBD config saved' }),
+    switching: reporting(engine.pcs, { heading, success: `sbd ${change.service}d` }),
+  });
+  return [...steps, { name: 'report', run: async () => engine.warn(RESTART) }];
 }
 
 /** What nodes answer; those that do not are named in a warning, and have undefined. */
@@ -250,13 +202,9 @@ async function status(words: readonly string[], context: PcsContext): Promise<An
     >;
     return `${name}: ${[installed, enabled, running].map(word).join(' | ')}`;
   });
-  const disks = await Promise.all((await localDisks(context)).map((disk) => describeDisk(context, disk)));
+  const settings = await readSettings(localRunner(context), undefined);
+  const disks = await Promise.all(devicesOf(settings).map((disk) => describeDisk(context, disk)));
   return { text: () => ['SBD STATUS', '<node name>: <installed> | <enabled> | <running>', ...rows, ...disks.flat()] };
-}
-
-async function localDisks(context: PcsContext): Promise<string[]> {
-  const { devicesOf, readSettings } = await import('../../../daemon/clients/sbd/sysconfig.js');
-  return devicesOf(await readSettings(localRunner(context), undefined));
 }
 
 async function describeDisk(context: PcsContext, disk: string): Promise<string[]> {

@@ -1,9 +1,16 @@
+import { DEFAULTS, readSbd, TIMEOUT_NAMES } from '../../../daemon/clients/sbd/node.js';
 import { effectiveLines, readSettings } from '../../../daemon/clients/sbd/sysconfig.js';
-import { DEFAULTS, type Timeouts } from '../../setup/sbd/disk.js';
+import { sbdHost } from '../../../daemon/pcsd/routes/sbd.js';
+import { sbdSteps } from '../../hosts/sbd/change.js';
+import { usesDisk } from '../../hosts/sbd/disks.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair, pairs } from '../cli/words.js';
+import { readCorosync } from '../corosync/file.js';
+import { nodeNames } from '../corosync/save.js';
+import { changeHosts } from '../hosts/engine.js';
+import { localHost } from '../hosts/local.js';
 import { jsonText } from '../output/json.js';
 import { missingOptions, wrongValue } from '../output/messages.js';
 import { indented, listed, plural } from '../output/text.js';
@@ -13,13 +20,16 @@ import { SBD_CLUSTER } from './sbd-cluster.js';
 
 /** SBD of this host: its disks and watchdogs. */
 
-/** Options of the program `sbd` for the times that it writes on a disk. */
-const TIMEOUTS: Readonly<Record<`${keyof Timeouts}-timeout`, string>> = {
-  'watchdog-timeout': '-1',
-  'allocate-timeout': '-2',
-  'loop-timeout': '-3',
-  'msgwait-timeout': '-4',
-};
+const TIMEOUTS = TIMEOUT_NAMES.map((name) => `${name}-timeout`);
+
+function confirm(context: PcsContext, warning: string): void {
+  if (context.has('force') && !context.has('yes'))
+    context.reports.deprecation(
+      'Using --force to confirm this action is deprecated and might be removed in a future release, use --yes instead',
+    );
+  context.reports.objection(warning, 'yes', context.has('yes') || context.has('force'));
+  context.reports.check('');
+}
 
 const setup: PcsCommand = {
   syntax:
@@ -34,23 +44,25 @@ const setup: PcsCommand = {
     const devices = words.filter(isDevice).map((word) => pair(word)[1]);
     if (devices.length === 0) throw new CommandLineError('No device defined');
     const options = pairs(words.filter((word) => !isDevice(word)));
-    if (context.has('force') && !context.has('yes')) {
-      reports.deprecation(
-        'Using --force to confirm this action is deprecated and might be removed in a future release, use --yes instead',
-      );
-    }
-    const isSure = context.has('yes') || context.has('force');
-    reports.objection(`All current content on device(s) ${listed(devices)} will be overwritten`, 'yes', isSure);
-    reports.check('');
-    checkNames(reports, options, Object.keys(TIMEOUTS));
-    for (const name of Object.keys(TIMEOUTS)) checkValue(reports, options, name, COUNT);
+    confirm(context, `All current content on device(s) ${listed(devices)} will be overwritten`);
+    checkNames(reports, options, TIMEOUTS);
+    for (const name of TIMEOUTS) checkValue(reports, options, name, COUNT);
     reports.check();
     const those = `${plural(devices, 'device')} ${listed(devices)}`;
     reports.info(`Initializing ${those}...`);
-    const times = [...options].sort().flatMap(([name, value]) => [TIMEOUTS[name as keyof typeof TIMEOUTS], value]);
-    const argv = ['sbd', ...devices.flatMap((device) => ['-d', device]), ...times, 'create'];
-    const { status, stderr } = await localRunner(context).run(undefined, argv);
-    if (status !== 0) throw new Refused(`Initialization of ${those} failed: ${stderr}`);
+    const host = await localHost(context);
+    const local = await readSbd(sbdHost(host), devices);
+    if (devices.some((device) => usesDisk(local, device))) {
+      const given = [...options].map(([name, value]) => [name.replace('-timeout', ''), Number(value)]);
+      const disks = { devices, timeouts: { ...DEFAULTS, ...Object.fromEntries(given) } };
+      const nodes = nodeNames(readCorosync(context));
+      await changeHosts(context, 'sbd', { nodes }, (engine) => sbdSteps(engine, nodes, { disks }));
+    } else {
+      const times = [...options].sort().flatMap(([name, value]) => [`-${TIMEOUTS.indexOf(name) + 1}`, value]);
+      const args = [...devices.flatMap((device) => ['-d', device]), ...times, 'create'];
+      const { status, output } = await host.run('sbd', args);
+      if (status !== 0) throw new Refused(`Initialization of ${those} failed: ${output}`);
+    }
     reports.info(`${devices.length === 1 ? 'Device' : 'Devices'} initialized successfully`);
   },
 };
@@ -123,17 +135,10 @@ const testWatchdog: PcsCommand = {
   async run([path, ...more], context) {
     if (more.length > 0) throw new CommandLineError();
     const { reports } = context;
-    if (context.has('force') && !context.has('yes')) {
-      reports.deprecation(
-        'Using --force to confirm this action is deprecated and might be removed in a future release, use --yes instead',
-      );
-    }
-    reports.objection(
+    confirm(
+      context,
       'This operation is expected to force-reboot this system without following any shutdown procedures',
-      'yes',
-      context.has('yes') || context.has('force'),
     );
-    reports.check('');
     reports.info('System will reset shortly');
     const argv = ['sbd', 'test-watchdog', ...(path === undefined ? [] : ['-w', path])];
     const { status, stdout, stderr } = await localRunner(context).run(undefined, argv);

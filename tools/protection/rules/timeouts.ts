@@ -15,7 +15,7 @@ import { crm, fencingProperty, setParameter, setProperty } from '../fixes.js';
 import { type Protection, setupsOf } from '../protection.js';
 
 /** With `-Z`, sbd acts at its warning timeout. */
-const DEBUG_FRACTION = 3 / 5;
+export const DEBUG_FRACTION = 3 / 5;
 
 export function* checkTimeouts(protection: Protection, plans: readonly FencingPlan[]): Iterable<ProtectionFinding> {
   yield* checkDisks(protection);

@@ -9,7 +9,7 @@ import { clusterOptions, defaultsOf, primitive } from '../../configuration/make.
 import { configure } from '../../configuration/workspace/configure.js';
 import { newConfiguration, transportWarning } from '../../hosts/corosync/create.js';
 import { configurationFile, configurationText, readConfiguration } from '../../hosts/corosync/file.js';
-import { runOperation, type Step } from '../../hosts/driver.js';
+import { runOperation, type Step, takeSteps } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesInConfiguration } from '../../hosts/members.js';
@@ -23,29 +23,10 @@ import { checkRunning, firstStartSteps, requireCib } from './cluster.js';
 import { arrangeLogins, findKey, loginUser, ownUser } from './logins.js';
 import { checkFreeAddress, linkAddresses, multicastGroups } from './network.js';
 import { checkPrerequisites, hasSampleCluster, isClusterActive, removeSampleCluster } from './prerequisites.js';
-import { addDeviceSteps, checkDevice, type DeviceRequest, isDeviceConfigured } from './qdevice.js';
+import { readProfile } from './profile.js';
+import { addDeviceSteps, checkDevice, type DeviceRequest } from './qdevice.js';
 import { finishStep, isUnfinished, snapshotStep } from './rollback.js';
-import { checkSbd, configureSbd, disableSbd, type SbdOptions, setUpSbd } from './sbd.js';
-import { addSbd } from './sbd-running.js';
-
-const FILE = '/etc/crm/profiles.yml';
-
-/**
- * Settings that a site wants for every new cluster: `corosync.totem.token: 10000`, below `default:`
- * of a file of profiles.
- */
-async function readProfile({ runner }: Setup): Promise<ReadonlyMap<string, string>> {
-  const text = (await runner.read(undefined, FILE))?.toString('utf8') ?? '';
-  const values = new Map<string, string>();
-  let profile = '';
-  for (const line of text.split('\n')) {
-    const [, indent, name = '', value = ''] = /^(\s*)([\w.-]+):\s*(.*?)\s*(?:#.*)?$/.exec(line) ?? [];
-    if (indent === undefined) continue;
-    if (indent === '') profile = name;
-    else if (profile === 'default' && value !== '') values.set(name, value.replace(/^(["'])(.*)\1$/, '$2'));
-  }
-  return values;
-}
+import { addSbdSteps, checkSbd, enableFencingSteps, prepareSbdSteps, type SbdOptions } from './sbd.js';
 
 /** What the new cluster is to be. */
 export interface InitRequest {
@@ -92,11 +73,12 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
   setup.requireConfirmation();
   if (isResumed) setup.note('Resuming an interrupted init');
   const { sbd, device } = request;
-  const members = isActive ? namesInConfiguration(context) : [context.host];
+  // SBD must be the same on all nodes, also of a stopped cluster.
+  const isMember = isActive || (stage === 'sbd' && namesInConfiguration(context).length > 1);
+  const members = isMember ? namesInConfiguration(context) : [context.host];
   const joining = request.nodes.filter((address) => parseAddress(address).host !== context.host);
   const plan = async (): Promise<Step[]> => {
-    if (stage === 'sbd' && sbd && isActive)
-      return [{ name: stage, title: 'Configuring SBD', run: () => addSbd(setup, sbd, isDeviceConfigured(setup)) }];
+    if (stage === 'sbd' && sbd && isMember) return addSbdSteps(setup, members, sbd);
     if (stage === 'qdevice' && device) return addDeviceSteps(setup, device, configurationText(context.env));
     const text = stage === undefined || stage === 'corosync' ? await corosyncText(setup, request) : '';
     const all = [
@@ -196,19 +178,21 @@ function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: 
       },
     },
     { name: 'remote_auth', run: () => makeKey(setup, NODE_PATHS.pacemakerKey, 4096) },
+    // Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured.
     sbd
       ? {
           name: 'sbd',
           title: 'Configuring SBD',
-          run: () => setUpSbd(setup, sbd, device !== undefined || isDeviceConfigured(setup)),
+          run: async () =>
+            takeSteps(setup, await prepareSbdSteps(setup, [setup.context.host], sbd, device !== undefined)),
         }
-      : { name: 'sbd', run: () => disableSbd(setup) },
+      : { name: 'sbd', run: () => accessTo(setup).disable('sbd') },
     { name: 'cluster', run: () => eraseCib(accessTo(setup)) },
   ];
   return steps.map((step) => ({ ...step, isDone: () => isClusterActive(setup) }));
 }
 
-function clusterSteps(setup: Setup, { sbd, device, adminAddress }: InitRequest): Step[] {
+function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] {
   const { context } = setup;
   const steps = firstStartSteps(setup);
   steps.push({
@@ -224,7 +208,7 @@ function clusterSteps(setup: Setup, { sbd, device, adminAddress }: InitRequest):
   if (sbd)
     steps.push({
       name: 'cluster',
-      run: () => configureSbd(setup, sbd, device !== undefined || isDeviceConfigured(setup)),
+      run: async () => takeSteps(setup, await enableFencingSteps(setup, [context.host])),
     });
   if (adminAddress === undefined) return steps;
   const monitor = { interval: '10', timeout: '20' };
@@ -253,7 +237,7 @@ async function corosyncText(setup: Setup, { name, transport, interfaces, second,
     .digest();
   const multicast = multicastGroups(digest, addresses.length, ipv6);
   const root = newConfiguration({ name, transport, addresses, node: context.host, ipv6, multicast });
-  for (const [key, value] of await readProfile(setup)) {
+  for (const [key, value] of await readProfile(setup, transport === 'knet')) {
     if (transport !== 'knet' && key.startsWith('corosync.totem.crypto_')) continue;
     if (key.startsWith('corosync.')) setAt(root, key.slice('corosync.'.length), value);
   }

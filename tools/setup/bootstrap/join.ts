@@ -20,6 +20,7 @@ import { mustRunTool, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
 import { joinSteps } from '../../hosts/steps/join.js';
+import { withRaceDelays } from '../../hosts/steps/race.js';
 import { firstStartSteps, requireCib } from './cluster.js';
 import { arrangeLogins, arrangeLoginTo, loginsOn, loginUser, sshDirectory, useAddress } from './logins.js';
 import { linkAddresses } from './network.js';
@@ -158,6 +159,7 @@ async function planJoin(setup: Setup, { seed, interfaces }: JoinOptions): Promis
     ...steps,
     ...firstStartSteps(setup, () => missingPeers(setup, seed)),
     ...(awaitsDevice ? [{ name: 'qdevice', verify: () => missingDeviceVote(setup, [context.host]) }] : []),
+    ...withRaceDelays(setup, writeDocument(root), []),
     ...(others.length === 1 ? [quorumPolicyStep(setup)] : []),
     finishStep(setup, 'join'),
   ];

@@ -28,7 +28,6 @@ import { requireCib } from './cluster.js';
 import { arrangeLoginTo, useAddress } from './logins.js';
 import { localAddresses } from './network.js';
 import { planServer, uniqueNameStep } from './qnetd.js';
-import { checkSbdForQdevice } from './sbd.js';
 
 /** Adds and removes the quorum device. */
 
@@ -114,7 +113,6 @@ export async function addDeviceSteps(setup: Setup, request: DeviceRequest, befor
   const root = parseDocument(before);
   const nodes = namesIn(root);
   const [cluster = 'hacluster'] = valuesAt(root, 'totem.cluster_name');
-  await checkSbdForQdevice(setup);
   if (hasDevice(root) && !(await setup.confirm('Qdevice is already configured - overwrite?'))) return [];
   const host = useAddress(setup, request.host);
   if (!setup.isDryRun) await arrangeLoginTo(setup, request.host);

@@ -1,112 +1,111 @@
-import {
-  fencingTimeoutFor,
-  outlastsQdevice,
-  selfFencingTime,
-  WITH_DEVICE,
-  watchdogSeconds,
-} from '../../../cib/options/watchdog.js';
+/** SBD for `crm cluster init`: its defaults and questions. */
+import { DEVICE_SYNC, msgwaitFor, selfFencingTime, watchdogForQdevice } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import { devicesOf, readSettings, settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
-import { isActive } from '../../../daemon/host/processes/services.js';
-import { clusterOptions, primitive } from '../../configuration/make.js';
-import { configure } from '../../configuration/workspace/configure.js';
-import { has, type Setup } from '../../hosts/setup.js';
-import { checkDevices, DEFAULTS, initialise } from '../sbd/disk.js';
+import { DEFAULTS, type Header, type Timeouts } from '../../../daemon/clients/sbd/node.js';
+import { parseLeniently, type Section } from '../../../daemon/corosync/document.js';
+import { detectionMs, deviceSyncSeconds } from '../../hosts/corosync/timing.js';
+import type { Step } from '../../hosts/driver.js';
+import { nodesWhere } from '../../hosts/fanout.js';
+import { sbdSteps } from '../../hosts/sbd/change.js';
+import { DELAY_ALLOWANCE_SECONDS } from '../../hosts/sbd/cib.js';
+import { checkDiskList, sameTimeouts } from '../../hosts/sbd/disks.js';
+import { WATCHDOG } from '../../hosts/sbd/nodes.js';
+import type { Setup } from '../../hosts/setup.js';
+import { readProfile, virtualization } from './profile.js';
 
-/** What fencing by SBD a new cluster is to have. */
 export interface SbdOptions {
   readonly devices: readonly string[];
   readonly diskless: boolean;
+  /** A device, or the name of a loaded driver. */
   readonly watchdog: string | undefined;
 }
 
-const WATCHDOG = '/dev/watchdog';
-/** The schema of the CIB that sbd's Pacemaker watcher is given, and validates. */
-const SCHEMA = '/usr/share/pacemaker/pacemaker-3.0.rng';
+const watchdogOf = ({ watchdog }: SbdOptions): string => (watchdog?.startsWith('/') ? watchdog : WATCHDOG);
 
-/** @throws CibError if SBD is not here, or a device is none */
-export async function checkSbd(setup: Setup, { devices, diskless, watchdog }: SbdOptions): Promise<void> {
-  if (!(await has(setup, undefined, 'sbd'))) throw new CibError('ENOENT', 'sbd is not installed');
-  if (diskless && (await setup.runner.run(undefined, ['test', '-d', '/run/systemd/system'])).status !== 0)
-    throw new CibError('ENOTSUP', 'diskless SBD requires systemd: the init script does not start it');
-  if (diskless && (await setup.runner.run(undefined, ['test', '-r', SCHEMA])).status !== 0)
-    throw new CibError('ENOENT', `diskless SBD requires ${SCHEMA}: install pacemaker-common (rpm: pacemaker-schemas)`);
-  await checkDevices(setup.runner, devices, [undefined]);
-  const device = watchdogDevice(watchdog);
-  if (device === '/dev/null')
-    setup.note('/dev/null is not a watchdog: sbd cannot reset a hung host. Use it only for tests');
-  const { status } = await setup.runner.run(undefined, ['test', '-c', device]);
-  if (status !== 0)
-    throw new CibError('ENXIO', `${device} is not a watchdog device: load a driver first (softdog as a last resort)`);
+export async function checkSbd({ hosts, context, note }: Setup, options: SbdOptions): Promise<void> {
+  const { devices: disks, diskless: isDiskless, watchdog } = options;
+  checkDiskList(disks);
+  if (watchdog === '/dev/null')
+    note('/dev/null is not a watchdog: sbd cannot reset a hung host. Use it only for tests');
+  await hosts.checkSbd(context.host, { watchdog: watchdogOf(options), disks, isDiskless });
 }
 
-/** By its device, or by the name of its driver, which is loaded then. */
-const watchdogDevice = (name: string | undefined): string => (name?.startsWith('/') ? name : WATCHDOG);
+/** `SBD_DELAY_START`: a fenced virtual machine must not rejoin before its fencing is confirmed. */
+export const startDelay = (root: Section, watchdog: number, msgwait: number | undefined): number =>
+  Math.ceil(detectionMs(root) / 1000) + (msgwait ? DELAY_ALLOWANCE_SECONDS + msgwait : selfFencingTime(watchdog));
 
-/** `SBD_WATCHDOG_TIMEOUT` of a new cluster, in seconds. */
-export const watchdogTime = ({ diskless }: SbdOptions, hasQdevice: boolean): number =>
-  diskless && hasQdevice ? WITH_DEVICE : DEFAULTS.watchdog;
-
-/** @throws CibError if others would take a node for reset while it still waits for the vote of a quorum device */
-export async function checkSbdForQdevice({ runner, services }: Setup): Promise<void> {
-  if (!(await isActive(services, undefined, 'sbd'))) return;
-  const settings = await readSettings(runner, undefined);
-  if (
-    devicesOf(settings).length > 0 ||
-    outlastsQdevice(watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? 0)
-  )
-    return;
-  throw new CibError(
-    'EINVAL',
-    "diskless SBD needs a watchdog timeout above the qdevice sync timeout: first run 'crm sbd configure " +
-      `watchdog-timeout=${WITH_DEVICE}'`,
-  );
-}
-
-/** Prepare the devices and the settings; SBD starts with the cluster. */
-export async function setUpSbd(setup: Setup, options: SbdOptions, hasQdevice: boolean): Promise<void> {
-  const { runner, services, confirm, note } = setup;
-  if (options.diskless && !hasQdevice)
-    note('With diskless SBD, a node that loses quorum self-fences: use at least three nodes');
-  for (const device of options.devices) {
-    const used = (await runner.run(undefined, ['sbd', '-d', device, 'dump'])).status === 0;
-    const question = used
-      ? `${device} has already been initialized by SBD - overwrite?`
-      : `All data on ${device} will be destroyed - continue?`;
-    if (await confirm(question)) await initialise(runner, [device], DEFAULTS);
-    else if (!used) throw new CibError('EPERM', `initialization of ${device} was declined`);
-  }
-  const settings = await readSettings(runner, undefined);
-  const text = withSettings(settings.text, {
-    SBD_DEVICE: options.devices.length > 0 ? options.devices.join(';') : undefined,
+/** Prepares the disks and the settings. sbd starts with the cluster. */
+export async function prepareSbdSteps(
+  setup: Setup,
+  nodes: readonly string[],
+  options: SbdOptions,
+  addsQdevice = false,
+): Promise<Step[]> {
+  const { hosts, context } = setup;
+  const { devices, diskless } = options;
+  const root = parseLeniently(await hosts.readConfiguration(context.host));
+  const sync = deviceSyncSeconds(root) || (addsQdevice ? DEVICE_SYNC : 0);
+  if (diskless && !sync)
+    setup.note('With diskless SBD, a node that loses quorum self-fences: use at least three nodes');
+  const profile = await readProfile(setup, false);
+  const least = diskless && sync ? watchdogForQdevice(sync) : 0;
+  const watchdog = Math.max(Number(profile.get('sbd.watchdog_timeout') ?? DEFAULTS.watchdog), least);
+  const msgwait = Math.max(Number(profile.get('sbd.msgwait') ?? 0), msgwaitFor(watchdog));
+  const { headers } = await hosts.readSbd(context.host, devices);
+  for (const device of devices.filter((each) => !headers.some(({ path }) => path === each)))
+    if (!(await setup.confirm(`All data on ${device} will be destroyed - continue?`)))
+      throw new CibError('EPERM', `initialization of ${device} was declined`);
+  const kept = await keptHeaders(headers, devices, setup.confirm);
+  const timeouts = kept[0] ?? { ...DEFAULTS, watchdog, msgwait };
+  const delay = startDelay(root, watchdog, diskless ? undefined : timeouts.msgwait);
+  const settings = {
+    SBD_DEVICE: devices.join(';'),
     SBD_PACEMAKER: 'yes',
     SBD_STARTMODE: 'always',
-    SBD_DELAY_START: 'no',
-    SBD_WATCHDOG_DEV: watchdogDevice(options.watchdog),
-    SBD_WATCHDOG_TIMEOUT: String(watchdogTime(options, hasQdevice)),
-  });
-  await runner.write(undefined, settings.path, text);
-  await services.enable(undefined, 'sbd');
+    SBD_DELAY_START: (await virtualization(setup)) === 'vm' ? String(delay) : 'no',
+    SBD_WATCHDOG_DEV: watchdogOf(options),
+    SBD_WATCHDOG_TIMEOUT: String(timeouts.watchdog),
+  };
+  return sbdSteps(setup, nodes, { settings, disks: disksToInitialize(devices, kept, timeouts), service: 'enable' });
 }
 
-/** Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured. */
-export async function disableSbd({ services, note }: Setup): Promise<void> {
-  if ((await services.state(undefined, 'sbd')).enabled !== 'enabled') return;
-  note('Disabling sbd, which this cluster does not use');
-  await services.disable(undefined, 'sbd');
+/** The headers of the devices that the operator declines to overwrite. */
+export async function keptHeaders(
+  headers: readonly Header[],
+  devices: readonly string[],
+  confirm: Setup['confirm'],
+): Promise<Header[]> {
+  const kept: Header[] = [];
+  for (const header of headers.filter(({ path }) => devices.includes(path)))
+    if (!(await confirm(`${header.path} has already been initialized by SBD - overwrite?`))) kept.push(header);
+  return kept;
 }
 
-/** Let the cluster fence by it. Times have to be longer than those of the disks and watchdogs. */
-export async function configureSbd({ context }: Setup, options: SbdOptions, hasQdevice: boolean): Promise<void> {
-  const { devices } = options;
-  const reset = selfFencingTime(watchdogTime(options, hasQdevice));
-  const fencing = fencingTimeoutFor(devices.length > 0 ? 30 + DEFAULTS.msgwait : reset);
-  const timeout = { 'stonith-enabled': 'true', 'stonith-timeout': `${fencing}s` };
-  const parameters = { devices: devices.join(','), pcmk_delay_max: '30s' };
-  await configure(
-    await context.cib(),
-    devices.length > 0
-      ? [primitive('stonith-sbd', 'stonith:fence_sbd', { parameters }), clusterOptions(timeout)]
-      : [clusterOptions({ ...timeout, 'stonith-watchdog-timeout': `${reset}s` })],
-  );
+export function disksToInitialize(devices: readonly string[], kept: readonly Header[], timeouts: Timeouts) {
+  const odd = kept.find((header) => !sameTimeouts(header, timeouts));
+  if (odd)
+    throw new CibError('EINVAL', `The timeouts on ${odd.path} differ from those on the other disks: overwrite it`);
+  return { devices: devices.filter((device) => !kept.some(({ path }) => path === device)), timeouts };
+}
+
+export const enableFencingSteps = (setup: Setup, nodes: readonly string[]): Promise<Step[]> =>
+  sbdSteps(setup, nodes, { fences: true, setsWait: true });
+
+/** A running cluster may rely on sbd only once that runs on every node, so this takes a second run after a restart. */
+export async function addSbdSteps(setup: Setup, nodes: readonly string[], options: SbdOptions): Promise<Step[]> {
+  const { hosts, context, note } = setup;
+  const inactive = await nodesWhere(nodes, async (node) => !(await hosts.state(node, 'sbd')).running);
+  const next =
+    "sbd is enabled on all nodes, but does not fence yet: run 'crm cluster restart --all', then this command again";
+  if (inactive.length === nodes.length)
+    return [...(await prepareSbdSteps(setup, nodes, options)), { run: async () => note(next) }];
+  if (inactive.length > 0)
+    throw new CibError(
+      'ENOTCONN',
+      `sbd is not running on ${inactive.join(', ')}: enable it and restart the cluster there`,
+    );
+  if ((await hosts.readSbd(context.host)).running?.disks.join() !== options.devices.join())
+    throw new CibError('EEXIST', "SBD already runs with other devices: change them with 'crm sbd'");
+  note('sbd runs on all nodes: enabling fencing');
+  return enableFencingSteps(setup, nodes);
 }

@@ -77,8 +77,7 @@ const OCF_NOT_RUNNING = 7;
 const ADDRESSES = ['10.0.0.1', '10.1.0.1', '10.1.0.2', '10.1.0.9']
   .map((address, at) => `${at + 2}: eth${at}    inet ${address}/24 scope global\n`)
   .join('');
-const SBD_HEADER =
-  'UUID : 1\nTimeout (watchdog) : 5\nTimeout (allocate) : 2\nTimeout (loop) : 1\nTimeout (msgwait) : 10\n';
+const SBD_HEADER = 'Timeout (watchdog) : 5\nTimeout (allocate) : 2\nTimeout (loop) : 1\nTimeout (msgwait) : 10\n';
 
 /** Every program succeeds, and those whose output matters have some. */
 function programs(): Program {

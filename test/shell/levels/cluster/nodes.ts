@@ -53,6 +53,15 @@ export interface Nodes extends Bench, FakeCluster {
   step(line: string): Promise<{ ok: boolean; said: string; log: string[] }>;
 }
 
+/** All nodes share the session's CIB. `--modify` knows only nvpairs. */
+function cibadmin({ saved, session }: Bench, [name, verb, , xml = '']: readonly string[]): ReturnType<Program> {
+  if (name !== 'cibadmin') return undefined;
+  const start = /^<nvpair id=".*?"/.exec(xml)?.[0];
+  if (verb !== '--modify' || !start) return verb === '--query' ? { stdout: saved() } : undefined;
+  writeFileSync(session.env['CIB_file'] as string, saved().replace(new RegExp(`${start}.*?>`), xml));
+  return {};
+}
+
 /** A session on made-up nodes; a clock that goes on as it waits. */
 export function nodes(
   directory: string,
@@ -64,10 +73,7 @@ export function nodes(
   );
   const cluster = fakeCluster(
     ['beta', 'gamma', 'arbiter'],
-    (...call) =>
-      call[0].join(' ') === 'cibadmin --query'
-        ? { stdout: made.saved() }
-        : (votes.program(...call) ?? program?.(...call)),
+    (...call) => cibadmin(made, call[0]) ?? votes.program(...call) ?? program?.(...call),
     directory,
   );
   for (const name of ['host', 'beta', 'gamma']) install(cluster.node(name), 'corosync', 'pacemaker');

@@ -82,18 +82,19 @@ for (const [more, watchdog, fencing] of [
     t.match(saved(), `name="stonith-watchdog-timeout" value="${fencing}s"`);
     node('host').services.set('sbd', { active: true, enabled: true });
     const { said } = await step('cluster init -y qdevice --qnetd-hostname gamma');
-    t.equal(said.includes('above the qdevice sync timeout'), more === '', 'a device is refused where they have not');
+    t.equal(said.includes('watchdog-below-qdevice'), more === '', 'a device is refused where they have not');
   });
 
 t.test('SBD is added to all nodes of a running cluster, which counts on it only once it runs', async (t) => {
   let unprepared: FakeNode | undefined;
   const program: Program = (argv, at, input) =>
     at === unprepared && argv[1] === '-c' ? { status: 1 } : willing(argv, at, input);
-  const { step, node, saved } = nodes(t.testdir(), { program });
+  const { step, node, saved, conf } = nodes(t.testdir(), { program });
   const all = ['host', 'beta', 'gamma'].map(node);
   const start = (each: FakeNode, service: string) => each.services.set(service, { active: true, enabled: true });
   for (const each of all) {
     install(each, 'sbd');
+    each.files.set(conf, Buffer.from(CONF));
     for (const service of ['corosync', 'pacemaker']) start(each, service);
   }
   const enabled = () => all.map(({ services }) => services.get('sbd')?.enabled);
@@ -110,7 +111,7 @@ t.test('SBD is added to all nodes of a running cluster, which counts on it only 
   start(node('host'), 'sbd');
   t.match(await step(line), { ok: false, said: /sbd is not running on beta, gamma/ });
   for (const each of all) start(each, 'sbd');
-  t.match(await step('cluster init sbd -s /dev/a -y'), { ok: false, said: /other devices or timeouts/ });
+  t.match(await step('cluster init sbd -s /dev/a -y'), { ok: false, said: /other devices/ });
   t.notMatch(saved(), 'stonith-watchdog-timeout');
   t.match(await step(line), { ok: true });
   t.match(saved(), 'name="stonith-watchdog-timeout" value="15s"');

@@ -1,0 +1,216 @@
+/** SBD changes by both clients. After every request, a model of sbd checks that confirmed fencing resets its target. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { repository } from '../../../harness/repository.js';
+import { CIB } from '../../../shell/levels/cluster/nodes.js';
+import { SharedDisks } from '../../../tools/hosts/sbd/disks.js';
+import { type Layout, NAMES, SBD_FILE } from '../../../tools/hosts/site.js';
+import { PcsdSite } from './pcsd-site.js';
+
+const directory = t.testdir();
+const PAIR = ['host', 'beta'];
+const ENABLE = 'pcs stonith sbd enable --no-watchdog-validation';
+const RECORD = '/var/lib/cluster-setup/sbd.json';
+const pair = (name: string, value: string): string => `<nvpair id="${name}" name="${name}" value="${value}"/>`;
+
+class SbdCluster {
+  readonly storage = new SharedDisks();
+  readonly site: PcsdSite;
+  private readonly daemons = new Map<string, { disks: string[]; watchdog: number; slot: string }>();
+  private readonly faults = new Set<string>();
+
+  constructor(disks: readonly string[], watchdog = 5, layout: Layout = { members: NAMES }) {
+    const parameters = pair('devices', disks.join()) + pair('pcmk_host_list', layout.members.join(' '));
+    const device = `<primitive id="sbd" class="stonith" type="fence_sbd"><instance_attributes id="i">${parameters}</instance_attributes></primitive>`;
+    const wait = disks.length > 0 ? '' : pair('stonith-watchdog-timeout', `${2 * watchdog}s`);
+    const options = `<cluster_property_set id="cib-bootstrap-options">${wait}${pair('stonith-timeout', `${60 + 2 * watchdog}s`)}</cluster_property_set>`;
+    const cib = CIB.replace('<crm_config/>', `<crm_config>${options}</crm_config>`).replace(
+      '<resources/>',
+      `<resources>${wait ? '' : device}</resources>`,
+    );
+    for (const disk of disks) this.storage.create(disk, [watchdog, 2, 1, 2 * watchdog]);
+    this.site = new PcsdSite(directory, { ...layout, hasSbd: true }, { cib, program: this.storage.program });
+    const text = `SBD_DEVICE="${disks.join(';')}"\nSBD_WATCHDOG_TIMEOUT=${watchdog}\n`;
+    for (const name of layout.members)
+      this.site.shell.node(name).files.set(SBD_FILE, Buffer.from(`${text}SBD_OPTS="-n ${name}"\n`));
+    this.site.onChange = () => this.observe();
+    this.observe();
+  }
+
+  value(name: string): string | undefined {
+    return new RegExp(`name="${name}" value="(.*?)"`).exec(this.site.shell.saved())?.[1];
+  }
+
+  settings(node: string): string {
+    return String(this.site.shell.node(node).files.get(SBD_FILE));
+  }
+
+  private observe(): void {
+    for (const { name, services } of this.site.all) {
+      if (!services.get('sbd')?.active) this.daemons.delete(name);
+      else if (!this.daemons.has(name)) this.start(name);
+      if (this.fence(name) === 'survives') this.faults.add(name);
+    }
+  }
+
+  private start(name: string): void {
+    const text = this.settings(name);
+    const disks = /SBD_DEVICE=.*/.exec(text)?.[0].match(/\/dev\/\w+/g) ?? [];
+    const alive = disks.flatMap((path) => this.storage.disks.get(path) ?? []);
+    const slot = /-n (\w+)/.exec(text)?.[1] ?? name;
+    for (const disk of alive) disk.slots.add(slot);
+    this.daemons.set(name, { disks, slot, watchdog: alive[0]?.timeouts[0] ?? Number(/TIMEOUT=(\d+)/.exec(text)?.[1]) });
+  }
+
+  fence(name: string): 'resets' | 'survives' | 'fails' {
+    const daemon = this.daemons.get(name);
+    if (!daemon) return 'resets';
+    const wait = Number.parseInt(this.value('stonith-watchdog-timeout') ?? '0', 10);
+    if (wait > 0) return wait > daemon.watchdog ? 'resets' : 'survives';
+    const listed = this.value('devices')?.split(',') ?? [];
+    const written = listed.filter((path) => this.storage.disks.get(path)?.slots.has(name));
+    if (2 * written.length <= listed.length || !this.value('pcmk_host_list')?.includes(name)) return 'fails';
+    const msgwait = Math.min(...written.map((path) => this.storage.disks.get(path)?.timeouts[3] ?? 0));
+    if (msgwait >= Number.parseInt(this.value('stonith-timeout') ?? '60', 10)) return 'fails';
+    const isRead = daemon.slot === name && written.some((path) => daemon.disks.includes(path));
+    return isRead && msgwait > daemon.watchdog ? 'resets' : 'survives';
+  }
+
+  async attempt(line: string): Promise<{ ok: boolean; said: string }> {
+    const result = line.startsWith('pcs ')
+      ? await this.site.pcs(line.slice(4)).then(({ code, stderr }) => ({ ok: code === 0, said: stderr }))
+      : await this.site.shell.step(line);
+    this.observe();
+    assert.deepEqual([...this.faults], [], `${line}: fencing is confirmed, but these nodes run on`);
+    return result;
+  }
+
+  /** Each line succeeds, and leaves a cluster that can fence every node. @returns the last output */
+  async run(...lines: readonly string[]): Promise<string> {
+    let output = '';
+    for (const line of lines) {
+      const { ok, said } = await this.attempt(line);
+      assert(ok, `${line}: ${said}`);
+      for (const name of NAMES) assert.equal(this.fence(name), 'resets', `${line}: ${name}`);
+      output = said;
+    }
+    return output;
+  }
+}
+
+const ROLLING = NAMES.map((name) => `cluster restart ${name}`);
+const [ADD, REMOVE] = ['sbd device add /dev/b', 'sbd device remove /dev/a'];
+
+for (const [name, lines] of Object.entries({
+  'two rolling restarts': [ADD, ...ROLLING, REMOVE, ...ROLLING],
+  'one rolling restart': [ADD, REMOVE, ...ROLLING, REMOVE],
+  'a full restart': [ADD, `${REMOVE} --force`],
+  'both clients': [ADD, `${ENABLE} device=/dev/b`, ...ROLLING, `${ENABLE} device=/dev/b`],
+  'three disks on the way': [`${ADD} /dev/c`, ...ROLLING, `${REMOVE} /dev/c`, ...ROLLING],
+}))
+  t.test(`a disk is replaced with ${name}`, async (t) => {
+    const cluster = new SbdCluster(['/dev/a']);
+    await cluster.run(...lines);
+    t.equal(cluster.value('devices'), '/dev/b');
+  });
+
+for (const stopped of [[], NAMES])
+  t.test(`a dead disk is replaced, with ${stopped.length} nodes stopped`, async (t) => {
+    const cluster = new SbdCluster(['/dev/a'], 20, { members: NAMES, stopped });
+    cluster.storage.disks.clear();
+    for (const line of [ADD, 'cluster restart --all']) t.match(await cluster.attempt(line), { ok: true });
+    await cluster.run(REMOVE, ...ROLLING);
+    t.same(cluster.storage.disks.get('/dev/b')?.timeouts, [20, 2, 1, 40]);
+  });
+
+t.test('a disk that is not shared is refused', async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  cluster.storage.unshared.add('gamma:/dev/b');
+  t.match(await cluster.attempt(ADD), { ok: false, said: /gamma cannot read the SBD disk .dev.b/ });
+  t.notMatch(cluster.value('devices') + cluster.settings('host'), '/dev/b');
+});
+
+for (const line of ['sbd configure watchdog-timeout=5', 'pcs stonith sbd device setup device=/dev/a --yes'])
+  t.test(`msgwait is lowered only after the last restart: ${line}`, async (t) => {
+    const cluster = new SbdCluster(['/dev/a'], 60);
+    for (const restart of ROLLING) {
+      t.match(await cluster.run(line), /Run this command again/);
+      await cluster.run(restart);
+    }
+    t.notMatch(await cluster.run(line), /again/);
+    t.same(cluster.storage.disks.get('/dev/a')?.timeouts, [5, 2, 1, 10]);
+    await cluster.run('sbd configure watchdog-timeout=200', ...ROLLING, 'sbd configure watchdog-timeout=5 --force');
+    t.same(cluster.storage.disks.get('/dev/a')?.timeouts, [5, 2, 1, 10]);
+  });
+
+t.test('pcs keeps diskless fencing, and waits for the longer timeout', async (t) => {
+  const cluster = new SbdCluster([], 10);
+  await cluster.run(`${ENABLE} SBD_WATCHDOG_TIMEOUT=50`, ...ROLLING, ENABLE, ...ROLLING);
+  t.equal(cluster.value('stonith-watchdog-timeout'), '100s');
+});
+
+for (const [disks, line, code] of [
+  [[], 'pcs stonith sbd disable', 'fencing-impossible'],
+  [['/dev/a'], 'pcs stonith sbd disable', 'sbd-disabled'],
+  [['/dev/a'], ENABLE, 'sbd-wrong-disk'],
+  [['/dev/a'], 'sbd configure watchdog-timeout=30 msgwait-timeout=20', 'msgwait-short'],
+] as const)
+  t.test(`${line} is refused with ${code}`, async (t) => {
+    const cluster = new SbdCluster(disks, 10);
+    const before = cluster.settings('beta') + cluster.site.shell.saved();
+    t.match(await cluster.attempt(line), { ok: false, said: code });
+    t.equal(cluster.settings('beta') + cluster.site.shell.saved(), before);
+  });
+
+t.test('crash dumps keep self-fencing on, and outlast the quorum device', async (t) => {
+  const cluster = new SbdCluster([], 35, { members: NAMES, hasDevice: true });
+  for (const { files } of cluster.site.all)
+    files.set(SBD_FILE, Buffer.from('SBD_WATCHDOG_TIMEOUT=35\nSBD_OPTS="-Z -v"\n'));
+  await cluster.run('sbd configure crashdump-watchdog-timeout=60', ...ROLLING);
+  t.match(cluster.settings('beta'), 'SBD_WATCHDOG_TIMEOUT=59\nSBD_OPTS="-v -C 60 -Z"\n');
+  t.match(await cluster.attempt('sbd configure watchdog-timeout=35'), { ok: false, said: /21s with -Z/ });
+});
+
+for (const [layout, line, winner] of [
+  [{ members: NAMES }, 'cluster remove -y gamma', 'host'],
+  [{ members: NAMES }, 'pcs cluster node remove host', 'beta'],
+  [{ members: ['beta'] }, 'cluster join -y -c beta', 'beta'],
+  [{ members: PAIR, hasDevice: true }, 'cluster remove -y --qdevice', 'host'],
+  [{ members: PAIR, hasDevice: true }, 'pcs quorum device remove', 'host'],
+] as const)
+  t.test(`${line} leaves a pair with a winner, until it gets a third vote`, async (t) => {
+    const cluster = new SbdCluster(['/dev/a'], 5, layout);
+    await cluster.run(line);
+    t.same([cluster.value('pcmk_delay_base'), cluster.value('priority-fencing-delay')], [`${winner}:15s`, '30s']);
+    if (winner !== 'host') return;
+    await cluster.run(
+      line.startsWith('pcs')
+        ? 'pcs quorum device add model net host=gamma algorithm=ffsplit'
+        : 'cluster init -y qdevice --qnetd-hostname arbiter',
+    );
+    t.notMatch(cluster.site.shell.saved(), /delay|priority/);
+  });
+
+t.test('a new node can be fenced', async (t) => {
+  const cluster = new SbdCluster(['/dev/a'], 5, { members: PAIR });
+  const add = 'pcs cluster node add gamma addr=10.0.0.3 --start --no-watchdog-validation';
+  t.match(await cluster.attempt(`${add} device=/dev/b`), { ok: false, said: /gamma cannot read/ });
+  await cluster.run(`${add} device=/dev/a`);
+  t.equal(cluster.value('pcmk_host_list'), 'host beta gamma');
+});
+
+for (const [name, disks, line, property, value] of [
+  ['device', ['/dev/a'], ADD, 'devices', '/dev/a,/dev/b'],
+  ['timeout', [], 'sbd configure watchdog-timeout=5 --force', 'stonith-watchdog-timeout', '15s'],
+  ['purge', ['/dev/a'], 'sbd purge --force', 'stonith-enabled', 'false'],
+] as const)
+  t.test(`an unfinished change of d352b256 is resumed: ${name}`, async (t) => {
+    const cluster = new SbdCluster(disks, 35);
+    const { files } = cluster.site.shell.node('host');
+    files.set(RECORD, readFileSync(join(repository(import.meta.dirname), 'test/golden/stores/sbd-d352b256', name)));
+    t.match(await cluster.run(line), 'Resuming an interrupted change');
+    t.equal(cluster.value(property), value);
+    t.notOk(files.has(RECORD));
+  });

@@ -1,0 +1,37 @@
+/** Shared disks for simulated nodes, and the `sbd` commands that work on them. */
+import type { Program } from '../fake.js';
+
+interface Disk {
+  readonly uuid: number;
+  /** Watchdog, allocate, loop and msgwait. */
+  readonly timeouts: readonly number[];
+  readonly slots: Set<string>;
+}
+
+export class SharedDisks {
+  readonly disks = new Map<string, Disk>();
+  /** `node:path` where the path is a blank local disk. */
+  readonly unshared = new Set<string>();
+  private created = 0;
+
+  create(path: string, timeouts = [5, 2, 1, 10], slots: readonly string[] = []): void {
+    this.disks.set(path, { uuid: ++this.created, timeouts, slots: new Set(slots) });
+  }
+
+  readonly program: Program = (argv, { name }) => {
+    if (argv[0] !== 'sbd' || !argv.includes('-d')) return undefined;
+    const after = (word: string): string => argv[argv.indexOf(word) + 1] as string;
+    if (argv.includes('create'))
+      this.create(
+        after('-d'),
+        ['-1', '-2', '-3', '-4'].map((option) => Number(after(option))),
+      );
+    const disk = this.disks.get(after('-d'));
+    if (!disk || this.unshared.has(`${name}:${after('-d')}`)) return { status: 1, stderr: 'no header\n' };
+    if (argv.includes('allocate')) disk.slots.add(after('allocate'));
+    const lines = ['watchdog', 'allocate', 'loop', 'msgwait'].map(
+      (each, at) => `Timeout (${each}) : ${disk.timeouts[at]}\n`,
+    );
+    return { stdout: `UUID : ${disk.uuid}\n${lines.join('')}` };
+  };
+}

@@ -1,0 +1,56 @@
+/** Steps on SBD's shared disks. They run on this host. */
+import { CibError } from '../../../cib/result/error.js';
+import { type SbdReport, TIMEOUT_NAMES, type Timeouts } from '../../../daemon/clients/sbd/node.js';
+import type { Step } from '../driver.js';
+import type { HostEngine } from '../hosts.js';
+import { changesSbd } from '../protection/effects.js';
+
+export const MAX_DISKS = 3;
+
+export const sameTimeouts = (a: Timeouts, b: Timeouts): boolean => TIMEOUT_NAMES.every((name) => a[name] === b[name]);
+
+export const identityOf = ({ headers }: SbdReport, disk: string): string =>
+  headers.find(({ path }) => path === disk)?.uuid ?? disk;
+
+/** Whether sbd is set up for a disk, under any path. */
+export const usesDisk = (sbd: SbdReport, disk: string): boolean =>
+  [sbd.running, sbd.configured].some((setup) =>
+    setup?.disks.some((path) => identityOf(sbd, path) === identityOf(sbd, disk)),
+  );
+
+export function checkDiskList(disks: readonly string[]): void {
+  if (disks.length > MAX_DISKS) throw new CibError('EINVAL', `Maximum number of SBD device is ${MAX_DISKS}`);
+  if (new Set(disks).size < disks.length) throw new CibError('EINVAL', 'Duplicated input for SBD device');
+}
+
+/** One path can name different disks on two nodes. @throws CibError `ENXIO` */
+export function checkSameDisks(node: string, own: SbdReport, other: SbdReport, disks: readonly string[]): void {
+  for (const { path, uuid } of own.isPartial ? [] : other.headers)
+    if (disks.includes(path) && !own.headers.some((header) => header.uuid === uuid))
+      throw new CibError('ENXIO', `${node} cannot read the SBD disk ${path} (UUID ${uuid}): it must be shared storage`);
+}
+
+export function createStep({ hosts }: HostEngine, nodes: readonly string[], disk: string, timeouts: Timeouts): Step {
+  const options = TIMEOUT_NAMES.flatMap((name, at) => [`-${at + 1}`, String(timeouts[name])]);
+  const { watchdog, msgwait } = timeouts;
+  return {
+    name: 'sbd',
+    title: `Initializing ${disk}: watchdog ${watchdog}s, msgwait ${msgwait}s`,
+    isIrreversible: true,
+    run: () => hosts.runSbd([...options, '-d', disk, 'create']),
+    effect: changesSbd(nodes, ({ headers, configured, running }) => ({
+      running,
+      configured: configured?.disks.includes(disk) ? { ...configured, watchdog } : configured,
+      headers: [...headers.filter(({ path }) => path !== disk), { path: disk, watchdog, msgwait }],
+    })),
+  };
+}
+
+/** A message needs a slot, which a node allocates itself only once it runs with the disk. */
+export const slotsStep = ({ hosts }: HostEngine, slots: readonly string[], disk: string): Step => ({
+  name: 'sbd',
+  title: `Allocating the nodes' slots on ${disk}`,
+  async run() {
+    for (const slot of slots) await hosts.runSbd(['-d', disk, 'allocate', slot]);
+  },
+});

@@ -1,0 +1,40 @@
+/** Edits of the CIB's fencing, as pure functions that serve both a step and its effect. */
+import type { Element } from '../../../cib/xml/element.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+import { retrying } from '../../../daemon/clients/cib/retry.js';
+import { plainPairs } from '../../configuration/settings/assign.js';
+import { writeOver } from '../../configuration/workspace/commit.js';
+import { readCurrent } from '../../configuration/workspace/current.js';
+import type { HostEngine } from '../hosts.js';
+
+export type CibEdit = (cib: Element) => void;
+
+export const SBD_AGENTS = ['fence_sbd', 'external/sbd'];
+
+export const fenceDevices = (cib: Element | undefined, agents?: readonly string[]): Element[] =>
+  [...(cib?.child('configuration')?.child('resources')?.walk() ?? [])].filter(
+    (each) => each.get('class') === 'stonith' && (agents?.includes(each.get('type') ?? '') ?? true),
+  );
+
+export const parametersOf = (device: Element, name: string): Element[] =>
+  plainPairs(device, 'instance_attributes', name);
+
+/** @returns whether the edit changed the CIB */
+export function applyEdit(cib: Element, edit: CibEdit): boolean {
+  const before = serialize(cib);
+  edit(cib);
+  return serialize(cib) !== before;
+}
+
+/** Edits the CIB of this host's cluster. @returns whether it changed */
+export async function editCib({ hosts }: HostEngine, edit: CibEdit): Promise<boolean> {
+  const client = await hosts.openCib();
+  return retrying(
+    () => readCurrent(client),
+    async (current) => {
+      const cib = current.cib.clone();
+      edit(cib);
+      return async () => (await writeOver(client, current, { cib, renames: [] }, {})) !== undefined;
+    },
+  );
+}
