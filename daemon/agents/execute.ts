@@ -7,6 +7,7 @@ import { type ProgramEnd, startProgram } from '../host/processes/program.js';
 import { agentLimits } from './environment.js';
 import { agentFile, ocfDirectory, unitFile } from './list.js';
 import type { Environment } from './name.js';
+import { CopyStore } from './stand-ins/store.js';
 
 /** What came of an operation of an agent. */
 export interface Execution {
@@ -62,6 +63,13 @@ export const execute = (agent: AgentReference, operation: Operation, env: Enviro
 
 /** Begin an operation of an agent that is a program: of an OCF agent, or an init script. */
 export function startOperation(agent: AgentReference, operation: Operation, env: Environment): RunningOperation {
+  const store = CopyStore.of(env);
+  if (store) {
+    const node = env['METRONOME_NODE'] ?? store.members[0] ?? '';
+    const { action, instance: resource } = operation;
+    const run = { store, node, agent, resource, action, parameters: Object.fromEntries(operation.parameters) };
+    return { ended: import('./stand-ins/resource.js').then(({ runStandIn }) => runStandIn(run)), kill: () => {} };
+  }
   const standard = standardOf(agent, env);
   const kind = standard.toLowerCase();
   if (kind !== 'ocf' && kind !== 'lsb') {

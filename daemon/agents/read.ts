@@ -1,5 +1,6 @@
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { isCopy } from '../host/lab.js';
 import { endText, startProgram } from '../host/processes/program.js';
 import { keep, recall } from './cache.js';
 import { agentFile, ocfDirectory } from './list.js';
@@ -9,6 +10,7 @@ import { parseMetadata } from './parse-metadata.js';
 import { pluginMetadata } from './plugins.js';
 import { scriptMetadata, unitMetadata } from './service-metadata.js';
 import { snapshotAgents } from './snapshot.js';
+import { standInMetadata } from './stand-ins/metadata.js';
 
 /** Milliseconds an agent may take to answer. */
 const AGENT_TIMEOUT_MS = 30_000;
@@ -39,6 +41,7 @@ export async function readMetadata(agent: AgentName, env: Environment): Promise<
   const saved = snapshotAgents(env);
   if (saved) {
     const metadata = saved.get(name) ?? saved.get(name.replace(/\.service$/, ''));
+    if (metadata === undefined && isCopy(env)) return standInMetadata(agent);
     if (metadata === undefined) throw new CibError('ENOENT', `${name}: no such agent in the snapshot`);
     return metadata;
   }

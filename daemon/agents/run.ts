@@ -1,6 +1,8 @@
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { isCopy } from '../host/lab.js';
 import { endText, startProgram } from '../host/processes/program.js';
+import { execute } from './execute.js';
 import { agentFile, ocfDirectory } from './list.js';
 import { type AgentName, agentText, type Environment } from './name.js';
 
@@ -28,6 +30,10 @@ export async function runAgent(
   const name = agentText(agent);
   if (agent.standard !== 'ocf' && agent.standard !== 'lsb') {
     throw new CibError('ENOTSUP', `${name}: agents of this class cannot be executed directly`);
+  }
+  if (isCopy(env)) {
+    const { exit, reason } = await execute(agent, { action, parameters, instance, timeoutMs }, env);
+    return { status: exit, lines: reason === undefined ? [] : [reason] };
   }
   const file = agentFile(agent, env);
   if (file === undefined) throw new CibError('ENOENT', `${name}: no such agent`);

@@ -1,16 +1,22 @@
-/** While `CIB_file` names a snapshot, its agents replace those of this host. */
+/** While `CIB_file` names a snapshot, and in a lab's copy of a cluster, saved agents replace those of this host. */
 import { readFileSync, statSync } from 'node:fs';
 import { SNAPSHOT_ELEMENT, type Snapshot, snapshotIn } from '../../cib/document/snapshot.js';
 import { inFile } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { MAX_INPUT_BYTES } from '../host/fs/read.js';
 import type { Environment } from './name.js';
+import { CopyStore } from './stand-ins/store.js';
 
 /** Edits of a file do not change its agents. */
 let latest: { readonly file: string; readonly agents: Snapshot['agents'] | undefined } | undefined;
 
 /** @returns undefined if no snapshot is in use */
 export function snapshotAgents(env: Environment): Snapshot['agents'] | undefined {
+  const copy = CopyStore.of(env);
+  if (copy) {
+    if (latest?.file !== copy.directory) latest = { file: copy.directory, agents: copy.agents };
+    return latest.agents;
+  }
   const file = env['CIB_file'];
   if (!file) return undefined;
   if (latest?.file !== file) {

@@ -1,6 +1,8 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { int } from '../../cib/number/int.js';
 import { watchdogSeconds } from '../../cib/options/watchdog.js';
+import { nodeClock } from '../agents/stand-ins/clock.js';
+import { CopyStore } from '../agents/stand-ins/store.js';
 import { connectAttributes } from '../clients/attributes/live.js';
 import { guarded } from '../clients/cib/guard.js';
 import { openLive } from '../clients/cib/live.js';
@@ -13,12 +15,12 @@ import { systemAccounts } from '../host/accounts.js';
 import { runDaemon } from '../host/processes/lifetime.js';
 import { findSbd } from '../host/processes/panic.js';
 import { nodeBootId } from '../host/processes/process.js';
-import { systemClock as clock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
 import { serve } from '../ipc/service.js';
 import { equivalentRequests } from './clients/permission.js';
 import { ControllerDriver } from './driver.js';
 import { fencedMarkIn } from './fencing/mark.js';
+import { schedulerOfCopy } from './lab-copy.js';
 import { enterStartState } from './nodes/start-state.js';
 
 const NAME = 'pacemaker-controld';
@@ -29,6 +31,9 @@ const LOST = 1;
 export const runController = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log }, lifetime) => {
     const { env } = process;
+    const clock = nodeClock(env);
+    const copy = CopyStore.of(env);
+    const hasSbd = (): boolean => (copy ? copy.cluster.hasWatchdog : findSbd(env) !== undefined);
     log('notice', 'Connecting to the cluster layer');
     const membership = await untilThere(() => openMembership(env, clock), clock);
     let lose = (what: string, _origin: string): void => lifetime.lose(what, LOST);
@@ -42,9 +47,12 @@ export const runController = (args: readonly string[]): Promise<number> =>
     const [runDirectory = ''] = runDirectories(env);
     const starting = ControllerDriver.start({
       ...{ clock, log, membership, cib, executor, exit: lifetime.end, uuid: () => crypto.randomUUID() },
-      scheduler: reconnecting(() => connectScheduler(env, NAME), clock),
+      scheduler: reconnecting(
+        () => connectScheduler(env, NAME).then((own) => (copy ? schedulerOfCopy(copy, own) : own)),
+        clock,
+      ),
       fencer: reconnecting(() => connectFencer(env, NAME), clock),
-      watchdog: findSbd(env) === undefined ? undefined : (watchdogSeconds(env['SBD_WATCHDOG_TIMEOUT']) ?? 0),
+      watchdog: hasSbd() ? (watchdogSeconds(env['SBD_WATCHDOG_TIMEOUT']) ?? 0) : undefined,
       // The nodes of a lab share a host, whose load says nothing of theirs
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),

@@ -1,5 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fromSystemError } from '../../cib/result/error.js';
+import { nodeClock } from '../agents/stand-ins/clock.js';
+import { CopyStore } from '../agents/stand-ins/store.js';
 import { connectRemoteExecutor, KEY_FILE, REMOTE_PORT } from '../clients/executor/remote.js';
 import { connectFencer } from '../clients/fencer/live.js';
 import { systemAccounts } from '../host/accounts.js';
@@ -93,10 +95,11 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
       connect: () => connectSystemBus(process.env),
       changed: (type) => driver.doubt(['systemd', 'service'], type),
     });
-    const nodes = new RemoteNodes({
+    const nodes: RemoteNodes = new RemoteNodes({
       clock: systemClock,
       async connect(host, port, node) {
-        const remote = await connectRemoteExecutor({ name: node, host, port, key: readKey() }, process.env, name);
+        const endpoint = standIns ? standIns.endpointOf(node) : { host, port };
+        const remote = await connectRemoteExecutor({ name: node, ...endpoint, key: readKey() }, process.env, name);
         try {
           // It brings the CIB client along, which most executors never need.
           const { applyStartState, clearWatchdogPromise } = await import('./start-state.js');
@@ -116,11 +119,14 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     const directory = runDirectories(process.env)[0] as string;
     const env = agentEnvironment(process.env, logFile, name);
     const journal = new ActionJournal(`${directory}/actions`, env, log);
-    const agents = hostAgents(env, { devices, units, nodes }, journal);
-    const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: systemClock, log });
+    const copy = CopyStore.of(env);
+    const standIns = copy && new (await import('./stand-ins.js')).StandInAgents(copy, env, { devices, nodes });
+    const agents = standIns ?? hostAgents(env, { devices, units, nodes }, journal);
+    const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: nodeClock(env), log });
     journal.onAbandoned = (agent) => driver.adopt([agent]);
     driver.adopt(journal.open());
     const close = await open(settings, driver, directory);
+    standIns?.followConditions(driver);
     return async () => {
       log('notice', 'stopping');
       await close();

@@ -78,6 +78,11 @@ export class RemoteNodes {
     return running;
   }
 
+  /** Breaks connections as a network failure would. */
+  disconnect(isAffected: (node: string) => boolean): void {
+    for (const [node, executor] of this.connected) if (isAffected(node)) executor.close();
+  }
+
   close(): void {
     for (const executor of this.connected.values()) executor.close();
   }

@@ -7,6 +7,8 @@ import { parseAgentXml } from '../agents/metadata-xml.js';
 import type { Environment } from '../agents/name.js';
 import { readMetadata } from '../agents/read.js';
 import { revealSecrets } from '../agents/secrets.js';
+import { runFenceStandIn } from '../agents/stand-ins/fence.js';
+import { CopyStore } from '../agents/stand-ins/store.js';
 import type { DeviceResult } from '../clients/fencer/fencer.js';
 import type { Log } from '../host/logging/log.js';
 import { startProgram } from '../host/processes/program.js';
@@ -25,8 +27,11 @@ const fileOf = (agent: string, env: Environment): string | undefined =>
 /** Fence agents of this host. */
 export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecords) {
   const agentEnvironment = daemonEnvironment(env, 'pacemaker-fenced');
+  const copy = CopyStore.of(env);
   return {
-    async run({ device, agent, action, parameters, timeout }: AgentRun): Promise<DeviceResult> {
+    async run(run: AgentRun): Promise<DeviceResult> {
+      if (copy) return runFenceStandIn(copy, env['METRONOME_NODE'] ?? '', run);
+      const { device, agent, action, parameters, timeout } = run;
       const file = fileOf(agent, env);
       if (file === undefined || !existsSync(file)) {
         return { status: 'notInstalled', exitStatus: 5, reason: `Fence agent ${agent} is not installed`, output: '' };

@@ -34,6 +34,7 @@ export interface AgentRun {
   readonly agent: string;
   /** As requested. `parameters` has the agent's name for it. */
   readonly action: string;
+  readonly target?: string | undefined;
   readonly parameters: Readonly<Record<string, string>>;
   /** Milliseconds. */
   readonly timeout: number;
@@ -297,7 +298,7 @@ export class LocalDevices {
       return;
     }
     this.output.effect({
-      ...{ kind: 'run', run, device: device.id, agent: device.agent, action },
+      ...{ kind: 'run', run, device: device.id, agent: device.agent, action, target: command.target },
       parameters,
       timeout: command.deviceTimeout * 1000 - (now - command.startedAt),
     });

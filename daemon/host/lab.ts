@@ -12,6 +12,22 @@ export const isLab = ({ METRONOME_DIR: own }: Environment): boolean => Boolean(o
 /** In the environment of all daemons of a lab's node, and of what they start: these end with the node. */
 export const NODE_MARK = 'METRONOME_MACHINE';
 
+/** In a lab that is a copy of a cluster: the directory of the stand-ins' files. */
+export const COPY_FILES = 'stand-ins';
+
+/** Numbered, because a node's name may not fit into a socket's path. @param kind cluster node, or remote node */
+export const copyNodeDirectory = (lab: string, kind: 'n' | 'r', number: number): string =>
+  join(lab, `@${kind}${number}`);
+
+/**
+ * The lab's directory, if this process belongs to a copy of a cluster. The variable that leads to a copy's CIB also
+ * selects the stand-ins, so a process cannot have one without the other.
+ */
+export const copyOf = ({ METRONOME_DIR: own }: Environment): string | undefined =>
+  /^([^:]*)\/@[nr]\d+\/*(?::|$)/.exec(own ?? '')?.[1];
+
+export const isCopy = (env: Environment): boolean => copyOf(env) !== undefined;
+
 const COROSYNC_CONF = '/etc/corosync/corosync.conf';
 const OWN = /^\/(?:etc|var\/lib)\//;
 

@@ -3,6 +3,7 @@ import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import { CibError, fromFileError } from '../../cib/result/error.js';
+import { CopyStore } from '../agents/stand-ins/store.js';
 import type { MembershipRequest } from '../clients/membership/embedded.js';
 import type { AdministrativeRequest } from '../clients/membership/embedded-administration.js';
 import { parseDocument, type Section, valuesAt } from '../corosync/document.js';
@@ -27,6 +28,7 @@ import {
 import { Driver } from './driver.js';
 import type { Known } from './hub.js';
 import { readKey } from './key.js';
+import { followConditions } from './lab-copy.js';
 import { readOptions } from './options.js';
 
 const NAME = 'corosync';
@@ -121,6 +123,8 @@ async function run(first: Settings, file: string): Promise<number> {
     const world = { clock: systemClock, log, random: randomBytes };
     log('notice', '[TOTEM ] Initializing transport (UDP/IP Unicast).');
     const driver: Driver = await Driver.start(settings, known, authkey, world, reload);
+    const copy = CopyStore.of(process.env);
+    if (copy) void followConditions(copy, driver, () => settings);
     const administration = new EngineAdministration({
       get configuration() {
         return settings;

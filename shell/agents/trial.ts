@@ -2,7 +2,10 @@ import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
+import { execute } from '../../daemon/agents/execute.js';
 import { ocfDirectory } from '../../daemon/agents/list.js';
+import { isCopy } from '../../daemon/host/lab.js';
+import { agentOf } from '../../tools/configuration/checks/agents.js';
 import { topmost } from '../../tools/configuration/objects.js';
 import type { Ran, Runner } from '../../tools/hosts/runner.js';
 import type { Environment } from '../session.js';
@@ -82,6 +85,14 @@ export async function tryOperation(
 ): Promise<Trial> {
   const standard = STANDARDS[resource.get('class') ?? ''];
   if (!standard || !canTry(resource)) throw new CibError('ENOTSUP', `Calling '${action}' for resource not supported`);
+  if (isCopy(env)) {
+    const parameters = agentParameters(resource, action);
+    const operation = { action, parameters, instance: resource.id ?? '', timeoutMs: timeoutOf(resource, action) };
+    if (standard === STONITH) return { status: 0, stdout: '', stderr: '', state: 'ok' };
+    const onHost = { ...env, METRONOME_NODE: host ?? env['METRONOME_NODE'] };
+    const { exit, reason = '' } = await execute(agentOf(resource), operation, onHost);
+    return { status: exit, stdout: '', stderr: reason, state: OCF.states[exit] ?? 'failed' };
+  }
   const ran = await runner.run(host, standard.argv(resource, action, env), standard.input?.(resource, action));
   return { ...ran, state: standard.states[ran.status] ?? 'failed' };
 }

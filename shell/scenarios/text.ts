@@ -3,11 +3,16 @@ import { assumptionsText } from '../../tools/prediction/audit-text.js';
 import type { ScenarioResult } from '../../tools/prediction/scenarios/run.js';
 import type { Paint } from '../syntax/paint.js';
 
-const titleOf = ({ name, node }: ScenarioResult): string => (node === undefined ? name : `${name} (${node})`);
+export interface TestResult extends ScenarioResult {
+  /** Why a lab could not run the scenario, which has then neither passed nor failed. */
+  readonly skipped?: string;
+}
+
+const titleOf = ({ name, node }: TestResult): string => (node === undefined ? name : `${name} (${node})`);
 
 const indented = (text: string, indent: string): string => text.replace(/^(?=.)/gm, indent);
 
-const failuresText = ({ file, failures, warnings = [] }: ScenarioResult): string =>
+const failuresText = ({ file, failures, warnings = [] }: TestResult): string =>
   warnings.map((text) => `  WARNING: ${text}\n`).join('') +
   failures
     .map(
@@ -16,28 +21,33 @@ const failuresText = ({ file, failures, warnings = [] }: ScenarioResult): string
     )
     .join('');
 
-export const resultText = (result: ScenarioResult, { state }: Paint): string =>
-  `${result.passed ? state.ok('PASS') : state.error('FAIL')} ${titleOf(result)}\n${failuresText(result)}`;
+export const resultText = (result: TestResult, { state }: Paint): string =>
+  result.skipped !== undefined
+    ? `SKIP ${titleOf(result)}\n  ${result.skipped}\n`
+    : `${result.passed ? state.ok('PASS') : state.error('FAIL')} ${titleOf(result)}\n${failuresText(result)}`;
 
-export function countText(results: readonly ScenarioResult[]): string {
+export function countText(results: readonly TestResult[]): string {
   const passed = results.filter((each) => each.passed).length;
-  return `${passed} passed, ${results.length - passed} failed`;
+  const skipped = results.filter((each) => each.skipped !== undefined).length;
+  return `${passed} passed, ${results.length - passed - skipped} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
 }
 
-export function resultsText(results: readonly ScenarioResult[], paint: Paint): string {
-  const assumptions = assumptionsText(results.flatMap((each) => each.assumptions));
+export const summaryText = (results: readonly TestResult[]): string =>
+  `${assumptionsText(results.flatMap((each) => each.assumptions))}\n${countText(results)}\n`;
+
+export function resultsText(results: readonly TestResult[], paint: Paint): string {
   return `${results
     .map((each) => resultText(each, paint))
     .join('')
-    .trimEnd()}\n${assumptions}\n${countText(results)}\n`;
+    .trimEnd()}\n${summaryText(results)}`;
 }
 
-export function tapText(results: readonly ScenarioResult[]): string {
+export function tapText(results: readonly TestResult[]): string {
   const comment = (text: string): string => indented(text, '# ').replace(/^\n/gm, '');
   // In a description, `#` would begin a directive such as SKIP.
   const points = results.map(
     (each, at) =>
-      `${each.passed ? 'ok' : 'not ok'} ${at + 1} - ${titleOf(each).replace(/[\\#]/g, '\\$&')}\n${comment(failuresText(each))}`,
+      `${each.passed || each.skipped ? 'ok' : 'not ok'} ${at + 1} - ${titleOf(each).replace(/[\\#]/g, '\\$&')}${each.skipped ? ` # SKIP ${each.skipped}` : ''}\n${comment(failuresText(each))}`,
   );
   return `TAP version 13\n1..${results.length}\n${points.join('')}${comment(assumptionsText(results.flatMap((each) => each.assumptions)))}`;
 }

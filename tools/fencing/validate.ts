@@ -3,6 +3,7 @@ import { runFenceAgent } from '../../daemon/agents/fence.js';
 import { agentFile } from '../../daemon/agents/list.js';
 import type { Environment } from '../../daemon/agents/name.js';
 import { revealSecrets } from '../../daemon/agents/secrets.js';
+import { isCopy } from '../../daemon/host/lab.js';
 
 /** What an agent says of the parameters of a device. */
 export interface Validation {
@@ -27,6 +28,7 @@ export async function validate(
   env: Environment,
 ): Promise<Validation> {
   const about = { agent, ...(device === undefined ? {} : { device }) };
+  if (isCopy(env)) return { ...about, verdict: 'valid', stdout: '', stderr: '' };
   const file = agentFile({ standard: 'stonith', type: agent }, env);
   if (file === undefined || !agent.startsWith('fence_')) {
     return { ...about, verdict: 'no such agent', stdout: '', stderr: `Agent ${agent} not found` };

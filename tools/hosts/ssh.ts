@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import { systemAccounts } from '../../daemon/host/accounts.js';
 import { writeDurably } from '../../daemon/host/fs/write.js';
-import { nodeFile, withheld } from '../../daemon/host/lab.js';
+import { isCopy, nodeFile, withheld } from '../../daemon/host/lab.js';
 import { HostError } from '../../daemon/host/processes/host-error.js';
 import { installPrefix } from '../../daemon/host/processes/subdaemon.js';
 import { sudoerOf } from '../../daemon/host/sudo.js';
@@ -78,6 +78,7 @@ function remoteShell(
     const { host, user: given } = parseAddress(address);
     const inside = settings.inside?.(host, line);
     if (inside) return execute(inside, env, input);
+    if (isCopy(env)) throw new HostError('ENOTCONN', host, 'a copy of a cluster connects to no other host');
     if (settings.disabled) throw new HostError('ENOTCONN', host, 'ssh is disabled by the option core.no_ssh');
     if (host === '' || host.startsWith('-') || address.startsWith('-'))
       throw new CibError('EINVAL', `invalid node name '${address}'`);

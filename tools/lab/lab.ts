@@ -14,13 +14,14 @@ import { commandFor, startDaemon } from '../../daemon/host/processes/subdaemon.j
 import { systemClock as clock } from '../../daemon/host/time/clock.js';
 import { readConfiguration } from '../hosts/corosync/file.js';
 import { nodeNamed } from '../hosts/corosync/nodes.js';
+import { recordPowerOff } from './copy/faults.js';
 import { untilDeparted } from './departure.js';
 import { CLIENT, type LabKind, LabLayout, ON_LOOPBACK } from './layout.js';
 import { logTail } from './log-tail.js';
 import { Machines } from './machines.js';
 import { closePage, hasPage, openPage } from './page.js';
 import { freePort, takenPorts } from './ports.js';
-import { killNode, processesOf, runsProgram, signalNode } from './processes.js';
+import { killNode, killNodes, processesOf, runsProgram, signalNode } from './processes.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -34,6 +35,7 @@ export interface LabNodeStatus {
 
 const ENGINE = 'corosync';
 const LAUNCHER = 'pacemakerd';
+const REMOTE_DAEMON = 'pacemaker-remoted';
 /** Milliseconds between two looks, and until a node that does not answer counts as frozen. */
 const PAUSE = 25;
 const SILENCE = 1000;
@@ -50,7 +52,7 @@ export class Lab {
 
   constructor(
     directory: string,
-    private readonly env: Environment,
+    readonly env: Environment,
   ) {
     this.layout = new LabLayout(directory);
     this.machines = new Machines(this.layout, env);
@@ -64,9 +66,14 @@ export class Lab {
     return this.layout.settings.nodes;
   }
 
+  /** With the remote and guest nodes of a copy. */
+  get allNodes(): readonly string[] {
+    return this.layout.copy?.nodes ?? this.nodes;
+  }
+
   /** @throws CibError `ENXIO` if there is no such node */
   check(node: string): string {
-    if (!this.nodes.includes(node)) throw new CibError('ENXIO', `the lab has no node ${node}`);
+    if (!this.allNodes.includes(node)) throw new CibError('ENXIO', `the lab has no node ${node}`);
     return node;
   }
 
@@ -80,18 +87,24 @@ export class Lab {
     const { netns, engine } = kind ?? before;
     const known = before.nodes;
     const wanted = Math.max(known.length, count ?? (known.length || 3));
-    const nodes = Array.from({ length: wanted }, (_, at) => known[at] ?? `node${at + 1}`);
+    const { copy } = this.layout;
+    const nodes = [...known];
+    for (let number = known.length + 1; nodes.length < wanted; number++)
+      if (!copy?.nodes.includes(`node${number}`)) nodes.push(`node${number}`);
     const isOther = netns !== before.netns || engine !== before.engine;
-    const isUp = known.some((node) => this.runs(node));
+    const isUp = (copy?.nodes ?? known).some((node) => this.runs(node));
+    if (isOther && copy) throw new CibError('EINVAL', 'a copy of a cluster cannot run with --netns or --engine');
     if (isOther && isUp)
       throw new CibError('EBUSY', "the lab is running in a different mode: run 'crm lab down' first");
     // While it was down, another lab may have come.
     const isOusted = !isUp && !hasPage(directory) && takenPorts().has(before.port);
     const port = isOusted ? freePort(directory) : before.port;
     const isChanged = isOther || isOusted || nodes.length > known.length || this.layout.strangersIn(nodes).length > 0;
-    if (isChanged) this.layout.write({ nodes, port, netns, engine });
+    if (isChanged) this.layout.write({ ...before, nodes, port, netns, engine });
     if (netns) this.machines.open();
     if (isChanged) this.reload();
+    if (copy && !isUp) await this.heal();
+    for (const { name, container } of copy?.cluster.remotes ?? []) if (container === undefined) await this.start(name);
     for (const node of nodes) await this.start(node);
     return nodes;
   }
@@ -114,7 +127,7 @@ export class Lab {
 
   private startMissing(node: string, directory: string): void {
     const isOn = runsProgram(directory, ENGINE);
-    if (isOn && runsProgram(directory, LAUNCHER)) return;
+    if (runsProgram(directory, isOn ? LAUNCHER : REMOTE_DAEMON) && (isOn || !this.nodes.includes(node))) return;
     if (!isOn && this.runs(node)) this.kill(node);
     for (const part of ['run', 'log']) mkdirSync(join(directory, part), { recursive: true });
     const output = openSync(this.layout.outputFile(node), 'a', 0o640);
@@ -133,6 +146,12 @@ export class Lab {
 
   private startDaemons(node: string, output: number): void {
     const environment = { ...this.layout.environment(node, this.env), [NODE_MARK]: this.layout.nodeDirectory(node) };
+    const endpoint = this.layout.copy?.endpointOf(node);
+    if (endpoint) {
+      const listening = { PCMK_remote_address: endpoint.host, PCMK_remote_port: String(endpoint.port) };
+      startDaemon(REMOTE_DAEMON, () => {}, { environment: { ...environment, ...listening }, output }).unref();
+      return;
+    }
     for (const [name, ...args] of [[ENGINE, '-f'], [LAUNCHER]] as const)
       startDaemon(name, () => {}, { args, environment, output }).unref();
   }
@@ -141,6 +160,11 @@ export class Lab {
   async stop(node: string): Promise<void> {
     const directory = this.layout.nodeDirectory(this.check(node));
     this.thaw(node);
+    if (!this.nodes.includes(node)) {
+      signalNode(directory, 'SIGTERM');
+      while (this.runs(node)) await sleep(PAUSE);
+      return;
+    }
     try {
       const launcher = await connectLauncher(this.layout.environment(node, this.env), 'crm');
       const ended = new Promise<void>((resolve) => launcher.onClosed(resolve));
@@ -161,6 +185,11 @@ export class Lab {
     const directory = this.layout.nodeDirectory(this.check(node));
     killNode(directory);
     if (this.hasMachines) this.machines.unplug(node);
+    const { copy } = this.layout;
+    if (copy?.isPowered(node)) {
+      for (const { name } of copy.cluster.remotes) if (name !== node && copy.hostOf(name) === node) this.kill(name);
+      recordPowerOff(copy, node);
+    }
     rmSync(join(directory, 'run'), { recursive: true, force: true });
   }
 
@@ -187,7 +216,7 @@ export class Lab {
 
   /** The same for a line of a shell; undefined if that is no node which can be reached so from here. */
   reach(host: string, line: string): readonly string[] | undefined {
-    if (!this.nodes.includes(host) || !this.isSeenWhole) return undefined;
+    if (!this.allNodes.includes(host) || !this.isSeenWhole) return undefined;
     return this.commandOn(host, ['sh', '-c', line]);
   }
 
@@ -200,6 +229,11 @@ export class Lab {
       this.machines.plug(far);
       return { near, far };
     }
+    const { copy } = this.layout;
+    if (copy) {
+      await copy.change(({ cuts }) => ({ cuts: [...cuts, far] }));
+      return { near, far };
+    }
     const deafen = (side: readonly string[], other: readonly string[]) =>
       side.map((node) =>
         this.ignore(node, (before) => [...new Set([...before, ...other.map((one) => this.idOf(one))])]),
@@ -209,7 +243,9 @@ export class Lab {
   }
 
   async heal(): Promise<void> {
-    if (this.hasMachines) this.machines.plug('together');
+    const { copy } = this.layout;
+    if (copy) await copy.change(() => ({ cuts: [] }));
+    else if (this.hasMachines) this.machines.plug('together');
     else await Promise.all(this.nodes.map((node) => this.ignore(node, () => [])));
   }
 
@@ -241,12 +277,29 @@ export class Lab {
   /** End all nodes at once, and leave their files. */
   down(): void {
     closePage(this.layout.directory);
-    for (const node of this.nodes) this.kill(node);
+    const { copy } = this.layout;
+    // A power switch that is still running could start a node again.
+    if (copy) killNodes([copy.directory, ...copy.nodes.map((node) => copy.nodeDirectory(node))]);
+    for (const node of this.allNodes) this.kill(node);
     if (this.hasMachines) this.machines.close();
+  }
+
+  /** The same, and delete them. */
+  destroy(): void {
+    if (!this.layout.exists) return;
+    this.down();
+    this.layout.remove();
   }
 
   async status(): Promise<readonly LabNodeStatus[]> {
     return Promise.all(this.nodes.map((node) => this.statusOf(node)));
+  }
+
+  /** Of the remote and guest nodes of a copy. */
+  remoteStatus(): readonly LabNodeStatus[] {
+    return this.allNodes
+      .slice(this.nodes.length)
+      .map((node) => ({ node, state: this.runs(node) ? 'running' : 'down' }));
   }
 
   private async statusOf(node: string): Promise<LabNodeStatus> {

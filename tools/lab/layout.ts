@@ -12,9 +12,11 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { CopyStore } from '../../daemon/agents/stand-ins/store.js';
 import { foreignPart } from '../../daemon/clients/listener.js';
 import { parseDocument, setAt, writeDocument } from '../../daemon/corosync/document.js';
 import { logFile } from '../../daemon/host/fs/directories.js';
+import { COPY_FILES } from '../../daemon/host/lab.js';
 import { checkStoreFormat, STORE_FORMAT } from '../../daemon/host/versions.js';
 import { addNode, nodeNamed } from '../hosts/corosync/nodes.js';
 
@@ -31,6 +33,8 @@ export interface LabSettings extends LabKind {
   readonly nodes: readonly string[];
   /** By UDP that of nodes on loopback, by TCP that of the web page. */
   readonly port: number;
+  /** It is a copy of a cluster, with stand-ins instead of agents. */
+  readonly isCopy?: true;
 }
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -57,6 +61,9 @@ export const CLIENT = 'client';
 const NETWORK = '192.0.2';
 const LOOPBACK = '127.0.0';
 const CLIENT_HOST = 254;
+export const MAX_NODES = 32;
+
+export const loopbackAddress = (index: number): string => `${LOOPBACK}.${index + 1}`;
 
 /**
  * Where the files of a lab are: one folder for each node, as if it were a machine of its own, and
@@ -85,6 +92,11 @@ export class LabLayout {
     return { ...ON_LOOPBACK, ...(settings as LabSettings) };
   }
 
+  /** Undefined unless the lab is a copy of a cluster. */
+  get copy(): CopyStore | undefined {
+    return this.exists && this.settings.isCopy ? new CopyStore(this.directory) : undefined;
+  }
+
   /** All nodes on loopback have it. */
   get corosyncFile(): string {
     return join(this.directory, 'corosync.conf');
@@ -98,13 +110,13 @@ export class LabLayout {
   }
 
   /** Write down which nodes there are; what they share is made if it is missing, and kept unless they are of another kind. */
-  write(settings: LabSettings): void {
+  write(settings: LabSettings, initial = corosyncConf(settings)): void {
     const { nodes, port, ...kind } = settings;
     mkdirSync(join(this.directory, 'shadow'), { recursive: true });
     const before = this.exists ? this.settings : undefined;
     const isKept = before?.netns === kind.netns && before.engine === kind.engine && existsSync(this.corosyncFile);
     writeFileSync(this.file, `${JSON.stringify({ format: STORE_FORMAT, ...settings }, undefined, 2)}\n`);
-    const root = parseDocument(isKept ? readFileSync(this.corosyncFile, 'utf8') : corosyncConf(settings));
+    const root = parseDocument(isKept ? readFileSync(this.corosyncFile, 'utf8') : initial);
     for (const name of nodes) if (!nodeNamed(root, name)) addNode(root, [this.addressOf(name)], name);
     if (!kind.netns) setAt(root, 'totem.interface.mcastport', String(port));
     writeFileSync(this.corosyncFile, writeDocument(root));
@@ -112,12 +124,13 @@ export class LabLayout {
     writeFileSync(join(this.directory, 'hosts'), `127.0.0.1 localhost\n${hosts.join('')}`);
     const key = join(this.directory, 'authkey');
     if (kind.netns && !existsSync(key)) writeFileSync(key, randomBytes(KEY_BYTES), { mode: 0o400 });
-    this.linkAgents();
+    if (!settings.isCopy) this.linkAgents();
   }
 
   /** Delete the files of the lab, and no others that somebody may have put beside them. */
   remove(): void {
-    for (const name of [...this.settings.nodes, CLIENT, ...SHARED, basename(this.file)])
+    const nodes = (this.copy?.nodes ?? this.settings.nodes).map((node) => basename(this.nodeDirectory(node)));
+    for (const name of [...nodes, CLIENT, ...SHARED, COPY_FILES, basename(this.file)])
       rmSync(join(this.directory, name), { recursive: true, force: true });
     if (readdirSync(this.directory).length === 0) rmdirSync(this.directory);
   }
@@ -140,7 +153,7 @@ export class LabLayout {
   }
 
   nodeDirectory(node: string): string {
-    return join(this.directory, node);
+    return this.copy?.nodeDirectory(node) ?? join(this.directory, node);
   }
 
   logFile(node: string): string {
@@ -173,6 +186,18 @@ export class LabLayout {
       // All nodes have them at once.
       PCMK_secrets_dir: join(this.directory, 'secrets'),
       PCMK_authkey_location: env['PCMK_authkey_location'] ?? join(this.directory, 'remote-key'),
+      ...this.copyEnvironment(env),
+    };
+  }
+
+  private copyEnvironment(env: Environment): Environment {
+    const { copy } = this;
+    if (!copy) return {};
+    return {
+      PCMK_authkey_location: join(this.directory, 'remote-key'),
+      PATH: `${join(copy.directory, 'bin')}:${this.commonEnvironment(env)['PATH']}`,
+      // Below any fencing-watchdog-timeout: a node of a lab resets at once.
+      SBD_WATCHDOG_TIMEOUT: copy.cluster.hasWatchdog ? '1' : undefined,
     };
   }
 
@@ -195,7 +220,7 @@ export class LabLayout {
 }
 
 /** Without nodes, and without a port. */
-const corosyncConf = ({ netns, engine }: LabKind): string => `totem {
+export const corosyncConf = ({ netns, engine }: LabKind): string => `totem {
     version: 2
     cluster_name: lab
     transport: udpu

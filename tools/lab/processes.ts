@@ -132,6 +132,12 @@ export function killNode(directory: string): void {
   killAll(() => processesOf(directory));
 }
 
+/** The same for several nodes on loopback, so that none sees another fail. */
+export function killNodes(directories: readonly string[]): void {
+  const marks = new Set(directories.map((directory) => `${NODE_MARK}=${directory}`));
+  killAll(() => allProcesses().filter((pid) => environmentOf(pid).some((variable) => marks.has(variable))));
+}
+
 function killAll(find: () => readonly number[]): void {
   // What a process starts while others are being killed, as the launcher does, goes with the next look.
   for (let found = find(); found.length > 0; found = find()) {

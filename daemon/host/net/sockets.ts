@@ -5,7 +5,7 @@ import type { ReadCredentials } from './credentials.js';
 import { acceptAt, answers, type Listener, type SocketConnection } from './socket-listener.js';
 
 /** Bytes that `sockaddr_un` has for a path. */
-const LONGEST_PATH = 107;
+export const LONGEST_PATH = 107;
 
 /** Accept clients on a Unix socket; see `bindSocket`. */
 export const listen = (

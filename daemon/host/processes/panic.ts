@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
-import { isLab } from '../lab.js';
+import { copyOf, isLab } from '../lab.js';
 import type { Log } from '../logging/log.js';
 import type { Credentials } from '../net/credentials.js';
+import { powerOffSelf } from './lab-power.js';
 import { startOf } from './process.js';
 import { hostKernel, resetHost } from './reset.js';
 
@@ -66,6 +67,8 @@ function isHostItself(): boolean {
 
 /** End this host, without a word to anybody. @returns only if nothing could */
 export function panic(env: Environment, log: Log, { viaSbd = true } = {}): void {
+  const copy = copyOf(env);
+  if (copy !== undefined) powerOffSelf(copy, env['METRONOME_NODE'] ?? '');
   // A cluster in a directory of its own is a guest here: it ends itself, and nothing else.
   if (env['METRONOME_DIR'] !== undefined) return;
   const sbd = viaSbd ? findSbd(env) : undefined;

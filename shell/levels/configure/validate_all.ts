@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { agentFile, ocfDirectory } from '../../../daemon/agents/list.js';
 import { agentText } from '../../../daemon/agents/name.js';
+import { isCopy } from '../../../daemon/host/lab.js';
 import { agentOf, metadataOf, parametersOf } from '../../../tools/configuration/checks/agents.js';
 import { withTemplate } from '../../../tools/configuration/workspace/template.js';
 import { word } from '../../grammar/argument.js';
@@ -30,6 +31,7 @@ export const VALIDATE_ALL = command({
     if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `Not a primitive: ${id}`);
     const resource = withTemplate(workspace, found.element);
     if (!resource) throw new CibError('ENXIO', `No resource template ${found.element.get('template')} for ${id}`);
+    if (isCopy(session.env)) return { messages: messageOf(`${id}: a stand-in accepts any parameters`) };
     const agent = agentOf(resource);
     const metadata = agent.standard === 'ocf' ? await metadataOf(agent, session.env) : undefined;
     const file = agentFile(agent, session.env);

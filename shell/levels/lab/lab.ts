@@ -4,6 +4,7 @@ import { LOGS, SH, STATUS } from './look.js';
 import { CUT, HEAL } from './network.js';
 import { FREEZE, KILL, START, STOP, THAW } from './nodes.js';
 import { PAGE } from './page.js';
+import { ACTIONS, FAIL, REPAIR } from './stand-ins.js';
 import { ADD, DOWN, UP } from './whole.js';
 
 export const LAB = level({
@@ -12,5 +13,24 @@ export const LAB = level({
   help:
     'Lab nodes are ordinary, unprivileged processes that you can safely kill, freeze and restart. METRONOME_LAB ' +
     'sets the lab directory, which is under the home directory by default.',
-  entries: [ADD, CUT, DOWN, FENCE_DEMO, FREEZE, HEAL, KILL, LOGS, PAGE, SH, START, STATUS, STOP, THAW, UP],
+  entries: [
+    ACTIONS,
+    ADD,
+    CUT,
+    DOWN,
+    FAIL,
+    FENCE_DEMO,
+    FREEZE,
+    HEAL,
+    KILL,
+    LOGS,
+    PAGE,
+    REPAIR,
+    SH,
+    START,
+    STATUS,
+    STOP,
+    THAW,
+    UP,
+  ],
 });

@@ -39,7 +39,8 @@ export const STATUS = command({
   }),
   async run(_, session): Promise<CommandResult<Nodes>> {
     await loadTables(session);
-    return { value: { nodes: await openLab(session).status() } };
+    const lab = openLab(session);
+    return { value: { nodes: [...(await lab.status()), ...lab.remoteStatus()] } };
   },
   render: { text: ({ nodes }, session) => (session.isOnTerminal ? nodeTable(nodes) : nodes.map(line).join('')) },
 });
@@ -81,7 +82,7 @@ export const LOGS = command({
   output: object({ lines: list('line', text()) }),
   run(node, session): CommandResult<{ readonly lines: readonly string[] }> {
     const lab = openLab(session);
-    const nodes = node === undefined ? lab.nodes : [lab.check(node)];
+    const nodes = node === undefined ? lab.allNodes : [lab.check(node)];
     const lines = nodes.flatMap((one) => {
       try {
         return readFileSync(lab.layout.logFile(one), 'utf8').trimEnd().split('\n').slice(-LAST);

@@ -28,7 +28,7 @@ export function openLab(session: Pick<Session, 'env'>): Lab {
 
 const nodes = async (): Promise<readonly string[]> => {
   const lab = chosenLab({ env: process.env });
-  return lab.layout.exists ? lab.nodes : [];
+  return lab.layout.exists ? lab.allNodes : [];
 };
 
 /** A node of the lab. */

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { CLIENT, type LabKind } from '../../../tools/lab/layout.js';
+import { CLIENT, type LabKind, MAX_NODES } from '../../../tools/lab/layout.js';
 import { made, nothing } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
@@ -9,9 +9,14 @@ import { chosenLab, openLab } from './open.js';
 
 /** Milliseconds that a lab may take to settle: a busy host is slow. */
 const IDLE_TIMEOUT_MS = 60_000;
-const MOST_NODES = 32;
 
 const KIND = {
+  from: {
+    flags: ['--from'],
+    value: 'FILE',
+    nonEmpty: true,
+    summary: 'copy the cluster of a snapshot, a CIB or a file in crm syntax',
+  },
   netns: { flags: ['--netns'], summary: 'run each node in its own network namespace (needs root)' },
   engine: {
     flags: ['--engine'],
@@ -28,13 +33,15 @@ const END = {
 /** How many nodes, and of what kind; undefined what is to stay as it is. */
 const WANTED = made(withOptions(KIND, free('<number of nodes>')), ({ options, words }) => {
   const [count, ...more] = words;
-  const isCount = count === undefined || (/^\d+$/.test(count) && Number(count) > 0 && Number(count) <= MOST_NODES);
+  const isCount = count === undefined || (/^\d+$/.test(count) && Number(count) > 0 && Number(count) <= MAX_NODES);
   if (!isCount || more.length > 0)
-    throw new CibError('EINVAL', `a lab has 1 to ${MOST_NODES} nodes, not ${words.join(' ')}`);
+    throw new CibError('EINVAL', `a lab has 1 to ${MAX_NODES} nodes, not ${words.join(' ')}`);
   const engine = (options.engine ?? 'embedded') as LabKind['engine'];
   const isGiven = options.netns || options.engine !== undefined;
   const kind = isGiven ? { netns: options.netns || engine === 'corosync', engine } : undefined;
-  return { count: count === undefined ? undefined : Number(count), kind };
+  if (options.from !== undefined && (isGiven || count !== undefined))
+    throw new CibError('EINVAL', '--from cannot be combined with a number of nodes, --netns or --engine');
+  return { from: options.from, count: count === undefined ? undefined : Number(count), kind };
 });
 
 export const UP = command({
@@ -44,18 +51,23 @@ export const UP = command({
 
 With \`--netns\`, real resource agents work as on separate hosts: each node has its own addresses, processes, /run, /etc and /var. \`sh ${CLIENT}\` opens an extra host from which to test the services.
 
+With \`--from\`, a new lab gets the nodes, votes, configuration and placement of another cluster. Stand-ins replace all agents, fence devices and alerts, so nothing that the file names is run or contacted. See \`fail\` and \`actions\`.
+
 ${optionsHelp(KIND)}`,
-  examples: ['up', 'up 5', 'up 3 --netns', 'up --engine corosync'],
+  examples: ['up', 'up 5', 'up 3 --netns', 'up --engine corosync', 'up --from cluster.xml'],
   grammar: WANTED,
-  async run({ count, kind }, session) {
+  async run({ count, kind, from }, session) {
     const lab = chosenLab(session);
-    const nodes = await lab.up(count, kind);
-    await lab.settled(IDLE_TIMEOUT_MS);
+    const nodes =
+      from === undefined
+        ? await lab.up(count, kind)
+        : await (await import('./copy.js')).copyFromFile(session, lab, from);
+    if (from === undefined) await lab.settled(IDLE_TIMEOUT_MS);
     const isLarger = count !== undefined && nodes.length > count;
     return remarks(
       `${nodes.join(', ')}: online, cluster is idle`,
       ...(isLarger ? [`The lab already has ${nodes.length} nodes; to start over: crm lab down --delete`] : []),
-      'Open a shell on a node: crm lab sh node1',
+      `Open a shell on a node: crm lab sh ${nodes[0]}`,
     );
   },
 });

@@ -4,16 +4,20 @@ import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { stagedCib, warnOfOtherScheduler } from '../schedule.js';
 
-const GRAMMAR: Grammar<{ readonly file: string; readonly isTap: boolean }> = {
-  usage: '[--tap] <file>',
+const GRAMMAR: Grammar<{ readonly file: string; readonly isTap: boolean; readonly isLab: boolean }> = {
+  usage: '[--lab] [--tap] <file>',
   read(reader) {
-    const leading = reader.keyword('--tap');
+    const options = () => [reader.keyword('--lab', '--tap'), reader.keyword('--lab', '--tap')];
+    const leading = options();
     const [file] = reader.need(/.+/, 'Expected <file>', FILE);
-    return { file, isTap: (leading ?? reader.keyword('--tap')) !== undefined };
+    const given = [...leading, ...options()];
+    return { file, isTap: given.includes('--tap'), isLab: given.includes('--lab') };
   },
 };
 
 const HELP = `Runs each scenario of the file on a simulation of the cluster, with any staged edits. The cluster itself is not touched. The command fails if an expectation does not hold. --tap prints the Test Anything Protocol.
+
+--lab runs each scenario on real daemons instead, in a temporary copy of the cluster whose agents are stand-ins. A scenario that a lab cannot reproduce is skipped; the command fails if all are.
 
   scenario "the site survives the loss of its node"
     fail node of website
@@ -56,9 +60,9 @@ A <node> is a name, \`node of <rsc>\`, \`that node\` (of the latest event), \`al
 
 export const TEST = command({
   name: 'test',
-  summary: 'Test failover scenarios from a file, by simulation',
+  summary: 'Test failover scenarios from a file, by simulation or in a lab',
   help: HELP,
-  examples: ['test failover.test', 'test --tap failover.test'],
+  examples: ['test failover.test', 'test --tap failover.test', 'test --lab failover.test'],
   grammar: GRAMMAR,
   output: list(
     'scenario',
@@ -68,6 +72,7 @@ export const TEST = command({
       line: number(),
       node: maybe(text('What `each node` stood for')),
       passed: flag(),
+      skipped: maybe(text('Why --lab could not run it')),
       failures: list(
         'failure',
         object({
@@ -81,9 +86,20 @@ export const TEST = command({
       warnings: maybe(list('warning', text(), 'Double runs that no expectation asks about')),
     }),
   ),
-  async run({ file, isTap }, session) {
+  async run({ file, isTap, isLab }, session) {
     const { loadTests, runTests } = await import('../../scenarios/run.js');
-    const { resultsText, tapText } = await import('../../scenarios/text.js');
+    const { resultsText, resultText, summaryText, tapText } = await import('../../scenarios/text.js');
+    if (isLab) {
+      const { runLabTests } = await import('../../scenarios/lab.js');
+      const isText = session.options.format === 'text';
+      const results = await runLabTests(session, await loadTests(session, file), await stagedCib(session), (result) => {
+        if (isText && !isTap) session.console.out(resultText(result, session.console.paint));
+      });
+      const failed = results.some(({ failures }) => failures.length > 0) || !results.some(({ passed }) => passed);
+      if (!isText) return { failed, value: results };
+      session.console.out(isTap ? tapText(results) : summaryText(results));
+      return { failed };
+    }
     const target = session.openWorkspace?.isChanged ? await session.cib() : undefined;
     const results = await runTests(session, await loadTests(session, file), await stagedCib(session), target);
     await warnOfOtherScheduler(session, await session.cib());

@@ -8,6 +8,7 @@ import { agentFile, installedAgents } from '../../../daemon/agents/list.js';
 import type { AgentMetadata } from '../../../daemon/agents/metadata.js';
 import { type AgentName, agentName, agentText, type Environment } from '../../../daemon/agents/name.js';
 import { readAgent } from '../../../daemon/agents/read.js';
+import { STAND_IN_DESCRIPTION } from '../../../daemon/agents/stand-ins/metadata.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects.js';
 import { withTemplate } from '../workspace/template.js';
@@ -31,6 +32,7 @@ export async function checkAgent(
     if (agentFile(agent, env) !== undefined) return [error(`${agentText(agent)}: returned no valid meta-data`)];
     return [{ ...error(`${agentText(agent)}: no such resource agent`), hint: didYouMean(nearestAgent(agent, env)) }];
   }
+  if (metadata.short === STAND_IN_DESCRIPTION) return [];
   const common = agent.standard === 'stonith' ? FENCING_PARAMETERS.options : [];
   return [
     ...checkOperations(resource, metadata, isLocal ? undefined : defaultTimeout(workspace)).map(hinted),

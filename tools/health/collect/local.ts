@@ -17,7 +17,7 @@ import { hostFenceAgents } from '../../../daemon/fencer/agents.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';
 import { UNKNOWN_AGENT } from '../../../daemon/fencer/device.js';
 import { logFile } from '../../../daemon/host/fs/directories.js';
-import { isLab } from '../../../daemon/host/lab.js';
+import { isCopy, isLab } from '../../../daemon/host/lab.js';
 import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
 import { findSbd, holdsWatchdog } from '../../../daemon/host/processes/panic.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
@@ -170,6 +170,7 @@ async function agentFacts(context: SetupContext, cluster: Cluster): Promise<Agen
 }
 
 async function inspectAgent(context: SetupContext, agent: Primitive['agent']): Promise<Omit<AgentFacts, 'agent'>> {
+  if (isCopy(context.env)) return { state: 'installed' };
   const { class: standard, provider, type } = agent;
   const runner = await context.runner();
   if (['systemd', 'service', 'lsb'].includes(standard)) {

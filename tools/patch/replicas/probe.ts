@@ -2,6 +2,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf } from '../../../cib/cluster/model/relations.js';
 import { CibError } from '../../../cib/result/error.js';
+import { isCopy } from '../../../daemon/host/lab.js';
 import type { Setup } from '../../hosts/setup.js';
 import { attempt } from '../cluster.js';
 import { addressOf } from '../nodes.js';
@@ -38,6 +39,8 @@ export async function probeReplicas(
   const results = new Map<string, { status: number; output: string }>();
   const probe = async (service: Replicated, replica: Instance): Promise<void> => {
     if (!nodes.some((node) => node === replica.node || isPrimaryOn(service, node))) return;
+    // A built-in query would run the client, and contact the server, that the resource names.
+    if (isCopy(setup.context.env) && !commands.has(service.service)) return;
     const program = programFor(service, replica, commands);
     const host = cluster.nodesByName.get(replica.node);
     if (!program || !host) return;

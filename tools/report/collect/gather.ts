@@ -7,7 +7,7 @@ import { devicesOf, readSettings } from '../../../daemon/clients/sbd/sysconfig.j
 import { valuesAt } from '../../../daemon/corosync/document.js';
 import { BUILD } from '../../../daemon/host/build.js';
 import { logFile, nodeDirectories } from '../../../daemon/host/fs/directories.js';
-import { isLab } from '../../../daemon/host/lab.js';
+import { isCopy, isLab } from '../../../daemon/host/lab.js';
 import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
 import { systemFile, userFile } from '../../configuration/crm-conf.js';
@@ -230,6 +230,7 @@ async function inputs(gathering: Gathering): Promise<void> {
 }
 
 async function traces({ context, request, files }: Gathering): Promise<void> {
+  if (isCopy(context.env)) return;
   // After `untrace`, only the journal knows the directory.
   const changes = files.has('RUNNING') ? await changesSince(await context.cib(), '0.0.0') : [];
   const sources = [String(files.get('cib.xml') ?? ''), ...changes.flatMap(({ patch, undo = '' }) => [patch, undo])];

@@ -1,5 +1,6 @@
 import { agentFile, standards, types, unitFile } from '../../../daemon/agents/list.js';
 import type { AgentName, Environment } from '../../../daemon/agents/name.js';
+import { isCopy } from '../../../daemon/host/lab.js';
 import { Fault } from '../report.js';
 import type { AgentSpec, Request } from '../request.js';
 
@@ -39,6 +40,7 @@ export const agentOf = ({ standard = '', provider, type = '' }: AgentSpec): Agen
 
 function exists(agent: AgentName, env: Environment): boolean {
   const { standard, type } = agent;
+  if (isCopy(env)) return true;
   if (!standards(env).includes(standard)) return false;
   if (standard === 'systemd') return unitFile(type) !== undefined;
   if (standard === 'service' && unitFile(type) !== undefined) return true;

@@ -12,7 +12,7 @@ import { CIB, HOSTS, put, type Site } from './site.js';
 export const NOT_SIMULATED: readonly (readonly [example: RegExp, reason: string])[] = [
   [/^(watch|web)\b/, 'runs until it is interrupted'],
   [/^configure load push -$/, 'reads standard input'],
-  [/^(lab|resource secret|cluster (patch|health --strict))\b/, 'needs all daemons'],
+  [/^(lab|test --lab|resource secret|cluster (patch|health --strict))\b/, 'needs all daemons'],
   [/^cluster (migrate|upgrade|downgrade)\b/, 'needs installed packages'],
   [/^cib (redo|dismiss) 0/, 'needs a change that was lost in a partition'],
   [/^snapshot \S+$/, "runs this machine's fence agents"],

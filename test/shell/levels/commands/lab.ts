@@ -21,6 +21,9 @@ export const LAB_ROWS: LevelRows = {
   env: (directory) => ({ METRONOME_LAB: `${directory}/lab` }),
   rows: {
     status: [{ run: 'lab status', prints: 'node1: down\nnode2: down\n' }, refused('status')],
+    actions: [{ run: 'lab actions', fails: true, prints: /this lab has no stand-ins/ }, refused('actions')],
+    fail: [refused('fail start web')],
+    repair: [refused('repair')],
     add: [refused('add')],
     back: [{ run: 'lab back', prints: '' }],
     cut: [{ run: 'lab cut node1 node3', fails: true, prints: /^ERROR: lab\.cut: .*node3/ }, refused('cut node1')],
@@ -40,6 +43,8 @@ export const LAB_ROWS: LevelRows = {
     stop: [refused('stop node1')],
     thaw: [refused('thaw node1')],
     up: [
+      { run: 'lab up 2 --from cluster.xml', fails: true, prints: /--from cannot be combined/ },
+      { run: 'lab up --from /dev/null', fails: true, prints: /it has no cluster node/ },
       { run: 'lab up 33', fails: true, prints: /a lab has 1 to 32 nodes, not 33/ },
       { run: 'lab up --engine totem', fails: true, prints: /--engine must be one of embedded, corosync/ },
     ],

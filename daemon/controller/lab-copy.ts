@@ -1,0 +1,17 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { CopyStore } from '../agents/stand-ins/store.js';
+import type { Scheduler } from '../clients/scheduler/scheduler.js';
+
+const PAUSE_POLL_INTERVAL_MS = 25;
+
+/** In a copy of a cluster, a scenario can pause the scheduler and stop its clock. */
+export const schedulerOfCopy = (store: CopyStore, scheduler: Scheduler): Scheduler => ({
+  ...scheduler,
+  async schedule(request) {
+    while (store.conditions.isPaused) await sleep(PAUSE_POLL_INTERVAL_MS);
+    const { schedulerTime: now } = store.conditions;
+    if (now === undefined) return scheduler.schedule(request);
+    const reply = await scheduler.schedule({ ...request, now });
+    return { ...reply, graph: reply.graph.replace(/ recheck-by="\d+"/, '') };
+  },
+});

@@ -1,0 +1,47 @@
+/** `lab up --from`. */
+import { emptyCib } from '../../../cib/document/empty.js';
+import { CibError, inFile } from '../../../cib/result/error.js';
+import { validateConfigured } from '../../../cib/schema/validate.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { withSignalCleanup } from '../../../daemon/host/before-signal.js';
+import { update } from '../../../tools/configuration/workspace/update.js';
+import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { untilIdle } from '../../../tools/lab/copy/idle.js';
+import { planCopy } from '../../../tools/lab/copy/plan.js';
+import { completeShutdowns, startCopy } from '../../../tools/lab/copy/start.js';
+import type { Lab } from '../../../tools/lab/lab.js';
+import type { Session } from '../../session.js';
+import { contentOf, draftsIn } from '../configure/load.js';
+
+async function readCib(session: Session, file: string): Promise<Element> {
+  const text = await contentOf(file);
+  if (text.trimStart().startsWith('<')) return inFile(file, () => parseXml(text));
+  const workspace = new Workspace(emptyCib());
+  update(workspace, draftsIn(text, file, false, await session.readingOf(workspace)), [], () => {}, true);
+  return workspace.cib;
+}
+
+/** @returns the nodes that are online */
+export async function copyFromFile(session: Session, lab: Lab, file: string): Promise<readonly string[]> {
+  const cib = await readCib(session, file);
+  if (cib.name !== 'cib' || !cib.child('configuration'))
+    throw new CibError('EINVAL', 'expected a snapshot, a whole CIB or crm syntax', { file });
+  const [invalid] = await validateConfigured(cib);
+  if (invalid) throw new CibError('EINVAL', `invalid configuration: ${invalid.message}`, { file });
+  const plan = await planCopy(cib, session.now().getTime());
+  const isNew = !lab.layout.exists;
+  // A half-made copy would come up in maintenance mode.
+  const discard = async (): Promise<void> => {
+    if (isNew) lab.destroy();
+  };
+  const store = await withSignalCleanup(() => startCopy(lab, plan), discard).catch(async (error: unknown) => {
+    await discard();
+    throw error;
+  });
+  for (const note of [...plan.notes, ...plan.lostState.map((state) => `Not copied: ${state}`)])
+    session.say('warning', note);
+  await untilIdle(lab, store);
+  if (await completeShutdowns(lab, store, plan.leaving)) await untilIdle(lab, store);
+  return lab.nodes.filter((node) => store.isPowered(node));
+}

@@ -1,0 +1,129 @@
+/** The commands for the stand-ins of a copy. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { StandInRecord } from '../../../daemon/agents/stand-ins/model.js';
+import type { CopyStore } from '../../../daemon/agents/stand-ins/store.js';
+import { openLive } from '../../../daemon/clients/cib/live.js';
+import { addFaults, crash, primitivesNamed, removeFaults, resourcesNamed } from '../../../tools/lab/copy/faults.js';
+import type { Lab } from '../../../tools/lab/lab.js';
+import { list, object, text } from '../../answer/shape.js';
+import { choice, optional, sequence, word } from '../../grammar/argument.js';
+import { free } from '../../grammar/expectation.js';
+import { type CommandResult, command } from '../../level.js';
+import { remarks } from '../../result.js';
+import type { Session } from '../../session.js';
+import { labNode, openLab } from './open.js';
+
+const RESOURCE = word(free('<rsc>'));
+
+function openCopy(session: Session): { readonly lab: Lab; readonly store: CopyStore } {
+  const lab = openLab(session);
+  const store = lab.layout.settings.isCopy && lab.layout.copy;
+  if (!store) throw new CibError('ENOTSUP', "this lab has no stand-ins: create one with 'crm lab up --from FILE'");
+  return { lab, store };
+}
+
+/** @throws CibError `ENXIO` if the resource is not configured */
+async function clusterWith(session: Session, lab: Lab, id: string): Promise<Cluster> {
+  const { unpack } = await import('../../../cib/cluster/unpack.js');
+  const { upgradeConfigured } = await import('../../../cib/upgrade/configured.js');
+  const client = await openLive(lab.layout.clientEnvironment(session.env), 'crm');
+  const { output } = await client.call({ operation: 'query' }).finally(() => client.close());
+  const cluster = unpack((await upgradeConfigured(output as Element)).root, { now: session.now().getTime() });
+  if (primitivesNamed(cluster, id).length === 0) throw new CibError('ENXIO', `the lab has no resource ${id}`);
+  return cluster;
+}
+
+export const FAIL = command({
+  name: 'fail',
+  summary: 'Make an operation of a stand-in fail',
+  help:
+    'Requires a lab from `up --from`. With `monitor`, the resource crashes once, and its monitor runs at once. Any ' +
+    'other operation fails until `repair`; `fence` breaks a fence device. Without a node, all nodes are affected. ' +
+    'In a group, the first member fails.',
+  examples: ['fail monitor website', 'fail start database node2', 'fail fence power'],
+  grammar: sequence({
+    action: choice('monitor', 'start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from', 'fence'),
+    id: RESOURCE,
+    node: optional(labNode),
+  }),
+  async run({ action, id, node }, session) {
+    const { lab, store } = openCopy(session);
+    const nodes = node === undefined ? lab.allNodes : [lab.check(node)];
+    const all = primitivesNamed(await clusterWith(session, lab, id), id);
+    const resource = withoutInstance(all[0]?.id ?? id);
+    const where = node === undefined ? '' : ` on ${node}`;
+    if (action === 'fence' && !all[0]?.fenceDevice) throw new CibError('EINVAL', `${id} is not a fence device`);
+    if (action !== 'monitor') {
+      await addFaults(store, [{ resource, action, node }]);
+      return remarks(`Every ${action} operation of ${resource}${where} fails until: crm lab repair ${id}`);
+    }
+    const names = new Set([
+      resource,
+      ...all.map((each) => each.id).filter((name) => withoutInstance(name) === resource),
+    ]);
+    const active = nodes
+      .flatMap((place) => [...names].map((name) => ({ place, name })))
+      .filter(({ place, name }) => store.roleOf(place, name) !== 'stopped');
+    if (active.length === 0) throw new CibError('ENXIO', `${resource} is not running${where}`);
+    for (const { place, name } of active) await crash(lab, store, place, name);
+    return remarks(...active.map(({ place, name }) => `${name} has crashed on ${place}`));
+  },
+});
+
+export const REPAIR = command({
+  name: 'repair',
+  summary: 'Repair the stand-ins of one resource or all resources',
+  help: 'Undoes `fail`. The cluster keeps the fail counts until `resource cleanup`.',
+  examples: ['repair', 'repair database'],
+  grammar: optional(RESOURCE),
+  async run(id, session) {
+    const { lab, store } = openCopy(session);
+    await removeFaults(store, id === undefined ? undefined : resourcesNamed(await clusterWith(session, lab, id), id));
+    return remarks(`The operations of ${id ?? 'all resources'} succeed again`);
+  },
+});
+
+function describe(record: StandInRecord): string {
+  switch (record.kind) {
+    case 'begin':
+      return `${record.action} of ${record.resource} begins`;
+    case 'end':
+      return `${record.action} of ${record.resource} ends with status ${record.exit}`;
+    case 'copied':
+      return `${record.resource} is copied as ${record.role}`;
+    case 'crashed':
+      return `${record.resource} crashes`;
+    case 'attribute':
+      return `attribute ${record.name} is ${record.value === undefined ? 'deleted' : `set to ${record.value}`}`;
+    case 'fence':
+      return `${record.resource} ${record.exit === 0 ? 'fences' : 'fails to fence'} ${record.target}`;
+    case 'power-off':
+      return 'loses power';
+    case 'alert':
+      return `alert ${record.id}`;
+  }
+}
+
+interface Actions {
+  readonly actions: readonly { readonly time: string; readonly node: string; readonly text: string }[];
+}
+
+export const ACTIONS = command({
+  name: 'actions',
+  summary: 'List the actions of the stand-ins on one node or all nodes',
+  help: 'Requires a lab from `up --from`. Successful recurring monitors are not recorded.',
+  grammar: optional(labNode),
+  output: object({ actions: list('action', object({ time: text(), node: text(), text: text() })) }),
+  run(given, session): CommandResult<Actions> {
+    const { lab, store } = openCopy(session);
+    if (given !== undefined) lab.check(given);
+    const actions = store.records
+      .filter(({ node }) => (given ?? node) === node)
+      .map((record) => ({ time: new Date(record.at).toISOString(), node: record.node, text: describe(record) }));
+    return { value: { actions } };
+  },
+  render: { text: ({ actions }) => actions.map(({ time, node, text }) => `${time} ${node}: ${text}\n`).join('') },
+});

@@ -1,0 +1,32 @@
+/** `test --lab`. */
+import { unpack } from '../../cib/cluster/unpack.js';
+import type { Element } from '../../cib/xml/element.js';
+import { planCopy } from '../../tools/lab/copy/plan.js';
+import { runInLabs } from '../../tools/lab/scenarios/run.js';
+import type { TestFile } from '../../tools/prediction/scenarios/scenario.js';
+import { votesOf } from '../../tools/prediction/start.js';
+import type { Session } from '../session.js';
+import type { TestResult } from './text.js';
+
+/** @param report gets each result as soon as it is known */
+export async function runLabTests(
+  session: Session,
+  tests: TestFile,
+  cib: Element,
+  report: (result: TestResult) => void,
+): Promise<TestResult[]> {
+  const progress = session.isOnTerminal ? session.console.progress : undefined;
+  const now = session.now().getTime();
+  const plan = await planCopy(cib, now, await votesOf(session, unpack(cib, { now })));
+  const results: TestResult[] = [];
+  try {
+    for await (const result of runInLabs(tests, plan, { env: session.env, progress })) {
+      progress?.('');
+      results.push(result);
+      report(result);
+    }
+  } finally {
+    progress?.('');
+  }
+  return results;
+}

@@ -1,0 +1,126 @@
+/** The events of nodes and of the network, on a copy. */
+import { setAttributes } from '../copy/clients.js';
+import { atOnce, untilJoined } from '../copy/idle.js';
+import { requestShutdown } from '../copy/start.js';
+import { killNodes } from '../processes.js';
+import { StepFailure } from './references.js';
+import { NotCopied, type Rehearsal } from './rehearsal.js';
+
+/** Transient attributes that the cluster, or an operator, sets for one boot only. */
+const OF_ONE_BOOT = /^(?:#|fail-count-|last-failure-|master-|standby$|maintenance$)/;
+
+function poweredAmong({ store }: Rehearsal, nodes: readonly string[]): string[] {
+  const powered = nodes.filter((node) => store.isPowered(node));
+  if (powered.length === 0) throw new StepFailure(`${nodes.join(', ')}: already down`);
+  return powered;
+}
+
+export async function failNodes(rehearsal: Rehearsal, given: readonly string[]): Promise<void> {
+  const { lab, store, plan } = rehearsal;
+  const nodes = poweredAmong(rehearsal, given);
+  if (plan.hasDisklessSbd && plan.standIns.remotes.some(({ name, container }) => !container && nodes.includes(name)))
+    throw new NotCopied('a lab does not copy the watchdog of a remote node');
+  killNodes(nodes.map((node) => store.nodeDirectory(node)));
+  for (const node of nodes) {
+    lab.kill(node);
+    rehearsal.switchedOff.add(node);
+  }
+  await store.change(() => ({}));
+}
+
+export function shutDownNodes(rehearsal: Rehearsal, nodes: readonly string[]): Promise<void> {
+  const { lab, store, leaving } = rehearsal;
+  const guest = store.cluster.remotes.find(({ name, container }) => container && nodes.includes(name));
+  if (guest && nodes.length === 1) throw new StepFailure(`${guest.name} is a guest node: use stop ${guest.container}`);
+  return atOnce(lab, store, async () => {
+    for (const node of poweredAmong(rehearsal, nodes)) {
+      leaving.add(node);
+      await requestShutdown(lab, node);
+    }
+  });
+}
+
+export async function returnNodes(rehearsal: Rehearsal, given: readonly string[]): Promise<void> {
+  const { lab, store, partitions, cluster } = rehearsal;
+  if (store.conditions.cuts.length > 0) throw new StepFailure('the network is split: heal it first');
+  const hosts = given.filter(
+    (node) => lab.nodes.includes(node) && !partitions.some(({ members }) => members.includes(node)),
+  );
+  const remotes = store.cluster.remotes.filter(({ name }) => given.includes(name));
+  if (hosts.length + remotes.length === 0) throw new StepFailure(`${given.join(', ')}: already up`);
+  await atOnce(lab, store, async () => {
+    for (const node of [...hosts, ...remotes.flatMap(({ name, container }) => (container ? [] : name))]) {
+      // Its daemons may have exited and left resources running.
+      if (hosts.includes(node)) lab.kill(node);
+      await lab.start(node);
+    }
+    rehearsal.partitions = await untilJoined(lab, store);
+    await restoreAttributes(rehearsal, hosts);
+    for (const { name } of remotes) await rehearsal.run('crm_resource', '--cleanup', `--resource=${name}`);
+  });
+  for (const node of given) for (const set of [rehearsal.leaving, rehearsal.switchedOff]) set.delete(node);
+  const reconnected = remotes.map(({ name }) => name).filter((name) => !cluster.nodesByName.get(name)?.online);
+  if (reconnected.length === 0) return;
+  // A new connection erases a remote node's attributes.
+  await rehearsal.waitForIdle();
+  await restoreAttributes(rehearsal, reconnected);
+}
+
+function restoreAttributes({ lab, store, plan, dc }: Rehearsal, nodes: readonly string[]): Promise<void> {
+  const { attributes } = store.conditions;
+  const lasts = ([name]: [string, string]): boolean => !OF_ONE_BOOT.test(name) && !plan.agentAttributes.includes(name);
+  const restored = nodes.map((node) => [
+    node,
+    Object.fromEntries(Object.entries(attributes[node] ?? {}).filter(lasts)),
+  ]);
+  return setAttributes(lab, dc, Object.fromEntries(restored));
+}
+
+/** @param cuts none to heal the network @param isolated the nodes that lose the quorum device too */
+export async function setNetwork(
+  rehearsal: Rehearsal,
+  cuts: readonly (readonly string[])[],
+  isolated: readonly string[] = [],
+): Promise<void> {
+  const { store, plan } = rehearsal;
+  if (cuts.length > 0 && store.conditions.cuts.length > 0) throw new StepFailure('the network is split: heal it first');
+  if (cuts.length > 0 && plan.hasDisklessSbd)
+    throw new NotCopied('a lab does not copy how diskless SBD resets a node that is cut off');
+  const { fencingEnabled, text } = plan.cluster.options;
+  const allSidesFence = fencingEnabled && (plan.votes.twoNode || text.get('no-quorum-policy') === 'ignore');
+  if (cuts.length > 0 && (allSidesFence || (plan.votes.device > 0 && isolated.length === 0)))
+    rehearsal.mayHaveRaced = true;
+  rehearsal.isolated = isolated;
+  await store.change(() => ({ cuts, withoutDevice: withoutDevice(rehearsal) }));
+}
+
+export async function setQuorumDevice(rehearsal: Rehearsal, works: boolean): Promise<void> {
+  if (rehearsal.plan.votes.device === 0) throw new StepFailure('the cluster has no quorum device');
+  rehearsal.hasDeviceFailed = !works;
+  await rehearsal.store.change(() => ({ withoutDevice: withoutDevice(rehearsal) }));
+}
+
+const withoutDevice = ({ plan, isolated, hasDeviceFailed }: Rehearsal): string[] =>
+  plan.votes.nodes.flatMap(({ name, lacksDeviceVote }) =>
+    hasDeviceFailed || lacksDeviceVote || isolated.includes(name) ? name : [],
+  );
+
+/** An existing attribute keeps its lifetime. A new one is transient, except for a node's mode. */
+export async function setNodeAttribute(rehearsal: Rehearsal, node: string, name: string, value: string): Promise<void> {
+  const { store, cluster } = rehearsal;
+  const known = cluster.nodesByName.get(node);
+  const transient = cluster.cib.child('status')?.child('node_state', known?.id)?.child('transient_attributes');
+  const isNew = known?.online && !known.attributes.has(name) && name !== 'standby' && name !== 'maintenance';
+  const isTransient = isNew || transient?.some((pair) => pair.get('name') === name);
+  if (isTransient)
+    await store.change(({ attributes }) => ({
+      attributes: { ...attributes, [node]: { ...attributes[node], [name]: value } },
+    }));
+  await rehearsal.run(
+    'crm_attribute',
+    `--node=${node}`,
+    `--name=${name}`,
+    `--update=${value}`,
+    `--lifetime=${isTransient ? 'reboot' : 'forever'}`,
+  );
+}
