@@ -23,7 +23,7 @@ if (inNamespace(['corosync', 'sbd', 'fence_sbd', 'losetup', 'sshd']))
       ['node1', 'crm configure location there web 100: node2'],
     ] as const)
       t.notMatch(site.on(node, line), /ERROR|failed/, line);
-    const spread = /stonith-sbd.*Started.*web.*Started node2/s;
+    const spread = /web.*Started node2\n.*stonith-sbd.*Started/;
     t.match(await site.until('node1', 'crm_mon -1', spread), spread);
     const health = site.on('node1', 'crm cluster health');
     t.match(health, /\[fencing-race\]/);
@@ -31,7 +31,7 @@ if (inNamespace(['corosync', 'sbd', 'fence_sbd', 'losetup', 'sshd']))
     t.same(errors, ['sbd-no-watchdog', 'sbd-no-watchdog'], '/dev/null is no watchdog');
     t.notMatch(health, /\[(?:fencing-ready|fencing-device-failed)\]/);
     site.on('node2', 'kill -9 $(pidof corosync)');
-    const fenced = /Online: \[ node1 \].*web.*Started node1/s;
+    const fenced = /Online: \[ node1 \].*web[^\n]*Started node1/s;
     t.match(await site.until('node1', 'crm_mon -1', fenced), fenced);
     t.match(site.on('node1', 'stonith_admin --history node2'), /reboot of node2 successful: delegate=node1/);
     t.notOk(site.hosts.isAlive('node2'));
