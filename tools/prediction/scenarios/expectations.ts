@@ -50,7 +50,7 @@ export function checkExpectation(progress: Progress, expectation: ScenarioExpect
 function checkDoubleRuns({ outcomes }: Progress, services: readonly string[], isWanted: boolean): void {
   const texts = new Map(
     outcomes.flatMap((outcome) => {
-      const twice = [...doubleRunsIn(outcome.placement), ...outcome.twice];
+      const twice = [...[outcome.before, outcome.placement].flatMap(doubleRunsIn), ...outcome.twice];
       return doubleRunTexts({ ...outcome, twice }).map((text, at) => [twice[at]?.resource, text] as const);
     }),
   );

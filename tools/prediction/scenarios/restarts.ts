@@ -40,7 +40,7 @@ const operationsOf = ({ transitions }: Outcome): PlayedOperation[] =>
   transitions.flatMap(({ operations }) => operations);
 
 /** An instance was restarted on its node, or no instance ran throughout. */
-function restarts(outcome: Outcome, service: string): boolean {
+export function restarts(outcome: Outcome, service: string): boolean {
   if (!outcome.before.get(service)?.length) return false;
   const starts = startsOf(outcome).get(service) ?? [];
   const nodes = nodesOf(outcome.placement.get(service));

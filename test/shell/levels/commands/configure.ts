@@ -161,7 +161,7 @@ export const CONFIGURE_ROWS: LevelRows = {
         run: 'configure verify',
         fails: true,
         prints:
-          /^ERROR: Resource start-up disabled since no fencing .*\nERROR: a: required parameter "ip" not defined\nERROR: b: required parameter "ip" not defined\nERROR: d: required parameter "ip" not defined\nERROR: e: required parameter "ip" not defined\n$/,
+          /^ERROR: Resource start-up disabled since no fencing .*\nERROR: a: required parameter "ip" not defined\nERROR: b: required parameter "ip" not defined\nERROR: d: required parameter "ip" not defined\nERROR: e: required parameter "ip" not defined\nWARNING: e has no monitor .*\[primary-unmonitored\]\n$/,
       },
       {
         run: 'configure primitive bad Thing params nonsense=1 op monitor interval=10s timeout=1s',

@@ -1,0 +1,59 @@
+/** The outages, restarts, fencing and double runs of one event, as predicted and as a lab's stand-ins recorded them. */
+import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
+import type { Outcome } from '../../../daemon/simulation/prediction/predict.js';
+import { doubleRunsIn } from '../../../daemon/simulation/prediction/strays.js';
+import type { Facts } from '../../../tools/lab/scenarios/facts.js';
+import { restarts } from '../../../tools/prediction/scenarios/restarts.js';
+
+interface Account {
+  readonly active: readonly { readonly service: string; readonly node: string; readonly isPromoted: boolean }[];
+  readonly restarted: readonly string[];
+  readonly activeTwice: readonly string[];
+  readonly fenced: readonly string[];
+}
+
+const accountOf = (outcome: Outcome): Account => ({
+  active: [...outcome.placement].flatMap(([service, instances]) => instances.map((each) => ({ ...each, service }))),
+  restarted: [...outcome.placement.keys()].filter((service) => restarts(outcome, service)),
+  activeTwice: [...doubleRunsIn(outcome.before), ...doubleRunsIn(outcome.placement), ...outcome.twice].map(
+    ({ resource }) => resource,
+  ),
+  fenced: outcome.fenced,
+});
+
+export function compare(outcome: Outcome, facts: Facts) {
+  const cluster = outcome.cluster();
+  const services = [
+    ...new Set(
+      primitivesOf(cluster).flatMap((each) => (!each.removed && servesClients(each) && serviceOf(each)) || []),
+    ),
+  ];
+  const containers = cluster.nodes.flatMap(({ name, remote }) => (remote && bundleOf(remote) ? name : []));
+  const harmsOf = ({ active, restarted, activeTwice, fenced }: Account): string[] => [
+    ...services.flatMap((id) => {
+      const own = active.filter(({ service }) => service === id);
+      // An outage includes the lesser harms.
+      return [
+        own.length === 0 ? `outage of ${id}` : [],
+        own.some(({ isPromoted }) => isPromoted) ? [] : `outage of ${id}:Promoted`,
+        outcome.before.get(id)?.length && (own.length === 0 || restarted.includes(id)) ? `restart of ${id}` : [],
+        activeTwice.includes(id) ? `double run of ${id}` : [],
+      ].flat();
+    }),
+    ...fenced.filter((node) => !containers.includes(node)).map((node) => `fencing of ${node}`),
+  ];
+  const placesOf = ({ active }: Account): string =>
+    active
+      .filter(({ service }) => outcome.placement.has(service))
+      .map(({ service, node, isPromoted }) => `${service}@${node}${isPromoted ? '*' : ''}`)
+      .sort()
+      .join(' ');
+  const [predicted, real] = [harmsOf(accountOf(outcome)), harmsOf(facts)];
+  return {
+    missed: real.filter((each) => !predicted.includes(each)),
+    falseAlarms: predicted.filter((each) => !real.includes(each)),
+    predicted: placesOf(accountOf(outcome)),
+    real: placesOf(facts),
+  };
+}
