@@ -1,5 +1,6 @@
 /** Answers a prediction's questions about fencing from the description of the cluster's protection. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Configuration } from '../../daemon/fencer/configuration.js';
 import { hostCheck } from '../../daemon/fencer/device.js';
 import type { QuorumVotes } from '../../daemon/protection/votes.js';
@@ -34,15 +35,17 @@ export function infrastructureOf(
   return {
     votes,
     reconfigured: (changed) => infrastructureOf(cluster, votes, observed, changed),
-    isDiskless() {
+    panics:
+      cluster.options.haveWatchdog && /^(?:fence|suicide)$/i.test(cluster.options.text.get('no-quorum-policy') ?? ''),
+    isDiskless(works) {
       const running = [...sbd.values()].flatMap((each) => each.running ?? []);
-      if (running.length > 0) return running.some(({ disks }) => disks.length === 0);
-      return (
-        cluster.options.haveWatchdog &&
-        membersOf(cluster)
-          .map(({ name }) => fencerOf(name))
-          .every(({ watchdog, devices }) => watchdog && !devices.some(usesSbd))
+      if (running.length === 0 && !cluster.options.haveWatchdog) return false;
+      const devices = primitivesOf(cluster).filter(
+        ({ fenceDevice, agent }) => fenceDevice && usesSbd({ agent: agent.type }),
       );
+      const isReadable = devices.some(({ xml }) => membersOf(cluster).some(({ name }) => works(xml.id ?? '', name)));
+      if (running.length === 0) return !isReadable;
+      return running.some(({ disks }) => disks.length === 0) || (devices.length > 0 && !isReadable);
     },
     fencing(target, members, works) {
       // Only the last member may fence itself.

@@ -44,7 +44,8 @@ export const isHeuristic = ({ agent }: FencingDevice): boolean => agent.startsWi
 /** fence_kdump succeeds only for a node that writes a crash dump. */
 export const isolates = (device: FencingDevice): boolean => !isHeuristic(device) && device.agent !== 'fence_kdump';
 
-export const usesSbd = ({ agent }: FencingDevice): boolean => agent === 'fence_sbd' || agent === 'external/sbd';
+export const usesSbd = ({ agent }: Pick<FencingDevice, 'agent'>): boolean =>
+  agent === 'fence_sbd' || agent === 'external/sbd';
 
 export const canFence = ({ effective, watchdog }: FencingPlan): boolean =>
   effective !== undefined || watchdog !== undefined;

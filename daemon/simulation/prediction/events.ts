@@ -62,9 +62,7 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
       reconnect(world, event.node);
       break;
     case 'node-merges':
-      world.stateOf(event.node).remove();
-      world.cib.child('status')?.append(event.state.clone());
-      world.facts.off.delete(event.node.name);
+      merge(world, event.node, event.state);
       break;
     case 'stopped':
       recordStopped(world, event.primitive, event.node);
@@ -104,6 +102,17 @@ function failNode(world: World, node: Node): void {
   if (isGuest(node)) crash(world, node.remote.container, false);
   else world.powerOff(node);
   if (node.kind === 'remote' && node.remote) crash(world, node.remote, false);
+}
+
+/** Really part of the configuration, which the operator's side keeps. */
+export const OPERATOR_ATTRIBUTES: readonly string[] = ['standby', 'maintenance'];
+
+function merge(world: World, node: Node, state: Element): void {
+  world.stateOf(node).remove();
+  world.cib.child('status')?.append(state.clone());
+  for (const [name, value] of world.facts.off.get(node.name) ?? [])
+    if (OPERATOR_ATTRIBUTES.includes(name)) world.setAttribute(node, name, value);
+  world.facts.off.delete(node.name);
 }
 
 /** The probes find what has kept running. */

@@ -60,12 +60,10 @@ export function play(world: World, cluster: Cluster): PlayedTransition {
 
 /** Undefined unless the action asks the fencer to fence a node. */
 function fencingOf(
-  { members, facts, infrastructure }: World,
+  { members, works, infrastructure }: World,
   { task, pseudo, node, meta }: Action,
 ): FencingAnswer | undefined {
   if (task !== 'stonith' || pseudo || !node || meta.get('stonith_action') === 'on') return undefined;
-  const works = (device: string, host: string): boolean =>
-    !facts.faults.some((fault) => fault.resource === device && fault.task === 'start' && (fault.node ?? host) === host);
   const answer = infrastructure.fencing(
     node.name,
     members.map(({ name }) => name),
@@ -112,6 +110,10 @@ function changeNode(world: World, node: Node, action: Action, played: PlayedTran
     for (const name of ['digests-all', 'digests-secure']) world.setAttribute(node, `#${name}`, meta.get(name) ?? '');
     return;
   }
+  if (task === 'do_shutdown' && node.running.some(({ managed }) => !managed))
+    world.assumptions.add(
+      `the shutdown of ${node.name} ends its unmanaged resources; if only the cluster stops there, they keep running`,
+    );
   const answer = fencingOf(world, action);
   if (answer?.effect !== 'nothing') {
     if (task === 'stonith' && hostOf(node, 'current') === node) world.fenced.add(node.name);

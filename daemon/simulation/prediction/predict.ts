@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { isGuest, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, isGuest, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import {
@@ -62,7 +62,7 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outc
   const { cib, safeguards, configurationCache, nodes } = cluster;
   const members = nodes.filter(({ kind }) => kind === 'cluster');
   const votes = infrastructure.votes ?? defaultVotes(members.map(({ name }) => name));
-  const quorum = { votes, isQuorate: cluster.quorate, isDeviceDown: false, isDeviceTaken: false };
+  const quorum = { votes, isQuorate: cluster.quorate, isDeviceDown: false, deviceVote: 'granted' as const };
   const facts = {
     faults: [],
     off: new Map(),
@@ -112,7 +112,17 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
     primitivesOf(first).filter(({ agent }) => agent.type === 'attribute').length + world.facts.faults.length;
   for (let cluster = first; ; cluster = world.schedule()) {
     if (transitions.length > MAX_TRANSITIONS + world.nodes.length + 2 * aborts) {
-      return outcomeOf(world, cluster, { before, transitions, stalled: loopText(transitions) });
+      return outcomeOf(world, cluster, {
+        before,
+        transitions,
+        stalled: `the cluster does not become idle: it repeats the ${repeatedAction(transitions)}`,
+      });
+    }
+    if (isRepeated(transitions)) {
+      world.assumptions.add(
+        `the cluster is idle, although its next transition would repeat the ${repeatedAction(transitions)}`,
+      );
+      return outcomeOf(world, cluster, { before, transitions, stalled: undefined });
     }
     const played = play(world, cluster);
     if (played.operations.length === 0 && !played.changesNodes) {
@@ -131,13 +141,26 @@ function stallText(cluster: Cluster): string | undefined {
     : undefined;
 }
 
-function loopText(transitions: readonly PlayedTransition[]): string {
+/** The DC stops after a transition that nothing aborts, even if the scheduler would plan the same one again. */
+function isRepeated(transitions: readonly PlayedTransition[]): boolean {
+  const aborts = ({ changesNodes, operations }: PlayedTransition): boolean =>
+    changesNodes ||
+    operations.some(
+      ({ fault, primitive }) =>
+        fault || primitive.isRemoteConnection || cloneOf(primitive)?.promotable || attributeOf(primitive),
+    );
+  const quiet = transitions.slice(transitions.findLastIndex(aborts) + 1);
+  if (quiet.length < 2) return false;
+  const keys = quiet.map(({ operations }) =>
+    operations.map(({ task, primitive, node }) => `${task} ${primitive.id} ${node.name}`).join(),
+  );
+  return new Set(keys).size < keys.length;
+}
+
+function repeatedAction(transitions: readonly PlayedTransition[]): string {
   const operations = transitions.slice(-2).flatMap((each) => each.operations);
   const repeated = operations.find(({ fault }) => fault) ?? operations[0];
-  const action = repeated
-    ? `${repeated.task} of ${printableId(repeated.primitive)} on ${repeated.node.name}`
-    : 'fencing';
-  return `the cluster does not become idle: it repeats the ${action}`;
+  return repeated ? `${repeated.task} of ${printableId(repeated.primitive)} on ${repeated.node.name}` : 'fencing';
 }
 
 /** Resources on a remote node go on running while no cluster node is connected to it. */

@@ -5,14 +5,14 @@ export interface QuorumState {
   readonly votes: QuorumVotes;
   readonly isQuorate: boolean;
   readonly isDeviceDown: boolean;
-  /** The quorum device votes for another side of a split. */
-  readonly isDeviceTaken: boolean;
+  /** In a split, the quorum device may vote for another side, or be out of reach. */
+  readonly deviceVote: 'granted' | 'taken' | 'unreachable';
 }
 
 export function nextQuorum(state: QuorumState, members: readonly string[]): QuorumState {
   const { nodes, waitForAll, lastManStanding, tieBreakers } = state.votes;
   const present = nodes.filter(({ name }) => members.includes(name));
-  const device = state.isDeviceDown || state.isDeviceTaken ? 0 : state.votes.device;
+  const device = state.isDeviceDown || state.deviceVote !== 'granted' ? 0 : state.votes.device;
   const total = totalVotes(present) + device;
   const votes = { ...state.votes, expected: Math.max(state.votes.expected, total) };
   // wait_for_all applies again after every loss of quorum.

@@ -4,6 +4,7 @@
  */
 import type { ClusterEvent } from './events.js';
 import { type Outcome, predict } from './predict.js';
+import type { QuorumState } from './quorum.js';
 import { firstToFence } from './race.js';
 import { doubleRunsIn, unionOf } from './strays.js';
 import { machineOf } from './world.js';
@@ -48,6 +49,7 @@ export function isolate(from: Outcome, names: readonly string[]): Situation[] {
     from,
     [outside, inside].filter((side) => side.length > 0),
     outside,
+    'unreachable',
     remotes,
   );
 }
@@ -69,6 +71,7 @@ function divide(
   from: Outcome,
   sides: readonly (readonly string[])[],
   withDevice: readonly string[] | undefined,
+  withoutDevice: QuorumState['deviceVote'] = 'taken',
   more: readonly ClusterEvent[] = [],
 ): Situation[] {
   return predictSides(
@@ -82,7 +85,11 @@ function divide(
       return {
         from,
         members,
-        events: [...lost, ...more, { kind: 'quorum', change: { isDeviceTaken: members !== withDevice } }],
+        events: [
+          ...lost,
+          ...more,
+          { kind: 'quorum', change: { deviceVote: members === withDevice ? 'granted' : withoutDevice } },
+        ],
       };
     }),
   );
@@ -95,9 +102,21 @@ interface Side extends SideEvents {
   readonly alone: Outcome;
 }
 
+const survivorsOf = ({ members, events }: SideEvents): string[] =>
+  members.filter((name) => !events.some((event) => event.kind === 'node-fails' && event.node.name === name));
+
+/** When the side with the quorum device's vote loses its last node, the next side that reaches the device gets it. */
+function withFreedDevice(sides: readonly SideEvents[]): readonly SideEvents[] {
+  const having = (vote: QuorumState['deviceVote']): SideEvents | undefined =>
+    sides.find((side) => side.from.facts.quorum.deviceVote === vote && survivorsOf(side).length > 0);
+  const heir = having('granted') ? undefined : having('taken');
+  const grant: ClusterEvent = { kind: 'quorum', change: { deviceVote: 'granted' } };
+  return sides.map((side) => (side === heir ? { ...side, events: [...side.events, grant] } : side));
+}
+
 /** @param before the whole cluster */
 export function predictSides(before: Outcome, given: readonly SideEvents[]): Situation[] {
-  const sides = given.map((side): Side => {
+  const sides = withFreedDevice(given).map((side): Side => {
     const alone = predict(side.from, side.events);
     const isRace =
       (given.length > 1 || side.events.some(({ kind }) => kind === 'remote-isolated')) &&
@@ -170,12 +189,15 @@ function combine(
     unionOf([side.early.placement, ...given.filter((other) => other !== side).map(heldBy)]),
   );
   const twice = [...overlaps, placement].flatMap(doubleRunsIn);
+  const lastFailures = given
+    .filter(({ members }) => members.every((name) => dead.has(name)))
+    .flatMap(({ early }) => early.transitions.filter(({ operations }) => operations.some(({ fault }) => fault)));
   const whole: Outcome = {
     ...main,
     before: before.placement,
     placement,
     doubtful: () => unionOf(sides.map((side) => side.doubtful())),
-    transitions: sides.flatMap((side) => side.transitions),
+    transitions: [...sides.flatMap((side) => side.transitions), ...lastFailures],
     fenced: [...new Set([...dead, ...results.flatMap((side) => side.fenced)])],
     fencingProblems: new Map(results.flatMap((side) => [...side.fencingProblems])),
     twice: [...new Map(twice.map((each) => [each.resource, each])).values()],
@@ -187,12 +209,10 @@ function combine(
 }
 
 /** What ran on a side's nodes when its events began, unless they cut those nodes' power. */
-function heldBy({ from, members, events }: Side): Outcome['placement'] {
-  const alive = members.filter(
-    (name) => !events.some((event) => event.kind === 'node-fails' && event.node.name === name),
-  );
+function heldBy(side: Side): Outcome['placement'] {
+  const alive = survivorsOf(side);
   return new Map(
-    [...from.placement].map(([service, instances]) => [
+    [...side.from.placement].map(([service, instances]) => [
       service,
       instances.filter(({ place }) => alive.includes(machineOf(place).name)),
     ]),
@@ -219,6 +239,6 @@ export function heal({ sides: [main, ...others], whole }: Situation): Outcome {
   return predict({ ...whole, facts }, [
     ...merges,
     ...nodeEvents(main, 'remote-reachable', facts.isolated),
-    { kind: 'quorum', change: { isDeviceTaken: false } },
+    { kind: 'quorum', change: { deviceVote: 'granted' } },
   ]);
 }

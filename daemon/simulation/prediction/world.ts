@@ -26,7 +26,10 @@ export interface FencingAnswer {
 export interface Infrastructure {
   /** Undefined if they are unknown. */
   readonly votes: QuorumVotes | undefined;
-  isDiskless(): boolean;
+  /** sbd runs without a disk, or has lost it. */
+  isDiskless(works: World['works']): boolean;
+  /** With sbd and `no-quorum-policy=fence`, a node that loses quorum resets at once. */
+  readonly panics: boolean;
   /** @param works whether a node can use a device that its configuration gives it */
   fencing(
     target: string,
@@ -147,6 +150,12 @@ export class World {
     for (const pair of transientPairs(this.stateOf(node))) if (matches(pair.get('name') ?? '')) pair.remove();
   }
 
+  /** A node on which a fence device cannot start cannot use it either. */
+  readonly works = (device: string, host: string): boolean =>
+    !this.facts.faults.some(
+      ({ resource, task, node = host }) => resource === device && task === 'start' && node === host,
+    );
+
   get members(): Node[] {
     return this.nodes.filter((node) => node.kind === 'cluster' && isMember(this.stateOf(node)));
   }
@@ -225,7 +234,8 @@ export class World {
     if (isQuorate || members.length === 0) cib.unset('no-quorum-panic');
     else if (before.isQuorate) cib.set('no-quorum-panic', '1');
     if (members[0] && !members.some(({ id }) => id === cib.get('dc-uuid'))) cib.set('dc-uuid', members[0].id);
-    if (!before.isQuorate || !disklessSbdResets(votes, names, isQuorate) || !infrastructure.isDiskless()) return;
+    if (!before.isQuorate || !disklessSbdResets(votes, names, isQuorate)) return;
+    if (!infrastructure.isDiskless(this.works) && (isQuorate || !infrastructure.panics)) return;
     for (const member of members) {
       this.fenced.add(member.name);
       this.powerOff(member);

@@ -51,3 +51,9 @@ t.test('pasted reports get one error', async (t) => {
       said: /^ERROR.*pcs cluster cib.*\n$/,
     });
 });
+
+t.test('interleaving is not advised where it would stop instances', async (t) => {
+  const clones = `${POWER}\n${service('a')}\n${service('b')}\nclone as a\nclone bs b\norder o Mandatory: as bs`;
+  const { step } = await clusterOf(t.testdir(), `${clones}\nlocation l as -inf: node1`);
+  t.notMatch((await step('configure verify')).said, 'interleave');
+});

@@ -282,3 +282,31 @@ t.test('what agents do', async (t) => {
   t.match(await check(t, pgsql, 'fail node of db:Promoted; expect db promoted'), /FALSE.*PGSQL.lock/);
   t.match(await check(t, pgsql, 'fail monitor of db:Promoted; expect db promoted'), /keeps its promotion score.*FALSE/);
 });
+
+t.test('sbd resets a node that has neither quorum nor a disk', async (t) => {
+  const [watched, disk] = ['property have-watchdog=true', 'primitive sbd stonith:fence_sbd'];
+  await check(t, await running([POWER, watched, ...WEB], 2), 'fail node2; expect node1 fenced');
+  const pair = await running([disk, watched, ...WEB], 2);
+  await check(t, pair, 'stop sbd; fail node2; expect node1 not fenced');
+  await check(t, pair, 'fail device sbd; fail node2; expect node1 fenced');
+  await check(
+    t,
+    await running([disk, `${watched} no-quorum-policy=suicide`, ...WEB]),
+    'stop sbd; isolate node1; expect node1 fenced',
+  );
+});
+
+t.test('events during a split', async (t) => {
+  const on = await running([POWER, ...WEB]);
+  await check(t, on, 'fail device power; isolate node1; standby node1; heal; expect web started not on node1');
+  await check(t, on, 'fail stop of web on node1; isolate node1; expect web started');
+  const pair = await running(['property stonith-enabled=false', ...WEB], 2);
+  await check(
+    t,
+    pair,
+    'quorum device; split node1; fail node1; expect web started on node2; expect web not restarted on node2',
+    'was restarted',
+  );
+  await check(t, pair, 'quorum device; isolate node2; fail node1; expect web stopped');
+  t.match(await check(t, on, 'maintenance on; shutdown node1; expect no node fenced'), 'they keep running');
+});

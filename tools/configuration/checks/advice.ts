@@ -6,6 +6,7 @@ import { cloneOf, isClone, isPrimitive, primitivesOf, within } from '../../../ci
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { configuredOperations, isForPromoted, isRecurringMonitor } from '../../../cib/cluster/operations/config.js';
+import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -33,7 +34,7 @@ export async function adviceOn(cib: Element, env: Environment, now: number): Pro
   let cluster: Cluster;
   try {
     const { root } = await upgradeConfigured(cib);
-    cluster = schedule(withStatus(root, undefined), { now, noCounts: true, validateOnly: true });
+    cluster = schedule(withStatus(root, undefined), { now, noCounts: true, locationOnly: true });
   } catch (error) {
     // Verification reports a CIB that describes no cluster.
     if (error instanceof CibError) return [];
@@ -159,8 +160,14 @@ function* uninterleavedClones(cluster: Cluster): Iterable<Advice> {
     const order = constraints?.child('rsc_order', constraint);
     const isMandatory =
       (order?.get('kind') ?? (order?.get('score') === '0' ? 'Optional' : 'Mandatory')) === 'Mandatory';
-    // With fewer instances of the first, interleaving would stop some of the second.
-    if (!isMandatory || first.cloneMax < then.cloneMax) continue;
+    const [firstNodes = [], thenNodes = []] = [first, then].map((clone) =>
+      cluster.nodes.filter((node) =>
+        [...within(clone)].every(({ candidates }) => (candidates.scoreOn(node) ?? -1) >= 0),
+      ),
+    );
+    // Interleaving would stop an instance of the second that has none of the first beside it.
+    const isEverywhere = first.cloneMax >= firstNodes.length && thenNodes.every((node) => firstNodes.includes(node));
+    if (!isMandatory || !isEverywhere || !isTrue(order?.get('symmetrical') ?? 'true')) continue;
     yield {
       code: 'clones-not-interleaved',
       resource: then.id,

@@ -27,6 +27,8 @@ export interface Facts {
   /** Instances whose stop or demotion has failed. They count neither as active nor as stopped. */
   readonly blocked: readonly ObservedInstance[];
   readonly losses: readonly Loss[];
+  /** Starts of services that already ran when their event began. */
+  readonly arrivals: readonly ObservedInstance[];
   /** Services. */
   readonly restarted: readonly string[];
   readonly activeTwice: readonly string[];
@@ -76,10 +78,15 @@ class Replay {
   private readonly running = new Map<string, ObservedInstance>();
   private readonly blocked = new Map<string, ObservedInstance>();
   private losses: Loss[] = [];
+  private arrivals: ObservedInstance[] = [];
+  private ranBefore = new Set<string>();
   private readonly restarted = new Set<string>();
   private readonly activeTwice = new Set<string>();
   private readonly fenced = new Set<string>();
-  /** Services whose next start is a restart: they lost an instance in this event, or their last one earlier. */
+  /** In this event: the instances that were started, and each node with a service that it has lost. */
+  private readonly started = new Set<string>();
+  private readonly vacated = new Set<string>();
+  /** Services that have lost an instance in this event, or their last one earlier. */
   private readonly interrupted = new Set<string>();
   /** Guests that have failed, with their host. The stop of the container or the fencing of the host fences them. */
   private readonly failedGuests = new Map<string, string>();
@@ -91,6 +98,7 @@ class Replay {
       active: [...this.running].flatMap(([key, each]) => (this.blocked.has(key) ? [] : this.located(each))),
       blocked: [...this.blocked.values()],
       losses: this.losses,
+      arrivals: this.arrivals,
       restarted: [...this.restarted].sort(),
       activeTwice: [...this.activeTwice].sort(),
       fenced: [...this.fenced].sort(),
@@ -99,8 +107,12 @@ class Replay {
 
   beginEvent(isFirst: boolean): void {
     for (const { service } of this.running.values()) this.interrupted.delete(service);
+    this.ranBefore = new Set([...this.running.values()].map(({ service }) => service));
+    this.started.clear();
+    this.vacated.clear();
     if (!isFirst) return;
     this.losses = [];
+    this.arrivals = [];
     for (const set of [this.restarted, this.activeTwice, this.fenced, this.interrupted]) set.clear();
     for (const instance of this.running.values()) this.checkLimits(instance);
   }
@@ -153,10 +165,20 @@ class Replay {
     else if (role !== 'stopped') {
       if (action === 'demote') this.blocked.delete(key);
       if (action === 'demote' && before?.isPromoted) this.losses.push({ ...before, cause: action });
-      const { service } = this.enter(node, resource, role);
-      const isAgain = this.interrupted.has(service) || this.isOverLimit(resource);
-      if (action === 'start' && !before && isAgain) this.restarted.add(service);
+      const { service, node: host } = this.enter(node, resource, role);
+      if (action !== 'start' || before) return;
+      this.started.add(key);
+      if (this.ranBefore.has(service)) this.arrivals.push(this.instance(node, resource, role));
+      if (this.vacated.has(keyOf(host, service)) || this.isOverLimit(resource)) this.restarted.add(service);
+      this.checkReplaced(service);
     }
+  }
+
+  /** A move counts unless another instance runs throughout. */
+  private checkReplaced(service: string): void {
+    const keys = [...this.running].flatMap(([key, each]) => (each.service === service ? key : []));
+    if (this.interrupted.has(service) && keys.length > 0 && keys.every((key) => this.started.has(key)))
+      this.restarted.add(service);
   }
 
   private instance(place: string, resource: string, role: InstanceRole): ObservedInstance {
@@ -195,5 +217,7 @@ class Replay {
     this.running.delete(key);
     this.losses.push({ ...instance, cause });
     this.interrupted.add(instance.service);
+    if (!this.started.has(key)) this.vacated.add(keyOf(instance.node, instance.service));
+    this.checkReplaced(instance.service);
   }
 }

@@ -70,7 +70,8 @@ function serviceProblem(
   const active = meant(facts.active);
   if (active.length === 0 || nodes?.some((node) => !active.some((each) => isOn(each, [node])))) return state;
   const [loss] = meant(facts.losses).filter(({ cause }) => cause !== 'demote' || role === 'promoted');
-  const isRestarted = nodes || role ? loss !== undefined : facts.restarted.includes(service);
+  const hasArrived = facts.arrivals.some((each) => each.service === service && isOn(each, nodes ?? []));
+  const isRestarted = nodes || role ? loss !== undefined || hasArrived : facts.restarted.includes(service);
   if (isRestarted === expectation.is) return undefined;
   if (!isRestarted) return `${service} was not restarted`;
   return `${service} ${loss ? `${LOSS_TEXTS[loss.cause]} on ${loss.node}` : 'was started again'}; now ${state}`;

@@ -1,6 +1,6 @@
 /** Applies an event to one possible course of a scenario. A race between the sides of a split yields several. */
 import { onlineNodes } from '../../../daemon/simulation/audit.js';
-import type { ClusterEvent } from '../../../daemon/simulation/prediction/events.js';
+import { type ClusterEvent, OPERATOR_ATTRIBUTES } from '../../../daemon/simulation/prediction/events.js';
 import type { Outcome } from '../../../daemon/simulation/prediction/predict.js';
 import {
   heal,
@@ -111,7 +111,9 @@ function applyToSides(branch: Branch, given: SideEvent): Applied {
     ? { ...given, node: { kind: 'list', items: names.map((name) => ({ kind: 'name', name }) as const) } as const }
     : given;
   const refusals: StepFailure[] = [];
-  const concerned = situation.sides.slice(0, ON_ANY_SIDE.has(event.kind) ? undefined : 1);
+  const isOnAnySide =
+    event.kind === 'attribute' ? !OPERATOR_ATTRIBUTES.includes(event.name) : ON_ANY_SIDE.has(event.kind);
+  const concerned = situation.sides.slice(0, isOnAnySide ? undefined : 1);
   const resolved = concerned.map((side): Resolved => {
     try {
       return resolveEvent({ ...branch, current: side }, event);

@@ -9,7 +9,7 @@ import { type ClusterEvent, monitorOf } from '../../../daemon/simulation/predict
 import { withQuorumDevice } from '../../../daemon/simulation/prediction/quorum.js';
 import { configurationAfter } from './commands.js';
 import { primitivesNamed } from './names.js';
-import { nodeNames, nodesNamed, type Progress, StepFailure } from './progress.js';
+import { nodeNames, nodesNamed, type Progress, placesOf, StepFailure } from './progress.js';
 import { type NodeReference, referenceText, type ScenarioEvent } from './scenario.js';
 
 export interface Resolved {
@@ -58,6 +58,7 @@ export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
       return { events: primitivesNamed(current.cluster(), event.resource.id).flatMap(deviceFailure) };
     default: {
       if (current.members.length === 0) throw new StepFailure('no node is online to run the command');
+      if (event.kind === 'ban' && !event.node) placesOf(progress, event.resource);
       const targets = 'node' in event && event.node ? nodesNamed(progress, event.node) : [];
       const configuration = configurationAfter(current.cluster(), event, targets);
       return { nodes, events: [{ kind: 'configuration', configuration }] };
@@ -95,7 +96,6 @@ function quorumDeviceEvent({ current }: Progress, change: DeviceAlgorithm | 'fai
   return { kind: 'quorum', change: { isDeviceDown: change === 'fail' } };
 }
 
-/** A node on which a fence device cannot start cannot use it either. */
 function deviceFailure(primitive: Primitive): ClusterEvent[] {
   const fault: ClusterEvent = {
     kind: 'fault',

@@ -49,12 +49,13 @@ export function restarts(outcome: Outcome, service: string): boolean {
   const isSingle = outcome.before.get(service)?.every(({ primitive }) => primitive.id === service);
   return (
     areAllNew ||
-    (isSingle === true && starts.length > 0) ||
+    ((isSingle === true || outcome.twice.some(({ resource }) => resource === service)) && starts.length > 0) ||
+    nodesOf(outcome.before.get(service)).some((node) => starts.includes(node) && !nodes.includes(node)) ||
     effectsOf(outcome).restarted.some(({ resource }) => resource === service)
   );
 }
 
-/** An instance that had the role, or was on the node, has ended or was demoted. */
+/** An instance that had the role, or was on the node, has ended or was demoted; or one was started on the node. */
 function interrupts(
   outcome: Outcome,
   service: string,
@@ -64,6 +65,8 @@ function interrupts(
   const isMeant = ({ node, isPromoted }: Instance): boolean =>
     (name ?? node) === node && (!role || isPromoted === (role === 'promoted'));
   const after = outcome.placement.get(service);
+  if (name !== undefined && outcome.before.get(service)?.length && startsOf(outcome).get(service)?.includes(name))
+    return true;
   const kept = nodesOf(role === 'promoted' ? promotedOf(after) : after);
   const touched = operationsOf(outcome)
     .filter(
