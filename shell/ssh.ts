@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import { isCopy } from '../daemon/host/lab.js';
 import { splitLogins } from '../tools/configuration/crm-conf.js';
 import type { Login, Runner } from '../tools/hosts/runner.js';
 import { sshRunner } from '../tools/hosts/ssh.js';
@@ -11,7 +12,8 @@ export const loginsIn = (preferences: Preferences): string[] => splitLogins(pref
 /** Runs programs on the nodes as the user's options say. */
 export const runnerFor = (session: Session, preferences: Preferences, login: Login = {}): Runner =>
   sshRunner({
-    self: [session.host, hostname(), 'localhost'],
+    // A copy that runs on a node of its original has a node with the name of the host.
+    self: isCopy(session.env) ? [session.host] : [session.host, hostname(), 'localhost'],
     env: session.env,
     // `init` and `join` add entries while they run.
     get users() {

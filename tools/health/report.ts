@@ -8,7 +8,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { isBound } from '../../daemon/clients/cib/guard.js';
 import { openLive } from '../../daemon/clients/cib/live.js';
 import { pendingTrial } from '../../daemon/clients/cib/trial.js';
-import { isLab } from '../../daemon/host/lab.js';
+import { isCopy, isLab } from '../../daemon/host/lab.js';
 import { adviceOn } from '../configuration/checks/advice.js';
 import type { SetupContext } from '../hosts/context.js';
 import { withUnrecordedNodes } from '../hosts/corosync/unrecorded.js';
@@ -112,7 +112,8 @@ async function readCluster(context: SetupContext): Promise<Cluster> {
   return unpack((await upgradeConfigured(cib)).root, { now: context.now().getTime() });
 }
 
-const isThisHost = ({ host }: SetupContext, node: string): boolean => node === host || node === hostname();
+const isThisHost = ({ host, env }: SetupContext, node: string): boolean =>
+  node === host || (!isCopy(env) && node === hostname());
 
 /** One node at a time: many fence devices accept only one session. */
 async function collect(context: SetupContext, cluster: Cluster, request: HealthRequest): Promise<NodeFacts[]> {

@@ -10,7 +10,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { CopyStore } from '../../daemon/agents/stand-ins/store.js';
 import { foreignPart } from '../../daemon/clients/listener.js';
@@ -70,8 +70,12 @@ export const loopbackAddress = (index: number): string => `${LOOPBACK}.${index +
  * what they share. Two labs in two directories do not know of each other.
  */
 export class LabLayout {
+  /** Absolute: processes find their node, and recognise a copy, by this path. */
+  readonly directory: string;
+
   /** @throws CibError `EACCES` for a lab that others may change: they would decide what its nodes run */
-  constructor(readonly directory: string) {
+  constructor(directory: string) {
+    this.directory = resolve(directory);
     const foreign = existsSync(directory) ? foreignPart(realpathSync(directory)) : undefined;
     if (foreign !== undefined) throw new CibError('EACCES', `not using the lab in ${directory}: ${foreign}`);
   }
@@ -195,6 +199,8 @@ export class LabLayout {
     if (!copy) return {};
     return {
       PCMK_authkey_location: join(this.directory, 'remote-key'),
+      // It may be the log of the host's own cluster.
+      PCMK_logfile: undefined,
       PATH: `${join(copy.directory, 'bin')}:${this.commonEnvironment(env)['PATH']}`,
       // Below any fencing-watchdog-timeout: a node of a lab resets at once.
       SBD_WATCHDOG_TIMEOUT: copy.cluster.hasWatchdog ? '1' : undefined,

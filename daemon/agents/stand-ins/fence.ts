@@ -16,6 +16,9 @@ export interface FenceStandInRun {
   readonly parameters: Readonly<Record<string, string>>;
 }
 
+/** `pcmk_reboot_action` and `pcmk_off_action` can name these, which succeed and leave the target running. */
+const QUERIES = ['metadata', 'monitor', 'status', 'list', 'list-status', 'validate-all'];
+
 const success = (output = ''): DeviceResult => ({ status: 'done', exitStatus: 0, reason: '', output });
 const failure = (reason: string): DeviceResult => ({ status: 'done', exitStatus: 1, reason, output: '' });
 
@@ -41,7 +44,7 @@ export async function runFenceStandIn(store: CopyStore, node: string, run: Fence
     record(1);
     return failure(isBroken ? 'Failure injected by the lab' : `${target} is not writing a crash dump`);
   }
-  if (agent.startsWith('fence_heuristics_')) return success();
+  if (agent.startsWith('fence_heuristics_') || QUERIES.includes(parameters['action'] ?? '')) return success();
   if (action === 'on' && (staysOff || store.isPowered(target))) return success();
   if (store.isPowered(target)) await sleep(1000 * (Number.parseInt(parameters['delay'] ?? '', 10) || 0));
   // Recorded first, because the target may be switching this node off too.

@@ -35,12 +35,13 @@ export async function copyFromFile(session: Session, lab: Lab, file: string): Pr
   const discard = async (): Promise<void> => {
     if (isNew) lab.destroy();
   };
-  const store = await withSignalCleanup(() => startCopy(lab, plan), discard).catch(async (error: unknown) => {
-    await discard();
-    throw error;
-  });
-  for (const note of [...plan.notes, ...plan.lostState.map((state) => `Not copied: ${state}`)])
-    session.say('warning', note);
+  const { store, lostState } = await withSignalCleanup(() => startCopy(lab, plan), discard).catch(
+    async (error: unknown) => {
+      await discard();
+      throw error;
+    },
+  );
+  for (const note of [...plan.notes, ...lostState.map((state) => `Not copied: ${state}`)]) session.say('warning', note);
   await untilIdle(lab, store);
   if (await completeShutdowns(lab, store, plan.leaving)) await untilIdle(lab, store);
   return lab.nodes.filter((node) => store.isPowered(node));

@@ -130,11 +130,20 @@ async function flush(lab: Lab, dc: string, members: readonly string[]): Promise<
   return (await Promise.all(roots)).map((root) => `${root?.get('epoch')}.${root?.get('num_updates')}`).join();
 }
 
-/** Makes several changes take effect in one transition. Inside, `untilJoined` replaces `untilIdle`. */
-export async function atOnce(lab: Lab, store: CopyStore, change: () => Promise<void>): Promise<void> {
+/**
+ * Makes several changes take effect in one transition. Inside, `untilJoined` replaces `untilIdle`.
+ * @param inspect runs just before that transition
+ */
+export async function atOnce(
+  lab: Lab,
+  store: CopyStore,
+  change: () => Promise<void>,
+  inspect?: (partitions: readonly Partition[]) => Promise<void>,
+): Promise<void> {
   await store.change(() => ({ isPaused: true }));
   await change();
-  await untilJoined(lab, store);
+  const partitions = await untilJoined(lab, store);
+  await inspect?.(partitions);
   await store.change(() => ({ isPaused: false }));
 }
 

@@ -1,29 +1,40 @@
 /** Starts a new lab as a copy of a cluster. */
 import { CibError } from '../../../cib/result/error.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Conditions } from '../../../daemon/agents/stand-ins/model.js';
 import type { CopyStore } from '../../../daemon/agents/stand-ins/store.js';
 import { connectLauncher } from '../../../daemon/clients/launcher/launcher.js';
-import { copyNodeDirectory } from '../../../daemon/host/lab.js';
+import { copyNodeDirectory, copyOf } from '../../../daemon/host/lab.js';
 import { LONGEST_PATH } from '../../../daemon/host/net/sockets.js';
 import { systemClock } from '../../../daemon/host/time/clock.js';
+import { schedule } from '../../../daemon/scheduler/schedule.js';
 import type { Lab } from '../lab.js';
 import { MAX_NODES } from '../layout.js';
 import { runsProgram, signalNode } from '../processes.js';
 import { callCib, setAttributes, withDaemon } from './clients.js';
 import { writeCopy } from './files.js';
 import { atOnce, untilIdle } from './idle.js';
+import { pendingDifference } from './pending.js';
 import type { CopyPlan } from './plan.js';
+
+export interface StartedCopy {
+  readonly store: CopyStore;
+  /** That of the plan, and what the running copy has revealed. */
+  readonly lostState: readonly string[];
+}
 
 /**
  * The cluster first probes the stand-ins in maintenance mode. It then gets the status and the real configuration.
  * The caller waits for the actions that were pending in the original.
  */
-export async function startCopy(lab: Lab, plan: CopyPlan, conditions: Partial<Conditions> = {}): Promise<CopyStore> {
+export async function startCopy(lab: Lab, plan: CopyPlan, conditions: Partial<Conditions> = {}): Promise<StartedCopy> {
   const { directory, exists } = lab.layout;
   if (exists) throw new CibError('EEXIST', `there is already a lab in ${directory}: run 'crm lab down --delete' first`);
   if (Buffer.byteLength(`${copyNodeDirectory(directory, 'n', MAX_NODES)}/run/membership`) > LONGEST_PATH)
     throw new CibError('EINVAL', `the path ${directory} is too long for the sockets of a lab`);
+  if (copyOf({ METRONOME_DIR: copyNodeDirectory(directory, 'n', 1) }) !== directory)
+    throw new CibError('EINVAL', `invalid lab directory ${directory}: expected a path below / without ':'`);
   const store = writeCopy(lab.layout, plan);
   await store.change(() => conditions);
   for (const { node, resource, role } of plan.instances) {
@@ -39,12 +50,19 @@ export async function startCopy(lab: Lab, plan: CopyPlan, conditions: Partial<Co
     lab.kill(node);
   }
   if (plan.offline.length > 0) await untilIdle(lab, store);
-  await atOnce(lab, store, async () => {
+  const restoreAll = async (): Promise<void> => {
     await restore(lab, plan);
     for (const node of plan.unclean) lab.kill(node);
     for (const node of plan.leaving) await requestShutdown(lab, node);
+  };
+  const lostState = [...plan.lostState];
+  await atOnce(lab, store, restoreAll, async ([partition]) => {
+    if (!partition || !plan.cluster.nodes.some(({ kind, online }) => kind === 'cluster' && online)) return;
+    const { root } = await upgradeConfigured((await callCib(lab, partition.dc, { operation: 'query' })) as Element);
+    const difference = pendingDifference(plan.cluster, schedule(root, { now: plan.cluster.run.now }), plan.faults);
+    if (difference !== undefined) lostState.push(difference);
   });
-  return store;
+  return { store, lostState };
 }
 
 /** The cluster would start an instance again that it has not found. */

@@ -34,6 +34,26 @@ export function operationsToHold({ cluster }: CopyPlan, following: readonly Scen
   );
 }
 
+/**
+ * An operation that waits for one held operation would seem to wait for all of them.
+ * @returns variants of the scenario, in each of which the order expectations of an event share their first operation
+ */
+export function separateOrders(scenario: Scenario): Scenario[] {
+  let firsts: string[] = [];
+  const variantOf = scenario.steps.map((step) => {
+    if ('event' in step) firsts = [];
+    if ('event' in step || step.expectation.kind !== 'order') return undefined;
+    const { task, resource } = step.expectation.first;
+    const first = `${task} ${resource.id}`;
+    if (!firsts.includes(first)) firsts.push(first);
+    return firsts.indexOf(first);
+  });
+  return [...new Set(variantOf.map((variant) => variant ?? 0))].map((variant) => ({
+    ...scenario,
+    steps: scenario.steps.filter((_, at) => (variantOf[at] ?? variant) === variant),
+  }));
+}
+
 /** @throws NotCopied */
 export function adaptPlan(plan: CopyPlan, { steps }: Scenario): CopyPlan {
   const events = steps.flatMap((step) => ('event' in step ? step.event : []));

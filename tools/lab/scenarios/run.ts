@@ -7,7 +7,7 @@ import { referencesIn, type Scenario, type ScenarioStep, type TestFile } from '.
 import type { CopyPlan } from '../copy/plan.js';
 import { startCopy } from '../copy/start.js';
 import type { Lab } from '../lab.js';
-import { adaptPlan, operationsToHold } from './adapt.js';
+import { adaptPlan, operationsToHold, separateOrders } from './adapt.js';
 import { faultsOf, perform } from './events.js';
 import type { Facts } from './facts.js';
 import { judge } from './judge.js';
@@ -45,6 +45,19 @@ const RACE = 'the sides of the split may race, and a lab shows only one result';
 
 /** Runs one scenario on a temporary copy. It need not have expectations. */
 export async function observeScenario(plan: CopyPlan, scenario: Scenario, run: LabRun): Promise<ObservedScenario> {
+  const [first = scenario, ...others] = separateOrders(scenario);
+  const result = await observeOnce(plan, first, run);
+  for (const other of others) {
+    if (result.skipped !== undefined) break;
+    const { failures, skipped } = await observeOnce(plan, other, run);
+    result.failures.push(...failures.filter(({ line }) => !result.failures.some((known) => known.line === line)));
+    result.failures.sort((a, b) => a.line - b.line);
+    if (skipped !== undefined) result.skipped = skipped;
+  }
+  return result;
+}
+
+async function observeOnce(plan: CopyPlan, scenario: Scenario, run: LabRun): Promise<ObservedScenario> {
   const result: ObservedScenario = { observations: [], failures: [], online: [], warnings: [] };
   try {
     const adapted = adaptPlan(plan, scenario);
@@ -69,7 +82,12 @@ async function begin(lab: Lab, plan: CopyPlan, { steps }: Scenario): Promise<Reh
   const { now } = plan.cluster.run;
   const time = { schedulerTime: now, clockOffsetMs: now - systemClock.now() };
   try {
-    const store = await startCopy(lab, plan, { ...time, staysOff: true, held: operationsToHold(plan, steps) });
+    const { store, lostState } = await startCopy(lab, plan, {
+      ...time,
+      staysOff: true,
+      held: operationsToHold(plan, steps),
+    });
+    if (lostState.length > 0) throw new NotCopied(`a lab does not copy ${lostState.join(', ')}`);
     const rehearsal = new Rehearsal(lab, store, plan);
     await rehearsal.waitForIdle();
     return rehearsal;

@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import type { Environment } from '../../../daemon/agents/name.js';
 import { withSignalCleanup } from '../../../daemon/host/before-signal.js';
@@ -13,7 +13,8 @@ const NOT_INHERITED = /^(?:PCMK_|CIB_|SBD_|HA_|XDG_|CRM_)/;
 
 /** The lab's processes and files are removed afterwards, and also on a signal. */
 export async function withTemporaryLab<T>(env: Environment, use: (lab: Lab) => Promise<T>): Promise<T> {
-  const parent = Buffer.byteLength(tmpdir()) <= MAX_PARENT_BYTES ? tmpdir() : '/tmp';
+  const preferred = resolve(tmpdir());
+  const parent = Buffer.byteLength(preferred) <= MAX_PARENT_BYTES && !preferred.includes(':') ? preferred : '/tmp';
   let lab: Lab | undefined;
   let isInterrupted = false;
   const remove = (): void => {
