@@ -41,6 +41,7 @@ export interface PcsdHost {
   write(path: string, content: string | Uint8Array, mode: number, owner?: string): void;
   /** Also a directory with its contents. */
   remove(path: string): void;
+  /** The name of a subdirectory ends with a slash. */
   list(directory: string): readonly string[];
   /** What there is at a path: `device` is a block device; undefined if nothing is there. */
   kind(path: string): 'device' | 'other' | undefined;

@@ -18,6 +18,9 @@ const VERSION = '0.12.3';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
+const namesIn = (directory: string): string[] =>
+  readdirSync(directory, { withFileTypes: true }).map((entry) => entry.name + (entry.isDirectory() ? '/' : ''));
+
 /** This host, or to the environment of a lab's node that one. */
 export function systemHost(env: Environment, now: () => number, log: Log): PcsdHost {
   const runApart = async (program: string, args: readonly string[], { input, user }: RunOptions = {}) => {
@@ -54,7 +57,7 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
       }),
     remove: (path) => tried(() => rmSync(at(path), { force: true, recursive: true })),
     kind: (path) => (exists(path) ? (statSync(at(path)).isBlockDevice() ? 'device' : 'other') : undefined),
-    list: (directory) => (exists(directory) ? tried(() => readdirSync(at(directory))) : []),
+    list: (directory) => (exists(directory) ? tried(() => namesIn(at(directory))) : []),
     ...servicesOf(servicesBy({ run: (_, [program = '', ...args]) => runApart(program, args) })),
     run,
     async version(service) {

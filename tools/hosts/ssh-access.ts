@@ -18,7 +18,7 @@ export function accessTo(setup: Pick<Setup, 'context' | 'runner' | 'services'>, 
       await runner.write(host, at(path), content, mode);
       if (owner) await must(setup, host, ['chown', `${owner}:haclient`, path]);
     },
-    list: async (path) => (await script('[ ! -d "$1" ] || ls -Aq "$1"', ['list-directory', path])).match(/.+/g) ?? [],
+    list: async (path) => (await script('[ ! -d "$1" ] || ls -Apq "$1"', ['list-directory', path])).match(/.+/g) ?? [],
     async remove(paths) {
       for (let from = 0; from < paths.length; from += PATHS_PER_COMMAND)
         await must(setup, host, ['rm', '-rf', ...paths.slice(from, from + PATHS_PER_COMMAND).map(at)]);

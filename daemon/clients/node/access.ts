@@ -25,6 +25,7 @@ export const NODE_PATHS = {
 export interface NodeAccess {
   read(path: string): Promise<Buffer | undefined>;
   write(path: string, content: string | Uint8Array, mode: number, owner?: string): Promise<void>;
+  /** The name of a subdirectory ends with a slash. */
   list(directory: string): Promise<readonly string[]>;
   remove(paths: readonly string[]): Promise<unknown>;
   /** Runs a script with `sh -e`. @param args its name and arguments @returns its standard output */
