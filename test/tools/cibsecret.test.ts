@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import t from 'tap';
 import { cibsecret } from '../../tools/cibsecret.js';
 import { markedCommand } from '../../tools/hosts/login-shell.js';
+import type { PcsContext } from '../../tools/pcs/cli/context.js';
+import { setupContext } from '../../tools/pcs/system/setup-context.js';
 import type { Sections } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';
 
@@ -91,6 +93,16 @@ t.test('other nodes get a copy', async (t) => {
   writeFileSync(log, '');
   t.match(await run('sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
   t.match(readFileSync(log, 'utf8'), `unpack ${secrets}'`);
+
+  const env = { ...world, CRM_CONFIG_FILE: join(cib.directory, 'crm.conf') };
+  writeFileSync(env.CRM_CONFIG_FILE, '[core]\nhosts = alice@up\n');
+  const ofPcs = await setupContext({ env, world: { terminal: false } } as unknown as PcsContext).runner();
+  for (const connect of [() => run('sync', '', env), () => ofPcs.run('up', ['true'])]) {
+    writeFileSync(log, '');
+    await connect();
+    const login = `-- alice@up ${process.getuid?.() === 0 ? 'sudo' : 'sh'} `;
+    t.match(readFileSync(log, 'utf8'), login, 'core.hosts names the user, and only root gets sudo');
+  }
 
   // Whoever may name nodes must not choose options for root's ssh.
   const evil = '-oProxyCommand=reboot';

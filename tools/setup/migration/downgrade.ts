@@ -1,5 +1,5 @@
 /** Converts a stopped node's CIB for a release of Pacemaker that need not be installed yet. */
-import { chownSync, existsSync, statSync } from 'node:fs';
+import { existsSync, lchownSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { isOlder } from '../../../cib/document/release.js';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
@@ -66,17 +66,16 @@ export async function downgradeStoredCib(directory: string, version: string, isD
   try {
     const text = await readStoredCib(directory);
     const cib = parseXml(text);
-    const before = serializePretty(cib);
+    const isConverted = RELEASES.some(({ featureSet }) => featureSet === cib.get('crm_feature_set'));
     const warnings = await downgrade(cib, version);
     if (isDryRun) return warnings;
     const { uid, gid } = statSync(directory);
     const write = (name: string, content: string): void => {
       writeDurably(join(directory, name), content, 0o600);
-      chownSync(join(directory, name), uid, gid);
+      lchownSync(join(directory, name), uid, gid);
     };
-    const after = serializePretty(cib);
-    if (after !== before || !existsSync(join(directory, ORIGINAL_FILE))) write(ORIGINAL_FILE, text);
-    write(CIB_FILE, after);
+    if (!isConverted || !existsSync(join(directory, ORIGINAL_FILE))) write(ORIGINAL_FILE, text);
+    write(CIB_FILE, serializePretty(cib));
     detachCibFile(directory);
     return warnings;
   } catch (error) {

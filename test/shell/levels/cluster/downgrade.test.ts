@@ -29,6 +29,7 @@ t.test('the CIB gets the schema, the feature set and the names of the release', 
     t.equal(read(), original);
     for (const run of ['first', 'second']) t.match(await step(`cluster downgrade ${version}`), { ok: true }, run);
     t.match(read(), expected);
+    t.match(await step('cluster downgrade 2.1'), { ok: true }, 'for another release');
     t.equal(read('cib.xml.metronome'), original);
     t.same(files(), ['cib.xml', 'cib.xml.metronome']);
   }

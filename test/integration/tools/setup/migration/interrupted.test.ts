@@ -60,6 +60,25 @@ t.test('the next stack judges the CIB with its own feature set, and its reason i
   t.match(refusal, { message: /rejects this configuration/, details: ['got crm_feature_set="3.19.0"'] });
 });
 
+t.test('going back is refused while Pacemaker would ignore a fencing property', async (t) => {
+  const twin = new ClusterTwin(null);
+  t.teardown(() => twin.cib.remove());
+  await migrate(twin.setup, PACEMAKER, METRONOME, false);
+  for (const [name, value] of [
+    ['fencing-timeout', 90],
+    ['stonith-timeout', 30],
+  ]) {
+    await twin.cib.run(crmAttribute, `--name ${name} --update ${value}`);
+    await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, true), {
+      message: /ignores fencing-timeout: use stonith-timeout/,
+    });
+    t.same([twin.runs.get('beta'), await twin.option('maintenance-mode')], [METRONOME.folder, undefined]);
+  }
+  await twin.cib.run(crmAttribute, '--name stonith-timeout --update 90');
+  await migrate(twin.setup, PACEMAKER, METRONOME, true);
+  t.equal(twin.runs.get('beta'), PACEMAKER.folder);
+});
+
 t.test('a migration overrides only the programs, and going back leaves no file', async (t) => {
   const twin = new ClusterTwin(null);
   t.teardown(() => twin.cib.remove());

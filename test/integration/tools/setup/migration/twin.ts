@@ -157,6 +157,7 @@ export class ClusterTwin {
   private async tool(host: string, folder: string, name: string, args: readonly string[], input: string): Promise<Ran> {
     const done = (stdout = ''): Ran => ({ status: 0, stdout, stderr: '' });
     if (args[0] === '--empty') return done('<cib crm_feature_set="3.19.0"/>');
+    if (args[0] === '--version') return done('Pacemaker 2.1.5');
     if (name === 'crm_simulate') return this.simulate(input);
     if (this.runs.get(host) !== folder) return { status: 102, stdout: '', stderr: 'Connection refused\n' };
     if (name === 'crm_mon') return done(this.status(folder));
