@@ -92,12 +92,12 @@ async function guardedPlan(engine: HostEngine, operation: HostOperation, lock: C
   const effects = steps.flatMap(({ effect }) => effect ?? []);
   if (effects.length === 0) return steps;
   // The rules load the scheduler, which other operations do not need.
-  const [{ guardProtection }, { readSetup }] = await Promise.all([
+  const [{ guardProtection }, { readSetupToJudge }] = await Promise.all([
     import('./protection/guard.js'),
     import('./protection/read.js'),
   ]);
-  const present = await readSetup(engine, operation.createsCluster ? [] : operation.nodes);
-  await guardProtection(engine, present, effects, operation.tolerated);
+  const present = await readSetupToJudge(engine, operation.createsCluster ? [] : operation.nodes);
+  if (present) await guardProtection(engine, present, effects, operation.tolerated);
   return steps;
 }
 

@@ -10,6 +10,7 @@ import { skipStartDelay } from '../../daemon/clients/sbd/node.js';
 import { logFolders, parseLeniently } from '../../daemon/corosync/document.js';
 import { COMPONENTS, QDEVICE, unitsToStart, unitsToStop } from '../../daemon/corosync/stack.js';
 import { mayBeRunning, processCommand, swapCommand } from '../../daemon/host/cluster-lock.js';
+import { HostError } from '../../daemon/host/processes/host-error.js';
 import { isActive, isStopped, type Services } from '../../daemon/host/processes/services.js';
 import type { SetupContext } from './context.js';
 import { configurationFile } from './corosync/file.js';
@@ -37,7 +38,11 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
       const text = await (isLive
         ? run(node, ['cibadmin', '--query'])
         : runner.read(node, `${CIB_DIRECTORY}/${CIB_FILE}`));
-      return text === undefined ? undefined : parseXml(text.toString());
+      try {
+        return text === undefined ? undefined : parseXml(text.toString());
+      } catch (error) {
+        throw new HostError('EIO', node, `cannot parse the CIB: ${(error as Error).message}`);
+      }
     },
     ...sshSbd(runner, services),
     openCib: () => context.cib(),

@@ -3,7 +3,7 @@
 import type { Section } from '../../daemon/corosync/document.js';
 import { isQuorate } from '../../daemon/corosync/quorum.js';
 import { hasDevice } from '../../daemon/corosync/stack.js';
-import { quorumOption } from '../../daemon/protection/votes.js';
+import { quorumOption, tieBreakersOf } from '../../daemon/protection/votes.js';
 import { configuredVotes } from './corosync/voters.js';
 
 export interface VotingMember {
@@ -47,16 +47,6 @@ export const withoutDevice = (tally: Tally): Tally => ({ ...tally, deviceVotes: 
 export const essentialMembers = (tally: Tally): VotingMember[] =>
   tally.members.filter(({ id }) => !hasQuorum(withoutNodes(tally, [id])));
 
-/** @param setting of `auto_tie_breaker_node` @param ids of the members when the tie arises */
-export function tieBreakerOf(setting: string | undefined, ids: readonly number[]): number | undefined {
-  if (setting === undefined || setting === 'lowest') return Math.min(...ids);
-  if (setting === 'highest') return Math.max(...ids);
-  return setting
-    .split(/\s+/)
-    .map(Number)
-    .find((id) => ids.includes(id));
-}
-
 /** The same members after they have reloaded a corosync.conf. */
 export function withConfiguration(tally: Tally, root: Section): Tally {
   const nodes = configuredVotes(root);
@@ -96,7 +86,7 @@ export function parseQuorumStatus(text: string, root: Section): QuorumView | und
   const members = rows.filter(({ id }) => id !== 0);
   if (members.length === 0 || field('Highest expected') === undefined) return undefined;
   const flags = field('Flags')?.split(' ') ?? [];
-  const ids = members.map(({ id }) => id);
+  const [preferred] = tieBreakersOf(quorumOption(root, 'auto_tie_breaker_node'), members);
   return {
     self: Number(field('Node ID')),
     isQuorate: field('Quorate') === 'Yes',
@@ -104,8 +94,6 @@ export function parseQuorumStatus(text: string, root: Section): QuorumView | und
     expected: Number(field('Highest expected')),
     deviceVotes: sumOf(rows) - sumOf(members),
     isTwoNode: flags.includes('2Node'),
-    tieBreaker: flags.includes('AutoTieBreaker')
-      ? tieBreakerOf(quorumOption(root, 'auto_tie_breaker_node'), ids)
-      : undefined,
+    tieBreaker: flags.includes('AutoTieBreaker') ? members.find(({ name }) => name === preferred)?.id : undefined,
   };
 }

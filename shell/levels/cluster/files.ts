@@ -1,6 +1,8 @@
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type Comparison, compareFile } from '../../../tools/hosts/compare.js';
 import { pushFile } from '../../../tools/hosts/copy.js';
+import { configurationFile } from '../../../tools/hosts/corosync/file.js';
 import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
 import { clusterNodes, otherNodes } from '../../../tools/hosts/members.js';
 import { flag, list, number, object, type Shape, text } from '../../answer/shape.js';
@@ -29,8 +31,8 @@ export const RUN: Command = command({
   async run({ line, nodes }, session): Promise<CommandResult<NodeRun[]>> {
     const runner = await session.runner();
     // This fails on a removed node, which still has its SSH keys.
-    const members = await clusterNodes(session);
-    const wanted = nodes.length > 0 ? nodes : members;
+    if (!existsSync(configurationFile(session.env))) await clusterNodes(session);
+    const wanted = nodes.length > 0 ? nodes : await clusterNodes(session);
     const results = await onEach(wanted, (node) =>
       runner.run(node === session.host ? undefined : node, ['sh', '-c', line]),
     );

@@ -26,7 +26,7 @@ export interface FakeCluster {
 }
 
 const QUERIES = ['test', 'printenv', 'corosync-quorumtool', 'crmadmin'];
-const NODE_FILE = /^\/(etc\/corosync|var\/lib\/(corosync|pacemaker\/(cib|pengine)))\//;
+const NODE_FILE = /^\/(etc\/corosync|var\/lib\/(corosync|cluster-backups|pacemaker\/(cib|pengine)))\//;
 export const CERTIFICATE = '/etc/corosync/qdevice/net/nssdb/imported';
 export const LOCK = '/run/cluster-upgrade';
 

@@ -10,7 +10,7 @@ import { viewsOf } from '../quorum.js';
 import type { QuorumView } from '../votes.js';
 import { UNFENCED, writesConfiguration } from './effects.js';
 import { findingLines, guardProtection, newFindings } from './guard.js';
-import { readSetup } from './read.js';
+import { readSetupToJudge } from './read.js';
 
 /** The file with the votes that Corosync runs with. */
 function withRunningVotes(text: string, view: QuorumView): string {
@@ -42,8 +42,8 @@ export async function guardEditedFile(engine: HostEngine, nodes: readonly string
   const files = await Promise.all(nodes.map((node) => ifReachable(engine.hosts.readConfiguration(node))));
   const configuration = view ? withRunningVotes(text, view) : files.find((other) => other && other !== text);
   if (configuration === undefined) return;
-  const present = { ...(await readSetup(engine, nodes)), configuration };
-  await guardProtection(engine, present, [writesConfiguration(text)], UNFENCED);
+  const present = await readSetupToJudge(engine, nodes);
+  if (present) await guardProtection(engine, { ...present, configuration }, [writesConfiguration(text)], UNFENCED);
 }
 
 /** For an edit of the local file alone. It contacts no other node, and assumes that all have this node's SBD. */

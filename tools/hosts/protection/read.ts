@@ -1,5 +1,6 @@
 /** Reads a `ClusterSetup` from the hosts. */
 
+import { CibError } from '../../../cib/result/error.js';
 import { isSampleConfiguration } from '../../../daemon/clients/node/wipe.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
 import type { NodeSbd } from '../../../daemon/protection/description.js';
@@ -39,4 +40,21 @@ export async function readSetup(engine: HostEngine, candidates: readonly string[
     running: new Set(views.keys()),
     runsTieBreaker: isSuspended || [...views.values()].every(({ tieBreaker }) => tieBreaker !== undefined),
   };
+}
+
+/** The change may be the repair of what cannot be read. @returns undefined if a forced operation goes on unchecked */
+export async function readSetupToJudge(
+  engine: HostEngine,
+  nodes: readonly string[],
+): Promise<ClusterSetup | undefined> {
+  try {
+    return await readSetup(engine, nodes);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    engine.interruption.check();
+    const text = `Cannot check the effect on fencing and quorum: ${error.message}`;
+    if (!engine.isForced) throw new CibError(error.code, text, {}, ['Repair that, or put --force before the command']);
+    engine.warn(text);
+    return undefined;
+  }
 }

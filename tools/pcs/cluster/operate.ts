@@ -88,9 +88,9 @@ export async function untilStarted(context: PcsContext, { nodes, isDirect }: Tar
   if (seconds === undefined) throw new Refused(`'${given}' is not a valid number of seconds to wait`);
   reports.info('Waiting for node(s) to start...');
   const end = world.now().getTime() + seconds * 1000;
-  const configured = hasConfiguration(context)
-    ? membersOf(readCorosync(context)).flatMap(({ name }) => name ?? [])
-    : nodes;
+  const local = hasConfiguration(context) ? membersOf(readCorosync(context)).flatMap(({ name }) => name ?? []) : [];
+  // This host may belong to another cluster.
+  const configured = isDirect || nodes.some((node) => local.includes(node)) ? local : nodes;
   // The node may have another name than its host.
   const peers = isDirect ? configured.filter((name) => name !== findOwnName(context)) : configured;
   const linksUpAt = Math.min(end, world.now().getTime() + longestStallMs(context.env));

@@ -1,12 +1,16 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { type Section, setValue, valueIn } from '../../../daemon/corosync/document.js';
 import { ensured } from '../../hosts/corosync/edit.js';
+import type { Step } from '../../hosts/driver.js';
+import type { HostEngine } from '../../hosts/hosts.js';
+import { withNodeName } from '../../hosts/sbd/nodes.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { setOptions } from '../corosync/edit.js';
 import { memberSections, membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
-import { isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
+import { type ChangeNeeds, isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
 import { checkClusterName } from './check.js';
 
 /** `pcs cluster rename` */
@@ -36,9 +40,10 @@ export async function renameInCorosync(words: readonly string[], context: PcsCon
   const { reports } = context;
   const root = readCorosync(context);
   const names = membersOf(root).map(({ name }) => name);
+  const needs: ChangeNeeds = { stopped: true, prepare: (engine, nodes) => sbdNameSteps(engine, nodes, after) };
   const hasOldName = (file: Section): boolean => membersOf(file).some(({ name }) => name === before);
   if (names.includes(after) && !hasOldName(root) && (await isAnyNodeBehind(context, root, hasOldName)))
-    return saveCorosync(context, root, { stopped: true });
+    return saveCorosync(context, root, needs);
   if (!names.includes(before)) reports.error(`Node '${before}' was not found in corosync.conf, unable to rename`);
   if (names.includes(after)) reports.error(`Node '${after}' already exists in corosync.conf, unable to rename`);
   reports.check();
@@ -49,7 +54,26 @@ export async function renameInCorosync(words: readonly string[], context: PcsCon
       `Node '${before}' has been renamed to '${after}', but the following addresses still reference the old name: ${left.join('; ')}`,
     );
   }
-  await saveCorosync(context, root, { stopped: true });
+  await saveCorosync(context, root, needs);
+}
+
+/** sbd reads the slot of its own name, so under the old one the node could not be fenced. */
+async function sbdNameSteps({ hosts, warn }: HostEngine, online: readonly string[], node: string): Promise<Step[]> {
+  if (!online.includes(node)) {
+    warn(`If ${node} uses SBD, set '-n ${node}' in its SBD_OPTS before the cluster starts there`);
+    return [];
+  }
+  const sbd = await hosts.readSbd(node);
+  if (!sbd.configured) return [];
+  const text = withSettings(sbd.text, { SBD_OPTS: withNodeName(settingOf(sbd, 'SBD_OPTS'), node) });
+  return [
+    {
+      name: 'sbd',
+      title: `Setting the SBD node name on ${node}`,
+      run: () => hosts.writeSbd(node, text),
+      undo: () => hosts.writeSbd(node, sbd.text),
+    },
+  ];
 }
 
 const addressesNamed = (root: Section, name: string): string[] =>
@@ -143,16 +167,14 @@ function mentions(cib: Element, before: string, after: string): Mention[] {
   ];
 }
 
-/** Fence devices list nodes (`n1,n2`), or map them to ports (`n1:3,4;n2:5`). */
+/** Fence devices list nodes (`n1,n2`), or map them to ports or delays (`n1:3,4;n2:5`). Spaces separate, too. */
 function hostOptions(all: readonly Element[], before: string, after: string): Mention[] {
   const renamed = (name: string): string => (name === before ? after : name);
+  const inMap = (value: string): string => value.replace(/(?<=^|[;\s])[^;\s:=]+(?=[:=])/g, renamed);
   const forms: Readonly<Record<string, (value: string) => string>> = {
-    pcmk_host_list: (value) => value.split(',').map(renamed).join(','),
-    pcmk_host_map: (value) =>
-      value
-        .split(';')
-        .map((entry) => entry.replace(/^[^:]*/, renamed))
-        .join(';'),
+    pcmk_host_list: (value) => value.replace(/[^\s,;]+/g, renamed),
+    pcmk_host_map: inMap,
+    pcmk_delay_base: inMap,
   };
   const devices = all.filter((element) => element.name === 'primitive' && element.get('class') === 'stonith');
   return Object.entries(forms).flatMap(([name, form]) =>

@@ -1,5 +1,7 @@
 import type { Section } from '../../../daemon/corosync/document.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
+import type { Step } from '../../hosts/driver.js';
+import type { HostEngine } from '../../hosts/hosts.js';
 import { UNFENCED } from '../../hosts/protection/effects.js';
 import { checkVotes, configurationStep, isInAnyFile } from '../../hosts/steps/configuration.js';
 import { deviceSteps } from '../../hosts/steps/device.js';
@@ -18,6 +20,8 @@ export interface ChangeNeeds {
   readonly stopped?: boolean;
   /** corosync-qdevice has to read it again. */
   readonly device?: boolean;
+  /** Steps that precede the new file. @param nodes those that get it */
+  prepare?(engine: HostEngine, nodes: readonly string[]): Promise<Step[]>;
 }
 
 /** Write the file of --corosync_conf, or the configuration of all nodes. @throws Refused if that is not possible */
@@ -61,14 +65,14 @@ export async function readyNodes(context: PcsContext, root: Section, stopped = f
   return [...online.keys()];
 }
 
-async function update(context: PcsContext, root: Section, { stopped, device }: ChangeNeeds): Promise<void> {
+async function update(context: PcsContext, root: Section, { stopped, device, prepare }: ChangeNeeds): Promise<void> {
   const nodes = await readyNodes(context, root, stopped);
   const configuration = layout(root);
   // A node is renamed in corosync.conf before it is in the fence devices.
   await changeHosts(context, 'reconfiguration', { nodes, tolerated: UNFENCED }, async (engine) => {
     if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
     if (!stopped) await checkVotes(engine, nodes, configuration);
-    return [configurationStep(engine, nodes, configuration, !stopped)];
+    return [...((await prepare?.(engine, nodes)) ?? []), configurationStep(engine, nodes, configuration, !stopped)];
   });
 }
 

@@ -37,6 +37,9 @@ export interface Targets {
 
 const STOPS_RESOURCES: ReadonlySet<string> = new Set(['cluster_stop', 'cluster_destroy']);
 
+/** Newer releases of pcs's pcsd use the second form. */
+const NO_CONFIGURATION = /^Unable to read corosync|Unable to read Corosync configuration.*No such file/;
+
 export type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
 
 export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
@@ -129,8 +132,7 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
     openCib: () => context.cib(),
     async readConfiguration(node) {
       const reply = await send(node, 'get_corosync_conf');
-      const isAbsent =
-        reply.kind === 'answered' && reply.status === 400 && reply.body.startsWith('Unable to read corosync');
+      const isAbsent = reply.kind === 'answered' && reply.status === 400 && NO_CONFIGURATION.test(reply.body);
       return isAbsent ? undefined : bodyOf(node, reply);
     },
     async writeConfiguration(nodes, data) {

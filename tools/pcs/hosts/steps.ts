@@ -38,7 +38,6 @@ const TITLES = {
   cluster_destroy: 'Deleting the cluster configuration on',
   cluster_disable: 'Disabling the cluster services on',
   cluster_enable: 'Enabling the cluster services on',
-  qdevice_net_client_destroy: "Removing the quorum device's certificates from",
   set_corosync_conf: 'Copying corosync.conf to',
 } as const;
 

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { hostname } from 'node:os';
 import { accessTo, PATHS } from '../../../daemon/pcsd/host.js';
+import type { Step } from '../../hosts/driver.js';
 import { certificateStep } from '../../hosts/steps/certificates.js';
 import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -9,12 +10,30 @@ import { demand } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
 import { checkKnown } from '../hosts/known.js';
 import { localHost } from '../hosts/local.js';
+import { reporting } from '../hosts/steps.js';
 
 /** A cluster and its quorum device know each other by certificates, which the device signs. */
 
 /** @param nodes include this host */
 export const exchangeStep = async (engine: PcsdEngine, nodes: readonly string[], device: string, cluster: string) =>
   certificateStep(engine.hosts, accessTo(await localHost(engine.pcs)), nodes, device, cluster);
+
+/** This host goes last, because a second run knows by its certificates that the removal is unfinished. */
+export const deletionStep = ({ pcs, hosts, context }: PcsdEngine, nodes: readonly string[]): Step => ({
+  name: 'qdevice',
+  title: `Removing the quorum device's certificates from ${nodes.join(', ')}`,
+  isIrreversible: true,
+  async run() {
+    pcs.reports.info('Removing qdevice certificates from nodes...');
+    for (const isOwn of [false, true]) {
+      const group = nodes.filter((node) => (node === context.host) === isOwn);
+      await reporting(pcs, { success: 'Succeeded' })(group, (node) => hosts.certificate(node, 'delete'));
+    }
+  },
+});
+
+export const hasOwnCertificates = async (context: PcsContext): Promise<boolean> =>
+  !context.has('corosync_conf') && (await localHost(context)).list(PATHS.qdevice).length > 0;
 
 const EXPECTED = 'Expected arguments: <qnetd_host> <cluster_name>';
 

@@ -12,10 +12,9 @@ import { checkCharacters, checkGroup, checkText, DEVICE, deviceNet, HEURISTICS }
 import { knownNodes, readyNodes, saveCorosync } from '../corosync/save.js';
 import { changeHosts, pcsdEngine } from '../hosts/engine.js';
 import { checkKnown } from '../hosts/known.js';
-import { requestStep } from '../hosts/steps.js';
 import { emptyValue, wrongValue } from '../output/messages.js';
 import { runTool } from '../system/tool.js';
-import { exchangeStep } from './certificates.js';
+import { deletionStep, exchangeStep, hasOwnCertificates } from './certificates.js';
 import { breakTies } from './tie-breaker.js';
 
 const KEYWORDS = ['model', 'heuristics'];
@@ -102,17 +101,17 @@ export async function removeDeviceCommand(words: readonly string[], context: Pcs
   const root = readCorosync(context);
   const isResumed =
     deviceModel(root) === undefined &&
-    (await ifReachable(hasDeviceAnywhere(pcsdEngine(context), knownNodes(context, root))));
+    ((await ifReachable(hasDeviceAnywhere(pcsdEngine(context), knownNodes(context, root)))) ||
+      (await hasOwnCertificates(context)));
   const model = isResumed ? 'net' : modelOf(root);
   removeDevice(root);
   if (context.has('corosync_conf')) return saveCorosync(context, root);
   const nodes = await readyNodes(context, root);
-  const wording = { heading: 'Removing qdevice certificates from nodes...', success: 'Succeeded' };
   await changeHosts(context, 'qdevice', { nodes }, async (engine) => {
     await breakTies(engine, root, nodes);
     return [
       ...(await deviceSteps(engine, { nodes, configuration: layout(root), isIdle: true })),
-      ...(model === 'net' ? [requestStep(engine, nodes, 'qdevice_net_client_destroy', wording)] : []),
+      ...(model === 'net' ? [deletionStep(engine, nodes)] : []),
     ];
   });
 }

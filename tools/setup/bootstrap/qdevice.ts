@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -14,7 +13,7 @@ import { hasDevice, QDEVICE } from '../../../daemon/corosync/stack.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isStopped } from '../../../daemon/host/processes/services.js';
 import { type Device, removeDevice, setDevice } from '../../hosts/corosync/device.js';
-import { configurationFile, readConfiguration } from '../../hosts/corosync/file.js';
+import { readConfiguration } from '../../hosts/corosync/file.js';
 import { runOperation, type Step, waitUntil } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesIn, namesInConfiguration } from '../../hosts/members.js';
@@ -53,9 +52,6 @@ export async function checkDevice(
   if (!(heuristics?.commands ?? []).map(programOf).every(isAbsolute))
     wrong('commands for heuristics should be absolute path');
 }
-
-export const isDeviceConfigured = ({ context: { env } }: Setup): boolean =>
-  existsSync(configurationFile(env)) && hasDevice(readConfiguration(env));
 
 /** @throws CibError `ENOENT` if a node lacks corosync-qdevice, or a program of the heuristics */
 export async function checkDeviceClient(setup: Setup, node: string, root: Section): Promise<void> {

@@ -44,7 +44,7 @@ const CASES: readonly Case[] = [
     /^(?!.*two_node: 1).*qdevice active/s,
     /nssdb.imported=/,
   ],
-  ['quorum device remove', { members: PAIR, hasDevice: true }, PAIR, /^(?!.*device ).*two_node: 1/s],
+  ['quorum device remove', { members: PAIR, hasDevice: true }, PAIR, /^(?!.*device).*two_node: 1/s],
   ['stonith sbd enable --no-watchdog-validation', STOPPED, [], /auto_tie_breaker: 1/, /sbd enabled/, /SBD_OPTS/],
   ['stonith sbd disable', { ...RUNNING, hasSbd: true }, NAMES, /^(?!.*sbd enabled)/s],
 ];

@@ -1,0 +1,116 @@
+/** Host commands on nodes that are damaged, full, or run another pcsd. */
+
+import { writeFileSync } from 'node:fs';
+import t from 'tap';
+import { CibError } from '../../../../cib/result/error.js';
+import { CIB } from '../../../shell/levels/cluster/nodes.js';
+import { filesIn } from '../../../tools/hosts/fake.js';
+import { type Layout, NAMES, SBD_FILE } from '../../../tools/hosts/site.js';
+import { PcsdSite } from './pcsd-site.js';
+
+const directory = t.testdir();
+const PAIR = ['host', 'beta'];
+const STATE = '/var/lib/pacemaker/cib';
+const ADD = 'cluster node add gamma addr=10.0.0.3 --start';
+const EDITED: Layout = { members: NAMES, stopped: NAMES, edit: ['web', 'db'] };
+
+t.test('--force changes corosync.conf although the CIB is damaged', async (t) => {
+  for (const line of ['corosync push', 'corosync link update 0 options knet_link_priority=2'])
+    for (const force of [false, true]) {
+      const { step, node, votes } = new PcsdSite(directory, EDITED, { options: { force } }).shell;
+      node('host').files.set(`${STATE}/cib.xml`, Buffer.from('<cib'));
+      t.match(await step(line), { ok: force, said: /Cannot check the effect on fencing and quorum/ }, line);
+      t.equal(votes.fileOf(node('beta')) === votes.fileOf(node('host')), force);
+    }
+});
+
+t.test('a damaged corosync.conf is replaced from either side', async (t) => {
+  for (const [line, damaged] of [
+    ['corosync push', 'beta'],
+    ['corosync pull beta', 'host'],
+  ] as const) {
+    const { step, node, votes, conf, runner } = new PcsdSite(directory, { members: NAMES, stopped: NAMES }).shell;
+    await runner.write(damaged, conf, 'totem {\n');
+    t.match(await step(line), { ok: true }, line);
+    t.same(String(await runner.read(damaged, conf)).split(/\s+/), votes.fileOf(node('gamma'))?.split(/\s+/));
+  }
+});
+
+t.test('a named node is reached without a CIB and with a damaged corosync.conf', async (t) => {
+  const { step, conf, session } = new PcsdSite(directory, EDITED).shell;
+  writeFileSync(conf, 'totem {\n');
+  writeFileSync(session.env['CIB_file'] as string, '');
+  t.match(await step('cluster run true beta'), { ok: true });
+});
+
+t.test('a copy that fills the disk is deleted, and the CIB stays', async (t) => {
+  for (const line of ['cluster init -y', 'cluster join -y -c beta']) {
+    const { step, node, runner } = new PcsdSite(directory, { members: ['beta'] }).shell;
+    for (const name of ['cib.xml', 'journal-1']) node('host').files.set(`${STATE}/${name}`, Buffer.from('former'));
+    const { write } = runner;
+    runner.write = (host, path, ...rest) =>
+      path.endsWith('journal-1') ? Promise.reject(new CibError('ENOSPC', 'No space')) : write(host, path, ...rest);
+    t.match(await step(line), { ok: false, said: /No space/ }, line);
+    t.same(filesIn(node('host'), STATE), ['cib.xml', 'journal-1']);
+    t.same(filesIn(node('host'), '/var/lib/cluster-backups'), []);
+  }
+});
+
+t.test("an operator's file beside the CIB outlasts the cluster", async (t) => {
+  const site = new PcsdSite(directory, { members: PAIR });
+  const gamma = site.shell.node('gamma');
+  for (const line of [`${ADD} --force`, 'cluster destroy --all']) {
+    for (const name of ['cib.xml', 'saved.xml']) gamma.files.set(`${STATE}/${name}`, Buffer.from('former'));
+    t.match(await site.pcs(line), { code: 0 });
+    t.same(filesIn(gamma, STATE), ['saved.xml'], line);
+  }
+});
+
+t.test('the newest pcsd of pcs has another error for a missing corosync.conf', async (t) => {
+  for (const [reason, code] of [
+    ['No such file or directory', 0],
+    ['Input/output error', 1],
+  ] as const) {
+    const site = new PcsdSite(directory, { members: PAIR });
+    const body = `Error: Unable to read Corosync configuration '/etc/corosync/corosync.conf': ${reason}`;
+    site.intercept = (action, node) =>
+      action === 'get_corosync_conf' && node === 'gamma' ? { kind: 'answered', status: 400, body } : undefined;
+    t.match(await site.pcs(ADD), { code }, reason);
+  }
+});
+
+t.test('fence devices follow the new name of a node', async (t) => {
+  const pairsOf = (name: string): string[] =>
+    Object.entries({
+      host_list: `host ${name} beta2`,
+      host_map: `host:1,beta ${name}=2`,
+      delay_base: `${name}:15s`,
+    }).map(([id, value]) => `<nvpair id="${id}" name="pcmk_${id}" value="${value}"/>`);
+  const set = `<instance_attributes id="set">${pairsOf('beta').join('')}</instance_attributes>`;
+  const device = `<primitive id="f" class="stonith" type="fence_sbd">${set}</primitive>`;
+  const cib = CIB.replace('<resources/>', `<resources>${device}</resources>`);
+  const site = new PcsdSite(directory, { members: PAIR }, { cib });
+  t.match(await site.pcs('cluster node rename-cib beta gamma --force'), { code: 0 });
+  for (const pair of pairsOf('gamma')) t.match(site.shell.saved(), pair);
+});
+
+t.test('sbd follows the new name of its node', async (t) => {
+  for (const options of ['-n beta -v', '-v']) {
+    const site = new PcsdSite(directory, { members: PAIR, stopped: PAIR, hasSbd: true });
+    const { node, conf, votes } = site.shell;
+    node('beta').files.set(SBD_FILE, Buffer.from(`SBD_OPTS="${options}"\n`));
+    // Both names reach one host.
+    Object.assign(node('gamma'), { files: node('beta').files, services: node('beta').services });
+    t.match(await site.pcs('cluster node rename-corosync beta gamma'), { code: 0 });
+    t.equal(String(node('gamma').files.get(SBD_FILE)), 'SBD_OPTS="-v -n gamma"\n');
+    t.equal(String(node('gamma').files.get(conf)), votes.fileOf(node('host')));
+  }
+});
+
+t.test('--wait for a new cluster ignores the cluster of this host', async (t) => {
+  const site = new PcsdSite(directory, { members: PAIR });
+  const body = JSON.stringify({ online: true, pending: false, is_dc: true });
+  site.intercept = (action) =>
+    action === 'pacemaker_node_status' ? { kind: 'answered', status: 200, body } : undefined;
+  t.match(await site.pcs('cluster setup db gamma addr=10.0.0.3 --start --wait=0'), { code: 0 });
+});
