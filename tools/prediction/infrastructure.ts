@@ -4,7 +4,7 @@ import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Configuration } from '../../daemon/fencer/configuration.js';
 import { hostCheck } from '../../daemon/fencer/device.js';
 import type { QuorumVotes } from '../../daemon/protection/votes.js';
-import type { FencingAnswer, Infrastructure } from '../../daemon/simulation/prediction/world.js';
+import type { FencingAnswer, Infrastructure, World } from '../../daemon/simulation/prediction/world.js';
 import {
   canFence,
   type FencingPlan,
@@ -32,6 +32,18 @@ export function infrastructureOf(
     known.set(node, fencer);
     return fencer;
   };
+  const answerAmong = (names: readonly string[], target: string, works: World['works']): FencingAnswer => {
+    const broken = names.flatMap((node) => fencerOf(node).devices.filter(({ id }) => !works(id, node)));
+    const fencers = new Map(
+      names.map((node) => [
+        node === target ? '' : node,
+        { ...fencerOf(node), devices: fencerOf(node).devices.filter((device) => !broken.includes(device)) },
+      ]),
+    );
+    const plan = fencingPlan({ fencers, sbd, rehearsals }, target);
+    const ids = [...new Set(broken.map(({ id }) => id))].join(', ');
+    return answerOf(plan, ids ? `${ids} does not work` : whyImpossible({ fencers, sbd, rehearsals }, plan));
+  };
   return {
     votes,
     reconfigured: (changed) => infrastructureOf(cluster, votes, observed, changed),
@@ -48,18 +60,15 @@ export function infrastructureOf(
       return running.some(({ disks }) => disks.length === 0) || (devices.length > 0 && !isReadable);
     },
     fencing(target, members, works) {
-      // Only the last member may fence itself.
-      const names = members.length > 1 ? members.filter((node) => node !== target) : members;
-      const broken = names.flatMap((node) => fencerOf(node).devices.filter(({ id }) => !works(id, node)));
-      const fencers = new Map(
-        names.map((node) => [
-          node === target ? '' : node,
-          { ...fencerOf(node), devices: fencerOf(node).devices.filter((device) => !broken.includes(device)) },
-        ]),
+      const others = answerAmong(
+        members.filter((node) => node !== target),
+        target,
+        works,
       );
-      const plan = fencingPlan({ fencers, sbd, rehearsals }, target);
-      const ids = [...new Set(broken.map(({ id }) => id))].join(', ');
-      return answerOf(plan, ids ? `${ids} does not work` : whyImpossible({ fencers, sbd, rehearsals }, plan));
+      if (others.effect !== 'impossible' || !members.includes(target)) return others;
+      // A member fences itself as a last resort.
+      const all = answerAmong(members, target, works);
+      return all.effect === 'impossible' && members.length > 1 ? others : all;
     },
   };
 }

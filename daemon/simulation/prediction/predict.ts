@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, isGuest, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
+import { isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import {
@@ -18,6 +18,7 @@ import { stallOf } from '../../scheduler/graph/stall.js';
 import { attributeOf } from './attributes.js';
 import { applyEvent, type ClusterEvent } from './events.js';
 import { attributesInRules, completePending, hostFaults } from './history.js';
+import { repeatedAction, whyIdle } from './idle.js';
 import { type PlayedTransition, play } from './play.js';
 import { assumeScores, updateScores } from './promotion.js';
 import { type DoubleRun, doubleRunsIn, unionOf } from './strays.js';
@@ -118,10 +119,9 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
         stalled: `the cluster does not become idle: it repeats the ${repeatedAction(transitions)}`,
       });
     }
-    if (isRepeated(transitions)) {
-      world.assumptions.add(
-        `the cluster is idle, although its next transition would repeat the ${repeatedAction(transitions)}`,
-      );
+    const reason = whyIdle(transitions, cluster, hasNeverRun(origin.cib));
+    if (reason !== undefined) {
+      world.assumptions.add(reason);
       return outcomeOf(world, cluster, { before, transitions, stalled: undefined });
     }
     const played = play(world, cluster);
@@ -139,28 +139,6 @@ function stallText(cluster: Cluster): string | undefined {
   return [...(stall?.actions ?? [])].some(({ pseudo, task }) => !pseudo && task !== 'monitor')
     ? stall?.text
     : undefined;
-}
-
-/** The DC stops after a transition that nothing aborts, even if the scheduler would plan the same one again. */
-function isRepeated(transitions: readonly PlayedTransition[]): boolean {
-  const aborts = ({ changesNodes, operations }: PlayedTransition): boolean =>
-    changesNodes ||
-    operations.some(
-      ({ fault, primitive }) =>
-        fault || primitive.isRemoteConnection || cloneOf(primitive)?.promotable || attributeOf(primitive),
-    );
-  const quiet = transitions.slice(transitions.findLastIndex(aborts) + 1);
-  if (quiet.length < 2) return false;
-  const keys = quiet.map(({ operations }) =>
-    operations.map(({ task, primitive, node }) => `${task} ${primitive.id} ${node.name}`).join(),
-  );
-  return new Set(keys).size < keys.length;
-}
-
-function repeatedAction(transitions: readonly PlayedTransition[]): string {
-  const operations = transitions.slice(-2).flatMap((each) => each.operations);
-  const repeated = operations.find(({ fault }) => fault) ?? operations[0];
-  return repeated ? `${repeated.task} of ${printableId(repeated.primitive)} on ${repeated.node.name}` : 'fencing';
 }
 
 /** Resources on a remote node go on running while no cluster node is connected to it. */

@@ -310,3 +310,15 @@ t.test('events during a split', async (t) => {
   await check(t, pair, 'quorum device; isolate node2; fail node1; expect web stopped');
   t.match(await check(t, on, 'maintenance on; shutdown node1; expect no node fenced'), 'they keep running');
 });
+
+t.test('what real daemons do', async (t) => {
+  const own = await running([POWER, 'location only power rule -inf: #uname ne node1', ...WEB]);
+  await check(t, own, 'fail stop of web on node1; fail monitor of web; expect node1 fenced');
+  const doubled = await running([PING_ONLY, service('web', 'meta multiple-active=stop_only')], 2);
+  const said = await check(
+    t,
+    doubled,
+    'isolate node1; heal; expect web stopped; time +15m; expect web started instances 1',
+  );
+  t.match(said, 'cluster-recheck-interval');
+});

@@ -1,0 +1,59 @@
+/**
+ * The DC goes idle after a transition that nothing has aborted, even if the scheduler would plan more. That waits for
+ * the next event or recheck. The prediction plays it at once, unless that would hide an outage or never end.
+ */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { cloneOf, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
+import { placementOf, servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
+import { attributeOf } from './attributes.js';
+import type { PlayedOperation, PlayedTransition } from './play.js';
+
+const abortsBy = ({ fault, primitive, task }: PlayedOperation): boolean =>
+  fault !== undefined ||
+  ['clear_failcount', 'delete', 'lrm_delete'].includes(task) ||
+  primitive.isRemoteConnection ||
+  (task !== 'monitor' && (cloneOf(primitive)?.promotable === true || attributeOf(primitive) !== undefined));
+
+const isAborted = ({ changesNodes, operations }: PlayedTransition): boolean =>
+  changesNodes || operations.some(abortsBy);
+
+/**
+ * @param next the scheduler's result after the transitions
+ * @param isStarting the cluster has never run, so a late start is no outage
+ * @returns the assumption under which the prediction ends here, if it does
+ */
+export function whyIdle(
+  transitions: readonly PlayedTransition[],
+  next: Cluster,
+  isStarting: boolean,
+): string | undefined {
+  const quiet = transitions.slice(transitions.findLastIndex(isAborted) + 1);
+  if (quiet.length === 0 || next.changes.length === 0) return undefined;
+  const late = isStarting ? [] : lateStarts(next);
+  if (late.length > 0)
+    return `${late.join(', ')} stays down until the next event or cluster-recheck-interval makes the scheduler run again`;
+  const keys = quiet.map(({ operations }) =>
+    operations.map(({ task, primitive, node }) => `${task} ${primitive.id} ${node.name}`).join(),
+  );
+  if (new Set(keys).size === keys.length) return undefined;
+  return `the cluster is idle, although its next transition would repeat the ${repeatedAction(transitions)}`;
+}
+
+function lateStarts(cluster: Cluster): string[] {
+  const starting = new Set(
+    cluster.changes.flatMap((each) =>
+      each.kind === 'resource' && each.change === 'Start' && !each.blocked ? each.resource : [],
+    ),
+  );
+  const placement = placementOf(cluster);
+  const services = primitivesOf(cluster).flatMap(
+    (each) => (starting.has(each.id) && servesClients(each) && serviceOf(each)) || [],
+  );
+  return [...new Set(services)].filter((service) => placement.get(service)?.length === 0);
+}
+
+export function repeatedAction(transitions: readonly PlayedTransition[]): string {
+  const operations = transitions.slice(-2).flatMap((each) => each.operations);
+  const repeated = operations.find(({ fault }) => fault) ?? operations[0];
+  return repeated ? `${repeated.task} of ${printableId(repeated.primitive)} on ${repeated.node.name}` : 'fencing';
+}
