@@ -13,21 +13,24 @@ export type ActionResult =
  * Do the actions of a transition in the order in which the controller would start them, if each were
  * done at once: in rounds over all that is left, so that what became possible behind the place of
  * the round comes in the next. After a failure nothing is begun but points in the transition.
+ * @param isParallel actions that are ready when one fails have begun too, as in a real cluster
  * @returns false if something is left that waits for what never comes
  */
-export function execute({ synapses }: Graph, perform: (synapse: Synapse) => ActionResult): boolean {
+export function execute({ synapses }: Graph, perform: (synapse: Synapse) => ActionResult, isParallel = false): boolean {
   const waiting = Int32Array.from(synapses, ({ inputs }) => inputs.length);
   const dependents = dependentsOf(synapses);
   const done = new Uint8Array(synapses.length);
   let aborted = false;
+  let begun: readonly boolean[] = [];
   for (let fired = true; fired; ) {
     fired = false;
     for (let i = 0; i < synapses.length; i++) {
       const synapse = synapses[i] as Synapse;
       if (done[i] || (waiting[i] as number) > 0) continue;
-      if (aborted && !synapse.action.pseudo && synapse.priority < INFINITY_SCORE) continue;
+      if (aborted && !begun[i] && !synapse.action.pseudo && synapse.priority < INFINITY_SCORE) continue;
       done[i] = 1;
       const outcome = perform(synapse);
+      if (outcome !== 'done' && isParallel && !aborted) begun = Array.from(waiting, (count) => count === 0);
       if (outcome !== 'done') aborted = true;
       // What was refused is no progress
       if (outcome !== 'refused') fired = true;

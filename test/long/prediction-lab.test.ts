@@ -61,7 +61,8 @@ async function generated(random: Random): Promise<Subject> {
     waitForAll: layout.twoNode,
   };
   const configured = parseXml((await clusterOf(directory, statements, { nodes: 0 })).saved());
-  return { name: 'generated', cib: baselineOf(configured, votes).cib.clone(), votes };
+  const { cib, stalled } = baselineOf(configured, votes);
+  return stalled === undefined ? { name: 'generated', cib: cib.clone(), votes } : generated(random);
 }
 
 /** One that is small, that a lab can copy, and that runs something. */

@@ -38,8 +38,11 @@ export interface FencingPlan {
   readonly watchdog: number | undefined;
 }
 
-/** These agents report success without touching the target. */
-export const isHeuristic = ({ agent }: FencingDevice): boolean => agent.startsWith('fence_heuristics_');
+export const QUERY_ACTIONS: ReadonlySet<string> = new Set(['monitor', 'list', 'list-status', 'status', 'metadata']);
+
+/** These devices report success without touching the target. */
+export const isHeuristic = ({ agent, parameters }: FencingDevice): boolean =>
+  agent.startsWith('fence_heuristics_') || QUERY_ACTIONS.has(parameters['pcmk_reboot_action'] ?? '');
 
 /** fence_kdump succeeds only for a node that writes a crash dump. */
 export const isolates = (device: FencingDevice): boolean => !isHeuristic(device) && device.agent !== 'fence_kdump';

@@ -54,7 +54,7 @@ export function play(world: World, cluster: Cluster): PlayedTransition {
   const all = cluster.graph?.synapses ?? [];
   // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
   const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
-  execute({ synapses }, ({ action }) => perform(world, action, played));
+  execute({ synapses }, ({ action }) => perform(world, action, played), true);
   return played;
 }
 
@@ -93,6 +93,7 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
     return world.cib.get('have-quorum') === '0' && quorum !== '0' ? 'failed' : 'done';
   }
   if (eventKind(action) === 'pseudo_event' || !isPrimitive(resource) || task === 'notify') return 'done';
+  if (node.kind === 'cluster' && world.facts.off.has(node.name)) return 'failed';
   const operation = { primitive: resource, node, task, intervalMs: int(meta.get('interval'), 0) };
   const fault = faultOf(world, operation);
   played.operations.push({ ...operation, action, fault });

@@ -8,7 +8,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { readCompatibility } from '../../../daemon/clients/cib/compatibility.js';
 import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
-import { heuristicsWarnings, isHeuristicAgent } from '../../../tools/configuration/checks/heuristics.js';
+import { heuristicsWarnings, mayFenceNothing } from '../../../tools/configuration/checks/heuristics.js';
 import { droppedChanges, failedRollbacks, visibleElements } from '../../../tools/configuration/journal/dropped.js';
 import { queryBlocks } from '../../../tools/status/blocks.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
@@ -88,7 +88,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
 
 async function warnOfHeuristics(session: Session, client: CibClient): Promise<void> {
   const devices = await visibleElements(client, "/cib/configuration/resources//*[@class='stonith']");
-  if (!devices.some(isHeuristicAgent)) return;
+  if (!devices.some((device) => device.some(mayFenceNothing))) return;
   const { output } = await client.call({ operation: 'query' });
   for (const text of output ? await heuristicsWarnings(output, session.now().getTime()) : [])
     session.say('warning', text);

@@ -314,6 +314,11 @@ t.test('events during a split', async (t) => {
 t.test('what real daemons do', async (t) => {
   const own = await running([POWER, 'location only power rule -inf: #uname ne node1', ...WEB]);
   await check(t, own, 'fail stop of web on node1; fail monitor of web; expect node1 fenced');
+  await check(
+    t,
+    await running([power('pcmk_reboot_action=metadata'), ...WEB]),
+    'isolate node1; expect web active twice',
+  );
   const doubled = await running([PING_ONLY, service('web', 'meta multiple-active=stop_only')], 2);
   const said = await check(
     t,

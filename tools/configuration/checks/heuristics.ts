@@ -3,13 +3,13 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Edits } from '../workspace/merge.js';
 
-export const isHeuristicAgent = (resource: Element): boolean =>
-  resource.get('type')?.startsWith('fence_heuristics_') === true;
+export const mayFenceNothing = (resource: Element): boolean =>
+  resource.get('type')?.startsWith('fence_heuristics_') === true || resource.get('name') === 'pcmk_reboot_action';
 
 /** Most configurations have no such agent, and need no scheduler run. */
 export async function heuristicsWarnings(cib: Element, now: number): Promise<string[]> {
   const resources = cib.child('configuration')?.child('resources');
-  if (!resources?.some(isHeuristicAgent)) return [];
+  if (!resources?.some(mayFenceNothing)) return [];
   const { unpairedHeuristics } = await import('../../protection/heuristics.js');
   try {
     return (await unpairedHeuristics(cib, now)).map(

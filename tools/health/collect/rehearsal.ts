@@ -4,19 +4,18 @@ import { CibError } from '../../../cib/result/error.js';
 import type { DeviceResult, Fencer, FencingDevice } from '../../../daemon/clients/fencer/fencer.js';
 import { type AgentTraits, type Device, hostCheck, makeDevice, supports } from '../../../daemon/fencer/device.js';
 import { succeeded } from '../../../daemon/fencer/local.js';
-import { isolates } from '../../protection/fencing-plan.js';
+import { isolates, QUERY_ACTIONS } from '../../protection/fencing-plan.js';
 import type { DeviceRehearsal, TargetRehearsal } from '../../protection/protection.js';
 
 const QUERY_TIMEOUT_MS = 20_000;
 const STATUS_OFF = 2;
-const HARMLESS: ReadonlySet<string> = new Set(['monitor', 'list', 'list-status', 'status', 'metadata']);
 /** They replace the action of a query; old agents take `option` for `action`. */
 const OVERRIDES = ['pcmk_monitor_action', 'pcmk_list_action', 'pcmk_status_action', 'option'];
 
 /** The parameter, if any, by which a query to this device could fence a node. */
 export function unsafeParameter({ parameters }: FencingDevice): string | undefined {
   if (/^(action|option)$/.test(parameters['pcmk_host_argument'] ?? '')) return 'pcmk_host_argument';
-  return OVERRIDES.find((name) => !HARMLESS.has(parameters[name] ?? 'monitor'));
+  return OVERRIDES.find((name) => !QUERY_ACTIONS.has(parameters[name] ?? 'monitor'));
 }
 
 export interface Rehearsal {
