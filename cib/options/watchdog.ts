@@ -11,7 +11,6 @@ export const WATCHDOG_AGENT = 'fence_watchdog';
 export const DEVICE_SYNC = 30;
 /** `SBD_WATCHDOG_TIMEOUT` with a quorum device. */
 export const watchdogForQdevice = (sync: number): number => Math.ceil(sync) + 5;
-export const WITH_DEVICE = watchdogForQdevice(DEVICE_SYNC);
 export const outlastsQdevice = (sbd: number, sync = DEVICE_SYNC): boolean => sbd > sync;
 
 /** The shortest safe `msgwait` of a disk. */

@@ -13,6 +13,7 @@ import {
 import { limited } from '../../daemon/fencer/local.js';
 import { Topology } from '../../daemon/fencer/topology.js';
 import type { Protection } from './protection.js';
+import { SBD_AGENTS } from './sbd-devices.js';
 
 /** A device that a survivor can use against the target. Times are in seconds. */
 export interface FencingStep {
@@ -47,8 +48,7 @@ export const isHeuristic = ({ agent, parameters }: FencingDevice): boolean =>
 /** fence_kdump succeeds only for a node that writes a crash dump. */
 export const isolates = (device: FencingDevice): boolean => !isHeuristic(device) && device.agent !== 'fence_kdump';
 
-export const usesSbd = ({ agent }: Pick<FencingDevice, 'agent'>): boolean =>
-  agent === 'fence_sbd' || agent === 'external/sbd';
+export const usesSbd = ({ agent }: Pick<FencingDevice, 'agent'>): boolean => SBD_AGENTS.includes(agent);
 
 export const canFence = ({ effective, watchdog }: FencingPlan): boolean =>
   effective !== undefined || watchdog !== undefined;

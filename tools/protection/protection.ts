@@ -1,6 +1,7 @@
 /** What protects a cluster from split brain. Health describes the present cluster so, and host commands a planned one. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import { DEFAULTS } from '../../daemon/clients/sbd/node.js';
 import { type Configuration, readConfiguration } from '../../daemon/fencer/configuration.js';
 import type { NodeSbd, SbdSetup } from '../../daemon/protection/description.js';
 import type { QuorumVotes } from '../../daemon/protection/votes.js';
@@ -39,8 +40,6 @@ export interface DeviceRehearsal {
   readonly targets: readonly TargetRehearsal[];
 }
 
-const DEFAULT_WATCHDOG_SECONDS = 5;
-
 /** A node can restart at any time, so both its present and its next settings must be safe. */
 export const setupsOf = (sbd: NodeSbd | undefined): SbdSetup[] =>
   [sbd?.running, sbd?.configured].flatMap((setup) => setup ?? []);
@@ -51,7 +50,7 @@ export function fencerOn(
   sbd: Protection['sbd'],
 ): Configuration {
   const [setup] = [sbd.get(node), ...sbd.values()].flatMap(setupsOf);
-  return readConfiguration(cib, { node, now: run.now, watchdogSeconds: setup?.watchdog ?? DEFAULT_WATCHDOG_SECONDS });
+  return readConfiguration(cib, { node, now: run.now, watchdogSeconds: setup?.watchdog ?? DEFAULTS.watchdog });
 }
 
 export const membersOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ kind }) => kind === 'cluster');

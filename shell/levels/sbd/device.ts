@@ -4,8 +4,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { DEFAULTS, type SbdReport, setupIn } from '../../../daemon/clients/sbd/node.js';
 import { crashdumpSeconds, devicesOf } from '../../../daemon/clients/sbd/sysconfig.js';
 import { checkDiskList, usesDisk } from '../../../tools/hosts/sbd/disks.js';
-import { fenceDevices, parametersOf, SBD_AGENTS } from '../../../tools/hosts/steps/cib.js';
-import { diskParameter, splitDisks } from '../../../tools/protection/rules/sbd.js';
+import { fencingDisks } from '../../../tools/hosts/steps/cib.js';
 import { disksToInitialize, keptHeaders } from '../../../tools/setup/bootstrap/sbd.js';
 import type { SbdRecord } from '../../../tools/setup/sbd/change.js';
 import { choice, many, sequence, word } from '../../grammar/argument.js';
@@ -53,10 +52,7 @@ async function add(session: Session, local: SbdReport, named: readonly string[])
 
 /** A disk that only the fence device still names can be removed again, which finishes its removal. */
 function remove(local: SbdReport, cib: Element | undefined, named: readonly string[]): SbdRecord {
-  const written = fenceDevices(cib, SBD_AGENTS)
-    .flatMap((device) => parametersOf(device, diskParameter(device.get('type') ?? '')))
-    .flatMap((pair) => splitDisks(pair.get('value')));
-  const unknown = named.find((device) => ![...devicesOf(local), ...written].includes(device));
+  const unknown = named.find((device) => ![...devicesOf(local), ...fencingDisks(cib)].includes(device));
   if (unknown !== undefined) throw new CibError('ENXIO', `Device ${unknown} is not in config`);
   const left = devicesOf(local).filter((device) => !named.includes(device));
   if (left.length === 0) throw new CibError('EINVAL', 'Not allowed to remove all devices');

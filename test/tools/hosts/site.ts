@@ -7,6 +7,7 @@ import { type Nodes, nodes, willing } from '../../shell/levels/cluster/nodes.js'
 import { CERTIFICATE, type FakeNode, install, LOCK, type Program } from './fake.js';
 
 export const NAMES = ['host', 'beta', 'gamma'];
+export const FIVE_NAMES = [...NAMES, 'delta', 'epsilon'];
 export const SBD_FILE = '/etc/sysconfig/sbd';
 const DEAD_PID = '0';
 /** These requests change nothing, so the nodes are not compared around them. */
@@ -14,6 +15,10 @@ const QUERY = /^(test|printenv|corosync-quorumtool|systemctl,show),|,--(query|ve
 
 export interface Layout {
   readonly members: readonly string[];
+  /** All hosts, members or not; by default `NAMES`. */
+  readonly hosts?: readonly string[];
+  /** corosync.conf, instead of the one that the other fields describe. */
+  readonly text?: string;
   readonly hasDevice?: boolean;
   readonly hasSbd?: boolean;
   readonly hasSecondLink?: boolean;
@@ -37,6 +42,7 @@ function configuration({ members, hasDevice, hasSecondLink }: Layout): string {
 
 export class Site {
   readonly shell: Nodes;
+  readonly all: FakeNode[];
   /** Each request after which a node that runs Pacemaker no longer had quorum. */
   readonly losses: string[] = [];
   /** Called after each request that changed a node. */
@@ -46,7 +52,7 @@ export class Site {
 
   constructor(parent: string, layout: Layout, options: BenchOptions & { program?: Program } = {}) {
     const { members, hasDevice, hasSbd, stopped = [], down = [] } = layout;
-    const text = configuration(layout);
+    const { text = configuration(layout), hosts = NAMES } = layout;
     const program: Program = (argv, ...rest) =>
       argv[3] === 'is-running'
         ? { status: Number(argv[4] === DEAD_PID) }
@@ -55,7 +61,9 @@ export class Site {
       ...options,
       conf: members.includes('host') ? text : '',
       program,
+      hosts,
     });
+    this.all = hosts.map(this.shell.node);
     const { node, conf, runner } = this.shell;
     install(node('arbiter'), 'corosync-qnetd');
     for (const each of this.all) install(each, 'corosync-qdevice', 'sbd');
@@ -77,10 +85,6 @@ export class Site {
       writeFileSync(conf, text.replace(...layout.edit));
     }
     this.watch(runner);
-  }
-
-  get all(): FakeNode[] {
-    return NAMES.map(this.shell.node);
   }
 
   /** The nodes that run Pacemaker and have, or lack, quorum. */

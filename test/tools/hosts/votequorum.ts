@@ -8,11 +8,15 @@ const numberIn = (text: string, key: string): number | undefined => {
 const entriesOf = (text: string): string[] => text.match(/\snode \{[^}]*/g) ?? [];
 const entryOf = (text: string, name: string): string | undefined =>
   entriesOf(text).find((entry) => entry.includes(`name: ${name}\n`));
+const listedVotes = (text: string): number =>
+  entriesOf(text).reduce((sum, entry) => sum + (numberIn(entry, 'quorum_votes') ?? 1), 0);
 const runs = (node: FakeNode, service: string): boolean => !node.down && node.services.get(service)?.active === true;
 
 export class Votequorum {
   /** The file that each running Corosync has read. */
   readonly loaded = new Map<FakeNode, string>();
+  /** The file that it started with. */
+  readonly started = new Map<FakeNode, string>();
   serverAnswers = true;
 
   constructor(
@@ -24,6 +28,7 @@ export class Votequorum {
   update(): void {
     for (const node of this.nodes()) {
       const text = runs(node, 'corosync') ? (this.loaded.get(node) ?? this.fileOf(node)) : undefined;
+      if (text !== undefined && !this.loaded.has(node)) this.started.set(node, text);
       if (text === undefined) this.loaded.delete(node);
       else this.loaded.set(node, text);
     }
@@ -48,13 +53,19 @@ export class Votequorum {
     return this.serverAnswers && runs(node, 'corosync-qdevice') && this.text(node).includes('model: net');
   }
 
+  private breaksTies(node: FakeNode): boolean {
+    const isOn = (key: string): boolean => numberIn(this.started.get(node) ?? '', key) === 1;
+    return isOn('auto_tie_breaker') && (listedVotes(this.text(node)) % 2 === 0 || isOn('wait_for_all'));
+  }
+
   count(node: FakeNode): { expected: number; total: number; device: number; twoNode: boolean; quorate: boolean } {
-    const device = numberIn(this.text(node), 'votes') ?? 0;
+    const own = this.text(node);
+    const device = numberIn(own, 'votes') ?? (own.includes('model: net') ? entriesOf(own).length - 1 : 0);
     let [total, expected] = [0, 0];
     for (const peer of this.peers(node)) {
       total += this.own(peer, 'quorum_votes');
       const text = this.text(peer);
-      expected = Math.max(expected, numberIn(text, 'expected_votes') ?? entriesOf(text).length, total + device);
+      expected = Math.max(expected, numberIn(text, 'expected_votes') ?? listedVotes(text), total + device);
     }
     if (this.casts(node)) total += device;
     const twoNode = numberIn(this.text(node), 'two_node') === 1;
@@ -86,7 +97,7 @@ export class Votequorum {
       `Node ID:          ${this.own(node, 'nodeid')}`,
       `Quorate:          ${quorate ? 'Yes' : 'No'}`,
       `Highest expected: ${expected}`,
-      `Flags:            ${twoNode ? '2Node ' : ''}`,
+      `Flags:            ${twoNode ? '2Node ' : ''}${this.breaksTies(node) ? 'AutoTieBreaker' : ''}`,
       ...this.peers(node).map(row),
       this.casts(node) ? `  0  ${device}  Qdevice` : `  0  0  Qdevice (votes ${device})`,
     ].join('\n');

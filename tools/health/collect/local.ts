@@ -26,6 +26,7 @@ import type { SetupContext } from '../../hosts/context.js';
 import { readConfiguration as readCorosyncConf } from '../../hosts/corosync/file.js';
 import type { Runner } from '../../hosts/runner.js';
 import { sbdHost } from '../../hosts/sbd/ssh.js';
+import { fencingDisks } from '../../hosts/steps/cib.js';
 import type { DeviceRehearsal } from '../../protection/protection.js';
 import { fencingTargets, membersOf } from '../../protection/protection.js';
 import { basicFacts } from '../basic.js';
@@ -57,7 +58,7 @@ const isRemote = ({ nodes }: Cluster, node: string): boolean =>
 export async function timingFacts(context: SetupContext, cluster: Cluster, node: string): Promise<NodeFacts> {
   const runner = await context.runner();
   const gaps: Gaps = [];
-  const sbd = await attempt(gaps, 'SBD', sbdFacts(runner));
+  const sbd = await attempt(gaps, 'SBD', sbdFacts(runner, cluster));
   if (isRemote(cluster, node)) return { node, sbd, gaps };
   const membership = await attempt(gaps, 'Corosync', askEngine(context, cluster));
   const durations = await attempt(gaps, 'recorded durations', recordedDurations(context, runner));
@@ -125,10 +126,10 @@ async function askFencer(context: SetupContext, cluster: Cluster, node: string):
   }
 }
 
-async function sbdFacts(runner: Runner): Promise<SbdFacts> {
+async function sbdFacts(runner: Runner, { cib }: Cluster): Promise<SbdFacts> {
   const services = servicesBy(runner);
   const unit = (await isActive(services, undefined, 'sbd_remote')) ? 'sbd_remote' : 'sbd';
-  const { text, ...setup } = await readSbd(sbdHost(runner, services, undefined, unit));
+  const { text, ...setup } = await readSbd(sbdHost(runner, services, undefined, unit), fencingDisks(cib));
   const { running, headers } = setup;
   const unreadable = running?.disks.find((disk) => !headers.some(({ path }) => path === disk));
   if (unreadable) throw new CibError('EIO', `Cannot get metadata from SBD device ${unreadable}`);

@@ -16,14 +16,20 @@ export async function newFindings(
   effects: readonly Effect[],
   now: number,
 ): Promise<ProtectionFinding[]> {
-  const known = new Set(judge(await protectionOf(present, now)).map(keyOf));
+  const former = judge(await protectionOf(present, now));
+  const known = new Set(former.map(keyOf));
+  // A timeout that is too short already must not hide another value that is too short.
+  const hasNewValue = ({ check, text }: ProtectionFinding): boolean =>
+    check === 'timeouts' && !former.some((each) => each.text === text);
   const found = new Map<string, ProtectionFinding>();
   let setup = present;
   for (const [at, effect] of effects.entries()) {
     setup = effect(setup);
-    for (const each of judge(await protectionOf(setup, now)))
-      if (!known.has(keyOf(each)) && (each.state === 'error' || at === effects.length - 1))
+    for (const each of judge(await protectionOf(setup, now))) {
+      const isNew = !known.has(keyOf(each));
+      if (at === effects.length - 1 ? isNew || hasNewValue(each) : isNew && each.state === 'error')
         found.set(keyOf(each), each);
+    }
   }
   return [...found.values()];
 }

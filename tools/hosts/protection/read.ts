@@ -9,6 +9,7 @@ import { everywhere, ifReachable, nodesWhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
 import { viewsOf } from '../quorum.js';
+import { fencingDisks } from '../steps/cib.js';
 import type { ClusterSetup } from './setup.js';
 
 /** @param candidates nodes of the cluster; the first that has a corosync.conf says which others there are */
@@ -31,11 +32,15 @@ export async function readSetup(engine: HostEngine, candidates: readonly string[
   const live = await nodesWhere([...views.keys()], async (node) => (await hosts.state(node, 'pacemaker')).running);
   const active = live.find((node) => node === engine.context.host) ?? live[0];
   const source = active ?? reachable[0];
+  const cib = source === undefined ? undefined : await hosts.readCib(source, active !== undefined);
+  const written = fencingDisks(cib);
+  const unaware = reachable.filter((node) => written.some((disk) => !sbd.get(node)?.configured?.disks.includes(disk)));
+  await everywhere(unaware, async (node) => void sbd.set(node, await hosts.readSbd(node, written)));
   // Corosync suspends the tie breaker while the votes are odd, and then does not report it.
   const isSuspended = quorumOption(root, 'auto_tie_breaker') === '1' && !votesIn(root).tieBreaker;
   return {
     configuration,
-    cib: source === undefined ? undefined : await hosts.readCib(source, active !== undefined),
+    cib,
     sbd,
     running: new Set(views.keys()),
     runsTieBreaker: isSuspended || [...views.values()].every(({ tieBreaker }) => tieBreaker !== undefined),

@@ -1,14 +1,13 @@
 /** What host commands change, as plain data, and the protection that results from it. */
 import { emptyCib } from '../../../cib/document/empty.js';
-import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
-import { hasDevice } from '../../../daemon/corosync/stack.js';
 import type { NodeSbd } from '../../../daemon/protection/description.js';
-import { afterAllJoined, quorumOption, votesIn } from '../../../daemon/protection/votes.js';
+import { afterAllJoined, votesIn } from '../../../daemon/protection/votes.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { fencerOn, type Protection } from '../../protection/protection.js';
+import { deviceSyncSeconds } from '../corosync/timing.js';
 
 export interface ClusterSetup {
   /** The text of corosync.conf, whose node list says which nodes count. Empty if there is no cluster. */
@@ -38,7 +37,7 @@ export async function protectionOf(setup: ClusterSetup, now: number): Promise<Pr
     running: setup.running,
     votes: afterAllJoined(setup.running.size > 0 ? votesIn(root, setup.runsTieBreaker) : configuredVotes),
     configuredVotes,
-    deviceSyncTimeout: hasDevice(root) ? Number(quorumOption(root, 'device.sync_timeout')) / 1000 || DEVICE_SYNC : 0,
+    deviceSyncTimeout: deviceSyncSeconds(root),
   };
 }
 

@@ -8,6 +8,7 @@ import { msgwaitFor } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type SbdReport, setupIn, type Timeouts } from '../../../daemon/clients/sbd/node.js';
 import { crashdumpSeconds, settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
+import type { SbdDisk } from '../../../daemon/protection/description.js';
 import type { Step } from '../driver.js';
 import { everywhere, nodesWhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
@@ -16,7 +17,17 @@ import { applyEdit, type CibEdit, editCib } from '../steps/cib.js';
 import { fitRace } from '../steps/race.js';
 import type { Fanout } from '../steps/stack.js';
 import { fitCib } from './cib.js';
-import { checkDiskList, checkSameDisks, createStep, identityOf, sameTimeouts, slotsStep, usesDisk } from './disks.js';
+import {
+  checkDiskList,
+  checkSameDisks,
+  createStep,
+  headersOf,
+  identityOf,
+  sameTimeouts,
+  slotsStep,
+  usesDisk,
+  writesHeaders,
+} from './disks.js';
 import { withNodeName } from './nodes.js';
 
 /** Plain data, which crm records to resume a change. */
@@ -33,6 +44,8 @@ export interface SbdChange {
   readonly fencesWithCrashdump?: boolean;
   /** Recalculates `stonith-watchdog-timeout`, which otherwise only grows. */
   readonly setsWait?: boolean;
+  /** Offline nodes keep their disks, so the fence device must keep its own. */
+  readonly skipsNodes?: boolean;
 }
 
 export interface SbdManner {
@@ -94,11 +107,12 @@ export async function sbdSteps(
 function diskSteps(
   engine: HostEngine,
   plans: readonly NodePlan[],
-  { node: here, before, added }: NodePlan,
+  local: NodePlan,
   { disks }: SbdChange,
   restarts: boolean,
 ) {
   const { hosts } = engine;
+  const { before, added } = local;
   const nodes = plans.map(({ node }) => node);
   const slots = plans.flatMap(({ node, before: { configured } }) =>
     configured?.disks.length ? (configured.name ?? node) : [],
@@ -107,6 +121,7 @@ function diskSteps(
   // A sender takes msgwait from the header, but a running sbd keeps the watchdog timeout that it started with.
   const running = Math.max(...plans.map(({ before: { running } }) => (running?.disks.length ? running.watchdog : 0)));
   const [fresh, used]: [Step[], Step[]] = [[], []];
+  const rewritten: SbdDisk[] = [];
   let isDeferred = false;
   for (const disk of disks?.devices ?? []) {
     const wanted = disks?.timeouts as Timeouts;
@@ -114,23 +129,31 @@ function diskSteps(
     const defers = isUsed && !restarts && running > wanted.watchdog && msgwaitFor(running) > wanted.msgwait;
     const timeouts = defers ? { ...wanted, msgwait: msgwaitFor(running) } : wanted;
     isDeferred ||= defers;
-    if (!isUsed) fresh.push(createStep(engine, nodes, disk, timeouts));
-    else if (running > 0 && before.headers.some((header) => header.path === disk && sameTimeouts(header, timeouts)))
-      continue;
-    else used.push(createStep(engine, nodes, disk, timeouts), ...allocate(disk));
+    const header = before.headers.find(({ path }) => path === disk);
+    if (isUsed && running > 0 && header && sameTimeouts(header, timeouts)) continue;
+    const written = { ...timeouts, path: disk, uuid: header?.uuid };
+    if (isUsed) {
+      used.push(createStep(engine, disk, timeouts), ...allocate(disk));
+      rewritten.push(written);
+    } else fresh.push({ ...createStep(engine, disk, timeouts), effect: writesHeaders(nodes, [written]) });
   }
+  if (used.length > 0) used.push({ effect: writesHeaders(nodes, rewritten) });
   const unwatched = plans.find((plan) => booleanValue(settingOf(plan.before, 'SBD_PACEMAKER')) === false);
   if (used.length > 0 && running > 0 && !restarts && unwatched)
     throw new CibError(
       'EBUSY',
       `SBD_PACEMAKER is off on ${unwatched.node}, so a new header could reset it: stop the cluster first`,
     );
-  const checkShared = async (): Promise<void> => {
-    const own = await hosts.readSbd(here, added);
-    for (const { node, text } of plans)
-      checkSameDisks(node, await hosts.readSbd(node, setupIn(text).disks), own, added);
+  const read = async ({ node, text }: NodePlan) => {
+    const paths = setupIn(text).disks;
+    return headersOf(await hosts.readSbd(node, paths), paths);
   };
-  if (added.length > 0) fresh.push({ name: 'sbd', run: checkShared }, ...added.flatMap(allocate));
+  const checkShared = async (): Promise<void> => {
+    const wanted = (await read(local))?.filter(({ path }) => plans.some((plan) => plan.added.includes(path)));
+    for (const plan of plans) checkSameDisks(plan.node, await read(plan), wanted);
+  };
+  if (plans.some((plan) => plan.added.length > 0))
+    fresh.push({ name: 'sbd', run: checkShared }, ...added.flatMap(allocate));
   return { fresh, used, isDeferred };
 }
 

@@ -16,7 +16,8 @@ import { assign } from '../../configuration/settings/assign.js';
 import { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import { remove } from '../../configuration/workspace/remove.js';
 import { updateThrough } from '../../configuration/workspace/update.js';
-import { fenceDevices, parametersOf, SBD_AGENTS } from '../steps/cib.js';
+import { diskParameter, joinDisks, SBD_AGENTS } from '../../protection/sbd-devices.js';
+import { fenceDevices, parametersOf } from '../steps/cib.js';
 import type { SbdChange } from './change.js';
 
 export interface SbdFit {
@@ -48,8 +49,8 @@ function disksToWrite({ target, former }: SbdFit): readonly string[] | undefined
 }
 
 function fitDevice(device: Element, disks: readonly string[] | undefined, crashdump: boolean | undefined): void {
-  const [name, separator] = device.get('type') === 'fence_sbd' ? ['devices', ','] : ['sbd_device', ';'];
-  for (const pair of parametersOf(device, name)) if (disks) pair.set('value', disks.join(separator));
+  const agent = device.get('type');
+  for (const pair of parametersOf(device, diskParameter(agent))) if (disks) pair.set('value', joinDisks(agent, disks));
   if (crashdump === undefined) return;
   assign(device, 'instance_attributes', 'crashdump', crashdump ? '1' : undefined, {
     set: () => new Element('instance_attributes', { id: `${device.id}-parameters` }),
@@ -61,7 +62,7 @@ function fitDevice(device: Element, disks: readonly string[] | undefined, crashd
 export function fitCib(cib: Element, change: SbdChange, fit: SbdFit): void {
   const { target, former, msgwait, dumpSeconds, now } = fit;
   const set = (name: string, value: string): unknown => put(cib, clusterOptions({ [`stonith-${name}`]: value }));
-  const [disks, devices] = [disksToWrite(fit), fenceDevices(cib, SBD_AGENTS)];
+  const [disks, devices] = [change.skipsNodes ? undefined : disksToWrite(fit), fenceDevices(cib, SBD_AGENTS)];
   for (const device of devices) fitDevice(device, disks, change.fencesWithCrashdump);
   if (change.fences === false) {
     remove(

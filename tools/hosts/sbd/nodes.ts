@@ -5,12 +5,13 @@ import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { setupIn } from '../../../daemon/clients/sbd/node.js';
 import { settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
+import { SBD_AGENTS } from '../../protection/sbd-devices.js';
 import type { Step } from '../driver.js';
 import { ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { changesSbd, editsCib } from '../protection/effects.js';
-import { fenceDevices, parametersOf, SBD_AGENTS } from '../steps/cib.js';
-import { checkSameDisks } from './disks.js';
+import { fenceDevices, fencingDisks, parametersOf } from '../steps/cib.js';
+import { checkSameDisks, headersOf, slotsStep } from './disks.js';
 
 export const WATCHDOG = '/dev/watchdog';
 
@@ -41,8 +42,15 @@ export async function newNodeSbdSteps(
     throw new CibError('EINVAL', `Cannot set a device for node '${node}': the cluster uses diskless SBD`);
   const watchdog = (own ? own.watchdog : settingOf(model, 'SBD_WATCHDOG_DEV')) ?? WATCHDOG;
   await hosts.checkSbd(node, { watchdog, disks, isDiskless });
-  const found = await hosts.readSbd(node, disks);
-  checkSameDisks(node, found, model, model.configured.disks);
+  const active = members.find((_, at) => reports[at]?.running);
+  const source = active ?? (members[reports.indexOf(model)] as string);
+  const isLive = (await hosts.state(source, 'pacemaker')).running === true;
+  const written = isDiskless ? [] : fencingDisks(await hosts.readCib(source, isLive));
+  const found = await hosts.readSbd(node, [...disks, ...written]);
+  checkSameDisks(node, headersOf(found, disks), headersOf(model, model.configured.disks));
+  // Fencing may still write to a removed disk, on which the node would never allocate its slot.
+  const unread = headersOf(found, written)?.filter(({ path }) => !disks.includes(path)) ?? [];
+  const slots = unread.map(({ path }) => slotsStep({ hosts }, [node], path));
   // sbd defaults to the host name, which is known only for this host.
   const name = model.configured.name || node !== context.host ? node : undefined;
   const text = withSettings(model.text, {
@@ -56,8 +64,7 @@ export async function newNodeSbdSteps(
     run: () => hosts.writeSbd(node, text).then(() => hosts.controlSbd(node, 'enable')),
     effect: changesSbd([node], () => ({ ...found, configured: setupIn(text, found.headers) })),
   };
-  const active = members.find((_, at) => reports[at]?.running);
-  return [step, ...(active === undefined ? [] : [hostListStep({ hosts }, active, members, node)])];
+  return [step, ...slots, ...(active === undefined ? [] : [hostListStep({ hosts }, active, members, node)])];
 }
 
 /** An SBD device that lists all members gets the new node, too. */

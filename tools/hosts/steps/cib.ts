@@ -5,11 +5,10 @@ import { retrying } from '../../../daemon/clients/cib/retry.js';
 import { plainPairs } from '../../configuration/settings/assign.js';
 import { writeOver } from '../../configuration/workspace/commit.js';
 import { readCurrent } from '../../configuration/workspace/current.js';
+import { diskParameter, SBD_AGENTS, splitDisks } from '../../protection/sbd-devices.js';
 import type { HostEngine } from '../hosts.js';
 
 export type CibEdit = (cib: Element) => void;
-
-export const SBD_AGENTS = ['fence_sbd', 'external/sbd'];
 
 export const fenceDevices = (cib: Element | undefined, agents?: readonly string[]): Element[] =>
   [...(cib?.child('configuration')?.child('resources')?.walk() ?? [])].filter(
@@ -18,6 +17,12 @@ export const fenceDevices = (cib: Element | undefined, agents?: readonly string[
 
 export const parametersOf = (device: Element, name: string): Element[] =>
   plainPairs(device, 'instance_attributes', name);
+
+/** The disks that fencing writes to. sbd may know them by other paths, or no longer read them. */
+export const fencingDisks = (cib: Element | undefined): string[] =>
+  fenceDevices(cib, SBD_AGENTS)
+    .flatMap((device) => parametersOf(device, diskParameter(device.get('type'))))
+    .flatMap((pair) => splitDisks(pair.get('value')));
 
 /** @returns whether the edit changed the CIB */
 export function applyEdit(cib: Element, edit: CibEdit): boolean {

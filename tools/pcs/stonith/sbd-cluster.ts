@@ -3,6 +3,7 @@ import { type Form, problemOf } from '../../../daemon/clients/pcsd/request.js';
 import { DEFAULTS } from '../../../daemon/clients/sbd/node.js';
 import { devicesOf, effectiveLines, readSettings, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
 import type { Section } from '../../../daemon/corosync/document.js';
+import { totalVotes } from '../../hosts/corosync/voters.js';
 import type { Step } from '../../hosts/driver.js';
 import { type SbdChange, sbdSteps } from '../../hosts/sbd/change.js';
 import { MAX_DISKS } from '../../hosts/sbd/disks.js';
@@ -134,7 +135,7 @@ async function enable(words: readonly string[], context: PcsContext): Promise<vo
   const disksOf = (name: string): readonly string[] => devices.of.get(name) ?? devices.all;
   const online = await onlineNodes(context, names);
   if (context.has('no-watchdog-validation')) reports.warning('Not validating the watchdog');
-  const needsTieBreaker = !usesDisks(devices) && names.length % 2 === 0 && !deviceModel(root);
+  const needsTieBreaker = !usesDisks(devices) && totalVotes(root) % 2 === 0 && !deviceModel(root);
   const fileOf = (name: string): string => {
     const settings = new Map([...Object.entries(INITIAL), ...options, ['SBD_OPTS', `"-n ${name}"`]]);
     settings.set('SBD_WATCHDOG_DEV', watchdogOf(name));
@@ -145,7 +146,11 @@ async function enable(words: readonly string[], context: PcsContext): Promise<vo
   const files = Object.fromEntries(online.map((name) => [name, fileOf(name)]));
   await changeHosts(context, 'sbd', { nodes: online }, async (engine) => {
     reports.info('Running SBD pre-enabling checks...');
-    const steps = await switchSteps(engine, online, { files, service: 'enable' });
+    const steps = await switchSteps(engine, online, {
+      files,
+      service: 'enable',
+      skipsNodes: online.length < names.length,
+    });
     for (const name of online) reports.info(`${name}: SBD pre-enabling checks done`);
     return [...(needsTieBreaker ? await tieBreakerSteps(engine, root) : []), ...steps];
   });

@@ -5,6 +5,7 @@ import { type FencingPlan, usesSbd } from '../fencing-plan.js';
 import { finding, type ProtectionFinding } from '../findings.js';
 import { crm, fencingProperty, onNode, setParameter, setProperty } from '../fixes.js';
 import { type Protection, setupsOf } from '../protection.js';
+import { diskParameter, joinDisks, splitDisks } from '../sbd-devices.js';
 
 export function* checkSbd(protection: Protection, plans: readonly FencingPlan[]): Iterable<ProtectionFinding> {
   for (const { target: node, levels, watchdog } of plans) {
@@ -49,11 +50,6 @@ function* checkOptions(
     yield finding('sbd-debug-mode', 'SBD_OPTS repeats -Z, so sbd would not reset the node', { node, inspect });
 }
 
-/** The name of the parameter that lists an SBD fence device's disks. */
-export const diskParameter = (agent: string): string => (agent === 'fence_sbd' ? 'devices' : 'sbd_device');
-
-export const splitDisks = (list: string | undefined): string[] => (list ?? '').split(/[,;\s]+/).filter(Boolean);
-
 /** The sender reports success once a majority of its disks hold the message. It gets no acknowledgement. */
 function* checkDisks(
   { sbd, fencers }: Protection,
@@ -72,7 +68,7 @@ function* checkDisks(
     });
   const remedy =
     setup.disks.length > 0 && setupsOf(sbd.get(node)).every(({ disks }) => disks.join() === setup.disks.join())
-      ? { fix: setParameter(device.id, parameter, setup.disks.join(parameter === 'devices' ? ',' : ';')) }
+      ? { fix: setParameter(device.id, parameter, joinDisks(device.agent, setup.disks)) }
       : { inspect: crm('sbd', 'status') };
   const details = { node, resource: device.id, ...remedy };
   const reads = `${setup === sbd.get(node)?.running ? 'reads' : 'is configured for'} ${setup.disks.join(', ') || 'no disk'}`;

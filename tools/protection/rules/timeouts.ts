@@ -27,19 +27,21 @@ export function* checkTimeouts(protection: Protection, plans: readonly FencingPl
   yield* checkPriorityDelay(protection, plans);
 }
 
-/** The sender reads `msgwait` from the header, but the target has set its watchdog when it started. */
+/** The sender reads `msgwait` from the header, but the target sets its watchdog at start, by its first disk. */
 function* checkDisks({ sbd }: Protection): Iterable<ProtectionFinding> {
   const consequence = 'fencing can be confirmed before the node resets';
   const fixFor = (watchdog: number): string => crm('sbd', 'configure', `msgwait-timeout=${msgwaitFor(watchdog)}`);
-  for (const [node, { headers, running }] of sbd) {
+  for (const [node, { headers, running, configured }] of sbd) {
     for (const { path, watchdog, msgwait } of headers) {
       if (msgwait < msgwaitFor(watchdog)) {
         const text = `msgwait of ${path} (${msgwait}s) is below twice its watchdog timeout (${watchdog}s): ${consequence}`;
         yield finding('msgwait-short', text, { fix: fixFor(watchdog) });
       }
-      if (running?.disks.includes(path) && running.watchdog > watchdog && msgwait < msgwaitFor(running.watchdog)) {
-        const text = `msgwait of ${path} (${msgwait}s) is below twice the watchdog timeout of the running sbd (${running.watchdog}s): ${consequence}`;
-        yield finding('msgwait-short', text, { node, fix: fixFor(running.watchdog) });
+      for (const [kind, setup] of Object.entries({ running, configured })) {
+        if (!setup?.disks.includes(path) || setup.watchdog <= watchdog || msgwait >= msgwaitFor(setup.watchdog))
+          continue;
+        const text = `msgwait of ${path} (${msgwait}s) is below twice the watchdog timeout of the ${kind} sbd (${setup.watchdog}s): ${consequence}`;
+        yield finding('msgwait-short', text, { node, fix: fixFor(setup.watchdog) });
       }
     }
   }

@@ -31,10 +31,12 @@ export function* checkVotes(protection: Protection, plans: readonly FencingPlan[
 }
 
 /** The votes that one side of a split can have. */
-function possibleSums(nodes: QuorumVotes['nodes']): number[] {
-  const sums = new Set([0]);
-  for (const { votes } of nodes) for (const sum of [...sums]) sums.add(sum + votes);
-  return [...sums];
+function possibleSums(nodes: QuorumVotes['nodes'], leastNodes = 0): number[] {
+  const mostNodes = new Map([[0, 0]]);
+  for (const { votes } of nodes)
+    for (const [sum, count] of [...mostNodes])
+      mostNodes.set(sum + votes, Math.max(count + 1, mostNodes.get(sum + votes) ?? 0));
+  return [...mostNodes].flatMap(([sum, count]) => (count >= leastNodes ? sum : []));
 }
 
 /** Nodes that start during a split have never seen the other side's votes. */
@@ -60,6 +62,10 @@ function* checkDiskless(votes: QuorumVotes | undefined): Iterable<ProtectionFind
   } else if (nodes.length > 2 && device === 0 && !tieBreaker && possibleSums(nodes).includes(expected / 2)) {
     const text =
       'with diskless SBD, a split into equal halves resets all nodes: add a qdevice, or set auto_tie_breaker';
+    yield finding('sbd-even-split', text, { inspect });
+  } else if (device > 0 && possibleSums(nodes, nodes.length / 2).includes(expected / 2 - device)) {
+    const text =
+      'with diskless SBD, a split can reset all nodes, since the qdevice counts nodes and not votes: give each node one vote';
     yield finding('sbd-even-split', text, { inspect });
   }
 }

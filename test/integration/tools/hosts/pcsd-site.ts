@@ -8,12 +8,14 @@ import { ROUTES } from '../../../../daemon/pcsd/routes/table.js';
 import type { Ran } from '../../../harness/invoke.js';
 import { pcs } from '../../../harness/pcs.js';
 import { contentOf, type FakeNode, filesIn } from '../../../tools/hosts/fake.js';
-import { NAMES, Site } from '../../../tools/hosts/site.js';
+import { FIVE_NAMES, Site } from '../../../tools/hosts/site.js';
 
 const KNOWN_HOSTS = JSON.stringify({
   format_version: 1,
   data_version: 1,
-  known_hosts: Object.fromEntries(NAMES.map((addr) => [addr, { dest_list: [{ addr, port: 2224 }], token: 'token' }])),
+  known_hosts: Object.fromEntries(
+    [...FIVE_NAMES, 'arbiter'].map((addr) => [addr, { dest_list: [{ addr, port: 2224 }], token: 'token' }]),
+  ),
 });
 
 const AUTHORITY = `${PATHS.qnetd}/qnetd-cacert.crt`;

@@ -1,6 +1,6 @@
 /** SBD changes by both clients. After every request, a model of sbd checks that confirmed fencing resets its target. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { repository } from '../../../harness/repository.js';
@@ -12,6 +12,7 @@ import { PcsdSite } from './pcsd-site.js';
 const directory = t.testdir();
 const PAIR = ['host', 'beta'];
 const ENABLE = 'pcs stonith sbd enable --no-watchdog-validation';
+const ADD_NODE = 'pcs cluster node add gamma addr=10.0.0.3 --start --no-watchdog-validation';
 const RECORD = '/var/lib/cluster-setup/sbd.json';
 const pair = (name: string, value: string): string => `<nvpair id="${name}" name="${name}" value="${value}"/>`;
 
@@ -41,6 +42,11 @@ class SbdCluster {
 
   value(name: string): string | undefined {
     return new RegExp(`name="${name}" value="(.*?)"`).exec(this.site.shell.saved())?.[1];
+  }
+
+  editCib(from: string, to: string): void {
+    const { file, saved } = this.site.shell;
+    writeFileSync(file, saved().replaceAll(from, to));
   }
 
   settings(node: string): string {
@@ -193,11 +199,78 @@ for (const [layout, line, winner] of [
     t.notMatch(cluster.site.shell.saved(), /delay|priority/);
   });
 
+t.test('a node that joins during the replacement of a disk has a slot on the old one', async () => {
+  const cluster = new SbdCluster(['/dev/a'], 5, { members: PAIR });
+  await cluster.run(ADD, REMOVE, `${ADD_NODE} device=/dev/b`);
+});
+
+t.test('the fence device may know a disk by another path', async (t) => {
+  const cluster = new SbdCluster(['/dev/a'], 5, { members: PAIR });
+  cluster.storage.link('/dev/a', '/dev/alias');
+  cluster.editCib('/dev/a', '/dev/alias');
+  const add = `${ADD_NODE} device=/dev/a --dry-run`;
+  t.match(await cluster.site.pcs(add.slice(4)), { code: 0 });
+  await cluster.site.pcs('cluster stop --all');
+  t.match(await cluster.site.pcs(`${ENABLE.slice(4)} --dry-run`), { code: 1, stderr: /sbd-wrong-disk/ });
+});
+
+t.test("a node's own path is not replaced by one that names another disk there", async (t) => {
+  const cluster = new SbdCluster(['/dev/a', '/dev/b']);
+  cluster.storage.link('/dev/b', '/dev/own');
+  cluster.storage.unshared.add('gamma:/dev/b');
+  cluster.site.shell.node('gamma').files.set(SBD_FILE, Buffer.from('SBD_DEVICE="/dev/a;/dev/own"\n'));
+  t.match(await cluster.attempt(REMOVE), { ok: false, said: /gamma cannot read/ });
+});
+
+t.test('fencing keeps the disk of a node that was skipped', async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  for (const disk of ['/dev/b', '/dev/c']) cluster.storage.create(disk);
+  cluster.site.intercept = (_, node) => (node === 'gamma' ? { kind: 'unreachable', reason: 'refused' } : undefined);
+  const line = `${ENABLE} device=/dev/a device=/dev/b device=/dev/c --skip-offline`;
+  await cluster.run(line, ...ROLLING, line);
+  t.equal(cluster.value('devices'), '/dev/a');
+});
+
+t.test('a short msgwait does not hide a shorter one', async (t) => {
+  const cluster = new SbdCluster(['/dev/a'], 15);
+  cluster.storage.create('/dev/a', [15, 2, 1, 25], NAMES);
+  t.match(await cluster.attempt('sbd configure watchdog-timeout=60 msgwait-timeout=25'), {
+    ok: false,
+    said: /msgwait-short/,
+  });
+  await cluster.run('sbd configure msgwait-timeout=30');
+});
+
+t.test("the first disk's watchdog timeout must fit the msgwait of the others", async (t) => {
+  const cluster = new SbdCluster(['/dev/a', '/dev/b', '/dev/c']);
+  const line = 'pcs stonith sbd device setup device=/dev/a watchdog-timeout=60 msgwait-timeout=120 --yes';
+  t.match(await cluster.attempt(line), { ok: false, said: /msgwait-short/ });
+  await cluster.run(`${line} device=/dev/b device=/dev/c`, ...ROLLING);
+});
+
+t.test('a property is updated under the name that it has', async (t) => {
+  const cluster = new SbdCluster([], 10);
+  cluster.editCib('stonith-', 'fencing-');
+  t.match(await cluster.attempt('sbd configure watchdog-timeout=50'), { ok: true });
+  t.equal(cluster.value('fencing-watchdog-timeout'), '100s');
+});
+
+t.test('pcs counts votes to decide on the tie breaker', async (t) => {
+  const edit = ['nodeid: 1', 'nodeid: 1\n quorum_votes: 2'] as const;
+  const cluster = new SbdCluster([], 10, { members: NAMES, stopped: NAMES, edit });
+  t.match(await cluster.run(ENABLE), 'auto_tie_breaker quorum option will be enabled');
+});
+
+t.test('a quorum device that can tie weighted votes is warned of', async (t) => {
+  const edit = ['nodeid: 2', 'nodeid: 2\n quorum_votes: 2'] as const;
+  const cluster = new SbdCluster([], 35, { members: PAIR, edit });
+  t.match(await cluster.run('cluster init -y qdevice --qnetd-hostname arbiter --dry-run'), 'sbd-even-split');
+});
+
 t.test('a new node can be fenced', async (t) => {
   const cluster = new SbdCluster(['/dev/a'], 5, { members: PAIR });
-  const add = 'pcs cluster node add gamma addr=10.0.0.3 --start --no-watchdog-validation';
-  t.match(await cluster.attempt(`${add} device=/dev/b`), { ok: false, said: /gamma cannot read/ });
-  await cluster.run(`${add} device=/dev/a`);
+  t.match(await cluster.attempt(`${ADD_NODE} device=/dev/b`), { ok: false, said: /gamma cannot read/ });
+  await cluster.run(`${ADD_NODE} device=/dev/a`);
   t.equal(cluster.value('pcmk_host_list'), 'host beta gamma');
 });
 

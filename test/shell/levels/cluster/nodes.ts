@@ -62,21 +62,27 @@ function cibadmin({ saved, session }: Bench, [name, verb, , xml = '']: readonly 
   return {};
 }
 
+interface NodesOptions extends BenchOptions {
+  readonly program?: Program;
+  readonly conf?: string | undefined;
+  readonly hosts?: readonly string[];
+}
+
 /** A session on made-up nodes; a clock that goes on as it waits. */
 export function nodes(
   directory: string,
-  { program, conf: text = CONF, ...options }: BenchOptions & { program?: Program; conf?: string | undefined } = {},
+  { program, conf: text = CONF, hosts = ['host', 'beta', 'gamma'], ...options }: NodesOptions = {},
 ): Nodes {
   const votes: Votequorum = new Votequorum(
-    () => ['host', 'beta', 'gamma'].map(cluster.node),
+    () => hosts.map(cluster.node),
     (node) => contentOf(node, conf, directory)?.toString(),
   );
   const cluster = fakeCluster(
-    ['beta', 'gamma', 'arbiter'],
+    [...hosts, 'arbiter'],
     (...call) => cibadmin(made, call[0]) ?? votes.program(...call) ?? program?.(...call),
     directory,
   );
-  for (const name of ['host', 'beta', 'gamma']) install(cluster.node(name), 'corosync', 'pacemaker');
+  for (const name of hosts) install(cluster.node(name), 'corosync', 'pacemaker');
   const conf = join(directory, 'corosync.conf');
   if (text !== '') writeFileSync(conf, text);
   let { now = 0 } = options;

@@ -8,14 +8,20 @@ interface Disk {
   readonly slots: Set<string>;
 }
 
+const DEFAULT_TIMEOUTS = [5, 2, 1, 10];
+
 export class SharedDisks {
   readonly disks = new Map<string, Disk>();
   /** `node:path` where the path is a blank local disk. */
   readonly unshared = new Set<string>();
   private created = 0;
 
-  create(path: string, timeouts = [5, 2, 1, 10], slots: readonly string[] = []): void {
+  create(path: string, timeouts = DEFAULT_TIMEOUTS, slots: readonly string[] = []): void {
     this.disks.set(path, { uuid: ++this.created, timeouts, slots: new Set(slots) });
+  }
+
+  link(path: string, alias: string): void {
+    this.disks.set(alias, this.disks.get(path) as Disk);
   }
 
   readonly program: Program = (argv, { name }) => {
@@ -24,7 +30,7 @@ export class SharedDisks {
     if (argv.includes('create'))
       this.create(
         after('-d'),
-        ['-1', '-2', '-3', '-4'].map((option) => Number(after(option))),
+        DEFAULT_TIMEOUTS.map((usual, at) => Number(after(`-${at + 1}`)) || usual),
       );
     const disk = this.disks.get(after('-d'));
     if (!disk || this.unshared.has(`${name}:${after('-d')}`)) return { status: 1, stderr: 'no header\n' };
