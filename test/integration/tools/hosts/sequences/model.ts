@@ -86,7 +86,9 @@ function isQuorate(side: Side, hasDeviceVote: boolean, isColdStart = false): boo
     const total = sum(views.map(({ own }) => own)) + (hasDeviceVote ? device : 0);
     if (isColdStart && waitsForAll && total < expected) return false;
     if (twoNode && side.length <= 2) return true;
-    return 2 * total > expected || (total === expected >> 1 && side.some(({ name }) => name === tieWinner));
+    // The tie breaker yields if the lost nodes, not their votes, could be a quorum.
+    const isTie = total === expected >> 1 && 2 * (nodeList(side[0]?.loaded ?? '').length - side.length) <= expected;
+    return 2 * total > expected || (isTie && side.some(({ name }) => name === tieWinner));
   });
 }
 
