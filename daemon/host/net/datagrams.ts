@@ -16,6 +16,9 @@ export interface Datagrams {
 /** Bytes that may wait to be read: bursts of a whole ring. */
 const RECEIVE_BUFFER = 4 * 1024 * 1024;
 
+/** Each stopped node can make one attempt fail. */
+const MAX_ATTEMPTS = 64;
+
 /** @throws the system's error: `EADDRINUSE`, `EADDRNOTAVAIL` … */
 export async function openDatagrams(at: Endpoint, receive: (from: Endpoint, data: Buffer) => void): Promise<Datagrams> {
   const socket = createSocket(isIPv6(at.address) ? 'udp6' : 'udp4');
@@ -32,13 +35,17 @@ export async function openDatagrams(at: Endpoint, receive: (from: Endpoint, data
   } catch {
     // A smaller one only costs retransmissions.
   }
-  const send = ({ port, address }: Endpoint, data: Buffer, again: boolean): void =>
+  let isClosed = false;
+  const send = ({ port, address }: Endpoint, data: Buffer, attempt: number): void =>
     socket.send(data, port, address, (error) => {
       // Bun says here that an earlier datagram found nobody, and does not send this one.
-      if (error && again) send({ port, address }, data, false);
+      if (error && !isClosed && attempt < MAX_ATTEMPTS) send({ port, address }, data, attempt + 1);
     });
   return {
-    send: (to, data) => send(to, data, true),
-    close: () => socket.close(),
+    send: (to, data) => send(to, data, 1),
+    close() {
+      isClosed = true;
+      socket.close();
+    },
   };
 }
