@@ -68,7 +68,9 @@ export function infrastructureOf(
       if (others.effect !== 'impossible' || !members.includes(target)) return others;
       // A member fences itself as a last resort.
       const all = answerAmong(members, target, works);
-      return all.effect === 'impossible' && members.length > 1 ? others : all;
+      return all.effect === 'impossible' && members.length > 1
+        ? others
+        : { ...all, isUnconfirmed: all.effect === 'fences' };
     },
   };
 }

@@ -43,7 +43,8 @@ export const QUERY_ACTIONS: ReadonlySet<string> = new Set(['monitor', 'list', 'l
 
 /** These devices report success without touching the target. */
 export const isHeuristic = ({ agent, parameters }: FencingDevice): boolean =>
-  agent.startsWith('fence_heuristics_') || QUERY_ACTIONS.has(parameters['pcmk_reboot_action'] ?? '');
+  agent.startsWith('fence_heuristics_') ||
+  ['reboot', 'off'].some((action) => QUERY_ACTIONS.has(parameters[`pcmk_${action}_action`] ?? ''));
 
 /** fence_kdump succeeds only for a node that writes a crash dump. */
 export const isolates = (device: FencingDevice): boolean => !isHeuristic(device) && device.agent !== 'fence_kdump';

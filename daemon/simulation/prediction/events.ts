@@ -15,7 +15,7 @@ import { withdrawAttributes } from './attributes.js';
 import { clearFailures, eraseHistory, isFailureEntry, raiseFailCount, record } from './history.js';
 import { assumeScores } from './promotion.js';
 import type { QuorumState } from './quorum.js';
-import { leaveStrays } from './strays.js';
+import { endStray, leaveStrays } from './strays.js';
 import { type Fault, instanceKey, type World } from './world.js';
 
 export type TicketChange = 'grant' | 'revoke' | 'standby' | 'activate';
@@ -145,8 +145,12 @@ function crash(world: World, primitive: Resource, isPermanent: boolean): void {
   const [node] = primitive.activeNodes;
   if (!node || !isPrimitive(primitive)) return;
   world.facts.crashed.add(instanceKey(primitive, node));
-  // No monitor runs in maintenance mode.
-  if (primitive.maintenance || node.maintenance) return;
+  const { nodesByName, options } = primitive.cluster;
+  const remote = primitive.isRemoteConnection && nodesByName.get(primitive.id.toLowerCase());
+  if (remote && !options.fencingEnabled && !world.facts.off.has(remote.name))
+    leaveStrays(world, primitive.cluster, remote);
+  // No monitor runs in maintenance mode, but a lost connection is noticed anyway.
+  if ((primitive.maintenance || node.maintenance) && !remote) return;
   const intervalMs = monitorOf(primitive)?.intervalMs ?? ASSUMED_MONITOR_INTERVAL_MS;
   const monitor = { primitive, node, task: 'monitor', intervalMs };
   if (!monitorOf(primitive)) world.assumptions.add('the cluster notices the failure of a resource that has no monitor');
@@ -162,7 +166,9 @@ function cleanUp(world: World, primitive: Primitive): void {
   facts.faults = facts.faults.filter(({ resource, exit }) => resource !== primitive.xml.id || exit !== undefined);
   for (const node of nodes.filter(({ online }) => online)) {
     clearFailures(world, primitive, node);
-    // The probe after the cleanup finds it stopped.
+    // The probe after the cleanup finds its real state.
+    if (endStray(world, primitive, node))
+      record(world, { primitive, node, task: 'start', intervalMs: 0 }, OCF_SUCCESS, OCF_SUCCESS);
     if (facts.crashed.delete(instanceKey(primitive, node))) recordStopped(world, primitive, node);
   }
 }

@@ -122,16 +122,17 @@ export function setShutdownLock(world: World, { primitive, node }: Operation, si
   else history.unset('shutdown-lock');
 }
 
-/** Invalid parameters for this host, missing privileges and missing software. */
-const HOST_ERRORS: ReadonlySet<number> = new Set([2, 4, 5]);
+/** The OCF results for invalid parameters, and for a missing feature, privilege or program. */
+const HARD_ERRORS: ReadonlySet<number> = new Set([2, 3, 4, 5, 6]);
 
 /** The failures in a status that no reboot or cleanup cures. */
 export function hostFaults({ cib }: World): Fault[] {
   return (cib.child('status')?.elements('node_state') ?? []).flatMap((state) =>
     (state.child('lrm')?.child('lrm_resources')?.elements() ?? []).flatMap((history) =>
       history.elements().flatMap((entry) => {
-        const [task = '', exit] = [entry.get('operation'), int(entry.get('rc-code'), 0)];
-        if (!HOST_ERRORS.has(exit) || intervalOf(entry) > 0 || !['monitor', 'start'].includes(task)) return [];
+        const exit = int(entry.get('rc-code'), 0);
+        if (!HARD_ERRORS.has(exit)) return [];
+        const task = entry.get('operation') === 'monitor' && intervalOf(entry) === 0 ? 'monitor' : 'start';
         return { resource: withoutInstance(history.id ?? ''), task, node: state.get('uname'), exit };
       }),
     ),

@@ -11,7 +11,7 @@ import type { PlayedOperation, PlayedTransition } from './play.js';
 const abortsBy = ({ fault, primitive, task }: PlayedOperation): boolean =>
   fault !== undefined ||
   ['clear_failcount', 'delete', 'lrm_delete'].includes(task) ||
-  primitive.isRemoteConnection ||
+  (primitive.isRemoteConnection && task !== 'stop') ||
   (task !== 'monitor' && (cloneOf(primitive)?.promotable === true || attributeOf(primitive) !== undefined));
 
 const isAborted = ({ changesNodes, operations }: PlayedTransition): boolean =>
@@ -19,17 +19,17 @@ const isAborted = ({ changesNodes, operations }: PlayedTransition): boolean =>
 
 /**
  * @param next the scheduler's result after the transitions
- * @param isStarting the cluster has never run, so a late start is no outage
+ * @param playsLateStarts for a cluster that has never run, or where such a start can be a double run
  * @returns the assumption under which the prediction ends here, if it does
  */
 export function whyIdle(
   transitions: readonly PlayedTransition[],
   next: Cluster,
-  isStarting: boolean,
+  playsLateStarts: boolean,
 ): string | undefined {
   const quiet = transitions.slice(transitions.findLastIndex(isAborted) + 1);
   if (quiet.length === 0 || next.changes.length === 0) return undefined;
-  const late = isStarting ? [] : lateStarts(next);
+  const late = playsLateStarts ? [] : lateStarts(next);
   if (late.length > 0)
     return `${late.join(', ')} stays down until the next event or cluster-recheck-interval makes the scheduler run again`;
   const keys = quiet.map(({ operations }) =>

@@ -27,7 +27,7 @@ import {
   recordReload,
   setShutdownLock,
 } from './history.js';
-import { leaveStrays } from './strays.js';
+import { endStray, keepUnstopped, leaveStrays } from './strays.js';
 import { type Fault, type FencingAnswer, instanceKey, type World } from './world.js';
 
 const OCF_ERR_GENERIC = 1;
@@ -88,6 +88,13 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
   if (task === 'stonith' || task === 'do_shutdown') {
     played.changesNodes = true;
     const quorum = world.cib.get('have-quorum');
+    if (fencingOf(world, action)?.isUnconfirmed) {
+      world.fenced.add(node.name);
+      world.endStrays(node);
+      world.powerOff(node);
+      world.updateQuorum();
+      return 'failed';
+    }
     changeNode(world, node, action, played);
     // The loss of quorum aborts the transition.
     return world.cib.get('have-quorum') === '0' && quorum !== '0' ? 'failed' : 'done';
@@ -98,8 +105,11 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
   const fault = faultOf(world, operation);
   played.operations.push({ ...operation, action, fault });
   const expected = Math.max(0, int(meta.get('op_target_rc'), 0));
+  if (fault?.exit)
+    world.assumptions.add(`${fault.resource} fails on ${node.name} with status ${fault.exit} again, as it did before`);
   if (!fault) succeed(world, operation, expected);
-  else if (task === 'monitor') record(world, operation, fault.exit ?? OCF_ERR_GENERIC, expected);
+  else if (task === 'monitor' && operation.intervalMs === 0)
+    record(world, operation, fault.exit ?? OCF_ERR_GENERIC, expected);
   else fail(world, operation, fault);
   return fault || updateAttribute(world, operation) ? 'failed' : 'done';
 }
@@ -127,7 +137,11 @@ function changeNode(world: World, node: Node, action: Action, played: PlayedTran
 }
 
 function faultOf({ facts }: World, { primitive, node, task, intervalMs }: Operation): Fault | undefined {
-  if (intervalMs > 0) return undefined;
+  if (intervalMs > 0) {
+    // A monitor that resumes after maintenance mode finds what has crashed meanwhile.
+    const isDown = task === 'monitor' && facts.crashed.has(instanceKey(primitive, node));
+    return isDown ? { resource: primitive.id, task, node: node.name } : undefined;
+  }
   const starts = task === 'start' || task === 'migrate_from';
   if (starts && primitive.isRemoteConnection && facts.off.has(primitive.id))
     return { resource: primitive.id, task, node: undefined };
@@ -144,6 +158,7 @@ function fail(world: World, given: Operation, { exit = OCF_ERR_GENERIC }: Fault)
   const { migrationThreshold, cluster } = primitive;
   record(world, operation, exit, 0);
   if (task === 'start') world.facts.crashed.add(instanceKey(primitive, node));
+  if (task === 'stop') keepUnstopped(world, primitive, node);
   // Endless attempts to start a connection or a fence device keep no service down.
   const isFatal =
     task === 'stop' || (task === 'start' && (cluster.options.startFailureIsFatal || !servesClients(primitive)));
@@ -151,7 +166,7 @@ function fail(world: World, given: Operation, { exit = OCF_ERR_GENERIC }: Fault)
   raiseFailCount(
     world,
     operation,
-    isFatal ? INFINITY_SCORE : migrationThreshold < INFINITY_SCORE ? migrationThreshold : 1,
+    isFatal ? INFINITY_SCORE : task !== 'monitor' && migrationThreshold < INFINITY_SCORE ? migrationThreshold : 1,
   );
 }
 
@@ -198,6 +213,7 @@ function succeed(world: World, operation: Operation, expected: number): void {
 
 function noteStop(world: World, operation: Operation): void {
   const { primitive, node } = operation;
+  endStray(world, primitive, node);
   if (primitive.lockNode === node) setShutdownLock(world, operation, primitive.lockTime);
   const remote = primitive.isRemoteConnection && world.nodes.find(({ name }) => name === primitive.id);
   if (!remote || !Number(world.simulated.attribute(world.stateOf(remote), 'shutdown'))) return;
@@ -210,5 +226,7 @@ function noteStart(world: World, operation: Operation): void {
   setShutdownLock(world, operation, 0);
   world.facts.crashed.delete(instanceKey(primitive, node));
   const remote = primitive.isRemoteConnection && world.nodes.find(({ name }) => name === primitive.id);
-  if (remote) world.stateOf(remote).set('in_ccm', 'true').set('node_fenced', '0');
+  if (!remote) return;
+  world.stateOf(remote).set('in_ccm', 'true').set('node_fenced', '0');
+  world.endStrays(remote);
 }

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
-import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import {
   nodesOf,
@@ -103,7 +103,15 @@ export function predict(from: Outcome, events: readonly ClusterEvent[], isFencin
   for (const event of events) applyEvent(world, cluster, event);
   world.updateQuorum();
   world.isFencingPending = isFencingPending;
-  return playUntilIdle(world, cluster, from.placement, world.schedule());
+  const dead = [...world.facts.off.keys()].filter((name) => !world.facts.isolated.includes(name));
+  const outcome = playUntilIdle(world, cluster, from.placement, world.schedule());
+  const fencesLiving = outcome.transitions.some(({ fencings }) =>
+    fencings.some(({ target }) => !dead.includes(target)),
+  );
+  if (isFencingPending || !fencesLiving) return outcome;
+  // A resource that does not require fencing starts while its old node still runs.
+  const early = predict(from, events, true).twice.filter(({ resource }) => !world.twice.has(resource));
+  return { ...outcome, twice: [...outcome.twice, ...early] };
 }
 
 function playUntilIdle(world: World, origin: Cluster, before: Placement, first: Cluster): Outcome {
@@ -112,6 +120,7 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
   const aborts =
     primitivesOf(first).filter(({ agent }) => agent.type === 'attribute').length + world.facts.faults.length;
   for (let cluster = first; ; cluster = world.schedule()) {
+    for (const last of transitions.slice(-1)) noteDoubleRuns(world, cluster, last);
     if (transitions.length > MAX_TRANSITIONS + world.nodes.length + 2 * aborts) {
       return outcomeOf(world, cluster, {
         before,
@@ -119,7 +128,7 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
         stalled: `the cluster does not become idle: it repeats the ${repeatedAction(transitions)}`,
       });
     }
-    const reason = whyIdle(transitions, cluster, hasNeverRun(origin.cib));
+    const reason = whyIdle(transitions, cluster, hasNeverRun(origin.cib) || world.facts.strays.length > 0);
     if (reason !== undefined) {
       world.assumptions.add(reason);
       return outcomeOf(world, cluster, { before, transitions, stalled: undefined });
@@ -152,19 +161,30 @@ function isRunning(world: World, node: Node): boolean {
 const isAlive = (world: World, resource: Resource, node: Node): boolean =>
   isRunning(world, node) && (world.facts.crashed.size === 0 || !world.facts.crashed.has(instanceKey(resource, node)));
 
+/** Unlike the cluster, the prediction knows what runs on an unreachable node. */
+function reallyActive(world: World, cluster: Cluster, counts: (instance: Instance) => boolean): Placement {
+  const known = placementOf(cluster, (primitive) =>
+    instancesWithin(primitive).filter((instance) => counts(instance) && isAlive(world, primitive, instance.place)),
+  );
+  const strays = world.facts.strays.filter(counts);
+  if (strays.length === 0) return known;
+  const straysOf = (service: string): Instance[] => strays.filter(({ primitive }) => serviceOf(primitive) === service);
+  return unionOf([known, new Map([...known.keys()].map((id) => [id, straysOf(id)]))]);
+}
+
+/** @param cluster as it is after the transition */
+function noteDoubleRuns(world: World, cluster: Cluster, { operations }: PlayedTransition): void {
+  const raised = operations.filter(({ task, fault }) => !fault && (task === 'start' || task === 'promote'));
+  for (const { resource, nodes } of raised.length > 0 ? doubleRunsIn(reallyActive(world, cluster, () => true)) : [])
+    if (raised.some(({ primitive }) => serviceOf(primitive) === resource)) world.twice.set(resource, nodes);
+}
+
 function outcomeOf(
   world: World,
   cluster: Cluster,
   course: Pick<Outcome, 'before' | 'transitions' | 'stalled'>,
 ): Outcome {
-  // Unlike the cluster, the prediction knows whether an unreachable node runs.
-  const living = (primitive: Primitive): Instance[] =>
-    instancesWithin(primitive).filter((instance) => isAlive(world, primitive, instance.place));
-  const known = placementOf(cluster, (primitive) => living(primitive).filter(({ state }) => state !== 'failed'));
-  const { strays } = world.facts;
-  const straysOf = (service: string): Instance[] => strays.filter(({ primitive }) => serviceOf(primitive) === service);
-  const placement =
-    strays.length > 0 ? unionOf([known, new Map([...known.keys()].map((id) => [id, straysOf(id)]))]) : known;
+  const placement = reallyActive(world, cluster, ({ state }) => state !== 'failed');
   for (const [service, instances] of course.before) {
     const lost = instances.find(
       ({ node, isPromoted }) => isPromoted && !nodesOf(promotedOf(placement.get(service))).includes(node),
@@ -181,11 +201,11 @@ function outcomeOf(
     ...course,
     cluster: () => cluster,
     placement,
-    doubtful: () => placementOf(cluster, (primitive) => living(primitive).filter(({ state }) => state === 'failed')),
+    doubtful: () => reallyActive(world, cluster, ({ state }) => state === 'failed'),
     assumptions: [...world.assumptions],
     fenced: [...world.fenced],
     fencingProblems: world.fencingProblems,
-    twice: strays.length > 0 ? doubleRunsIn(placement) : [],
+    twice: [...world.twice].map(([resource, nodes]) => ({ resource, nodes })),
     members: world.members.map(({ name }) => name),
     unfenced: nodes
       .filter(({ unclean, kind }) => unclean && kind !== 'guest' && options.fencingEnabled)

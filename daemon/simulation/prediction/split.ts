@@ -118,14 +118,11 @@ function withFreedDevice(sides: readonly SideEvents[]): readonly SideEvents[] {
 export function predictSides(before: Outcome, given: readonly SideEvents[]): Situation[] {
   const sides = withFreedDevice(given).map((side): Side => {
     const alone = predict(side.from, side.events);
-    const isRace =
-      (given.length > 1 || side.events.some(({ kind }) => kind === 'remote-isolated')) &&
-      alone.transitions.some(({ fencings }) => fencings.length > 0);
+    const isRace = given.length > 1 && alone.transitions.some(({ fencings }) => fencings.length > 0);
     return { ...side, alone, early: isRace ? predict(side.from, side.events, true) : alone };
   });
   const [only, second] = sides;
-  if (only && !second)
-    return [undivided({ ...only.alone, twice: only.alone.twice.length > 0 ? only.alone.twice : only.early.twice })];
+  if (only && !second) return [undivided(only.alone)];
   const rivalsOf = (side: Side): string[] => sides.flatMap((other) => (other === side ? [] : other.members));
   const attacks = sides.map((side) => ({
     side,
@@ -188,7 +185,7 @@ function combine(
   const overlaps = given.map((side) =>
     unionOf([side.early.placement, ...given.filter((other) => other !== side).map(heldBy)]),
   );
-  const twice = [...overlaps, placement].flatMap(doubleRunsIn);
+  const twice = [...results.flatMap((side) => side.twice), ...[...overlaps, placement].flatMap(doubleRunsIn)];
   const lastFailures = given
     .filter(({ members }) => members.every((name) => dead.has(name)))
     .flatMap(({ early }) => early.transitions.filter(({ operations }) => operations.some(({ fault }) => fault)));

@@ -2,7 +2,8 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
-import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { hostOf, type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { type Placement, promotedOf, servesClients } from '../../../cib/cluster/placement/services.js';
 import { instanceKey, machineOf, type World } from './world.js';
 
@@ -15,6 +16,27 @@ export function leaveStrays({ facts }: World, cluster: Cluster, node: Node): voi
         machineOf(place).name === node.name && !facts.crashed.has(instanceKey(primitive, place)),
     );
   facts.strays = [...facts.strays, ...running];
+}
+
+export function keepUnstopped({ facts }: World, primitive: Primitive, node: Node): void {
+  if (facts.crashed.has(instanceKey(primitive, node))) return;
+  const instance: Instance = {
+    primitive,
+    place: node,
+    node: hostOf(node, 'current').name,
+    state: 'failed',
+    isPromoted: false,
+  };
+  facts.strays = [...facts.strays, instance];
+}
+
+/** @returns whether the instance was one */
+export function endStray({ facts }: World, primitive: Primitive, node: Node): boolean {
+  const { length } = facts.strays;
+  facts.strays = facts.strays.filter(
+    (each) => instanceKey(each.primitive, each.place) !== instanceKey(primitive, node),
+  );
+  return facts.strays.length < length;
 }
 
 /** An instance that several placements have counts once, in its highest role. */

@@ -15,6 +15,8 @@ import { nextQuorum, type QuorumState } from './quorum.js';
 export interface FencingAnswer {
   /** `nothing`: a device reports success, and the target keeps running. */
   readonly effect: 'fences' | 'nothing' | 'impossible';
+  /** The target runs the device itself, so nobody learns the result. */
+  readonly isUnconfirmed?: boolean;
   /** Why it is not `fences`. */
   readonly reason?: string | undefined;
   /** Seconds until the target is hit. */
@@ -57,7 +59,7 @@ export interface Facts {
   readonly off: Map<string, ReadonlyMap<string, string>>;
   /** Instances that have crashed and were not stopped since, by `instanceKey`. */
   readonly crashed: Set<string>;
-  /** Instances that keep running on a node that the cluster has lost, and has not really fenced. */
+  /** Instances that keep running whatever the cluster believes: on a lost node, or (`failed`) after a failed stop. */
   strays: readonly Instance[];
   /** Remote nodes that run, but cannot be reached. */
   isolated: readonly string[];
@@ -90,6 +92,7 @@ export class World {
   readonly facts: Facts;
   readonly assumptions: Set<string>;
   readonly fenced = new Set<string>();
+  readonly twice = new Map<string, readonly string[]>();
   /** Why fencing left these nodes running. */
   readonly fencingProblems = new Map<string, string>();
   /** No fencing completes, as in the first seconds after a split. */
@@ -121,6 +124,10 @@ export class World {
   }
 
   schedule(): Cluster {
+    // `startup-fencing` applies to a node that has no state.
+    for (const state of this.cib.child('status')?.elements('node_state') ?? [])
+      if (this.facts.off.has(state.get('uname') ?? '') && !state.has('in_ccm') && state.children.length === 0)
+        state.remove();
     return schedule(this.cib, this.run);
   }
 
@@ -191,14 +198,28 @@ export class World {
 
   /** The node boots. A remote node is online only when its connection has started. */
   powerOn(node: Node): void {
+    const isFirst = this.facts.off.has(node.name) && this.members.length === 0;
     const state = this.stateOf(node);
     this.forgetUnlocked(state);
     this.endStrays(node);
     for (const [name, value] of this.facts.off.get(node.name) ?? []) this.setAttribute(node, name, value);
     this.facts.off.delete(node.name);
     if (node.kind !== 'cluster') return;
+    if (isFirst) this.forgetStatus();
     this.simulated.setOnline(state, true);
     this.hasNewMembers = true;
+  }
+
+  /** The status is not stored, so the first node of a stopped cluster knows no tickets and no other node. */
+  private forgetStatus(): void {
+    this.cib.child('status')?.child('tickets')?.remove();
+    for (const node of this.nodes.filter(({ kind }) => kind === 'cluster')) {
+      const state = this.stateOf(node);
+      const attributes = state.child('transient_attributes');
+      this.simulated.forget(state);
+      if (attributes) state.append(attributes);
+      for (const name of ['in_ccm', 'crmd', 'join', 'expected']) state.unset(name);
+    }
   }
 
   /** With `shutdown-lock`, the history of a locked resource outlasts the node's absence. */

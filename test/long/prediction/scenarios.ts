@@ -62,6 +62,12 @@ export function drawSteps(random: Random, first: Branch): EventStep[] {
     const episode = drawEpisode(random, branches[0] as Branch);
     if (episode.includes('undefined') || (episode.startsWith('quorum') && steps.length > 0)) continue;
     for (const step of episode.split('; ').map(stepOf)) {
+      if (
+        step.event.kind !== 'return' &&
+        step.event.kind !== 'heal' &&
+        branches.some(({ current }) => current.members.length === 0)
+      )
+        break;
       const next = branchesAfter(branches, step);
       if (!next || next.some(({ current }) => current.stalled !== undefined)) break;
       steps.push(step);

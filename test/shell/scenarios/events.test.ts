@@ -327,3 +327,44 @@ t.test('what real daemons do', async (t) => {
   );
   t.match(said, 'cluster-recheck-interval');
 });
+
+t.test('a stopped cluster loses its status', async (t) => {
+  const on = await running([POWER, ...WEB, service('job'), 'rsc_ticket t site: job']);
+  await check(
+    t,
+    on,
+    'ticket grant site; shutdown all nodes; return node1 and node2; expect job stopped; expect web started; expect node3 fenced',
+  );
+});
+
+t.test('double runs without a split', async (t) => {
+  const home = 'location h job 50: node1';
+  const ignored = await running([POWER, service('job', 'op stop on-fail=ignore'), home]);
+  await check(
+    t,
+    ignored,
+    'fail stop of job; move job to node2; expect job active twice; expect job stopped on node1',
+    'may be active',
+  );
+  const hasty = await running([
+    POWER,
+    service('job', 'meta requires=quorum'),
+    home,
+    service('a', 'on-fail=fence'),
+    'location l a 50: node1',
+  ]);
+  await check(t, hasty, 'fail monitor of a; expect job active twice; expect a not active twice');
+  const remote = [
+    'primitive far ocf:pacemaker:remote op monitor interval=10',
+    service('app'),
+    'location l app 50: far',
+  ];
+  await check(
+    t,
+    await running(['property stonith-enabled=false', ...remote]),
+    'fail start of far; fail monitor of far; expect app active twice',
+  );
+  await check(t, await running([POWER, ...remote]), 'maintenance on; fail far; maintenance off; expect far fenced');
+  const guest = await running([POWER, service('vm', 'meta remote-node=guest')]);
+  await check(t, guest, 'maintenance on; fail guest; maintenance off; expect vm restarted; expect guest fenced');
+});

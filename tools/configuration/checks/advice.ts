@@ -2,10 +2,12 @@
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Ordering } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, isClone, isPrimitive, primitivesOf, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { configuredOperations, isForPromoted, isRecurringMonitor } from '../../../cib/cluster/operations/config.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
@@ -55,6 +57,7 @@ function* unmonitoredPrimaries(cluster: Cluster): Iterable<Advice> {
     const operations = configuredOperations(primitive);
     if (operations.some((each) => isRecurringMonitor(each) && isForPromoted(each))) continue;
     const resource = idOf(primitive);
+    const timeout = operations.find(isRecurringMonitor)?.xml.get('timeout');
     let seconds = 10;
     // Monitors are told apart by their intervals.
     while (operations.some(({ intervalMs }) => intervalMs === 1000 * seconds)) seconds++;
@@ -62,7 +65,7 @@ function* unmonitoredPrimaries(cluster: Cluster): Iterable<Advice> {
       code: 'primary-unmonitored',
       resource,
       text: `${resource} has no monitor for the promoted role, so the cluster would not notice a failed primary`,
-      fix: crm('configure', 'monitor', `${resource}:Promoted`, `${seconds}s`),
+      fix: crm('configure', 'monitor', `${resource}:Promoted`, `${seconds}s${timeout ? `:${timeout}` : ''}`),
     };
   }
 }
@@ -96,6 +99,27 @@ const startOrders = ({ orderings }: Cluster): Order[] =>
       /(?:^|_)start(?:_0)?$/.test(each.thenTask),
   );
 
+const allowedNodes = (resource: Resource): Node[] =>
+  resource.cluster.nodes.filter((node) =>
+    [...within(resource)].every(({ candidates }) => (candidates.scoreOn(node) ?? -1) >= 0),
+  );
+
+const isColocated = (resource: Resource, other: Resource): boolean =>
+  resource.cluster.colocations.some(
+    ({ dependent, primary, score }) => dependent === resource && primary === other && score >= INFINITY_SCORE,
+  );
+
+/** Whether no constraint keeps a resource from a node where the other may run. Otherwise a fix could stop one of them. */
+function canFollow(resource: Resource, other: Resource): boolean {
+  const isBound = resource.cluster.colocations.some(({ dependent, primary, score }) => {
+    const [own, its] = [topOf(dependent), topOf(primary)];
+    if (score <= -INFINITY_SCORE) return own === resource || its === resource;
+    return score >= INFINITY_SCORE && own === resource && its !== resource && its !== other;
+  });
+  const allowed = allowedNodes(resource);
+  return !isBound && allowedNodes(other).every((node) => allowed.includes(node));
+}
+
 const ADDRESS_AGENTS: ReadonlySet<string> = new Set([
   'IPaddr',
   'IPaddr2',
@@ -114,7 +138,7 @@ function* looseAddresses(cluster: Cluster): Iterable<Advice> {
     );
     if (!/(?:^|_)promoted?(?:_0)?$/.test(firstTask) || !hasAddress || !['primitive', 'group'].includes(top.xml.name))
       continue;
-    if (followsRole(cluster, top, topOf(firstResource))) continue;
+    if (followsRole(cluster, top, topOf(firstResource)) || !canFollow(top, topOf(firstResource))) continue;
     const [resource, clone] = [idOf(top), idOf(topOf(firstResource))];
     const id = freeId(`${resource}-with-${clone}`, new Set([...cluster.cib.walk()].flatMap((each) => each.id ?? [])));
     yield {
@@ -160,13 +184,9 @@ function* uninterleavedClones(cluster: Cluster): Iterable<Advice> {
     const order = constraints?.child('rsc_order', constraint);
     const isMandatory =
       (order?.get('kind') ?? (order?.get('score') === '0' ? 'Optional' : 'Mandatory')) === 'Mandatory';
-    const [firstNodes = [], thenNodes = []] = [first, then].map((clone) =>
-      cluster.nodes.filter((node) =>
-        [...within(clone)].every(({ candidates }) => (candidates.scoreOn(node) ?? -1) >= 0),
-      ),
-    );
     // Interleaving would stop an instance of the second that has none of the first beside it.
-    const isEverywhere = first.cloneMax >= firstNodes.length && thenNodes.every((node) => firstNodes.includes(node));
+    const isEverywhere =
+      isColocated(then, first) || (first.cloneMax >= allowedNodes(first).length && canFollow(first, then));
     if (!isMandatory || !isEverywhere || !isTrue(order?.get('symmetrical') ?? 'true')) continue;
     yield {
       code: 'clones-not-interleaved',

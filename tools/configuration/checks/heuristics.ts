@@ -4,7 +4,8 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { Edits } from '../workspace/merge.js';
 
 export const mayFenceNothing = (resource: Element): boolean =>
-  resource.get('type')?.startsWith('fence_heuristics_') === true || resource.get('name') === 'pcmk_reboot_action';
+  resource.get('type')?.startsWith('fence_heuristics_') === true ||
+  /^pcmk_(?:reboot|off)_action$/.test(resource.get('name') ?? '');
 
 /** Most configurations have no such agent, and need no scheduler run. */
 export async function heuristicsWarnings(cib: Element, now: number): Promise<string[]> {

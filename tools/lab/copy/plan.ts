@@ -47,7 +47,10 @@ export interface CopyPlan {
   readonly offline: readonly string[];
   readonly leaving: readonly string[];
   readonly unclean: readonly string[];
+  /** The fencer waits for a lost node's watchdog. */
   readonly hasDisklessSbd: boolean;
+  /** sbd would reset a node that loses quorum. */
+  readonly selfFences: boolean;
   /** State that is not copied, although any outcome may depend on it. */
   readonly lostState: readonly string[];
   /** Other differences from the original. */
@@ -119,6 +122,9 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
     ),
     unclean: named(({ unclean, online, remoteFenced }) => unclean || (remoteFenced && !online)),
     hasDisklessSbd: hasTimeout && fencingEnabled,
+    selfFences:
+      (hasTimeout && fencingEnabled) ||
+      (haveWatchdog && !primitivesOf(cluster).some(({ agent }) => /sbd$/.test(agent.type))),
     lostState: [
       ...lostState(cluster, active),
       ...(hasOtherQuorum ? ['the quorum in the status, which the votes contradict'] : []),

@@ -69,7 +69,13 @@ export function adaptPlan(plan: CopyPlan, { steps }: Scenario): CopyPlan {
     plan.standIns.hasWatchdog && /fence|suicide/i.test(plan.cluster.options.text.get('no-quorum-policy') ?? '');
   if (panics && votes.device > 0 && (events.some(changesMembers) || plan.unclean.length > 0))
     throw new NotCopied('a lab does not copy a quorum device together with SBD and no-quorum-policy=fence');
-  return { ...plan, votes, cib: withoutWaits(plan, events.some(splitsNetwork)) };
+  const losesDisk = events.some(
+    (event) =>
+      event.kind === 'fail-device' &&
+      primitivesNamed(plan.cluster, event.resource.id).some(({ agent }) => /sbd$/.test(agent.type)),
+  );
+  const selfFences = plan.selfFences || (losesDisk && plan.standIns.hasWatchdog);
+  return { ...plan, votes, selfFences, cib: withoutWaits(plan, events.some(splitsNetwork)) };
 }
 
 function votesFor(votes: QuorumVotes, events: readonly ScenarioEvent[]): QuorumVotes {
@@ -98,6 +104,9 @@ function withoutWaits({ cib: original, cluster, hasDisklessSbd }: CopyPlan, mayR
   overrideOptions(cib, 'lab-scenario', {
     'dc-deadtime': '1s',
     'transition-delay': '0s',
+    // An operation that is held must not keep an unrelated one waiting.
+    'batch-limit': '0',
+    'node-action-limit': '64',
     // A stand-in fails the same way each time.
     'fencing-max-attempts': '2',
     ...(!mayRace && { 'priority-fencing-delay': '0s' }),

@@ -58,7 +58,13 @@ function serviceProblem(
   if (expectation.kind === 'active') {
     const instances = select(facts.active, service, role);
     if (instances.length === 0) return state;
-    const unmet = expectation.conditions.find((condition) => !isMet(scope, condition, instances));
+    // A blocked instance may or may not be active, so a condition has to hold either way.
+    const withBlocked = { ...scope, facts: { ...facts, active: [...facts.active, ...facts.blocked] } };
+    const possible = select(withBlocked.facts.active, service, role);
+    const unmet = expectation.conditions.find(
+      (condition) =>
+        !isMet(scope, condition, instances) || (condition.kind !== 'with' && !isMet(withBlocked, condition, possible)),
+    );
     const others = unmet && 'resource' in unmet ? servicesOf(scope, unmet.resource) : [];
     return unmet && [state, ...others.map((other) => stateText(scope, other))].join('; ');
   }

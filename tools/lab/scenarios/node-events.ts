@@ -84,7 +84,10 @@ export async function setNetwork(
 ): Promise<void> {
   const { store, plan } = rehearsal;
   if (cuts.length > 0 && store.conditions.cuts.length > 0) throw new StepFailure('the network is split: heal it first');
-  if (cuts.length > 0 && plan.hasDisklessSbd)
+  const members = rehearsal.partitions.flatMap((partition) => partition.members);
+  if (members.length > 1 && cuts.some((side) => members.every((node) => side.includes(node))))
+    throw new StepFailure('all online nodes are on one side');
+  if (cuts.length > 0 && plan.selfFences)
     throw new NotCopied('a lab does not copy how diskless SBD resets a node that is cut off');
   const { fencingEnabled, text } = plan.cluster.options;
   const allSidesFence = fencingEnabled && (plan.votes.twoNode || text.get('no-quorum-policy') === 'ignore');

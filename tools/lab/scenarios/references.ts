@@ -1,16 +1,9 @@
 /** Resolves the names in a scenario. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
-import { CibError, throwAll } from '../../../cib/result/error.js';
+import { bundleOf } from '../../../cib/cluster/model/relations.js';
 import { isSameName } from '../../../daemon/clients/membership/registry.js';
-import {
-  type NodeReference,
-  type ResourceReference,
-  referencesIn,
-  referenceText,
-  type TestFile,
-} from '../../prediction/scenarios/scenario.js';
-import { primitivesNamed, resourcesNamed } from '../copy/faults.js';
+import { type NodeReference, type ResourceReference, referenceText } from '../../prediction/scenarios/scenario.js';
+import { primitivesNamed } from '../copy/faults.js';
 import { type Facts, type ObservedInstance, serviceName } from './facts.js';
 
 /** A step cannot be performed or judged, which fails its scenario. */
@@ -79,26 +72,4 @@ export function nodesOf(scope: Scope, reference: NodeReference): readonly string
       );
     }
   }
-}
-
-/** @throws CibError for every name that the cluster does not have */
-export function checkNames({ file, scenarios }: TestFile, cluster: Cluster): void {
-  const errors = scenarios
-    .flatMap(({ steps }) => steps)
-    .flatMap((step) => {
-      const { nodes, resources } = referencesIn(step);
-      const tickets = 'event' in step && step.event.kind === 'ticket' ? [step.event.ticket] : [];
-      const unknown = [
-        ...nodes.flatMap((node) =>
-          node.kind === 'name' && !nodeNamed(cluster, node.name) ? `node '${node.name}'` : [],
-        ),
-        ...resources.flatMap(({ id }) => (resourcesNamed(cluster, id).length === 0 ? `resource '${id}'` : [])),
-        ...tickets.flatMap((id) => (cluster.tickets.has(id) ? [] : `ticket '${id}'`)),
-      ].map((name) => `unknown ${name}`);
-      const withoutRoles = resources
-        .filter(({ id, role }) => role && primitivesNamed(cluster, id).some((each) => !cloneOf(each)?.promotable))
-        .map(({ id }) => `resource '${id}' is not promotable`);
-      return [...unknown, ...withoutRoles].map((text) => new CibError('ENXIO', text, { file, line: step.line }));
-    });
-  throwAll(errors);
 }

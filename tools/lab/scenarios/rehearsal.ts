@@ -93,7 +93,7 @@ export class Rehearsal implements Scope {
     if (cib) this.cluster = unpack((await upgradeConfigured(cib)).root, { now: this.plan.cluster.run.now });
     const isAtRisk = ({ isQuorate, members }: Partition): boolean =>
       !isQuorate || (this.plan.votes.twoNode && members.length === 1);
-    if (this.plan.hasDisklessSbd && this.partitions.some(isAtRisk))
+    if (this.plan.selfFences && this.partitions.some(isAtRisk))
       throw new NotCopied('a lab does not copy how diskless SBD resets a node that is alone or has no quorum');
   }
 

@@ -3,6 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Environment } from '../../../daemon/agents/name.js';
 import { matchesOperation, type OperationFilter } from '../../../daemon/agents/stand-ins/model.js';
 import { systemClock } from '../../../daemon/host/time/clock.js';
+import { checkNames } from '../../prediction/scenarios/names.js';
 import { referencesIn, type Scenario, type ScenarioStep, type TestFile } from '../../prediction/scenarios/scenario.js';
 import type { CopyPlan } from '../copy/plan.js';
 import { startCopy } from '../copy/start.js';
@@ -11,7 +12,7 @@ import { adaptPlan, operationsToHold, separateOrders } from './adapt.js';
 import { faultsOf, perform } from './events.js';
 import type { Facts } from './facts.js';
 import { judge } from './judge.js';
-import { checkNames, hostNames, StepFailure, servicesOf } from './references.js';
+import { hostNames, StepFailure, servicesOf } from './references.js';
 import { NotCopied, Rehearsal } from './rehearsal.js';
 import { withTemporaryLab } from './temporary.js';
 

@@ -62,7 +62,10 @@ function apply(branch: Branch, event: ScenarioEvent): Applied {
   }
   if (isSplit && ['isolate', 'split', 'return'].includes(event.kind))
     throw new StepFailure("the network is still split: add 'heal' before this event");
-  if (event.kind === 'split') return { situations: split(current, sidesOf(branch, event.sides)) };
+  if (event.kind === 'split') {
+    const sides = sidesOf(branch, event.sides);
+    return { nodes: sides[0], situations: split(current, sides) };
+  }
   if (event.kind !== 'isolate') return applyToSides(branch, event);
   const nodes = nodeNames(branch, event.node);
   const cut = onlineNodes(current.cluster()).filter(({ name, kind }) => nodes.includes(name) && kind !== 'guest');

@@ -58,10 +58,10 @@ export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
       return { events: primitivesNamed(current.cluster(), event.resource.id).flatMap(deviceFailure) };
     default: {
       if (current.members.length === 0) throw new StepFailure('no node is online to run the command');
-      if (event.kind === 'ban' && !event.node) placesOf(progress, event.resource);
+      const [left] = event.kind === 'ban' && !event.node ? placesOf(progress, event.resource) : [];
       const targets = 'node' in event && event.node ? nodesNamed(progress, event.node) : [];
       const configuration = configurationAfter(current.cluster(), event, targets);
-      return { nodes, events: [{ kind: 'configuration', configuration }] };
+      return { nodes: nodes ?? left?.nodes, events: [{ kind: 'configuration', configuration }] };
     }
   }
 }

@@ -43,3 +43,27 @@ t.test('a scenario is skipped if the copy has other pending actions', async (t) 
   execFileSync(program, [...args, '-x', env.CIB_file, ...events, '-S', '-O', env.CIB_file], { stdio: 'ignore' });
   t.match((await crm('test', '--lab', file)).stdout, /^SKIP pending\n.*prevents the stop of a on n2/);
 });
+
+t.test('two nodes stay together when the nodes before and between them are down', (t) =>
+  checkVerdicts(
+    t,
+    `node 2: n2\nnode 3: n3\nnode 4: n4\nproperty no-quorum-policy=ignore\n${SINGLE}`,
+    `shutdown n1
+    shutdown n3
+    expect no resource active twice`,
+  ),
+);
+
+t.test('a blocked instance may still be active', (t) =>
+  checkVerdicts(
+    t,
+    `node 2: n2\n${SINGLE}primitive d ocf:acme:app op stop on-fail=block\nclone ds d\n`,
+    `fail stop of d on n1
+    ban ds from n1
+    expect ds started on n2
+    # false
+    expect ds started not on n1
+    # false
+    expect ds started instances 1`,
+  ),
+);
