@@ -10,6 +10,7 @@ import {
   isRecurringMonitor,
   type OperationConfig,
 } from '../../../cib/cluster/operations/config.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { withdrawAttributes } from './attributes.js';
 import { clearFailures, eraseHistory, isFailureEntry, raiseFailCount, record } from './history.js';
@@ -41,7 +42,7 @@ export type ClusterEvent =
   /** `now` is in milliseconds since 1970. */
   | { readonly kind: 'time'; readonly now: number };
 
-const [OCF_SUCCESS, OCF_NOT_RUNNING, OCF_RUNNING_PROMOTED] = [0, 7, 8];
+const [OCF_SUCCESS, OCF_ERR_GENERIC, OCF_NOT_RUNNING, OCF_RUNNING_PROMOTED] = [0, 1, 7, 8];
 const ASSUMED_MONITOR_INTERVAL_MS = 10_000;
 
 export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent): void {
@@ -49,6 +50,7 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
     case 'node-fails':
       world.endStrays(event.node);
       failNode(world, event.node);
+      if (event.node.kind === 'remote' && !cluster.options.fencingEnabled) failStops(world, event.node);
       break;
     case 'shutdown':
       world.setAttribute(event.node, 'shutdown', String(world.simulated.now));
@@ -102,6 +104,16 @@ function failNode(world: World, node: Node): void {
   if (isGuest(node)) crash(world, node.remote.container, false);
   else world.powerOff(node);
   if (node.kind === 'remote' && node.remote) crash(world, node.remote, false);
+}
+
+/** Without fencing, the cluster may try to stop the resources of a lost remote node, which blocks them. */
+function failStops(world: World, node: Node): void {
+  for (const primitive of node.running.filter(isPrimitive).filter(({ managed }) => managed)) {
+    const stop = { primitive, node, task: 'stop', intervalMs: 0 };
+    record(world, stop, OCF_ERR_GENERIC, OCF_SUCCESS);
+    raiseFailCount(world, stop, INFINITY_SCORE);
+    world.assumptions.add(`without fencing, the cluster tries to stop the resources on ${node.name}, and fails`);
+  }
 }
 
 /** Really part of the configuration, which the operator's side keeps. */

@@ -365,6 +365,12 @@ t.test('double runs without a split', async (t) => {
     'fail start of far; fail monitor of far; expect app active twice',
   );
   await check(t, await running([POWER, ...remote]), 'maintenance on; fail far; maintenance off; expect far fenced');
+  await check(
+    t,
+    await running(['property stonith-enabled=false', ...remote]),
+    'fail far; expect app started',
+    'app is not running',
+  );
   const guest = await running([POWER, service('vm', 'meta remote-node=guest')]);
   await check(t, guest, 'maintenance on; fail guest; maintenance off; expect vm restarted; expect guest fenced');
 });
