@@ -23,6 +23,8 @@ export interface World {
   /** Daemons that run; by default there are none. */
   readonly attributes?: Attributes;
   readonly fencer?: Fencer;
+  /** Makes the connection to the CIB fail. */
+  readonly cibError?: CibError | undefined;
   readonly askPcsd?: Context['askPcsd'];
   readonly pcsdHost?: Context['pcsdHost'];
   /** Connect to the daemons of the lab node that `env` names. */
@@ -67,7 +69,7 @@ export async function inWorld(
       const policy = logPolicy(env, shape.program, shape.verbosity, shape.logs);
       if (policy.shows(level, source)) err(policy.line(level, source, text));
     },
-    cib: () => (client ??= openCib(env, program)),
+    cib: () => (client ??= world.cibError ? Promise.reject(world.cibError) : openCib(env, program)),
     attributes: async () => world.attributes ?? absent(),
     controller: absent,
     fencer: async () => world.fencer ?? absent(),

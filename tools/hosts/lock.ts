@@ -3,7 +3,7 @@ import { JOIN_LOCK, LOCK_FILE, ownStartTime } from '../../daemon/host/cluster-lo
 import { HostError } from '../../daemon/host/processes/host-error.js';
 import { isUnreachable, onEach } from './fanout.js';
 import type { HostEngine } from './hosts.js';
-import { viewOf } from './quorum.js';
+import { viewsOf } from './quorum.js';
 
 const RETRY_INTERVAL_MS = 3000;
 /** A takeover fails only if another command wins it, which then is a running owner. */
@@ -123,6 +123,6 @@ async function runningOwner(engine: HostEngine, node: string, text: string): Pro
   const owner = { host, pid, operation, startTime };
   const isRunning =
     (await engine.hosts.isRunning(owner, node)) ??
-    (await viewOf(engine, node))?.members.some(({ name }) => name === host);
+    (await viewsOf(engine, [node])).get(node)?.members.some(({ name }) => name === host);
   return isRunning ? owner : undefined;
 }

@@ -64,7 +64,8 @@ const watchdogTimeout = (value: string): Route => ({
 export const SBD_ROUTES: Routes = {
   check_sbd: check,
   get_sbd_config: { needs: 'read', run: async (_, host) => ok((await settingsOn(sbdHost(host))).text) },
-  get_sbd_state: { needs: 'read', run: async (form, host) => json(await readSbd(sbdHost(host), disksIn(form))) },
+  // Root opens the block devices that the caller names.
+  get_sbd_state: { needs: 'full', run: async (form, host) => json(await readSbd(sbdHost(host), disksIn(form))) },
   remove_stonith_watchdog_timeout: watchdogTimeout(''),
   sbd_disable: link('disable'),
   sbd_enable: link('enable'),

@@ -51,6 +51,8 @@ export interface SbdChange {
 export interface SbdManner {
   /** Steps that restart the cluster at once. */
   readonly restart?: { readonly stop: readonly Step[]; readonly start: readonly Step[] } | undefined;
+  /** Replaces the edits of the CIB, for a client that cannot reach it. */
+  readonly cibStep?: Step | undefined;
   readonly writing?: Fanout;
   readonly switching?: Fanout;
 }
@@ -93,7 +95,9 @@ export async function sbdSteps(
   const local = plans.find(({ node }) => node === engine.context.host) ?? plans[0];
   if (!local) return [];
   const disks = diskSteps(engine, plans, local, change, restart !== undefined);
-  const [first, last] = await cibSteps(engine, plans, change);
+  const [first, last]: [Step[], Step[]] = manner.cibStep
+    ? [[manner.cibStep], []]
+    : await cibSteps(engine, plans, change);
   const isUnfinished = !restart && (disks.isDeferred || last.length > 0);
   return [
     ...disks.fresh,
@@ -168,6 +172,7 @@ async function cibSteps(engine: HostEngine, plans: readonly NodePlan[], change: 
   const kept = change.service === 'disable' ? [] : plans;
   const waits = kept.flatMap(({ before }) => before.headers.map(({ msgwait }) => msgwait));
   const fit = {
+    nodes,
     target: kept.map(({ text }) => setupIn(text)),
     msgwait: Math.max(change.disks?.timeouts.msgwait ?? 0, ...waits),
     dumpSeconds: Math.max(...plans.map(crashdumpSeconds)),

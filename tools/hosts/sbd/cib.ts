@@ -21,6 +21,7 @@ import { fenceDevices, parametersOf } from '../steps/cib.js';
 import type { SbdChange } from './change.js';
 
 export interface SbdFit {
+  readonly nodes: readonly string[];
   /** Of each node, once it has restarted. */
   readonly target: readonly SbdSetup[];
   /** Those that some node may still run with. */
@@ -48,6 +49,20 @@ function disksToWrite({ target, former }: SbdFit): readonly string[] | undefined
   );
 }
 
+/** Remote nodes keep their settings, so a device that lists only them must keep its own. */
+function targetsAny(device: Element, nodes: readonly string[]): boolean {
+  const listed = ['pcmk_host_list', 'pcmk_host_map']
+    .flatMap((name) => parametersOf(device, name))
+    .flatMap(
+      (pair): string[] =>
+        pair
+          .get('value')
+          ?.toLowerCase()
+          .match(/[^\s,;:=]+/g) ?? [],
+    );
+  return listed.length === 0 || nodes.some((node) => listed.includes(node.toLowerCase()));
+}
+
 function fitDevice(device: Element, disks: readonly string[] | undefined, crashdump: boolean | undefined): void {
   const agent = device.get('type');
   for (const pair of parametersOf(device, diskParameter(agent))) if (disks) pair.set('value', joinDisks(agent, disks));
@@ -63,7 +78,7 @@ export function fitCib(cib: Element, change: SbdChange, fit: SbdFit): void {
   const { target, former, msgwait, dumpSeconds, now } = fit;
   const set = (name: string, value: string): unknown => put(cib, clusterOptions({ [`stonith-${name}`]: value }));
   const [disks, devices] = [change.skipsNodes ? undefined : disksToWrite(fit), fenceDevices(cib, SBD_AGENTS)];
-  for (const device of devices) fitDevice(device, disks, change.fencesWithCrashdump);
+  for (const device of devices) if (targetsAny(device, fit.nodes)) fitDevice(device, disks, change.fencesWithCrashdump);
   if (change.fences === false) {
     remove(
       new ConfigurationEditor(cib),

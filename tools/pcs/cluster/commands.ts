@@ -30,7 +30,7 @@ const LINK_OPTIONS = ['corosync_conf', 'force', 'skip-offline', 'request-timeout
 const removeLink: PcsCommand = {
   syntax: '<linknumber>...',
   help: 'Remove links; at least one must remain.',
-  options: ['corosync_conf', 'skip-offline', 'request-timeout', 'dry-run'],
+  options: LINK_OPTIONS,
   run: removeLinks,
 };
 
@@ -80,7 +80,7 @@ export const CLUSTER: Noun = {
         update: {
           syntax: '[transport <options>] [compression <options>] [crypto <options>] [totem <options>]',
           help: 'Change options of Corosync; an empty value removes one.',
-          options: ['corosync_conf', 'dry-run'],
+          options: ['corosync_conf', 'force', 'dry-run'],
           run: updateConfiguration,
         },
         uuid: {

@@ -64,7 +64,7 @@ export const NODE: Noun = {
     'rename-corosync': {
       syntax: '<old name> <new name>',
       help: 'Rename a node in Corosync. The cluster must be stopped.',
-      options: ['skip-offline', 'dry-run'],
+      options: ['force', 'skip-offline', 'dry-run'],
       run: renameInCorosync,
     },
     'add-guest': {

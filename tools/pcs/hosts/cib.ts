@@ -5,13 +5,20 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import type { PcsContext } from '../cli/context.js';
 import { placeOf } from '../system/settings.js';
 
-/** pcsd does not serve the CIB, so this host's is used: the stored one if the cluster does not run here. */
-export async function localCib(context: PcsContext): Promise<Element | undefined> {
+/** Undefined if the cluster does not run on this host. */
+export async function liveCib(context: PcsContext): Promise<Element | undefined> {
   try {
     return (await (await context.cib()).call({ operation: 'query' })).output;
   } catch (error) {
-    if (!(error instanceof CibError && error.code === 'ENOTCONN')) throw error;
+    if (error instanceof CibError && error.code === 'ENOTCONN') return undefined;
+    throw error;
   }
+}
+
+/** pcsd does not serve the CIB, so this host's is used: the stored one if the cluster does not run here. */
+export async function localCib(context: PcsContext): Promise<Element | undefined> {
+  const live = await liveCib(context);
+  if (live) return live;
   const { readStoredCib } = await import('../../../daemon/cib/store/stored.js');
   const directory = placeOf(context.env, 'cib_dir', CIB_DIRECTORY);
   try {

@@ -17,7 +17,7 @@ const remove: PcsCommand = {
 };
 const removeHeuristics: PcsCommand = {
   help: 'Remove the heuristics of the quorum device.',
-  options: ['corosync_conf', 'skip-offline', 'request-timeout', 'dry-run'],
+  options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout', 'dry-run'],
   run: removeHeuristicsCommand,
 };
 

@@ -5,6 +5,7 @@ import { devicesOf, effectiveLines, readSettings, settingOf } from '../../../dae
 import type { Section } from '../../../daemon/corosync/document.js';
 import { totalVotes } from '../../hosts/corosync/voters.js';
 import type { Step } from '../../hosts/driver.js';
+import { nodesWhere } from '../../hosts/fanout.js';
 import { type SbdChange, sbdSteps } from '../../hosts/sbd/change.js';
 import { MAX_DISKS } from '../../hosts/sbd/disks.js';
 import { WATCHDOG } from '../../hosts/sbd/nodes.js';
@@ -17,6 +18,7 @@ import { setQuorumOptions } from '../corosync/edit.js';
 import { deviceModel, optionOf } from '../corosync/facts.js';
 import { layout, readCorosync } from '../corosync/file.js';
 import { isAnyNodeBehind, nodeNames, readyNodes } from '../corosync/save.js';
+import { liveCib } from '../hosts/cib.js';
 import { askHosts, onlineNodes } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
 import type { SbdCheck } from '../hosts/sbd.js';
@@ -173,9 +175,26 @@ async function disable(words: readonly string[], context: PcsContext): Promise<v
   await changeHosts(context, 'sbd', { nodes: online }, (engine) => switchSteps(engine, online, { service: 'disable' }));
 }
 
+/** While only peers run, this host's CIB may be outdated, and their pcsd can only reset the watchdog timeout. */
+async function peerCibStep({ pcs, hosts, request }: PcsdEngine, nodes: readonly string[]): Promise<Step | undefined> {
+  const live = await nodesWhere(nodes, async (node) => (await hosts.state(node, 'pacemaker')).running);
+  const [peer] = live;
+  if (peer === undefined || (await liveCib(pcs))) return undefined;
+  if ((await nodesWhere(live, async (node) => (await hosts.state(node, 'sbd')).running)).length > 0)
+    pcs.reports.objection(`Cannot check or update SBD fencing from a stopped node: run this command on ${peer}`);
+  pcs.reports.check();
+  return {
+    name: 'sbd',
+    title: `Resetting stonith-watchdog-timeout through ${peer}`,
+    isIrreversible: true,
+    run: () => request(peer, 'set_stonith_watchdog_timeout_to_zero'),
+  };
+}
+
 async function switchSteps(engine: PcsdEngine, nodes: readonly string[], change: SbdChange): Promise<Step[]> {
   const heading = `${change.service === 'enable' ? 'Enabling' : 'Disabling'} sbd...`;
   const steps = await sbdSteps(engine, nodes, change, {
+    cibStep: await peerCibStep(engine, nodes),
     writing: reporting(engine.pcs, { heading: 'Distributing SBD config...', success: 'SBD config saved' }),
     switching: reporting(engine.pcs, { heading, success: `sbd ${change.service}d` }),
   });

@@ -1,3 +1,4 @@
+import { isSampleConfiguration } from '../../../daemon/clients/node/wipe.js';
 import { DEFAULTS, readSbd, TIMEOUT_NAMES } from '../../../daemon/clients/sbd/node.js';
 import { effectiveLines, readSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { sbdHost } from '../../../daemon/pcsd/routes/sbd.js';
@@ -7,7 +8,7 @@ import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair, pairs } from '../cli/words.js';
-import { readCorosync } from '../corosync/file.js';
+import { hasConfiguration, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { changeHosts } from '../hosts/engine.js';
 import { localHost } from '../hosts/local.js';
@@ -52,7 +53,8 @@ const setup: PcsCommand = {
     reports.info(`Initializing ${those}...`);
     const host = await localHost(context);
     const local = await readSbd(sbdHost(host), devices);
-    if (devices.some((device) => usesDisk(local, device))) {
+    const isUsed = devices.some((device) => usesDisk(local, device));
+    if (isUsed && hasConfiguration(context) && !isSampleConfiguration(textOf(context))) {
       const given = [...options].map(([name, value]) => [name.replace('-timeout', ''), Number(value)]);
       const disks = { devices, timeouts: { ...DEFAULTS, ...Object.fromEntries(given) } };
       const nodes = nodeNames(readCorosync(context));

@@ -14,6 +14,7 @@ import { membersOf, type Protection, setupsOf } from '../protection.js';
 export function* checkVotes(protection: Protection, plans: readonly FencingPlan[]): Iterable<ProtectionFinding> {
   const { cluster, votes, configuredVotes, sbd } = protection;
   if (configuredVotes) yield* checkExpected(configuredVotes);
+  if (configuredVotes) yield* checkTieBreaker(afterAllJoined(configuredVotes));
   const names = membersOf(cluster).map(({ name }) => name);
   const isDiskless = (setups: (node: string) => readonly ({ disks: readonly string[] } | undefined)[]): boolean =>
     names.some((node) =>
@@ -49,6 +50,17 @@ function* checkExpected({ nodes, expected, device, twoNode }: QuorumVotes): Iter
     const text = `expected_votes is ${expected}, but the nodes have ${total}: if they start during a split, both sides can have quorum`;
     yield finding('quorum-on-both-sides', text, { fix: setCorosync('quorum.expected_votes', total + device) });
   }
+}
+
+/** Corosync rounds half of the votes down, and counts the other side's nodes to tell whether that has quorum. */
+function* checkTieBreaker({ nodes, expected, tieBreaker }: QuorumVotes): Iterable<ProtectionFinding> {
+  const winner = nodes.find(({ name }) => name === tieBreaker);
+  if (!winner || expected % 2 === 0 || expected !== totalVotes(nodes)) return;
+  const half = Math.floor(expected / 2);
+  const others = nodes.filter((node) => node !== winner);
+  if (!possibleSums(others, others.length - half).includes(half - winner.votes)) return;
+  const text = `auto_tie_breaker gives quorum to ${half} of ${expected} weighted votes, so both sides of a split can have it: turn it off while the cluster is stopped`;
+  yield finding('quorum-on-both-sides', text, { inspect: crm('corosync', 'status', 'quorum') });
 }
 
 function* checkDiskless(votes: QuorumVotes | undefined): Iterable<ProtectionFinding> {

@@ -1,6 +1,7 @@
 /** `pcs` on a simulated cluster. pcsd's handlers run in this process, one request at a time. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { CibError } from '../../../../cib/result/error.js';
 import type { Form, Reply } from '../../../../daemon/clients/pcsd/request.js';
 import { PATHS, type PcsdHost } from '../../../../daemon/pcsd/host.js';
 import { carryOut, type Route } from '../../../../daemon/pcsd/routes/route.js';
@@ -25,6 +26,8 @@ export class PcsdSite extends Site {
   afterRequest: () => void = () => {};
   /** Called before each request. A reply takes the place of pcsd's. */
   intercept: (action: string, node: string) => Reply | undefined = () => undefined;
+  /** Makes the connection of `pcs` to the CIB fail. */
+  cibError: CibError | undefined;
   private queue: Promise<unknown> = Promise.resolve();
 
   async pcs(line: string): Promise<Ran> {
@@ -38,6 +41,7 @@ export class PcsdSite extends Site {
     const env = {
       METRONOME_NODE: 'host',
       CIB_file: this.shell.session.env['CIB_file'],
+      PCS_SETTINGS_cib_dir: join(dirname(conf), 'stored-cib'),
       PCS_SETTINGS_corosync_conf_file: conf,
       PCS_SETTINGS_pcsd_known_hosts_location: file('known-hosts', KNOWN_HOSTS),
       'PCS_SETTINGS_corosync-cmapctl_exec': file('cmapctl', `#!/bin/sh\necho '${cmap}'\n`),
@@ -46,6 +50,7 @@ export class PcsdSite extends Site {
       'PCS_SETTINGS_corosync-cfgtool_exec': '/bin/true',
     };
     return pcs(line, {
+      cibError: this.cibError,
       env,
       pcsdHost: this.hostOf(node('host')),
       askPcsd: ({ addr }, action, form) => {

@@ -1,10 +1,11 @@
 /** Host commands on nodes that are damaged, full, or run another pcsd. */
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
+import { ROUTES } from '../../../../daemon/pcsd/routes/table.js';
 import { CIB } from '../../../shell/levels/cluster/nodes.js';
-import { filesIn } from '../../../tools/hosts/fake.js';
+import { filesIn, LOCK } from '../../../tools/hosts/fake.js';
 import { type Layout, NAMES, SBD_FILE } from '../../../tools/hosts/site.js';
 import { PcsdSite } from './pcsd-site.js';
 
@@ -113,4 +114,52 @@ t.test('--wait for a new cluster ignores the cluster of this host', async (t) =>
   site.intercept = (action) =>
     action === 'pacemaker_node_status' ? { kind: 'answered', status: 200, body } : undefined;
   t.match(await site.pcs('cluster setup db gamma addr=10.0.0.3 --start --wait=0'), { code: 0 });
+});
+
+t.test('a tie breaker must not give a minority of weighted votes quorum', async (t) => {
+  for (const [id, votes, code] of [
+    [3, 3, 1],
+    [1, 3, 0],
+    [3, 2, 0],
+    [3, 1, 0],
+  ] as const) {
+    const site = new PcsdSite(directory, {
+      members: NAMES,
+      stopped: NAMES,
+      edit: [`nodeid: ${id}`, `nodeid: ${id}\n quorum_votes: ${votes}`],
+    });
+    const { conf } = site.shell;
+    writeFileSync(conf, readFileSync(conf, 'utf8').replace(' expected_votes: 3\n', ''));
+    const result = await site.pcs('quorum update auto_tie_breaker=1 wait_for_all=1');
+    t.same([result.code, result.stderr.includes('quorum-on-both-sides')], [code, code === 1], `${id}: ${votes} votes`);
+  }
+});
+
+t.test("--force takes a lost host's lock although Corosync hangs", async (t) => {
+  const site = new PcsdSite(directory, { members: PAIR });
+  site.shell.node('gamma').down = true;
+  site.shell.node('beta').files.set(LOCK, Buffer.from('gamma 7 join 1'));
+  site.intercept = (action) => (action === 'get_quorum_info' ? { kind: 'answered', status: 200, body: '' } : undefined);
+  t.match(await site.pcs('cluster sync'), { code: 1, stderr: /does not report its votes/ });
+  t.match(await site.pcs('cluster sync --force'), { code: 0 });
+});
+
+t.test('a command that advises --force accepts it', async (t) => {
+  for (const line of [
+    'cluster config update totem token=9000',
+    'cluster link remove 1',
+    'cluster link delete 1',
+    'cluster node rename-corosync beta gamma',
+    'quorum device heuristics remove',
+    'quorum device heuristics delete',
+  ]) {
+    const site = new PcsdSite(directory, { members: PAIR, stopped: PAIR, hasDevice: true, hasSecondLink: true });
+    site.cibError = new CibError('EIO');
+    t.match(await site.pcs(line), { code: 1, stderr: /--force/ }, line);
+    t.match(await site.pcs(`--force ${line}`), { code: 0 }, line);
+  }
+});
+
+t.test('only full permission lets a pcsd user name disks for root to open', async (t) => {
+  t.equal(ROUTES['get_sbd_state']?.needs, 'full');
 });

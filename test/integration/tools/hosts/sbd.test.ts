@@ -1,8 +1,9 @@
 /** SBD changes by both clients. After every request, a model of sbd checks that confirmed fencing resets its target. */
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { CibError } from '../../../../cib/result/error.js';
 import { repository } from '../../../harness/repository.js';
 import { CIB } from '../../../shell/levels/cluster/nodes.js';
 import { SharedDisks } from '../../../tools/hosts/sbd/disks.js';
@@ -287,3 +288,35 @@ for (const [name, disks, line, property, value] of [
     t.equal(cluster.value(property), value);
     t.notOk(files.has(RECORD));
   });
+
+t.test("a remote node's fence device keeps its own disk", async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  const pairs = (pair('devices', '/dev/r') + pair('pcmk_host_list', 'remote1')).replaceAll('id="', 'id="r-');
+  const device = `<primitive id="r" class="stonith" type="fence_sbd"><instance_attributes id="r-i">${pairs}</instance_attributes></primitive>`;
+  cluster.editCib('</resources>', `${device}</resources>`);
+  await cluster.run(ADD);
+  t.equal(cluster.value('devices'), '/dev/a,/dev/b');
+  t.match(cluster.site.shell.saved(), 'value="/dev/r"');
+});
+
+t.test('pcs on a stopped node does not trust its own CIB', async (t) => {
+  const { site } = new SbdCluster([], 10, { members: NAMES, stopped: ['host'] });
+  site.cibError = new CibError('ENOTCONN');
+  const resets: string[] = [];
+  site.intercept = (action, node) => {
+    if (action !== 'set_stonith_watchdog_timeout_to_zero') return undefined;
+    resets.push(node);
+    return { kind: 'answered', status: 200, body: 'OK' };
+  };
+  for (const line of [`${ENABLE.slice(4)} SBD_WATCHDOG_TIMEOUT=60`, 'stonith sbd disable'])
+    t.match(await site.pcs(line), { code: 1, stderr: /run this command on beta/ }, line);
+  t.match(await site.pcs('stonith sbd disable --force'), { code: 0 });
+  t.same(resets, ['beta']);
+});
+
+t.test('a configured disk is initialized before there is a cluster', async (t) => {
+  const { site, storage } = new SbdCluster(['/dev/a'], 20, { members: NAMES, stopped: NAMES });
+  rmSync(site.shell.conf);
+  t.match(await site.pcs('stonith sbd device setup device=/dev/a --yes'), { code: 0 });
+  t.same(storage.disks.get('/dev/a')?.timeouts, [5, 2, 1, 10]);
+});
