@@ -21,7 +21,7 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
   const dependents = dependentsOf(synapses);
   const done = new Uint8Array(synapses.length);
   let aborted = false;
-  let begun: readonly boolean[] = [];
+  let begun: boolean[] = [];
   for (let fired = true; fired; ) {
     fired = false;
     for (let i = 0; i < synapses.length; i++) {
@@ -38,6 +38,8 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
       for (const next of dependents.get(synapse.action.id) ?? []) {
         const goesOn = outcome === 'done' || (synapses[next] as Synapse).priority === INFINITY_SCORE;
         if (goesOn) waiting[next] = (waiting[next] as number) - 1;
+        // A pseudo-action takes no time.
+        if (begun[i] && synapse.action.pseudo && waiting[next] === 0) begun[next] = true;
       }
     }
   }

@@ -153,7 +153,7 @@ export const monitorOf = (primitive: Resource): OperationConfig | undefined =>
     (each) => isRecurringMonitor(each) && isForPromoted(each) === (primitive.role === Role.promoted),
   );
 
-function crash(world: World, primitive: Resource, isPermanent: boolean): void {
+export function crash(world: World, primitive: Resource, isPermanent: boolean): void {
   const [node] = primitive.activeNodes;
   if (!node || !isPrimitive(primitive)) return;
   world.facts.crashed.add(instanceKey(primitive, node));

@@ -17,6 +17,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { eventKind } from '../../scheduler/graph/graph-xml.js';
 import { type ActionResult, execute } from '../execute.js';
 import { updateAttribute } from './attributes.js';
+import { crash } from './events.js';
 import {
   clearFailures,
   eraseHistory,
@@ -132,6 +133,7 @@ function changeNode(world: World, node: Node, action: Action, played: PlayedTran
     world.endStrays(node);
   } else if (!world.facts.off.has(node.name)) leaveStrays(world, played.cluster, node);
   world.confirmDown(node);
+  if (answer?.effect === 'fences' && node.remote && !node.remote.failed) crash(world, node.remote, false);
   // A guest is fenced by the stop of its container, and returns with the next start.
   if (node.kind === 'guest') world.powerOn(node);
 }

@@ -371,6 +371,11 @@ t.test('double runs without a split', async (t) => {
     'fail far; expect app started',
     'app is not running',
   );
+  await check(
+    t,
+    await running([POWER, ...remote]),
+    'fail stop of app on far; fail monitor of app; expect far fenced; expect app started not on far',
+  );
   const guest = await running([POWER, service('vm', 'meta remote-node=guest')]);
   await check(t, guest, 'maintenance on; fail guest; maintenance off; expect vm restarted; expect guest fenced');
 });
