@@ -14,8 +14,8 @@ const abortsBy = ({ fault, primitive, task }: PlayedOperation): boolean =>
   (primitive.isRemoteConnection && task !== 'stop') ||
   (task !== 'monitor' && (cloneOf(primitive)?.promotable === true || attributeOf(primitive) !== undefined));
 
-const isAborted = ({ changesNodes, operations }: PlayedTransition): boolean =>
-  changesNodes || operations.some(abortsBy);
+const isAborted = ({ changesNodes, hasNewState = false, operations }: PlayedTransition): boolean =>
+  changesNodes || hasNewState || operations.some(abortsBy);
 
 /**
  * @param next the scheduler's result after the transitions

@@ -28,6 +28,7 @@ import {
   recordReload,
   setShutdownLock,
 } from './history.js';
+import { forgetRemote, probeFinds } from './reconnection.js';
 import { endStray, keepUnstopped, leaveStrays } from './strays.js';
 import { type Fault, type FencingAnswer, instanceKey, type World } from './world.js';
 
@@ -45,6 +46,8 @@ export interface PlayedTransition {
   readonly operations: PlayedOperation[];
   /** A node was fenced, unfenced or shut down. */
   changesNodes: boolean;
+  /** A probe has found an instance. */
+  hasNewState?: boolean;
   /** With the least and the most seconds until each target is hit. */
   readonly fencings: { readonly target: string; readonly min: number; readonly max: number }[];
 }
@@ -108,11 +111,17 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
   const expected = Math.max(0, int(meta.get('op_target_rc'), 0));
   if (fault?.exit)
     world.assumptions.add(`${fault.resource} fails on ${node.name} with status ${fault.exit} again, as it did before`);
+  if (!fault && probeFinds(world, operation)) {
+    played.hasNewState = true;
+    return 'failed';
+  }
   if (!fault) succeed(world, operation, expected);
   else if (task === 'monitor' && operation.intervalMs === 0)
     record(world, operation, fault.exit ?? OCF_ERR_GENERIC, expected);
   else fail(world, operation, fault);
-  return fault || updateAttribute(world, operation) ? 'failed' : 'done';
+  return fault || updateAttribute(world, operation) || forgetRemote(world, operation, played.operations)
+    ? 'failed'
+    : 'done';
 }
 
 function changeNode(world: World, node: Node, action: Action, played: PlayedTransition): void {

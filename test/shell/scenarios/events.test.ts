@@ -376,6 +376,14 @@ t.test('double runs without a split', async (t) => {
     await running([POWER, ...remote]),
     'fail stop of app on far; fail monitor of app; expect far fenced; expect app started not on far',
   );
+  const replicated = [
+    DATABASE,
+    'location never dbs -inf: node3',
+    'location lead dbs rule $role=Promoted 500: #uname eq node1',
+    'location next dbs rule $role=Promoted 100: #uname eq far',
+  ];
+  const via = await running([POWER, ...remote, 'location via far 50: node1', ...replicated]);
+  await check(t, via, 'fail node1; expect app not restarted; expect db promoted; expect no resource active twice');
   const guest = await running([POWER, service('vm', 'meta remote-node=guest')]);
   await check(t, guest, 'maintenance on; fail guest; maintenance off; expect vm restarted; expect guest fenced');
 });

@@ -1,0 +1,40 @@
+/** A new connection erases a remote node's history. Until the probes end, the scheduler does not know what runs there. */
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import { eraseHistory, type Operation, record } from './history.js';
+import { endStray } from './strays.js';
+import { instanceKey, type World } from './world.js';
+
+const [OCF_SUCCESS, OCF_NOT_RUNNING, OCF_RUNNING_PROMOTED] = [0, 7, 8];
+
+/** @param earlier the operations of this transition @returns whether the history had active instances */
+export function forgetRemote(
+  world: World,
+  { primitive: connection, task }: Operation,
+  earlier: readonly Operation[],
+): boolean {
+  if (task !== 'start' || !connection.isRemoteConnection) return false;
+  const node = connection.cluster.nodesByName.get(connection.id.toLowerCase());
+  if (node?.kind !== 'remote' || !world.stateOf(node).child('lrm')) return false;
+  const running = primitivesOf(connection.cluster)
+    .flatMap(instancesWithin)
+    .filter(({ primitive, place }) => place === node && !world.facts.crashed.has(instanceKey(primitive, node)))
+    .filter(({ primitive }) => !earlier.some((each) => each.primitive === primitive && each.node === node));
+  for (const { primitive } of running) {
+    endStray(world, primitive, node);
+    eraseHistory(world, primitive, node);
+  }
+  world.facts.strays = [...world.facts.strays, ...running.map((each) => ({ ...each, state: 'active' as const }))];
+  return running.length > 0;
+}
+
+/** @returns whether the operation is a probe that finds an instance */
+export function probeFinds(world: World, operation: Operation): boolean {
+  const { primitive, node, task, intervalMs } = operation;
+  if (task !== 'monitor' || intervalMs > 0) return false;
+  const found = world.facts.strays.find(
+    (each) => instanceKey(each.primitive, each.place) === instanceKey(primitive, node),
+  );
+  if (found) record(world, operation, found.isPromoted ? OCF_RUNNING_PROMOTED : OCF_SUCCESS, OCF_NOT_RUNNING);
+  return found !== undefined && endStray(world, primitive, node);
+}
