@@ -147,11 +147,15 @@ function setAttribute(world: World, node: Node, name: string, value: string): vo
   else world.setAttribute(node, name, value);
 }
 
-/** The recurring monitor for the current role of an instance. */
-export const monitorOf = (primitive: Resource): OperationConfig | undefined =>
-  configuredOperations(primitive).find(
-    (each) => isRecurringMonitor(each) && isForPromoted(each) === (primitive.role === Role.promoted),
+/** The recurring monitor for the current role of an instance. The scheduler ignores monitors that share an interval. */
+export function monitorOf(primitive: Resource): OperationConfig | undefined {
+  const monitors = configuredOperations(primitive).filter(isRecurringMonitor);
+  return monitors.find(
+    (each) =>
+      isForPromoted(each) === (primitive.role === Role.promoted) &&
+      !monitors.some((other) => other !== each && other.intervalMs === each.intervalMs),
   );
+}
 
 export function crash(world: World, primitive: Resource, isPermanent: boolean): void {
   const [node] = primitive.activeNodes;

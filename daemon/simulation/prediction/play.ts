@@ -91,7 +91,7 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
   if (!node) return 'done';
   if (task === 'stonith' || task === 'do_shutdown') {
     played.changesNodes = true;
-    const quorum = world.cib.get('have-quorum');
+    const { isQuorate } = world.facts.quorum;
     if (fencingOf(world, action)?.isUnconfirmed) {
       world.fenced.add(node.name);
       world.endStrays(node);
@@ -101,7 +101,7 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
     }
     changeNode(world, node, action, played);
     // The loss of quorum aborts the transition.
-    return world.cib.get('have-quorum') === '0' && quorum !== '0' ? 'failed' : 'done';
+    return isQuorate && !world.facts.quorum.isQuorate ? 'failed' : 'done';
   }
   if (eventKind(action) === 'pseudo_event' || !isPrimitive(resource) || task === 'notify') return 'done';
   if (node.kind === 'cluster' && world.facts.off.has(node.name)) return 'failed';

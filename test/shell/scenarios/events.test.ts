@@ -387,3 +387,12 @@ t.test('double runs without a split', async (t) => {
   const guest = await running([POWER, service('vm', 'meta remote-node=guest')]);
   await check(t, guest, 'maintenance on; fail guest; maintenance off; expect vm restarted; expect guest fenced');
 });
+
+t.test('monitors that share an interval do not run', async (t) => {
+  const { file, saved, test } = await running([POWER, DATABASE]);
+  writeFileSync(file, saved().replace('interval="9s"', 'interval="10s"'));
+  t.match(await test('scenario s\nfail monitor of db:Promoted\nexpect db promoted'), {
+    ok: false,
+    said: 'would not notice',
+  });
+});
