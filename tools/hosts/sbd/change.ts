@@ -83,6 +83,19 @@ async function planNode({ hosts }: HostEngine, node: string, change: SbdChange):
   return { node, before, text, added };
 }
 
+/** Fencing needs a majority of the disks, so a failed one must be removed before a working one. */
+function checkKeptDisks({ isForced, warn }: HostEngine, { node, before, text, added }: NodePlan): void {
+  const { disks } = setupIn(text);
+  const works = (disk: string): boolean => added.includes(disk) || before.headers.some(({ path }) => path === disk);
+  const failed = disks.filter((disk) => !works(disk));
+  const removed = before.configured?.disks.find((disk) => works(disk) && !disks.includes(disk));
+  if (removed === undefined || failed.length === 0 || 2 * failed.length < disks.length) return;
+  const problem = `${node} cannot read ${failed.join(', ')}, so fencing would fail without ${removed}`;
+  if (!isForced)
+    throw new CibError('EBUSY', `${problem}: remove the failed disk first, or put --force before the command`);
+  warn(problem);
+}
+
 /** Runs the checks and changes nothing. */
 export async function sbdSteps(
   engine: HostEngine,
@@ -94,6 +107,7 @@ export async function sbdSteps(
   const plans = await Promise.all(nodes.map((node) => planNode(engine, node, change)));
   const local = plans.find(({ node }) => node === engine.context.host) ?? plans[0];
   if (!local) return [];
+  for (const plan of plans) checkKeptDisks(engine, plan);
   const disks = diskSteps(engine, plans, local, change, restart !== undefined);
   const [first, last]: [Step[], Step[]] = manner.cibStep
     ? [[manner.cibStep], []]
@@ -174,6 +188,7 @@ async function cibSteps(engine: HostEngine, plans: readonly NodePlan[], change: 
   const fit = {
     nodes,
     target: kept.map(({ text }) => setupIn(text)),
+    readable: plans.flatMap(({ before }) => before.headers.map(({ path }) => path)),
     msgwait: Math.max(change.disks?.timeouts.msgwait ?? 0, ...waits),
     dumpSeconds: Math.max(...plans.map(crashdumpSeconds)),
     now: context.now().getTime(),

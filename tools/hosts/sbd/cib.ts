@@ -26,6 +26,8 @@ export interface SbdFit {
   readonly target: readonly SbdSetup[];
   /** Those that some node may still run with. */
   readonly former: readonly SbdSetup[];
+  /** The disks whose header some node can read. */
+  readonly readable: readonly string[];
   readonly msgwait: number;
   readonly dumpSeconds: number;
   readonly now: number;
@@ -38,11 +40,12 @@ const put = (cib: Element, draft: DraftObject): unknown =>
   updateThrough(new ConfigurationEditor(cib), [{ ...draft, line: 1 }], [], { adding: true });
 
 /** sbd reports success once a majority of the disks hold the message, so each node must read half of them. */
-function disksToWrite({ target, former }: SbdFit): readonly string[] | undefined {
+function disksToWrite({ target, former, readable }: SbdFit): readonly string[] | undefined {
   const [{ disks: wanted = [] } = {}] = target;
   if (wanted.length === 0 || target.some(({ disks }) => disks.join() !== wanted.join())) return undefined;
   const setups = [...former, ...target].filter(({ disks }) => disks.length > 0);
   const all = [...new Set(setups.flatMap(({ disks }) => disks))];
+  all.sort((a, b) => Number(readable.includes(b)) - Number(readable.includes(a)));
   const pairs = all.flatMap((first, at) => all.slice(at + 1).map((second) => [first, second]));
   return [wanted, ...pairs].find((written) =>
     setups.every(({ disks }) => 2 * written.filter((path) => disks.includes(path)).length >= written.length),
@@ -96,7 +99,9 @@ export function fitCib(cib: Element, change: SbdChange, fit: SbdFit): void {
   const needed = selfFencingTime(longest([...former, ...target])) + dumpSeconds;
   const isDiskless = target.length > 0 && target.every((setup) => setup.disks.length === 0);
   const isOutgrown = former.length > 0 && longest(target) > longest(former) && needed > (present ?? needed);
-  const waits = isDiskless && (change.setsWait || isOutgrown);
+  // With a negative value, a restarted node would wait for its peers by its own, shorter timeout.
+  const isUndercut = watchdogOption(cib, now).trim().startsWith('-') && longest(target) < longest(former);
+  const waits = isDiskless && (change.setsWait || isOutgrown || isUndercut);
   if (waits && needed !== watchdogSeconds(watchdogOption(cib, now))) set('watchdog-timeout', `${needed}s`);
   else if (!isDiskless && (present || change.fences === false)) set('watchdog-timeout', '0');
   const options = configuredOptions(cib, now);

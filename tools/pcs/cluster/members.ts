@@ -1,13 +1,14 @@
 import { parseLeniently, type Section, valueIn } from '../../../daemon/corosync/document.js';
 import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { accessTo } from '../../../daemon/pcsd/host.js';
+import { totalVotes, votesIn } from '../../../daemon/protection/votes.js';
 import { insertNode, nodeSections } from '../../hosts/corosync/edit.js';
 import { removeNodes as removeSections } from '../../hosts/corosync/nodes.js';
 import { updateVotes } from '../../hosts/corosync/voters.js';
 import { ifReachable } from '../../hosts/fanout.js';
 import { namesIn } from '../../hosts/members.js';
 import { WHILE_GROWING } from '../../hosts/protection/effects.js';
-import { lossByStopping } from '../../hosts/quorum.js';
+import { lossByStopping, viewsOf } from '../../hosts/quorum.js';
 import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
 import { isHalfApplied } from '../../hosts/steps/configuration.js';
 import { joinSteps, type NodeJoin } from '../../hosts/steps/join.js';
@@ -177,6 +178,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
     if (!engine.isForced && (await lossByStopping(engine, names)))
       throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
     await breakTies(engine, root, nodeNames(root));
+    const skipped: string[] = [];
     const steps = await removalSteps(engine, {
       leaving: names,
       remaining: nodeNames(root),
@@ -185,12 +187,28 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
         const isSkipped = context.has('skip-offline') || (names.includes(node) && context.has('force'));
         reports.objection(reasonOn(node, error), 'skip-offline', isSkipped);
         reports.check();
+        skipped.push(node);
       },
       forget: (node, via) => forget(context, node, names.includes(engine.context.host) ? via : undefined),
     });
+    await checkSkipped(engine, skipped);
     if (!engine.isDryRun) reports.info(`Destroying cluster on hosts: ${listed(names)}...`);
     return steps;
   });
+}
+
+/** Unreachable nodes may be the quorate side of a split. A removal would give this side quorum, too. */
+async function checkSkipped(engine: PcsdEngine, skipped: readonly string[]): Promise<void> {
+  const { nodes } = votesIn(readCorosync(engine.pcs));
+  const reached = nodes.filter(({ name }) => !skipped.includes(name));
+  if (2 * totalVotes(reached) > totalVotes(nodes)) return;
+  const names = reached.map(({ name }) => name);
+  if ([...(await viewsOf(engine, names)).values()].some(({ isQuorate }) => isQuorate)) return;
+  const { reports } = engine.pcs;
+  reports.objection(
+    `The reachable nodes have no quorum, so ${listed(skipped)} may still run resources unless powered off`,
+  );
+  reports.check();
 }
 
 /** @param via the node that does it, if this one has left */

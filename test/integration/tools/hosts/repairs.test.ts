@@ -163,3 +163,14 @@ t.test('a command that advises --force accepts it', async (t) => {
 t.test('only full permission lets a pcsd user name disks for root to open', async (t) => {
   t.equal(ROUTES['get_sbd_state']?.needs, 'full');
 });
+
+t.test('a node without quorum removes unreachable nodes only with --force', async (t) => {
+  const site = new PcsdSite(directory, { members: NAMES, down: ['beta', 'gamma'] });
+  const line = 'cluster node remove beta gamma --skip-offline';
+  t.match(await site.pcs(line), { code: 1, stderr: /may still run resources/ });
+  t.same(site.withQuorum(), []);
+  t.match(await site.pcs(`${line} --force`), { code: 0 });
+  t.same(site.withQuorum(), ['host']);
+  const majority = new PcsdSite(directory, { members: NAMES, down: ['gamma'] });
+  t.match(await majority.pcs('cluster node remove gamma --skip-offline'), { code: 0 });
+});

@@ -320,3 +320,28 @@ t.test('a configured disk is initialized before there is a cluster', async (t) =
   t.match(await site.pcs('stonith sbd device setup device=/dev/a --yes'), { code: 0 });
   t.same(storage.disks.get('/dev/a')?.timeouts, [5, 2, 1, 10]);
 });
+
+for (const line of [REMOVE, `${ENABLE} device=/dev/b device=/dev/c`])
+  t.test(`a working disk is not removed before a failed one: ${line}`, async (t) => {
+    const cluster = new SbdCluster(['/dev/a', '/dev/b', '/dev/c']);
+    cluster.storage.disks.delete('/dev/c');
+    t.match(await cluster.attempt(line), { ok: false, said: /cannot read .dev.c/ });
+    t.equal(cluster.fence('beta'), 'resets');
+    await cluster.run('sbd device remove /dev/c', REMOVE);
+  });
+
+t.test('a negative stonith-watchdog-timeout is replaced before the nodes get different timeouts', async (t) => {
+  const cluster = new SbdCluster([], 60);
+  cluster.editCib('"120s"', '"-1"');
+  t.match(await cluster.attempt(`${ENABLE} SBD_WATCHDOG_TIMEOUT=60`), { ok: true });
+  t.equal(cluster.value('stonith-watchdog-timeout'), '-1');
+  t.match(await cluster.attempt(ENABLE), { ok: true });
+  t.equal(cluster.value('stonith-watchdog-timeout'), '120s');
+});
+
+t.test('fencing does not depend on a failed disk while all disks are replaced', async () => {
+  const cluster = new SbdCluster(['/dev/a', '/dev/b', '/dev/c']);
+  cluster.storage.disks.delete('/dev/a');
+  cluster.storage.create('/dev/d');
+  await cluster.run(`${ENABLE} device=/dev/d`, ...ROLLING);
+});
