@@ -150,7 +150,9 @@ function diskSteps(
     const header = before.headers.find(({ path }) => path === disk);
     if (isUsed && running > 0 && header && sameTimeouts(header, timeouts)) continue;
     const written = { ...timeouts, path: disk, uuid: header?.uuid };
-    if (isUsed) {
+    // sbd may still run with the path of a failed disk that this blank one replaces.
+    const isBlank = plans.every((plan) => !plan.before.headers.some(({ path }) => path === disk));
+    if (isUsed && !(isBlank && added.includes(disk))) {
       used.push(createStep(engine, disk, timeouts), ...allocate(disk));
       rewritten.push(written);
     } else fresh.push({ ...createStep(engine, disk, timeouts), effect: writesHeaders(nodes, [written]) });

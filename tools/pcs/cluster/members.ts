@@ -1,14 +1,13 @@
 import { parseLeniently, type Section, valueIn } from '../../../daemon/corosync/document.js';
 import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { accessTo } from '../../../daemon/pcsd/host.js';
-import { totalVotes, votesIn } from '../../../daemon/protection/votes.js';
 import { insertNode, nodeSections } from '../../hosts/corosync/edit.js';
 import { removeNodes as removeSections } from '../../hosts/corosync/nodes.js';
 import { updateVotes } from '../../hosts/corosync/voters.js';
 import { ifReachable } from '../../hosts/fanout.js';
 import { namesIn } from '../../hosts/members.js';
 import { WHILE_GROWING } from '../../hosts/protection/effects.js';
-import { lossByStopping, viewsOf } from '../../hosts/quorum.js';
+import { lossByStopping } from '../../hosts/quorum.js';
 import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
 import { isHalfApplied } from '../../hosts/steps/configuration.js';
 import { joinSteps, type NodeJoin } from '../../hosts/steps/join.js';
@@ -29,6 +28,7 @@ import { localHost } from '../hosts/local.js';
 import { localPlace } from '../hosts/node-files.js';
 import { reporting, requestStep } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
+import { checkSkipped } from '../quorum/skipped.js';
 import { breakTies } from '../quorum/tie-breaker.js';
 import { isSbdWord, newNodeDevices } from '../stonith/sbd-cluster.js';
 import { runTool } from '../system/tool.js';
@@ -100,6 +100,7 @@ async function admit(context: PcsContext, root: Section, name: string, words: re
   const devices = newNodeDevices(context, name, words.filter(isSbdWord));
   const members = (await readyNodes(context, root)).filter((each) => each !== name);
   await changeHosts(context, 'join', { nodes: [...members, name], tolerated: WHILE_GROWING }, async (engine) => {
+    await checkSkipped(engine, [...members, name]);
     await breakTies(engine, root, members);
     const progress = await progressOf(engine, root, name);
     // A stopped host that got this very file from an interrupted run is in no other cluster.
@@ -191,24 +192,13 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
       },
       forget: (node, via) => forget(context, node, names.includes(engine.context.host) ? via : undefined),
     });
-    await checkSkipped(engine, skipped);
+    await checkSkipped(
+      engine,
+      all.filter((name) => !skipped.includes(name)),
+    );
     if (!engine.isDryRun) reports.info(`Destroying cluster on hosts: ${listed(names)}...`);
     return steps;
   });
-}
-
-/** Unreachable nodes may be the quorate side of a split. A removal would give this side quorum, too. */
-async function checkSkipped(engine: PcsdEngine, skipped: readonly string[]): Promise<void> {
-  const { nodes } = votesIn(readCorosync(engine.pcs));
-  const reached = nodes.filter(({ name }) => !skipped.includes(name));
-  if (2 * totalVotes(reached) > totalVotes(nodes)) return;
-  const names = reached.map(({ name }) => name);
-  if ([...(await viewsOf(engine, names)).values()].some(({ isQuorate }) => isQuorate)) return;
-  const { reports } = engine.pcs;
-  reports.objection(
-    `The reachable nodes have no quorum, so ${listed(skipped)} may still run resources unless powered off`,
-  );
-  reports.check();
 }
 
 /** @param via the node that does it, if this one has left */

@@ -11,6 +11,7 @@ import { demand } from '../hosts/client.js';
 import { changeHosts, pcsdEngine } from '../hosts/engine.js';
 import { isKnown } from '../hosts/known.js';
 import { listed, plural } from '../output/text.js';
+import { checkSkipped } from '../quorum/skipped.js';
 import { membersOf } from './facts.js';
 import { layout, pathOf, reasonOf } from './file.js';
 
@@ -70,7 +71,10 @@ async function update(context: PcsContext, root: Section, { stopped, device, pre
   const configuration = layout(root);
   // A node is renamed in corosync.conf before it is in the fence devices.
   await changeHosts(context, 'reconfiguration', { nodes, tolerated: UNFENCED }, async (engine) => {
-    if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
+    if (device) {
+      await checkSkipped(engine, nodes);
+      return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
+    }
     if (!stopped) await checkVotes(engine, nodes, configuration);
     return [...((await prepare?.(engine, nodes)) ?? []), configurationStep(engine, nodes, configuration, !stopped)];
   });

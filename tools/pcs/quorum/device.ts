@@ -15,6 +15,7 @@ import { checkKnown } from '../hosts/known.js';
 import { emptyValue, wrongValue } from '../output/messages.js';
 import { runTool } from '../system/tool.js';
 import { deletionStep, exchangeStep, hasOwnCertificates } from './certificates.js';
+import { checkSkipped } from './skipped.js';
 import { breakTies } from './tie-breaker.js';
 
 const KEYWORDS = ['model', 'heuristics'];
@@ -68,6 +69,7 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   checkKnown(context, servers);
   const cluster = optionOf(root, 'totem', 'cluster_name') ?? '';
   await changeHosts(context, 'qdevice', { nodes }, async (engine) => {
+    await checkSkipped(engine, nodes);
     const preparation = await Promise.all(servers.map((server) => exchangeStep(engine, nodes, server, cluster)));
     return deviceSteps(engine, { nodes, configuration: layout(root), preparation, isIdle: true });
   });
@@ -108,6 +110,7 @@ export async function removeDeviceCommand(words: readonly string[], context: Pcs
   if (context.has('corosync_conf')) return saveCorosync(context, root);
   const nodes = await readyNodes(context, root);
   await changeHosts(context, 'qdevice', { nodes }, async (engine) => {
+    await checkSkipped(engine, nodes);
     await breakTies(engine, root, nodes);
     return [
       ...(await deviceSteps(engine, { nodes, configuration: layout(root), isIdle: true })),

@@ -174,3 +174,41 @@ t.test('a node without quorum removes unreachable nodes only with --force', asyn
   const majority = new PcsdSite(directory, { members: NAMES, down: ['gamma'] });
   t.match(await majority.pcs('cluster node remove gamma --skip-offline'), { code: 0 });
 });
+
+const ADD_DEVICE = 'quorum device add model net host=arbiter algorithm=lms';
+
+for (const [line, layout] of [
+  [ADD_DEVICE, { members: NAMES, down: ['beta', 'gamma'] }],
+  ['quorum device remove', { members: PAIR, down: ['beta'], hasDevice: true }],
+  ['cluster node remove beta', { members: PAIR, down: ['beta'] }],
+] as const)
+  t.test(`${line} needs --force if the skipped nodes may have quorum`, async (t) => {
+    const site = new PcsdSite(directory, layout);
+    site.shell.votes.serverAnswers = line === ADD_DEVICE;
+    const before = site.withQuorum();
+    t.match(await site.pcs(`${line} --skip-offline`), { code: 1, stderr: /may still run resources/ });
+    t.same(site.withQuorum(), before);
+    t.match(await site.pcs(`${line} --skip-offline --force`), { code: 0 });
+    t.same(site.withQuorum(), ['host']);
+  });
+
+t.test('with lms, one skipped node of three may have quorum', async (t) => {
+  const site = new PcsdSite(directory, { members: NAMES });
+  t.match(await site.pcs(ADD_DEVICE), { code: 0 });
+  site.shell.node('gamma').down = true;
+  site.shell.votes.serverAnswers = false;
+  t.match(await site.pcs('quorum device remove --skip-offline'), { code: 1, stderr: /may still run resources/ });
+  t.same(site.withQuorum(), []);
+});
+
+t.test('a change of the votes skips a node that is down, but not a Corosync member', async (t) => {
+  for (const line of [ADD, ADD_DEVICE]) {
+    const site = new PcsdSite(directory, { members: PAIR });
+    site.intercept = (_, node) => (node === 'beta' ? { kind: 'unreachable', reason: 'refused' } : undefined);
+    t.match(await site.pcs(`${line} --skip-offline`), { code: 1, stderr: /still a Corosync member/ }, line);
+  }
+  const site = new PcsdSite(directory, { members: NAMES, hosts: [...NAMES, 'delta'] });
+  t.match(await site.pcs('cluster node add delta addr=10.0.0.4 --start'), { code: 0 });
+  site.shell.node('gamma').down = true;
+  t.match(await site.pcs(`${ADD_DEVICE.replace('lms', 'ffsplit')} --skip-offline`), { code: 0 });
+});

@@ -345,3 +345,11 @@ t.test('fencing does not depend on a failed disk while all disks are replaced', 
   cluster.storage.create('/dev/d');
   await cluster.run(`${ENABLE} device=/dev/d`, ...ROLLING);
 });
+
+t.test('a blank disk replaces a failed one under the same path, without a restart', async (t) => {
+  const cluster = new SbdCluster(['/dev/a', '/dev/b', '/dev/c'], 20);
+  cluster.storage.disks.delete('/dev/c');
+  await cluster.run('sbd device remove /dev/c', 'sbd device add /dev/c');
+  cluster.storage.disks.delete('/dev/a');
+  t.equal(cluster.fence('beta'), 'resets');
+});

@@ -1,0 +1,29 @@
+import { afterAllJoined, hasQuorum, totalVotes, votesIn } from '../../../daemon/protection/votes.js';
+import { viewsOf } from '../../hosts/quorum.js';
+import { readCorosync } from '../corosync/file.js';
+import type { PcsdEngine } from '../hosts/engine.js';
+import { listed } from '../output/text.js';
+
+/**
+ * Nodes that --skip-offline leaves out keep the old votes, so a change of the votes could give quorum to both sides.
+ * @param reachable the nodes that get the change
+ * @throws Refused unless forced
+ */
+export async function checkSkipped(engine: PcsdEngine, reachable: readonly string[]): Promise<void> {
+  const { reports } = engine.pcs;
+  const votes = afterAllJoined(votesIn(readCorosync(engine.pcs)));
+  const absent = votes.nodes.filter(({ name }) => !reachable.includes(name));
+  if (absent.length === 0) return;
+  const skipped = absent.map(({ name }) => name);
+  const reached = reachable.filter((node) => votes.nodes.some(({ name }) => name === node));
+  const views = [...(await viewsOf(engine, reached)).values()];
+  const member = views.flatMap(({ members }) => members).find(({ name }) => skipped.includes(name));
+  const mayHaveQuorum = 2 * totalVotes(absent) >= totalVotes(votes.nodes) || hasQuorum(votes, skipped);
+  // With two_node, both sides of a split have quorum.
+  const hasSoleQuorum = views.some(({ isQuorate, isTwoNode }) => isQuorate && !isTwoNode);
+  if (member)
+    reports.objection(`'${member.name}' is still a Corosync member, and would keep the old votes: start its pcsd`);
+  else if (mayHaveQuorum && !hasSoleQuorum)
+    reports.objection(`Unless powered off, ${listed(skipped)} may have quorum and may still run resources`);
+  reports.check();
+}
