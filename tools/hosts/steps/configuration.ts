@@ -7,7 +7,7 @@ import { everywhere, ifReachable, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { writesConfiguration } from '../protection/effects.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewsOf } from '../quorum.js';
-import { matchesConfiguration, type QuorumView, withConfiguration } from '../votes.js';
+import { hasQuorum, matchesConfiguration, type QuorumView, withConfiguration } from '../votes.js';
 
 export const lossByLoading = (views: ReadonlyMap<string, QuorumView>, text: string): string | undefined =>
   lossByChange(views, 'Reloading corosync.conf', (tally) => withConfiguration(tally, parseLeniently(text)));
@@ -63,7 +63,18 @@ export async function checkReload(engine: HostEngine, views: ReadonlyMap<string,
   const files = await filesOf(engine, [...new Set(members)]);
   if (files.length > 1) engine.warn('corosync.conf differs between the nodes, and each loads its own');
   refuseLoss(engine, files.map((text) => lossByLoading(views, text)).find(Boolean));
+  for (const view of views.values()) refuseGain(engine, view, files);
   for (const text of files) await checkEditedFile(engine, [...views.keys()], text);
+}
+
+/** The missing nodes keep the old votes, so they may have quorum, too. */
+function refuseGain({ isForced, warn }: HostEngine, view: QuorumView, files: readonly string[]): void {
+  if (view.isQuorate || hasQuorum(view)) return;
+  if (!files.some((text) => hasQuorum(withConfiguration(view, parseLeniently(text))))) return;
+  const problem = `Reloading corosync.conf would give quorum to ${view.members.map(({ name }) => name).join(', ')}`;
+  if (!isForced)
+    throw new CibError('EBUSY', `${problem}: if all other nodes are powered off, put --force before the command`);
+  warn(problem);
 }
 
 /** The rules load the scheduler, which most users of this file do not need. */

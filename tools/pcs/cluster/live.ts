@@ -161,6 +161,10 @@ export async function changeKey([path, ...others]: readonly string[], context: P
       members: tally.members.filter(({ name }) => online.includes(name) || !names.includes(name)),
     }));
     refuseLoss(engine, loss);
+    const members = [...views.values()].flatMap((view) => view.members);
+    const skipped = members.find(({ name }) => names.includes(name) && !online.includes(name));
+    if (skipped) reports.objection(`'${skipped.name}' is still a Corosync member, and would be fenced: start its pcsd`);
+    reports.check();
     // One step, so that Ctrl-C does not leave a key that is stored but not loaded.
     const run = async (): Promise<void> => {
       await engine.hosts.installFiles(online, [{ path: PATHS.corosyncKey, content: data }]);

@@ -212,3 +212,22 @@ t.test('a change of the votes skips a node that is down, but not a Corosync memb
   site.shell.node('gamma').down = true;
   t.match(await site.pcs(`${ADD_DEVICE.replace('lms', 'ffsplit')} --skip-offline`), { code: 0 });
 });
+
+t.test('a reload gives quorum to a minority only with --force', async (t) => {
+  for (const force of [false, true]) {
+    const site = new PcsdSite(directory, { members: NAMES, down: ['beta', 'gamma'] }, { options: { force } });
+    t.same(site.withQuorum(), []);
+    t.match(await site.shell.step('corosync del-node gamma'), { ok: true });
+    t.match(await site.shell.step('corosync reload'), { ok: force, said: /would give quorum to host/ });
+    t.same(site.withQuorum(), force ? ['host'] : []);
+  }
+});
+
+t.test('a new key does not lock out a member whose pcsd is down', async (t) => {
+  const site = new PcsdSite(directory, { members: PAIR });
+  const line = 'cluster authkey corosync --skip-offline';
+  site.intercept = (_, node) => (node === 'beta' ? { kind: 'unreachable', reason: 'refused' } : undefined);
+  t.match(await site.pcs(line), { code: 1, stderr: /still a Corosync member/ });
+  site.shell.node('beta').down = true;
+  t.match(await site.pcs(line), { code: 0 });
+});
