@@ -53,7 +53,7 @@ async function followManual(t: Test): Promise<void> {
     output: /failover.test:\d+: expect web started/,
   });
   const good = check('primitive queue ocf:metronome:Dummy params state=/run/q op monitor interval=10s');
-  t.match(good, { status: 0, output: /6 passed, 0 failed.*9 failures simulated: no single point of failure/s });
+  t.match(good, { status: 0, output: /6 passed, 0 failed.*16 failures simulated: no single point of failure/s });
   t.notMatch(good.output, 'one vote', 'the snapshot has the votes');
 }
 
