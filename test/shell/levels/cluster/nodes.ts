@@ -79,7 +79,11 @@ export function nodes(
   );
   const cluster = fakeCluster(
     [...hosts, 'arbiter'],
-    (...call) => cibadmin(made, call[0]) ?? votes.program(...call) ?? program?.(...call),
+    (...call) => {
+      const answer = votes.program(...call) ?? program?.(...call);
+      // A test's own cibadmin comes first, unless it accepts everything.
+      return answer && Object.keys(answer).length > 0 ? answer : (cibadmin(made, call[0]) ?? answer);
+    },
     directory,
   );
   for (const name of hosts) install(cluster.node(name), 'corosync', 'pacemaker');
