@@ -6,7 +6,7 @@ import { built, CRM } from '../../../harness/crm.js';
 import { eventually } from '../../../harness/eventually.js';
 import { checkVerdicts, prepare } from './bench.js';
 
-const PAIR = `node 1: n1
+const PAIR = `node 1: n1 attributes colour=red
 node 2: n2
 property stonith-enabled=false
 primitive a ocf:acme:app params size=1 op monitor interval=1h meta failure-timeout=1s
