@@ -35,10 +35,11 @@ export function localPlace(context: PcsContext, path: string): string {
   return placeOf(context.env, path === PATHS.booth ? 'booth_config_dir' : (STANDARD[path]?.[0] ?? ''), path);
 }
 
-function asStandard({ path, content }: SharedFile): [title: string, file: SentFile][] {
+function asStandard({ path, content, mode = 0 }: SharedFile): [title: string, file: SentFile][] {
   const [name, isText] = [basename(path), path.endsWith('.conf')];
   const file = { data: content.toString(isText ? 'utf8' : 'base64'), rewrite_existing: true };
-  if (dirname(path) === PATHS.booth && isFileName(name))
+  // Sent as a key, a handler script would no longer be executable.
+  if (dirname(path) === PATHS.booth && isFileName(name) && (isText || (mode & 0o111) === 0))
     return [[`booth ${name}`, { ...file, name, type: isText ? 'booth_config' : 'booth_authfile' }]];
   const [, title, type] = STANDARD[path] ?? [];
   return title && type ? [[title, { ...file, type }]] : [];
