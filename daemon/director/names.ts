@@ -1,6 +1,11 @@
 import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
-import type { Names } from './configuration/servers.js';
+
+/** Looks names up. */
+export interface Names {
+  address(host: string, family: 4 | 6): Promise<string | undefined>;
+  port(service: string): number | undefined;
+}
 
 const SERVICES = '/etc/services';
 

@@ -13,8 +13,8 @@ import type { DeviceResult } from '../clients/fencer/fencer.js';
 import type { Log } from '../host/logging/log.js';
 import { startProgram } from '../host/processes/program.js';
 import type { AgentRecords } from './agent-records.js';
+import type { AgentRun } from './device.js';
 import { type AgentTraits, traitsOf } from './device.js';
-import type { AgentRun } from './local.js';
 
 /** The wrapper for cluster-glue's STONITH plugins: `external/ssh`, `ibmhmc` … */
 const LEGACY = 'fence_legacy';

@@ -3,7 +3,7 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
+import type { DeviceResult, FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 
 /** The parts of a fence agent's metadata that the fencer uses. */
@@ -207,3 +207,24 @@ export interface ActionTerms extends Delays {
   /** This node may not run it. */
   readonly disallowed?: boolean | undefined;
 }
+
+/** Run a fence agent. Its result arrives as a `ran` event with the same `run`. */
+export interface AgentRun {
+  readonly kind: 'run';
+  readonly run: number;
+  readonly device: string;
+  readonly agent: string;
+  /** As requested. `parameters` has the agent's name for it. */
+  readonly action: string;
+  readonly target?: string | undefined;
+  readonly parameters: Readonly<Record<string, string>>;
+  /** Milliseconds. */
+  readonly timeout: number;
+}
+
+export const succeeded = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
+
+export const limited = ({ base, max }: { base: number; max: number }): { base: number; max: number } => {
+  const most = max === 0 ? base : max;
+  return { base: Math.min(base, most), max: most };
+};

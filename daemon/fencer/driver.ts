@@ -11,9 +11,8 @@ import type { Caller, Service } from '../ipc/service.js';
 import { checkRequest } from '../ipc/shape.js';
 import type { Configuration } from './configuration.js';
 import { FencerCore } from './core.js';
-import type { AgentTraits } from './device.js';
+import type { AgentRun, AgentTraits } from './device.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
-import type { AgentRun } from './local.js';
 import { FENCER_REQUESTS } from './request.js';
 import { FENCER_PROTOCOL } from './wire.js';
 

@@ -7,8 +7,8 @@ import type {
 } from '../clients/fencer/fencer.js';
 import type { LogEffect } from '../host/logging/log.js';
 import type { Configuration } from './configuration.js';
-import type { AgentTraits } from './device.js';
-import type { AgentRun, Panic } from './local.js';
+import type { AgentRun, AgentTraits } from './device.js';
+import type { Panic } from './local.js';
 import type { Message } from './messages.js';
 import type { Describe } from './metadata.js';
 

@@ -6,6 +6,7 @@ import type { LogLevel } from '../host/logging/log.js';
 import { earliest } from '../host/machine.js';
 import {
   type ActionTerms,
+  type AgentRun,
   type AgentTraits,
   actionLimit,
   agentAction,
@@ -17,28 +18,16 @@ import {
   isFencing,
   lacksHostArgument,
   lacksReboot,
+  limited,
   makeDevice,
   ownTimeout,
+  succeeded,
   supports,
   UNKNOWN_AGENT,
   unfences,
 } from './device.js';
 import { AgentCatalog, type Describe } from './metadata.js';
 import { resultText } from './texts.js';
-
-/** Run a fence agent. Its result arrives as a `ran` event with the same `run`. */
-export interface AgentRun {
-  readonly kind: 'run';
-  readonly run: number;
-  readonly device: string;
-  readonly agent: string;
-  /** As requested. `parameters` has the agent's name for it. */
-  readonly action: string;
-  readonly target?: string | undefined;
-  readonly parameters: Readonly<Record<string, string>>;
-  /** Milliseconds. */
-  readonly timeout: number;
-}
 
 /** This node is to self-fence at once. */
 export interface Panic {
@@ -393,16 +382,9 @@ export class LocalDevices {
 
 const switchesOff = ({ operation, action }: DeviceRequest): boolean => operation !== undefined && isFencing(action);
 
-export const succeeded = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
-
 /** May this node run an action of a device? */
 export const isEligible = ({ traits }: Device, action: string, isSelf: boolean): boolean =>
   isSelf || !traits.onTarget.includes(action);
-
-export const limited = ({ base, max }: { base: number; max: number }): { base: number; max: number } => {
-  const most = max === 0 ? base : max;
-  return { base: Math.min(base, most), max: most };
-};
 
 function levelOf({ target }: DeviceRequest, isSuccess: boolean): LogLevel {
   if (isSuccess) return target === undefined ? 'debug' : 'notice';

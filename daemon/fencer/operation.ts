@@ -17,7 +17,7 @@ import {
   use,
 } from './answers.js';
 import type { CapableDevice } from './device.js';
-import { succeeded } from './local.js';
+import { succeeded } from './device.js';
 import type { Operation, Order } from './messages.js';
 import { Plan } from './plan.js';
 import { HUMAN, statusText } from './texts.js';

@@ -55,3 +55,5 @@ export function checkRequest<Request extends { readonly kind: string }>(
   if (!check?.(body)) throw new CibError('EPROTO', 'malformed request');
   return body as Request;
 }
+
+export const isNumber: Check = Number.isFinite;

@@ -32,3 +32,6 @@ export interface Exchange {
 
 /** @returns nothing if it has answered by itself, or goes on answering */
 export type Area = (exchange: Exchange) => Promise<Answer | undefined>;
+
+/** What answers requests, by the first part of their path. */
+export type Areas = Readonly<Record<string, Area>>;

@@ -77,3 +77,5 @@ export const accessTo = (host: PcsdHost): NodeAccess => ({
   // A lab's services cannot be disabled. Without corosync.conf, none of them starts.
   disable: async (unit) => (await host.state(unit)).enabled && host.control(unit, 'disable'),
 });
+
+export const PORT = 2224;

@@ -8,9 +8,10 @@ import { loadCredentials } from '../host/net/credentials.js';
 import type { Listener } from '../host/net/socket-listener.js';
 import { bindSocket } from '../host/net/sockets.js';
 import { ADMINISTRATORS, SUPERUSER, type User } from './access.js';
+import type { Areas } from './exchange.js';
 import type { PcsdHost } from './host.js';
 import type { LogIn } from './login.js';
-import { type Areas, answering, MAX_CONNECTIONS_PER_ADDRESS, REQUEST_TIMEOUTS } from './server.js';
+import { answering, MAX_CONNECTIONS_PER_ADDRESS, REQUEST_TIMEOUTS } from './server.js';
 
 export const LOCAL_SOCKET = '/run/pcsd.socket';
 

@@ -7,14 +7,13 @@ import { systemClock } from '../host/time/clock.js';
 import { AREAS } from './areas.js';
 import { PCSD_CAPABILITIES } from './capabilities.js';
 import { type Certificate, selfSigned } from './certificate.js';
-import { PATHS, type PcsdHost } from './host.js';
+import type { Areas } from './exchange.js';
+import { PATHS, type PcsdHost, PORT } from './host.js';
 import { LOCAL_SOCKET, serveLocalUsers } from './local-socket.js';
 import { checkBySystem, LOGIN, runLogin } from './passwords.js';
-import { type Areas, servePcsd } from './server.js';
+import { servePcsd } from './server.js';
 import { systemHost } from './system.js';
 import { versionText } from './version.js';
-
-export const PORT = 2224;
 
 /** The host's certificate, made when it is first needed. */
 async function certificateOf(host: PcsdHost): Promise<Certificate> {

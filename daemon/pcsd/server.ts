@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import type { User } from './access.js';
 import { AREAS } from './areas.js';
 import type { Certificate } from './certificate.js';
-import type { Answer, Area } from './exchange.js';
+import type { Answer, Areas } from './exchange.js';
 import type { PcsdHost } from './host.js';
 import { type LogIn, loginTo } from './login.js';
 import type { CheckPassword } from './passwords.js';
@@ -28,9 +28,6 @@ const HEADERS = {
 class TooLarge extends Error {
   override readonly name = 'TooLarge';
 }
-
-/** What answers requests, by the first part of their path. */
-export type Areas = Readonly<Record<string, Area>>;
 
 /** Serves pcsd's API to other hosts and to people's tools. @param areas what there is beside or instead of it */
 export function servePcsd(

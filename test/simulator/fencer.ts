@@ -7,9 +7,8 @@ import type {
 } from '../../daemon/clients/fencer/fencer.js';
 import type { Membership } from '../../daemon/clients/membership/membership.js';
 import type { Configuration } from '../../daemon/fencer/configuration.js';
-import type { AgentTraits } from '../../daemon/fencer/device.js';
+import type { AgentRun, AgentTraits } from '../../daemon/fencer/device.js';
 import { FencerDriver, type FencerHost } from '../../daemon/fencer/driver.js';
-import type { AgentRun } from '../../daemon/fencer/local.js';
 import type { Host } from './host.js';
 import type { Random } from './random.js';
 

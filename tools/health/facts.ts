@@ -1,8 +1,10 @@
 /** What a node reports about itself. It crosses the network as JSON, and holds no resource parameters. */
-import { type Check, isFlag, isText, listOf, oneOf, optional, record } from '../../daemon/ipc/shape.js';
+
+import { type Check, isFlag, isNumber, isText, listOf, oneOf, optional, record } from '../../daemon/ipc/shape.js';
 import type { NodeSbd } from '../../daemon/protection/description.js';
 import type { QuorumVotes } from '../../daemon/protection/votes.js';
 import type { DeviceRehearsal } from '../protection/protection.js';
+import { QUORUM_VOTES } from '../protection/read-votes.js';
 import type { HealthFinding } from './codes.js';
 
 export interface BasicFacts {
@@ -122,20 +124,7 @@ export interface NodeFacts {
   readonly gaps: readonly { readonly subject: string; readonly reason: string }[];
 }
 
-const isNumber: Check = Number.isFinite;
 const records = (shape: Readonly<Record<string, Check>>): Check => listOf(record(shape));
-
-export const QUORUM_VOTES = record({
-  nodes: records({ name: isText, votes: isNumber, lacksDeviceVote: optional(isFlag) }),
-  expected: isNumber,
-  device: isNumber,
-  twoNode: isFlag,
-  waitForAll: isFlag,
-  tieBreaker: optional(isText),
-  tieBreakers: optional(listOf(isText)),
-  deviceAlgorithm: optional(oneOf('ffsplit', 'lms')),
-  lastManStanding: optional(isFlag),
-});
 
 const SBD_SETUP = optional(
   record({ name: optional(isText), disks: listOf(isText), watchdog: isNumber, debugLevel: isNumber }),

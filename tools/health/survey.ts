@@ -1,17 +1,17 @@
 /** The input of every check: the CIB, unpacked once, and the facts of the nodes. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
-import { snapshotIn } from '../../cib/document/snapshot.js';
-import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { NodeSbd } from '../../daemon/protection/description.js';
-import { defaultVotes, type QuorumVotes } from '../../daemon/protection/votes.js';
+import { defaultVotes } from '../../daemon/protection/votes.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
+import { savedVotes } from '../protection/read-votes.js';
 import { Durations } from './durations.js';
-import { type MembershipFacts, type NodeFacts, QUORUM_VOTES, type SbdFacts } from './facts.js';
+import type { MembershipFacts, NodeFacts, SbdFacts } from './facts.js';
 
 export interface Survey extends Protection {
   /** By node name; a node that was not asked is absent. */
@@ -51,19 +51,6 @@ function setupIn({ setup, active, watchdog, disks }: SbdFacts): NodeSbd {
     ? { name: undefined, disks: paths, watchdog: disks[0]?.watchdog ?? watchdog, debugLevel: 0 }
     : undefined;
   return { running, configured: running, headers: disks };
-}
-
-/** The votes in a snapshot. */
-export function savedVotes(cib: Element): QuorumVotes | undefined {
-  const json = snapshotIn(cib)?.votes;
-  if (json === undefined) return undefined;
-  try {
-    const votes: unknown = JSON.parse(json);
-    if (QUORUM_VOTES(votes)) return votes as QuorumVotes;
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-  }
-  throw new CibError('EINVAL', 'invalid votes in the snapshot: save it again with `crm snapshot`');
 }
 
 /** Every node but the containers of bundles. */

@@ -1,4 +1,5 @@
 /** Finds out what a prediction needs beside the CIB. It only reads, and contacts no other node. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
@@ -7,22 +8,20 @@ import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { openAdministration } from '../../daemon/clients/membership/open.js';
 import type { QuorumVotes } from '../../daemon/protection/votes.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
-import type { Timing } from '../../daemon/simulation/downtime.js';
 import { baseline, hasNeverRun, NO_STATUS, type Outcome } from '../../daemon/simulation/prediction/predict.js';
 import { withStatus } from '../configuration/impact/edits.js';
 import { heldCopy } from '../configuration/live/held.js';
 import { needingStop } from '../configuration/live/removed.js';
 import { removedIds } from '../configuration/workspace/removed-ids.js';
-import { savedVotes } from '../health/survey.js';
 import type { SetupContext } from '../hosts/context.js';
 import { membersOf } from '../protection/protection.js';
+import { quorumVotes, savedVotes } from '../protection/read-votes.js';
 import { infrastructureOf } from './infrastructure.js';
 
 /** The votes of a snapshot, or of the running cluster, also for a shadow copy of it. Undefined if they cannot be read. */
 export async function votesOf(context: SetupContext, cluster: Cluster): Promise<QuorumVotes | undefined> {
   const saved = savedVotes(cluster.cib);
   if (saved || context.env['CIB_file']) return saved;
-  const { quorumVotes } = await import('../health/collect/membership.js');
   try {
     const engine = await openAdministration(context.env, 'crm');
     try {
@@ -61,17 +60,6 @@ export async function baselineAfterCommit(context: SetupContext, base: Element, 
   const stopped = await baselineFor(context, (await upgradeConfigured(heldCopy(base, ids))).root);
   const changed = await baselineFor(context, withStatus(cib, stopped.cib.child('status')));
   return { ...changed, before: stopped.before, transitions: [...stopped.transitions, ...changed.transitions] };
-}
-
-/** With the durations that this node has recorded. */
-export async function timedBaseline(context: SetupContext, cib: Element): Promise<{ start: Outcome; timing: Timing }> {
-  const [{ localSurvey }, { timingOf }] = await Promise.all([
-    import('../health/report.js'),
-    import('../health/timing.js'),
-  ]);
-  const survey = await localSurvey(context, cib);
-  const { cluster, votes = await votesOf(context, cluster) } = survey;
-  return { start: baseline(cluster, infrastructureOf(cluster, votes, survey)), timing: timingOf(survey) };
 }
 
 /** A warning if the cluster runs a Pacemaker whose scheduler already plans other actions than ours does. */

@@ -6,11 +6,11 @@ import {
   delaysOf,
   hostCheck,
   includesName,
+  limited,
   listsStatically,
   makeDevice,
   UNKNOWN_AGENT,
 } from '../../daemon/fencer/device.js';
-import { limited } from '../../daemon/fencer/local.js';
 import { Topology } from '../../daemon/fencer/topology.js';
 import type { Protection } from './protection.js';
 import { SBD_AGENTS } from './sbd-devices.js';

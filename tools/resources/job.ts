@@ -7,6 +7,7 @@ import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import type { Context } from '../command/context.js';
 import type { Rememberers } from './history/cleaner.js';
+import type { State } from './locations/plan.js';
 import { Fault, type Report } from './report.js';
 import type { Request } from './request.js';
 
@@ -42,11 +43,6 @@ export interface ResourceJob extends ClusterJob {
 
 /** What reading the CIB takes. */
 export type CibReader = Pick<CibJob, 'client' | 'context' | 'report'>;
-
-export interface State {
-  readonly cluster: Cluster;
-  readonly cib: Element;
-}
 
 /**
  * The CIB, brought to a schema that the scheduler works with.

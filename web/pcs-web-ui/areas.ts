@@ -10,9 +10,9 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { LiveClient } from '../../daemon/clients/cib/client.js';
 import { permissionsBy, type User } from '../../daemon/pcsd/access.js';
 import { answerApi } from '../../daemon/pcsd/api/api.js';
+import type { Areas } from '../../daemon/pcsd/exchange.js';
 import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../../daemon/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../../daemon/pcsd/host.js';
-import type { Areas } from '../../daemon/pcsd/server.js';
 import { run } from '../change/commands.js';
 import { clusterStatus } from './status.js';
 

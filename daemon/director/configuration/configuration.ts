@@ -4,6 +4,7 @@
  */
 import { CibError } from '../../../cib/result/error.js';
 import { portOf } from '../engines/commands.js';
+import type { Names } from '../names.js';
 import {
   isWholeMask,
   type RealServer,
@@ -16,7 +17,7 @@ import type { Check } from './check.js';
 import { checkOf, patternOf } from './check.js';
 import { type Given, GLOBAL, OUTDATED, type Phase, SERVICE_PORTS, SHARED, VIRTUAL } from './directives.js';
 import { type Line, readSections, type Section } from './lines.js';
-import { type Names, readFallback, readRealServers, readVirtual } from './servers.js';
+import { readFallback, readRealServers, readVirtual } from './servers.js';
 
 /** A server of a virtual one, and how it is found out whether it works. */
 export interface CheckedServer {

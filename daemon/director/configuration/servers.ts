@@ -1,15 +1,11 @@
 /** Addresses in ldirectord.cf: of virtual servers, of real ones, and of those that step in. */
+
 import { isIP } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
 import { portOf } from '../engines/commands.js';
+import type { Names } from '../names.js';
 import { canonical, type Forwarding, type RealServer, type ServiceId, validateServer } from '../table.js';
 import type { Line } from './lines.js';
-
-/** Looks names up. */
-export interface Names {
-  address(host: string, family: 4 | 6): Promise<string | undefined>;
-  port(service: string): number | undefined;
-}
 
 const HOST = String.raw`\[[^\]\s]+\]|[\w.+-]+?`;
 const VIRTUAL = new RegExp(`^(${HOST}):([\\w-]+)$`);

@@ -65,7 +65,7 @@ export const AUDIT = command({
     );
     const { auditDetails, auditSummary } = await import('../../../tools/prediction/audit-text.js');
     const { fencingDoubts } = await import('../../../daemon/simulation/prediction/doubts.js');
-    const { timedBaseline } = await import('../../../tools/prediction/start.js');
+    const { timedBaseline } = await import('../../../tools/health/timed-baseline.js');
     const { start, timing } = await timedBaseline(session, await stagedCib(session));
     await warnOfOtherScheduler(session, await session.cib());
     const isText = session.options.format === 'text';

@@ -4,9 +4,8 @@ import { PRESENCE_GROUP } from '../../../daemon/clients/launcher/presence.js';
 import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
 import type { GroupListener, Membership } from '../../../daemon/clients/membership/membership.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';
-import type { AgentTraits } from '../../../daemon/fencer/device.js';
+import type { AgentRun, AgentTraits } from '../../../daemon/fencer/device.js';
 import { FencerDriver } from '../../../daemon/fencer/driver.js';
-import type { AgentRun } from '../../../daemon/fencer/local.js';
 import { Host } from '../../simulator/host.js';
 import { Timeline } from '../../simulator/timeline.js';
 

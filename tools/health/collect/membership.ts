@@ -1,16 +1,14 @@
 /** Reads timeouts and votes from the running membership engine, which may differ from corosync.conf. */
-import type { Node } from '../../../cib/cluster/model/node.js';
+
 import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Administration, Votes } from '../../../daemon/clients/membership/administration.js';
+import type { Administration } from '../../../daemon/clients/membership/administration.js';
 import { totemSettings } from '../../../daemon/membership/totem/settings.js';
-import { deviceAlgorithmOf, hasQuorum, type QuorumVotes, tieBreakersOf } from '../../../daemon/protection/votes.js';
+import { hasQuorum } from '../../../daemon/protection/votes.js';
+import { type Engine, type Member, quorumVotes } from '../../protection/read-votes.js';
 import type { MembershipFacts, PeerLink } from '../facts.js';
 
 const QDEVICE_TIMEOUT_MS = 10_000;
-
-type Engine = Pick<Administration, 'self' | 'get' | 'keys' | 'votes' | 'quorum'>;
-type Member = Pick<Node, 'id' | 'name'>;
 
 export async function membershipFacts(engine: Engine, nodes: readonly Member[]): Promise<MembershipFacts> {
   const number = async (key: string): Promise<number | undefined> => {
@@ -71,35 +69,4 @@ async function essentialNodes(engine: Engine, nodes: readonly Member[]): Promise
         names.filter((name) => name !== lost),
       ),
   );
-}
-
-/** It ignores the quorum that the engine reports, which can be stale from a reload until the next membership change. */
-export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Promise<QuorumVotes | undefined> {
-  const own = await engine.votes(engine.self);
-  if (!own) return undefined;
-  const { members } = await engine.quorum();
-  const option = async (name: string): Promise<string | undefined> => (await engine.get(`quorum.${name}`))?.value;
-  const numbered = nodes.map(({ id, name }) => ({ id: Number(id), name }));
-  const present = numbered.filter(({ id }) => members.includes(id)).map(({ name }) => name);
-  const tieBreakers = own.flags.includes('AutoTieBreaker')
-    ? tieBreakersOf(await option('auto_tie_breaker_node'), numbered)
-    : undefined;
-  const views = new Map<number, Votes | undefined>();
-  for (const id of members) views.set(id, await engine.votes(id));
-  // A member's total includes the device only if the device votes for that member.
-  const best = Math.max(own.total, ...[...views.values()].map((view) => view?.total ?? 0));
-  return {
-    nodes: nodes.map(({ id, name }) => {
-      const { votes = 1, total = best } = views.get(Number(id)) ?? {};
-      return { name, votes, ...(total < best && { lacksDeviceVote: true }) };
-    }),
-    expected: own.highestExpected,
-    device: [...views.values()].reduce((rest, view) => rest - (view?.votes ?? 0), best),
-    twoNode: own.flags.includes('2Node') && members.length <= 2,
-    waitForAll: own.flags.includes('WaitForAll'),
-    tieBreaker: tieBreakers?.find((name) => present.includes(name)),
-    ...(tieBreakers && { tieBreakers }),
-    ...((await option('device.model')) && { deviceAlgorithm: deviceAlgorithmOf(await option('device.net.algorithm')) }),
-    ...(own.flags.includes('LastManStanding') && { lastManStanding: true }),
-  };
 }

@@ -2,8 +2,14 @@
 import { WATCHDOG_ID } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { DeviceResult, Fencer, FencingDevice } from '../../../daemon/clients/fencer/fencer.js';
-import { type AgentTraits, type Device, hostCheck, makeDevice, supports } from '../../../daemon/fencer/device.js';
-import { succeeded } from '../../../daemon/fencer/local.js';
+import {
+  type AgentTraits,
+  type Device,
+  hostCheck,
+  makeDevice,
+  succeeded,
+  supports,
+} from '../../../daemon/fencer/device.js';
 import { isolates, QUERY_ACTIONS } from '../../protection/fencing-plan.js';
 import type { DeviceRehearsal, TargetRehearsal } from '../../protection/protection.js';
 

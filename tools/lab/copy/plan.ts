@@ -14,7 +14,7 @@ import { standInMetadata } from '../../../daemon/agents/stand-ins/metadata.js';
 import type { Conditions, CopiedCluster, Fault } from '../../../daemon/agents/stand-ins/model.js';
 import { defaultVotes, hasQuorum, type QuorumVotes } from '../../../daemon/protection/votes.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
-import { savedVotes } from '../../health/survey.js';
+import { savedVotes } from '../../protection/read-votes.js';
 import { MAX_NODES } from '../layout.js';
 import {
   type CopiedInstance,

@@ -5,6 +5,7 @@ import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js
 import { ask, type Destination, problemOf } from '../../../daemon/clients/pcsd/request.js';
 import { readWhole } from '../../../daemon/host/fs/read.js';
 import { isTerminal, writeAll } from '../../../daemon/host/stdio.js';
+import { PORT } from '../../../daemon/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair } from '../cli/words.js';
@@ -15,8 +16,6 @@ import { isPort } from '../validation/values.js';
 import { askHosts, demand, requestTimeoutOf } from './client.js';
 import { writeKnownHosts } from './known.js';
 import { labOf } from './lab.js';
-
-const PORT = 2224;
 
 /** `n1 addr=10.0.0.1 n2 addr=[::1]:2225 n3`; a host without an address is reached by its name. */
 function hostsIn(words: readonly string[]): ReadonlyMap<string, Destination> {

@@ -16,7 +16,7 @@ import {
 } from '../../configuration/live/goals.js';
 import { currentState, instancesNamed, unmanagedPart } from '../../configuration/state.js';
 import { commit } from '../../configuration/workspace/commit.js';
-import type { State } from '../../resources/job.js';
+import type { State } from '../../resources/locations/plan.js';
 import { type Relocation, relocate, relocateCopy } from '../../resources/locations/relocate.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';

@@ -1,14 +1,21 @@
 /** Move, ban and clear, for crm_resource, crm and pcs: the state of the cluster in, requests to the CIB out. */
+
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isClone } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { State } from '../job.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { activityOf, promotedOf } from './active.js';
 import { banRequests, clearRequests, locationsIn, type Preference, preferRequests } from './constrain.js';
 import { expiryRequests } from './expiry.js';
 import { endOf } from './lifetime.js';
+
+export interface State {
+  readonly cluster: Cluster;
+  readonly cib: Element;
+}
 
 export interface RelocationOptions {
   /** ISO 8601 duration. */

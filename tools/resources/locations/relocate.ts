@@ -10,9 +10,9 @@ import { withStatus } from '../../configuration/impact/edits.js';
 import { type Placement, placementOf } from '../../configuration/live/goals.js';
 import { currentState } from '../../configuration/state.js';
 import { commit } from '../../configuration/workspace/commit.js';
-import type { State } from '../job.js';
 import { lookup } from '../lookup.js';
 import { removedConstraints } from './constrain.js';
+import type { State } from './plan.js';
 import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan } from './plan.js';
 
 const PLANNERS = { move: planMove, ban: planBan, clear: planClear };
