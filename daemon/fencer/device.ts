@@ -59,7 +59,7 @@ export function makeDevice(registered: FencingDevice, traits: AgentTraits): Devi
 }
 
 /** `node1:1;node2:2,3`: also with blanks between, and the equals sign of old configurations. A backslash escapes. */
-function readAliases(map = ''): ReadonlyMap<string, string> {
+export function readAliases(map = ''): ReadonlyMap<string, string> {
   const pairs = (map.match(/(?:\\.|[^;\s])+/g) ?? []).flatMap((mapping) => {
     const [, node, port] = /^([^:=]+)[:=](.+)$/.exec(mapping) ?? [];
     return node === undefined || port === undefined

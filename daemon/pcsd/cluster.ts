@@ -3,7 +3,6 @@ import { skipStartDelay } from '../clients/sbd/node.js';
 import { logFolders, parseLeniently, type Section } from '../corosync/document.js';
 import { COMPONENTS, unitsToStart, unitsToStop } from '../corosync/stack.js';
 import { accessTo, PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
-import { sbdHost } from './routes/sbd.js';
 
 /** The cluster's services on this host, as a whole. */
 
@@ -31,7 +30,7 @@ export async function startCluster(host: PcsdHost): Promise<Ran> {
     return { status: 1, output: 'Error: cluster is not currently configured on this node\n' };
   }
   for (const folder of logFolders(configurationOf(host))) await host.run('mkdir', ['-p', folder]);
-  await skipStartDelay(sbdHost(host));
+  await skipStartDelay(accessTo(host));
   const done = await controlAll(host, unitsToStart(configurationOf(host)), 'start');
   return done.status === 0 ? { status: 0, output: 'Starting Cluster...\n' } : done;
 }

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { NODE_PATHS, type NodeAccess } from '../clients/node/access.js';
+import { NODE_PATHS, type NodeAccess, type NodeUnit } from '../clients/node/access.js';
 import type { Log } from '../host/logging/log.js';
 
 /**
@@ -9,7 +9,7 @@ import type { Log } from '../host/logging/log.js';
 export const ON_BEHALF = 'PCSD_ON_BEHALF';
 
 /** Services that pcsd looks after; it touches no others. */
-export type ServiceName = 'corosync' | 'corosync-qdevice' | 'pacemaker' | 'pacemaker_remote' | 'pcsd' | 'sbd' | 'booth';
+export type ServiceName = NodeUnit | 'pacemaker_remote' | 'pcsd' | 'booth';
 
 export interface ServiceState {
   readonly installed: boolean;
@@ -66,14 +66,17 @@ export const PATHS = {
 
 export const accessTo = (host: PcsdHost): NodeAccess => ({
   read: async (path) => host.read(path),
-  write: async (...file) => host.write(...file),
+  write: async (path, content, mode = 0o644, owner?) => host.write(path, content, mode, owner),
   list: async (directory) => host.list(directory),
+  isPresent: async (path, kind) => host.kind(path) === (kind === 'disk' ? 'device' : 'other'),
   remove: async (paths) => paths.map((path) => host.remove(path)),
   async script(text, args, input = '') {
     const { status, output, answer = '' } = await host.run('sh', ['-ec', text, ...args], { input });
     if (status !== 0) throw new CibError('EIO', `${args[0]} failed: ${output.slice(answer.length).trim()}`);
     return answer;
   },
+  run: (name = '', ...args) => host.run(name, args).then(({ status, answer }) => (status === 0 ? answer : undefined)),
+  state: (unit) => host.state(unit),
   // A lab's services cannot be disabled. Without corosync.conf, none of them starts.
   disable: async (unit) => (await host.state(unit)).enabled && host.control(unit, 'disable'),
 });

@@ -1,5 +1,5 @@
 /** Which sets of nodes have quorum. */
-import { type Section, sectionsAt, valueIn, valuesAt } from '../corosync/document.js';
+import { type Section, sectionsAt, valueIn, valuesAt, valuesIn } from '../corosync/document.js';
 import { isQuorate } from '../corosync/quorum.js';
 import { hasDevice } from '../corosync/stack.js';
 
@@ -72,16 +72,22 @@ export function tieBreakersOf(
 export const quorumOption = (root: Section, name: string): string | undefined =>
   valuesAt(root, `quorum.${name}`).at(-1);
 
+/** An empty `node` section has no vote. */
+export const votersIn = (root: Section): { id: number; name: string; votes: number }[] =>
+  sectionsAt(root, ['nodelist', 'node'])
+    .filter((node) => valuesIn(node).size > 0)
+    .map((node) => ({
+      id: Number(valueIn(node, 'nodeid')),
+      name: valueIn(node, 'name') ?? valueIn(node, 'ring0_addr') ?? '',
+      votes: Number(valueIn(node, 'quorum_votes') ?? 1),
+    }));
+
 /**
  * The votes of a node that has just started with a corosync.conf.
  * @param hasTieBreaker for a running node, since a reload does not change `auto_tie_breaker`
  */
 export function votesIn(root: Section, hasTieBreaker = quorumOption(root, 'auto_tie_breaker') === '1'): QuorumVotes {
-  const nodes = sectionsAt(root, ['nodelist', 'node']).map((node) => ({
-    id: Number(valueIn(node, 'nodeid')),
-    name: valueIn(node, 'name') ?? valueIn(node, 'ring0_addr') ?? '',
-    votes: Number(valueIn(node, 'quorum_votes') ?? 1),
-  }));
+  const nodes = votersIn(root);
   const given = quorumOption(root, 'device.votes');
   const device = hasDevice(root) ? Number(given ?? nodes.length - 1) : 0;
   // Corosync adds the device to the node list's total only if it has chosen the device's votes itself.

@@ -1,7 +1,4 @@
 import { shellLine } from '../../daemon/host/processes/shell-line.js';
-
-export { shellLine };
-
 import { loginCommand } from './login-shell.js';
 
 /** What a program did. */

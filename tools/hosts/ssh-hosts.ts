@@ -21,7 +21,7 @@ import { closeFirewall } from './firewall.js';
 import type { Hosts } from './hosts.js';
 import type { LockOwner } from './lock.js';
 import { type Runner, sshCommand } from './runner.js';
-import { sbdHost, sshSbd } from './sbd/ssh.js';
+import { sshSbd } from './sbd/ssh.js';
 import { must } from './setup.js';
 import { accessTo } from './ssh-access.js';
 
@@ -44,7 +44,7 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
         throw new HostError('EIO', node, `cannot parse the CIB: ${(error as Error).message}`);
       }
     },
-    ...sshSbd(runner, services),
+    ...sshSbd(runner, services, on),
     openCib: () => context.cib(),
     readConfiguration: read,
     async writeConfiguration(nodes, text) {
@@ -56,14 +56,11 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
       const { stdout, stderr } = await runner.run(node, ['corosync-quorumtool', '-p', '-s']);
       return stdout + stderr;
     },
-    async state(node, unit) {
-      const { active, enabled } = await services.state(node, unit);
-      return { running: active === 'active', enabled: enabled === 'enabled' };
-    },
+    state: (node, unit) => on(node).state(unit),
     async start(node) {
       const root = parseLeniently(await read(node));
       for (const directory of logFolders(root)) await run(node, ['mkdir', '-p', directory]);
-      await skipStartDelay(sbdHost(runner, services, node));
+      await skipStartDelay(on(node));
       // Without systemd, starting a daemon twice fails.
       for (const unit of unitsToStart(root))
         if (!(await isActive(services, node, unit))) await services.start(node, unit);

@@ -7,10 +7,11 @@ import { systemAccounts } from '../../daemon/host/accounts.js';
 import { writeDurably } from '../../daemon/host/fs/write.js';
 import { isCopy, nodeFile, withheld } from '../../daemon/host/lab.js';
 import { HostError } from '../../daemon/host/processes/host-error.js';
+import { shellLine } from '../../daemon/host/processes/shell-line.js';
 import { installPrefix } from '../../daemon/host/processes/subdaemon.js';
 import { sudoerOf } from '../../daemon/host/sudo.js';
 import { hasStarted, markedCommand, markedResult, type RawResult, withoutMarkers } from './login-shell.js';
-import { BATCH_MODE, type Host, type Login, parseAddress, type Runner, SSH_OPTIONS, shellLine } from './runner.js';
+import { BATCH_MODE, type Host, type Login, parseAddress, type Runner, SSH_OPTIONS } from './runner.js';
 
 export interface SshSettings extends Login {
   /** Names of this node: what is asked of them is done here. */

@@ -2,9 +2,14 @@
 
 import type { Section } from '../../daemon/corosync/document.js';
 import { isQuorate } from '../../daemon/corosync/quorum.js';
-import { hasDevice } from '../../daemon/corosync/stack.js';
-import { quorumOption, tieBreakersOf } from '../../daemon/protection/votes.js';
-import { configuredVotes } from './corosync/voters.js';
+import {
+  afterAllJoined,
+  quorumOption,
+  tieBreakersOf,
+  totalVotes,
+  votersIn,
+  votesIn,
+} from '../../daemon/protection/votes.js';
 
 export interface VotingMember {
   readonly id: number;
@@ -29,9 +34,6 @@ export interface QuorumView extends Tally {
   readonly isQuorate: boolean;
 }
 
-const sumOf = (members: readonly { readonly votes: number }[]): number =>
-  members.reduce((sum, { votes }) => sum + votes, 0);
-
 /** The "Quorum" figure that Corosync reports is unused: it is stale after a reload. */
 export const hasQuorum = (tally: Tally): boolean =>
   isQuorate({ ...tally, winsTie: tally.members.some(({ id }) => id === tally.tieBreaker) });
@@ -49,14 +51,13 @@ export const essentialMembers = (tally: Tally): VotingMember[] =>
 
 /** The same members after they have reloaded a corosync.conf. */
 export function withConfiguration(tally: Tally, root: Section): Tally {
-  const nodes = configuredVotes(root);
-  const members = tally.members.map((member) => ({ ...member, ...nodes.find(({ id }) => id === member.id) }));
-  const given = quorumOption(root, 'device.votes');
-  const deviceVotes = hasDevice(root) ? Number(given ?? nodes.length - 1) : 0;
-  // Corosync adds the device to the node list's total only if it has chosen the device's votes itself.
-  const listed = sumOf(nodes) + (given === undefined ? deviceVotes : 0);
-  const expected = Math.max(Number(quorumOption(root, 'expected_votes') ?? listed), sumOf(members) + deviceVotes);
-  const isTwoNode = quorumOption(root, 'two_node') === '1' && nodes.length <= 2 && tally.tieBreaker === undefined;
+  const nodes = votersIn(root);
+  const members = tally.members.map((member) => {
+    const { votes } = nodes.find(({ id }) => id === member.id) ?? member;
+    return { ...member, votes };
+  });
+  const { expected, device: deviceVotes, twoNode } = afterAllJoined({ ...votesIn(root), nodes: members });
+  const isTwoNode = twoNode && nodes.length <= 2 && tally.tieBreaker === undefined;
   return { ...tally, members, deviceVotes, expected, isTwoNode };
 }
 
@@ -67,7 +68,7 @@ const DYNAMIC_OPTIONS = ['last_man_standing', 'allow_downscale', 'expected_votes
 export function matchesConfiguration(tally: Tally, root: Section): boolean {
   if (DYNAMIC_OPTIONS.some((name) => quorumOption(root, name) === '1')) return true;
   const { expected, deviceVotes, isTwoNode } = withConfiguration(tally, root);
-  const highest = Math.max(expected, sumOf(configuredVotes(root)) + deviceVotes);
+  const highest = Math.max(expected, totalVotes(votersIn(root)) + deviceVotes);
   return tally.isTwoNode === isTwoNode && tally.expected >= expected && tally.expected <= highest;
 }
 
@@ -92,7 +93,7 @@ export function parseQuorumStatus(text: string, root: Section): QuorumView | und
     isQuorate: field('Quorate') === 'Yes',
     members,
     expected: Number(field('Highest expected')),
-    deviceVotes: sumOf(rows) - sumOf(members),
+    deviceVotes: totalVotes(rows) - totalVotes(members),
     isTwoNode: flags.includes('2Node'),
     tieBreaker: flags.includes('AutoTieBreaker') ? members.find(({ name }) => name === preferred)?.id : undefined,
   };

@@ -1,4 +1,4 @@
-/** A node's files, for the code that crm runs over SSH and pcsd runs on its own host. */
+/** A node's files, programs and units, for the code that crm runs over SSH and pcsd runs on its own host. */
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import type { Unit } from '../../corosync/stack.js';
 import { KNOWN_HOSTS_PATH } from '../pcsd/known-hosts-file.js';
@@ -21,15 +21,21 @@ export const NODE_PATHS = {
   backups: '/var/lib/cluster-backups',
 } as const;
 
+export type NodeUnit = Unit | 'sbd_remote';
+
 /** Each method throws CibError if it fails. A missing file or directory is no failure. */
 export interface NodeAccess {
   read(path: string): Promise<Buffer | undefined>;
-  write(path: string, content: string | Uint8Array, mode: number, owner?: string): Promise<void>;
+  write(path: string, content: string | Uint8Array, mode?: number, owner?: string): Promise<void>;
   /** The name of a subdirectory ends with a slash. */
   list(directory: string): Promise<readonly string[]>;
+  isPresent(path: string, kind: 'directory' | 'disk'): Promise<boolean>;
   remove(paths: readonly string[]): Promise<unknown>;
   /** Runs a script with `sh -e`. @param args its name and arguments @returns its standard output */
   script(text: string, args: readonly string[], input?: string): Promise<string>;
+  /** For a program that may fail. @returns its standard output; undefined if it failed */
+  run(...argv: string[]): Promise<string | undefined>;
+  state(unit: NodeUnit): Promise<{ readonly running: boolean; readonly enabled: boolean }>;
   disable(unit: Unit): Promise<unknown>;
 }
 

@@ -1,17 +1,9 @@
 /** SBD on one node. crm runs this over SSH, and pcsd on its own host. */
 import { watchdogSeconds, withMargin } from '../../../cib/options/watchdog.js';
 import type { NodeSbd, SbdDisk, SbdSetup } from '../../protection/description.js';
+import type { NodeAccess, NodeUnit } from '../node/access.js';
 import { sbdOption } from './settings.js';
 import { devicesOf, readSettings, type Settings, settingOf } from './sysconfig.js';
-
-export interface SbdHost {
-  read(path: string): Promise<Buffer | undefined>;
-  write(path: string, text: string): Promise<void>;
-  /** @returns standard output; undefined if the program failed */
-  run(...argv: string[]): Promise<string | undefined>;
-  isPresent(path: string, kind: 'directory' | 'disk'): Promise<boolean>;
-  state(): Promise<{ readonly running: boolean; readonly enabled: boolean }>;
-}
 
 /** The timeouts that `sbd create` writes by default, in seconds, and in the order of its options `-1` to `-4`. */
 export const DEFAULTS = { watchdog: 5, allocate: 2, loop: 1, msgwait: 10 };
@@ -43,7 +35,7 @@ export function setupIn(text: string, headers: readonly SbdDisk[] = []): SbdSetu
   return { name: sbdOption(env, 'n'), disks, watchdog: header?.watchdog ?? own ?? DEFAULTS.watchdog, debugLevel };
 }
 
-async function readHeader(host: SbdHost, path: string): Promise<Header[]> {
+async function readHeader(host: NodeAccess, path: string): Promise<Header[]> {
   // sbd opens any path for writing, which would arm a watchdog.
   const text = ((await host.isPresent(path, 'disk')) && (await host.run('sbd', '-d', path, 'dump'))) || '';
   const field = (name: string): string | undefined => new RegExp(`${name}\\)?\\s*:\\s*(\\S+)`).exec(text)?.[1];
@@ -51,17 +43,21 @@ async function readHeader(host: SbdHost, path: string): Promise<Header[]> {
   return Object.values(timeouts).some(Number.isNaN) ? [] : [{ path, uuid: field('UUID'), ...timeouts }];
 }
 
-export const settingsOn = (host: SbdHost): Promise<Settings> =>
+export const settingsOn = (host: NodeAccess): Promise<Settings> =>
   readSettings({ read: (_, path) => host.read(path) }, undefined);
 
-async function savedSetup(host: SbdHost): Promise<SbdSetup | undefined> {
+async function savedSetup(host: NodeAccess): Promise<SbdSetup | undefined> {
   const saved = JSON.parse(String((await host.read(STARTED_FILE)) ?? 'null'));
   return saved && saved.pid === Number(await host.read(PID_FILE)) ? saved.setup : undefined;
 }
 
 /** @param more further disks whose headers to read */
-export async function readSbd(host: SbdHost, more: readonly string[] = []): Promise<SbdReport> {
-  const { running, enabled } = await host.state();
+export async function readSbd(
+  host: NodeAccess,
+  more: readonly string[] = [],
+  unit: NodeUnit = 'sbd',
+): Promise<SbdReport> {
+  const { running, enabled } = await host.state(unit);
   const { text, path } = await settingsOn(host);
   const saved = running ? await savedSetup(host) : undefined;
   const former = (running && !saved && (await host.run('sh', '-c', FORMER_SETTINGS, 'sbd-settings', path))) || text;
@@ -73,7 +69,7 @@ export async function readSbd(host: SbdHost, more: readonly string[] = []): Prom
 
 export const startDelayIn = (text: string): number => Number(settingOf({ text }, 'SBD_DELAY_START')) || 0;
 
-export async function writeSbd(host: SbdHost, text: string): Promise<void> {
+export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
   const { running: setup } = await readSbd(host);
   if (setup) await host.write(STARTED_FILE, JSON.stringify({ pid: Number(await host.read(PID_FILE)), setup }));
   const seconds = withMargin(startDelayIn(text));
@@ -83,13 +79,13 @@ export async function writeSbd(host: SbdHost, text: string): Promise<void> {
 }
 
 /** The delay is for a fenced node that boots, so a start by command skips it until the next boot. */
-export async function skipStartDelay(host: SbdHost): Promise<void> {
+export async function skipStartDelay(host: NodeAccess): Promise<void> {
   if (startDelayIn((await settingsOn(host)).text) > 1)
     await dropIn(host, '/run', 'sbd_delay_start_disabled', 'UnsetEnvironment=SBD_DELAY_START');
 }
 
 /** The files have the names that crmsh uses. */
-async function dropIn(host: SbdHost, root: string, name: string, line: string): Promise<void> {
+async function dropIn(host: NodeAccess, root: string, name: string, line: string): Promise<void> {
   await host.write(`${root}/systemd/system/sbd.service.d/${name}.conf`, `[Service]\n${line}\n`);
   await host.run('systemctl', 'daemon-reload');
 }

@@ -1,6 +1,6 @@
-import { readSbd, type SbdHost, settingsOn, writeSbd } from '../../clients/sbd/node.js';
+import { readSbd, settingsOn, writeSbd } from '../../clients/sbd/node.js';
 import { BadRequest } from '../files.js';
-import type { PcsdHost } from '../host.js';
+import { accessTo, type PcsdHost } from '../host.js';
 import { type Form, json, ok, type Route, type Routes, refused, runPcs } from './route.js';
 
 /** SBD of this host: its watchdog and disks, settings, and whether it starts with the cluster. */
@@ -10,14 +10,6 @@ async function watchdogsOf(host: PcsdHost): Promise<string[]> {
   const { output } = await host.run('sbd', ['query-watchdog']);
   return [...output.matchAll(/^\[\d+\] (.+)$/gm)].map(([, path = '']) => path);
 }
-
-export const sbdHost = (host: PcsdHost): SbdHost => ({
-  read: async (path) => host.read(path),
-  write: async (path, text) => host.write(path, text, 0o644),
-  run: (name = '', ...args) => host.run(name, args).then(({ status, answer }) => (status === 0 ? answer : undefined)),
-  isPresent: async (path, kind) => host.kind(path) === (kind === 'disk' ? 'device' : 'other'),
-  state: () => host.state('sbd'),
-});
 
 function disksIn(form: Form): string[] {
   try {
@@ -63,9 +55,9 @@ const watchdogTimeout = (value: string): Route => ({
 
 export const SBD_ROUTES: Routes = {
   check_sbd: check,
-  get_sbd_config: { needs: 'read', run: async (_, host) => ok((await settingsOn(sbdHost(host))).text) },
+  get_sbd_config: { needs: 'read', run: async (_, host) => ok((await settingsOn(accessTo(host))).text) },
   // Root opens the block devices that the caller names.
-  get_sbd_state: { needs: 'full', run: async (form, host) => json(await readSbd(sbdHost(host), disksIn(form))) },
+  get_sbd_state: { needs: 'full', run: async (form, host) => json(await readSbd(accessTo(host), disksIn(form))) },
   remove_stonith_watchdog_timeout: watchdogTimeout(''),
   sbd_disable: link('disable'),
   sbd_enable: link('enable'),
@@ -75,7 +67,7 @@ export const SBD_ROUTES: Routes = {
     async run(form, host) {
       const config = form.get('config');
       if (config === undefined) return refused('Parameter "config" required');
-      await writeSbd(sbdHost(host), config);
+      await writeSbd(accessTo(host), config);
       return ok('SBD configuration saved.');
     },
   },

@@ -1,11 +1,12 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { servicesBy } from '../../../daemon/host/processes/services.js';
+import { shellLine } from '../../../daemon/host/processes/shell-line.js';
 import { Baseline } from '../../../tools/hosts/baseline.js';
 import { configurationFile } from '../../../tools/hosts/corosync/file.js';
 import { Interruption } from '../../../tools/hosts/interruption.js';
 import { loginCommand } from '../../../tools/hosts/login-shell.js';
-import { parseAddress, SSH_OPTIONS, shellLine } from '../../../tools/hosts/runner.js';
+import { parseAddress, SSH_OPTIONS } from '../../../tools/hosts/runner.js';
 import type { Setup } from '../../../tools/hosts/setup.js';
 import { sshHosts } from '../../../tools/hosts/ssh-hosts.js';
 import { withOwnInterruption } from '../../interruption.js';

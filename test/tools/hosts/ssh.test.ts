@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { shellLine } from '../../../tools/hosts/runner.js';
+import { shellLine } from '../../../daemon/host/processes/shell-line.js';
 import { type SshSettings, sshRunner } from '../../../tools/hosts/ssh.js';
 
 /** An ssh that logs what it is called with, and runs the line here in a noisy shell. Some host names select a fault. */

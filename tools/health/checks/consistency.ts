@@ -1,7 +1,7 @@
 /** Do all nodes have the same software, and the same addresses for each other? */
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { shellLine } from '../../../daemon/host/processes/shell-line.js';
 import { isLoopback } from '../../hosts/corosync/loopback.js';
-import { shellLine } from '../../hosts/runner.js';
 import { crm } from '../../protection/fixes.js';
 import { membersOf } from '../../protection/protection.js';
 import { finding, type HealthFinding } from '../codes.js';

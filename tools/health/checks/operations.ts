@@ -5,7 +5,7 @@ import { findConfig } from '../../../cib/cluster/operations/config.js';
 import { operationMeta } from '../../../cib/cluster/operations/meta.js';
 import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { shellLine } from '../../hosts/runner.js';
+import { shellLine } from '../../../daemon/host/processes/shell-line.js';
 import { crm, pcs } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';

@@ -25,7 +25,7 @@ import { type QuorumVotes, votesIn } from '../../../daemon/protection/votes.js';
 import type { SetupContext } from '../../hosts/context.js';
 import { readConfiguration as readCorosyncConf } from '../../hosts/corosync/file.js';
 import type { Runner } from '../../hosts/runner.js';
-import { sbdHost } from '../../hosts/sbd/ssh.js';
+import { accessTo } from '../../hosts/ssh-access.js';
 import { fencingDisks } from '../../hosts/steps/cib.js';
 import type { DeviceRehearsal } from '../../protection/protection.js';
 import { fencingTargets, membersOf } from '../../protection/protection.js';
@@ -58,7 +58,7 @@ const isRemote = ({ nodes }: Cluster, node: string): boolean =>
 export async function timingFacts(context: SetupContext, cluster: Cluster, node: string): Promise<NodeFacts> {
   const runner = await context.runner();
   const gaps: Gaps = [];
-  const sbd = await attempt(gaps, 'SBD', sbdFacts(runner, cluster));
+  const sbd = await attempt(gaps, 'SBD', sbdFacts(context, runner, cluster));
   if (isRemote(cluster, node)) return { node, sbd, gaps };
   const membership = await attempt(gaps, 'Corosync', askEngine(context, cluster));
   const durations = await attempt(gaps, 'recorded durations', recordedDurations(context, runner));
@@ -126,10 +126,10 @@ async function askFencer(context: SetupContext, cluster: Cluster, node: string):
   }
 }
 
-async function sbdFacts(runner: Runner, { cib }: Cluster): Promise<SbdFacts> {
+async function sbdFacts(context: SetupContext, runner: Runner, { cib }: Cluster): Promise<SbdFacts> {
   const services = servicesBy(runner);
   const unit = (await isActive(services, undefined, 'sbd_remote')) ? 'sbd_remote' : 'sbd';
-  const { text, ...setup } = await readSbd(sbdHost(runner, services, undefined, unit), fencingDisks(cib));
+  const { text, ...setup } = await readSbd(accessTo({ context, runner, services }), fencingDisks(cib), unit);
   const { running, headers } = setup;
   const unreadable = running?.disks.find((disk) => !headers.some(({ path }) => path === disk));
   if (unreadable) throw new CibError('EIO', `Cannot get metadata from SBD device ${unreadable}`);

@@ -1,17 +1,10 @@
 /** The quorum options that follow from the nodes' votes and the quorum device. See votequorum(5). */
 
 import { CibError } from '../../../cib/result/error.js';
-import {
-  type Section,
-  sectionsAt,
-  sectionsIn,
-  valueIn,
-  valuesAt,
-  valuesIn,
-} from '../../../daemon/corosync/document.js';
+import { type Section, sectionsAt, sectionsIn, valuesAt } from '../../../daemon/corosync/document.js';
 import { hasDevice } from '../../../daemon/corosync/stack.js';
-import { quorumOption } from '../../../daemon/protection/votes.js';
-import { ensured, nodeSections, setValues } from './edit.js';
+import { quorumOption, votersIn } from '../../../daemon/protection/votes.js';
+import { ensured, setValues } from './edit.js';
 
 /** crm writes every derived option. pcs omits those that Corosync derives correctly itself. */
 export type OptionStyle = 'explicit' | 'minimal';
@@ -23,16 +16,11 @@ function setOption(root: Section, name: string, value: string | undefined): void
   if (sections.length > 0) setValues(sections, [[name, value]]);
 }
 
-export const configuredVotes = (root: Section): { id: number; votes: number }[] =>
-  nodeSections(root)
-    .filter((node) => valuesIn(node).size > 0)
-    .map((node) => ({ id: Number(valueIn(node, 'nodeid')), votes: Number(valueIn(node, 'quorum_votes') ?? 1) }));
-
-export const totalVotes = (root: Section): number => configuredVotes(root).reduce((sum, { votes }) => sum + votes, 0);
+export const totalVotes = (root: Section): number => votersIn(root).reduce((sum, { votes }) => sum + votes, 0);
 
 /** Two nodes need `two_node`, unless a quorum device, `auto_tie_breaker` or unequal votes decide between them. */
 export function updateTwoNode(root: Section, style: OptionStyle): void {
-  const nodes = configuredVotes(root);
+  const nodes = votersIn(root);
   const isTied = nodes.length === 2 && (nodes[0]?.votes === nodes[1]?.votes || isOn(root, 'two_node'));
   if (isTied && !isOn(root, 'auto_tie_breaker') && !hasDevice(root)) setOption(root, 'two_node', '1');
   else setOption(root, 'two_node', style === 'explicit' ? '0' : undefined);
@@ -42,7 +30,7 @@ export function updateTwoNode(root: Section, style: OptionStyle): void {
 export function updateVotes(root: Section, style: OptionStyle = 'explicit'): void {
   checkQuorumSection(root);
   updateTwoNode(root, style);
-  const [nodes, total] = [configuredVotes(root), totalVotes(root)];
+  const [nodes, total] = [votersIn(root), totalVotes(root)];
   if (nodes.length === 0) return;
   // The next node to join would inherit a removed node's id, and with it the preference.
   const preferred = quorumOption(root, 'auto_tie_breaker_node')?.match(/\d+/g);
@@ -56,7 +44,7 @@ export function updateVotes(root: Section, style: OptionStyle = 'explicit'): voi
 /** With `lms`, any one node has quorum together with the device. */
 function updateDeviceVotes(root: Section, isExplicit: boolean): void {
   const [total, given] = [totalVotes(root), quorumOption(root, 'device.votes')];
-  if (!isExplicit && given === undefined && total === configuredVotes(root).length) return;
+  if (!isExplicit && given === undefined && total === votersIn(root).length) return;
   const ofNet = quorumOption(root, 'device.net.algorithm') === 'lms' ? total - 1 : 1;
   const votes = quorumOption(root, 'device.model') === 'net' ? ofNet : Number(given ?? 1);
   setValues(sectionsAt(root, ['quorum', 'device']), [['votes', String(votes)]]);

@@ -7,6 +7,7 @@ import { ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
 import { viewsOf } from '../quorum.js';
+import { currentCib } from '../running.js';
 import type { QuorumView } from '../votes.js';
 import { UNFENCED, writesConfiguration } from './effects.js';
 import { findingLines, guardProtection, newFindings } from './guard.js';
@@ -53,10 +54,10 @@ export async function warnOfEdit({ hosts, context, warn }: HostEngine, before: s
     const own = await hosts.readSbd(context.host);
     const [configured, started] = [own.configured, own.running].map((each) => each && { ...each, name: undefined });
     const names = [...namesIn(former), ...namesIn(root)];
-    const isLive = (await hosts.state(context.host, 'pacemaker')).running === true;
+    const { cib, isLive } = await currentCib({ hosts, context }, [context.host]);
     const present = {
       configuration: before,
-      cib: await hosts.readCib(context.host, isLive),
+      cib,
       sbd: new Map(names.map((name) => [name, { ...own, configured, running: started }])),
       running: new Set(isLive ? namesIn(former) : []),
       runsTieBreaker: quorumOption(former, 'auto_tie_breaker') === '1',

@@ -5,10 +5,11 @@ import { isSampleConfiguration } from '../../../daemon/clients/node/wipe.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
 import type { NodeSbd } from '../../../daemon/protection/description.js';
 import { quorumOption, votesIn } from '../../../daemon/protection/votes.js';
-import { everywhere, ifReachable, nodesWhere } from '../fanout.js';
+import { everywhere, ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
 import { viewsOf } from '../quorum.js';
+import { currentCib } from '../running.js';
 import { fencingDisks } from '../steps/cib.js';
 import type { ClusterSetup } from './setup.js';
 
@@ -29,10 +30,7 @@ export async function readSetup(engine: HostEngine, candidates: readonly string[
   });
   const reachable = namesIn(root).filter((node) => sbd.has(node));
   const views = await viewsOf(engine, reachable);
-  const live = await nodesWhere([...views.keys()], async (node) => (await hosts.state(node, 'pacemaker')).running);
-  const active = live.find((node) => node === engine.context.host) ?? live[0];
-  const source = active ?? reachable[0];
-  const cib = source === undefined ? undefined : await hosts.readCib(source, active !== undefined);
+  const { cib } = await currentCib(engine, [...views.keys()], reachable[0]);
   const written = fencingDisks(cib);
   const unaware = reachable.filter((node) => written.some((disk) => !sbd.get(node)?.configured?.disks.includes(disk)));
   await everywhere(unaware, async (node) => void sbd.set(node, await hosts.readSbd(node, written)));

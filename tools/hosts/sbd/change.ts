@@ -10,9 +10,10 @@ import { type SbdReport, setupIn, type Timeouts } from '../../../daemon/clients/
 import { crashdumpSeconds, settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import type { SbdDisk } from '../../../daemon/protection/description.js';
 import type { Step } from '../driver.js';
-import { everywhere, nodesWhere } from '../fanout.js';
+import { everywhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { changesSbd, editsCib } from '../protection/effects.js';
+import { currentCib } from '../running.js';
 import { applyEdit, type CibEdit, editCib } from '../steps/cib.js';
 import { fitRace } from '../steps/race.js';
 import type { Fanout } from '../steps/stack.js';
@@ -181,10 +182,9 @@ function diskSteps(
 async function cibSteps(engine: HostEngine, plans: readonly NodePlan[], change: SbdChange): Promise<[Step[], Step[]]> {
   const { hosts, context } = engine;
   const nodes = plans.map(({ node }) => node);
-  const live = await nodesWhere(nodes, async (node) => (await hosts.state(node, 'pacemaker')).running);
-  const source = live.find((node) => node === context.host) ?? live[0] ?? (nodes[0] as string);
-  const cib = (await hosts.readCib(source, live.length > 0))?.clone();
-  const configuration = change.fences === undefined ? undefined : await hosts.readConfiguration(source);
+  const { cib: current, isLive, source } = await currentCib(engine, nodes);
+  const cib = current?.clone();
+  const configuration = change.fences === undefined ? undefined : await hosts.readConfiguration(source as string);
   const kept = change.service === 'disable' ? [] : plans;
   const waits = kept.flatMap(({ before }) => before.headers.map(({ msgwait }) => msgwait));
   const fit = {
@@ -205,7 +205,7 @@ async function cibSteps(engine: HostEngine, plans: readonly NodePlan[], change: 
     const title = 'Updating SBD fencing in the CIB';
     return [{ name: 'sbd', title, isIrreversible: true, run: () => editCib(engine, edit), effect: editsCib(edit) }];
   };
-  return [live.length > 0 ? stepsFor(plans.map(({ before }) => before)) : [], stepsFor([])];
+  return [isLive ? stepsFor(plans.map(({ before }) => before)) : [], stepsFor([])];
 }
 
 function nodeSteps(

@@ -9,6 +9,7 @@ import {
   withMargin,
 } from '../../../cib/options/watchdog.js';
 import { Element } from '../../../cib/xml/element.js';
+import { includesName, readAliases, readTargets } from '../../../daemon/fencer/device.js';
 import type { SbdSetup } from '../../../daemon/protection/description.js';
 import { clusterOptions, primitive } from '../../configuration/make.js';
 import type { DraftObject } from '../../configuration/objects.js';
@@ -54,16 +55,10 @@ function disksToWrite({ target, former, readable }: SbdFit): readonly string[] |
 
 /** Remote nodes keep their settings, so a device that lists only them must keep its own. */
 function targetsAny(device: Element, nodes: readonly string[]): boolean {
-  const listed = ['pcmk_host_list', 'pcmk_host_map']
-    .flatMap((name) => parametersOf(device, name))
-    .flatMap(
-      (pair): string[] =>
-        pair
-          .get('value')
-          ?.toLowerCase()
-          .match(/[^\s,;:=]+/g) ?? [],
-    );
-  return listed.length === 0 || nodes.some((node) => listed.includes(node.toLowerCase()));
+  const values = (name: string): string[] => parametersOf(device, name).flatMap((pair) => pair.get('value') ?? []);
+  const mapped = values('pcmk_host_map').flatMap((map) => [...readAliases(map)].flat());
+  const listed = [...values('pcmk_host_list').flatMap(readTargets), ...mapped];
+  return listed.length === 0 || nodes.some((node) => includesName(listed, node));
 }
 
 function fitDevice(device: Element, disks: readonly string[] | undefined, crashdump: boolean | undefined): void {

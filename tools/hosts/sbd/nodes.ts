@@ -5,11 +5,13 @@ import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { setupIn } from '../../../daemon/clients/sbd/node.js';
 import { settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
+import { includesName, readTargets } from '../../../daemon/fencer/device.js';
 import { SBD_AGENTS } from '../../protection/sbd-devices.js';
 import type { Step } from '../driver.js';
 import { ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { changesSbd, editsCib } from '../protection/effects.js';
+import { currentCib } from '../running.js';
 import { fenceDevices, fencingDisks, parametersOf } from '../steps/cib.js';
 import { checkSameDisks, headersOf, slotsStep } from './disks.js';
 
@@ -44,8 +46,7 @@ export async function newNodeSbdSteps(
   await hosts.checkSbd(node, { watchdog, disks, isDiskless });
   const active = members.find((_, at) => reports[at]?.running);
   const source = active ?? (members[reports.indexOf(model)] as string);
-  const isLive = (await hosts.state(source, 'pacemaker')).running === true;
-  const written = isDiskless ? [] : fencingDisks(await hosts.readCib(source, isLive));
+  const written = isDiskless ? [] : fencingDisks((await currentCib({ hosts, context }, [source])).cib);
   const found = await hosts.readSbd(node, [...disks, ...written]);
   checkSameDisks(node, headersOf(found, disks), headersOf(model, model.configured.disks));
   // Fencing may still write to a removed disk, on which the node would never allocate its slot.
@@ -78,8 +79,8 @@ function hostListStep(
     fenceDevices(cib, [...SBD_AGENTS, WATCHDOG_AGENT])
       .flatMap((device) => parametersOf(device, 'pcmk_host_list'))
       .flatMap((pair) => {
-        const listed = pair.get('value')?.split(/[\s,;]+/) ?? [];
-        if (listed.includes(node) || !members.every((member) => listed.includes(member))) return [];
+        const listed = readTargets(pair.get('value') ?? '');
+        if (includesName(listed, node) || !members.every((member) => includesName(listed, member))) return [];
         pair.set('value', [...listed, node].join(' '));
         return pair;
       });

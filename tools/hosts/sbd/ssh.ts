@@ -1,28 +1,19 @@
 /** The SBD requests of `Hosts`, locally or over SSH. */
-import { readSbd, type SbdHost, writeSbd } from '../../../daemon/clients/sbd/node.js';
+
+import type { NodeAccess } from '../../../daemon/clients/node/access.js';
+import { readSbd, writeSbd } from '../../../daemon/clients/sbd/node.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import type { Services } from '../../../daemon/host/processes/services.js';
 import type { SbdHosts } from '../hosts.js';
-import type { Host, Runner } from '../runner.js';
+import type { Runner } from '../runner.js';
 import { has, must } from '../setup.js';
 
 /** The schema of the CIB that sbd's Pacemaker watcher is given, and validates. */
 const SCHEMA = '/usr/share/pacemaker/pacemaker-3.0.rng';
 
-export const sbdHost = (runner: Runner, services: Services, node: Host, unit = 'sbd'): SbdHost => ({
-  read: (path) => runner.read(node, path),
-  write: (path, text) => runner.write(node, path, text),
-  run: (...argv) => runner.run(node, argv).then(({ status, stdout }) => (status === 0 ? stdout : undefined)),
-  isPresent: async (path, kind) => (await runner.run(node, ['test', kind === 'disk' ? '-b' : '-d', path])).status === 0,
-  async state() {
-    const { active, enabled } = await services.state(node, unit);
-    return { running: active === 'active', enabled: enabled === 'enabled' };
-  },
-});
-
-export const sshSbd = (runner: Runner, services: Services): SbdHosts => ({
-  readSbd: (node, disks) => readSbd(sbdHost(runner, services, node), disks),
-  writeSbd: (node, text) => writeSbd(sbdHost(runner, services, node), text),
+export const sshSbd = (runner: Runner, services: Services, on: (node: string) => NodeAccess): SbdHosts => ({
+  readSbd: (node, disks) => readSbd(on(node), disks),
+  writeSbd: (node, text) => writeSbd(on(node), text),
   controlSbd: (node, verb) => services[verb](node, 'sbd'),
   runSbd: (args) => must({ runner }, undefined, ['sbd', ...args]),
   modifyCib: (node, xml) => must({ runner }, node, ['cibadmin', '--modify', '--xml-text', xml]),

@@ -7,6 +7,7 @@ import { everywhere, ifReachable, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { writesConfiguration } from '../protection/effects.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewsOf } from '../quorum.js';
+import { nodesRunning } from '../running.js';
 import { hasQuorum, matchesConfiguration, type QuorumView, withConfiguration } from '../votes.js';
 
 export const lossByLoading = (views: ReadonlyMap<string, QuorumView>, text: string): string | undefined =>
@@ -38,7 +39,7 @@ export async function reloadCluster(
   await reloadPartitions(engine, views);
   if (views.size > 0) return true;
   // A forced operation goes on although Corosync reports no votes.
-  const [running] = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, 'corosync')).running);
+  const [running] = await nodesRunning(engine, nodes, 'corosync');
   if (running !== undefined) await engine.hosts.reload(running);
   return running !== undefined;
 }

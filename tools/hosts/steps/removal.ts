@@ -4,10 +4,11 @@ import { CibError } from '../../../cib/result/error.js';
 import { isSampleConfiguration } from '../../../daemon/clients/node/wipe.js';
 import { parseDocument, parseLeniently } from '../../../daemon/corosync/document.js';
 import type { Step } from '../driver.js';
-import { isUnreachable, nodesWhere, onEach } from '../fanout.js';
+import { isUnreachable, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
 import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../quorum.js';
+import { liveNode } from '../running.js';
 import { configurationStep } from './configuration.js';
 import { withRaceDelays } from './race.js';
 import { leaveSteps } from './stack.js';
@@ -43,8 +44,7 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
     title: `Removing the node ${node}`,
     isIrreversible: true,
     async run() {
-      const running = await nodesWhere(remaining, async (each) => (await hosts.state(each, 'pacemaker')).running);
-      const via = running.find((each) => each === context.host) ?? running[0];
+      const via = await liveNode(engine, remaining);
       if (via !== undefined) await removal.forget(node, via);
       else if (remaining.length > 0)
         engine.warn(`${node} stays in the CIB: run 'crm_node --force -R ${node}' once the cluster runs`);

@@ -2,10 +2,11 @@
 
 import { COMPONENTS, type Component, type Unit } from '../../../daemon/corosync/stack.js';
 import { type Step, waitUntil } from '../driver.js';
-import { everywhere, nodesWhere } from '../fanout.js';
+import { everywhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { stopsNodes } from '../protection/effects.js';
 import { lossByStopping, refuseLoss } from '../quorum.js';
+import { nodesRunning } from '../running.js';
 
 /** Runs a task on the nodes of a step. A front end can supply one that records a failure and goes on. */
 export type Fanout = typeof everywhere;
@@ -57,7 +58,7 @@ export const leaveSteps = (engine: HostEngine, nodes: readonly string[]): Step[]
       ...step,
       ...(component === 'corosync' && { effect: stopsNodes(nodes) }),
       async run() {
-        const found = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, component)).running);
+        const found = await nodesRunning(engine, nodes, component);
         refuseLoss(engine, await lossByStopping(engine, nodes));
         running = found;
         await step.run?.();

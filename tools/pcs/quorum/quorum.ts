@@ -1,4 +1,5 @@
-import { checkQuorumSection, configuredVotes } from '../../hosts/corosync/voters.js';
+import { votersIn } from '../../../daemon/protection/votes.js';
+import { checkQuorumSection } from '../../hosts/corosync/voters.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -48,7 +49,7 @@ export async function updateOptions(words: readonly string[], context: PcsContex
   checkQuorumOptions(context, options, quorumOptions(root), deviceModel(root) !== undefined, true);
   context.reports.check();
   setQuorumOptions(root, options);
-  if (options.get('last_man_standing') === '1' && configuredVotes(root).some(({ votes }) => votes !== 1))
+  if (options.get('last_man_standing') === '1' && votersIn(root).some(({ votes }) => votes !== 1))
     context.reports.objection("Quorum option 'last_man_standing' requires that each node has exactly one vote");
   if (!context.has('corosync_conf')) checkQuorumSection(root);
   await saveCorosync(context, root, { stopped: true });

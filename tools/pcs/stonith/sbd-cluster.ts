@@ -5,7 +5,7 @@ import { devicesOf, effectiveLines, readSettings, settingOf } from '../../../dae
 import type { Section } from '../../../daemon/corosync/document.js';
 import { totalVotes } from '../../hosts/corosync/voters.js';
 import type { Step } from '../../hosts/driver.js';
-import { nodesWhere } from '../../hosts/fanout.js';
+import { nodesRunning } from '../../hosts/running.js';
 import { type SbdChange, sbdSteps } from '../../hosts/sbd/change.js';
 import { MAX_DISKS } from '../../hosts/sbd/disks.js';
 import { WATCHDOG } from '../../hosts/sbd/nodes.js';
@@ -176,11 +176,12 @@ async function disable(words: readonly string[], context: PcsContext): Promise<v
 }
 
 /** While only peers run, this host's CIB may be outdated, and their pcsd can only reset the watchdog timeout. */
-async function peerCibStep({ pcs, hosts, request }: PcsdEngine, nodes: readonly string[]): Promise<Step | undefined> {
-  const live = await nodesWhere(nodes, async (node) => (await hosts.state(node, 'pacemaker')).running);
+async function peerCibStep(engine: PcsdEngine, nodes: readonly string[]): Promise<Step | undefined> {
+  const { pcs, request } = engine;
+  const live = await nodesRunning(engine, nodes, 'pacemaker');
   const [peer] = live;
   if (peer === undefined || (await liveCib(pcs))) return undefined;
-  if ((await nodesWhere(live, async (node) => (await hosts.state(node, 'sbd')).running)).length > 0)
+  if ((await nodesRunning(engine, live, 'sbd')).length > 0)
     pcs.reports.objection(`Cannot check or update SBD fencing from a stopped node: run this command on ${peer}`);
   pcs.reports.check();
   return {

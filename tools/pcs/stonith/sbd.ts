@@ -1,7 +1,7 @@
 import { isSampleConfiguration } from '../../../daemon/clients/node/wipe.js';
 import { DEFAULTS, readSbd, TIMEOUT_NAMES } from '../../../daemon/clients/sbd/node.js';
 import { effectiveLines, readSettings } from '../../../daemon/clients/sbd/sysconfig.js';
-import { sbdHost } from '../../../daemon/pcsd/routes/sbd.js';
+import { accessTo } from '../../../daemon/pcsd/host.js';
 import { sbdSteps } from '../../hosts/sbd/change.js';
 import { usesDisk } from '../../hosts/sbd/disks.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
@@ -52,7 +52,7 @@ const setup: PcsCommand = {
     const those = `${plural(devices, 'device')} ${listed(devices)}`;
     reports.info(`Initializing ${those}...`);
     const host = await localHost(context);
-    const local = await readSbd(sbdHost(host), devices);
+    const local = await readSbd(accessTo(host), devices);
     const isUsed = devices.some((device) => usesDisk(local, device));
     if (isUsed && hasConfiguration(context) && !isSampleConfiguration(textOf(context))) {
       const given = [...options].map(([name, value]) => [name.replace('-timeout', ''), Number(value)]);
