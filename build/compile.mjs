@@ -15,6 +15,7 @@ import {
 import { join } from 'node:path';
 import { at, bootstrap, findBun, run } from './bootstrap.mjs';
 import { identifyBuild } from './identity.mjs';
+import { writeLicences } from './package/licences.mjs';
 import { buildPage } from './page.mjs';
 import { buildJs } from './typescript.mjs';
 
@@ -168,6 +169,7 @@ async function compileExecutables(kind) {
     console.error('Compiling the executable …');
     compileExecutable(bun, { outfile: at('dist', 'metronome'), identity, aot: kind === MACHINE_CODE });
     placeNative();
+    writeLicences(at('dist', 'licences'));
     for (const name of names) symlinkSync('../metronome', at('dist', 'bin', name));
   } else {
     console.error('Bun is missing: the commands will run on Node.');

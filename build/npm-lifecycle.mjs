@@ -30,6 +30,8 @@ async function prepare() {
   env.METRONOME_PREPARING = '1';
   const { buildRelease } = await import('./compile.mjs');
   await buildRelease();
+  const { requireCurrentNotices } = await import('./package/bun-notices.mjs');
+  requireCurrentNotices();
 }
 
 /** npm packs no links, but agents and labs call the commands by name. */

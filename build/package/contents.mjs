@@ -18,7 +18,7 @@ import {
 import { basename, dirname, join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { at } from '../bootstrap.mjs';
-import { thirdPartyLicences } from './licences.mjs';
+import { licenceEntries } from './licences.mjs';
 
 export const SUMMARY = 'Pacemaker-compatible high-availability cluster stack';
 export const DESCRIPTION = `metronome runs services on a cluster of hosts and recovers them after
@@ -134,11 +134,7 @@ function configuration({ settingsDirectory = '/etc/default', pam = { auth: 'logi
   ];
 }
 
-const documentation = (directory) => [
-  ...tree(at('docs'), directory),
-  { path: `${directory}/copyright`, content: template('copyright') },
-  { path: `${directory}/third-party-licences`, content: thirdPartyLicences() },
-];
+const documentation = (directory) => [...tree(at('docs'), directory), ...licenceEntries(directory)];
 
 /** @param conventions where a distribution differs: see the defaults above */
 export const contents = (build, conventions) => [

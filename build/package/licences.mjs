@@ -1,7 +1,22 @@
 // @ts-check
 /** The licences of the runtime and the npm packages that the executable and its web page contain. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { at } from '../bootstrap.mjs';
+import { bunStatement, keptNotice } from './bun-notices.mjs';
+
+/** Of the executable as a whole: files/copyright-executable gives the reason. */
+export const EXECUTABLE_LICENCE = 'GPL-3.0-or-later';
+/** The licences of npm packages that are known to allow that. */
+const COMPATIBLE = ['0BSD', 'Apache-2.0', 'BlueOak-1.0.0', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT'];
+/** The licences that notices refer to by name. */
+const SHARED_TERMS = ['MIT', 'ISC', 'Apache-2.0', 'LGPL-2', 'LGPL-2.1', 'MPL-2.0'];
+/** Notices of code inside koffi's native module, and of the TypeScript declarations inside Bun. */
+const NESTED_NOTICES = [
+  'koffi/vendor/node-addon-api/LICENSE.md',
+  'koffi/vendor/node-api-headers/LICENSE',
+  'typescript/NOTICE.txt',
+];
 
 /** Needed only to build, but their code ships. */
 const BUNDLED_DEV_PACKAGES = ['@dagrejs/dagre', '@dagrejs/graphlib', 'koffi', 'preact'];
@@ -13,14 +28,18 @@ const CREDITS = new Map([
   ['saxes', 'Copyright (c) Contributors\nCopyright (c) Isaac Z. Schlueter and Contributors'],
   ['strict-event-emitter-types', 'Author: Brian Terlson'],
 ]);
-/** Bun's statement of the libraries that it links, and of how to relink those under the LGPL. */
-const BUN_NOTICE = at('node_modules', 'bun-types', 'docs', 'project', 'license.mdx');
+
+/** @param {string} title @param {string} text */
+const section = (title, text) => `${'='.repeat(79)}\n${title}\n\n${text.trimEnd()}\n`;
+
+/** @param {string[]} path */
+const readText = (...path) => readFileSync(at(...path), 'utf8');
 
 /** @param {string} name @param {string} licence an SPDX identifier */
 function standardText(name, licence) {
   if (!CREDITS.has(name))
     throw new Error(`${name} has no licence text: add it to CREDITS in build/package/licences.mjs`);
-  const terms = readFileSync(at('build', 'package', 'files', `licence-${licence}`), 'utf8').trim();
+  const terms = keptNotice(licence).trim();
   return `The package has no licence file. These are the standard terms of its licence.\n\n${CREDITS.get(name)}\n\n${terms}`;
 }
 
@@ -30,17 +49,47 @@ function noticeOf(directory) {
   const { name, version, license } = JSON.parse(read('package.json'));
   const files = readdirSync(at(directory)).sort();
   const texts = files.filter((file) => LICENCE_FILE.test(file)).map(read);
-  if (texts.length === 0 && !license) throw new Error(`${name} ${version} states no licence`);
+  if (!COMPATIBLE.includes(license))
+    throw new Error(`${name} ${version}: licence '${license}' is not in COMPATIBLE in build/package/licences.mjs`);
   const inReadme = files.includes('README.md') && /^#+ licen[cs]e\s+([\s\S]*)/im.exec(read('README.md'))?.[1];
   const text = texts.join('\n\n') || inReadme || standardText(name, license);
-  return `${'='.repeat(79)}\n${name} ${version} (${license ?? 'see below'})\n\n${text}\n`;
+  return section(`${name} ${version} (${license})`, text);
 }
 
-export function thirdPartyLicences() {
+export function npmLicences() {
   /** @type {{ packages: Record<string, { dev?: boolean }> }} */
   const { packages } = JSON.parse(readFileSync(at('package-lock.json'), 'utf8'));
   const runtime = Object.keys(packages).filter((path) => path !== '' && !packages[path]?.dev && existsSync(at(path)));
   const bundled = [...runtime, ...BUNDLED_DEV_PACKAGES.map((name) => `node_modules/${name}`)].sort();
-  const linkedByBun = readFileSync(BUN_NOTICE, 'utf8').replace(/^---\n.*?\n---\n+/s, '');
-  return [noticeOf('node_modules/bun'), linkedByBun, ...bundled.map(noticeOf)].join('\n');
+  return bundled.map(noticeOf);
+}
+
+function thirdPartyLicences() {
+  const relinking = /^## JavaScriptCore\n.*?(?=^## )/ms.exec(bunStatement())?.[0];
+  if (!relinking) throw new Error("bun-types no longer describes how to relink Bun's JavaScriptCore");
+  return [
+    noticeOf('node_modules/bun'),
+    relinking,
+    keptNotice('embedded'),
+    ...npmLicences(),
+    ...NESTED_NOTICES.map((path) => section(path, readText('node_modules', path))),
+    ...SHARED_TERMS.map((name) => section(name, keptNotice(name))),
+  ].join('\n');
+}
+
+/** The files that accompany every copy of the executable. @param {string} directory */
+export const licenceEntries = (directory) =>
+  Object.entries({
+    copyright: ['copyright', 'copyright-executable']
+      .map((name) => readText('build', 'package', 'files', name))
+      .join('\n'),
+    'GPL-2': readText('LICENSE'),
+    'GPL-3': keptNotice('GPL-3'),
+    'third-party-licences': thirdPartyLicences(),
+  }).map(([name, content]) => ({ path: join(directory, name), content }));
+
+/** @param {string} directory */
+export function writeLicences(directory) {
+  mkdirSync(directory, { recursive: true });
+  for (const { path, content } of licenceEntries(directory)) writeFileSync(path, content);
 }

@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at, bootstrap, requirePinnedBun } from '../bootstrap.mjs';
 import { buildRelease } from '../compile.mjs';
+import { requireCurrentNotices } from './bun-notices.mjs';
 import { readBuild } from './contents.mjs';
 import { ARCHITECTURES, crossCompile } from './cross.mjs';
 import { writeDeb, writeDebAliases, writeToolsDeb } from './deb.mjs';
@@ -59,6 +60,7 @@ async function writePackages(options) {
   const formats = options.format.filter(isAvailable);
   bootstrap();
   requirePinnedBun();
+  requireCurrentNotices();
   if (!options.from) await buildRelease();
   const native = readBuild(resolve(options.from ?? at('dist')));
   if (!native.executable) throw new Error('packages need the executable, but Bun does not run on this machine');

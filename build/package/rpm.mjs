@@ -24,6 +24,10 @@ import {
   TOOLS_SUMMARY,
   toolsContents,
 } from './contents.mjs';
+import { EXECUTABLE_LICENCE, licenceEntries } from './licences.mjs';
+
+/** Unlike share/doc, this is installed even with --excludedocs. */
+const LICENCES = 'share/licenses';
 
 const ARCHITECTURES = { x64: 'x86_64', arm64: 'aarch64' };
 
@@ -55,6 +59,7 @@ function fileList(entries) {
     const path = resolve('/usr', entry.path);
     for (let parent = dirname(path); parent.includes('/metronome'); parent = dirname(parent))
       directories.add(`%dir ${parent}`);
+    if (entry.path.startsWith(LICENCES)) return `%license ${path}`;
     return isConfiguration(entry) ? `%config(noreplace) ${path}` : path;
   });
   return [...directories, ...files].join('\n');
@@ -65,7 +70,7 @@ const spec = ({ id }, entries, root) => `Name: metronome
 Version: ${id}
 Release: 1
 Summary: ${SUMMARY}
-License: GPL-2.0-or-later
+License: ${EXECUTABLE_LICENCE}
 AutoReqProv: no
 Requires: corosync >= 3.0, glibc >= 2.28, libstdc++.so.6()(64bit), pam, bzip2, findutils, psmisc, tar, resource-agents
 Requires: (iproute or iproute2)
@@ -141,7 +146,7 @@ export function writeRpm(build, options) {
   const common = contents(build, { settingsDirectory: '/etc/sysconfig' }).filter(
     ({ path }) => !DLM_FILES.includes(path),
   );
-  const entries = [...common, ...daemonLinks('libexec/pacemaker')];
+  const entries = [...common, ...daemonLinks('libexec/pacemaker'), ...licenceEntries(`${LICENCES}/metronome`)];
   stage(entries, root);
   const arch = ARCHITECTURES[build.arch];
   return pack(spec(build, entries, root), `metronome-${build.id}-1.${arch}.rpm`, arch, options);
@@ -151,7 +156,7 @@ const toolsSpec = ({ id }, entries, root) => `Name: metronome-tools
 Version: ${id}
 Release: 1
 Summary: ${TOOLS_SUMMARY}
-License: GPL-2.0-or-later
+License: ${EXECUTABLE_LICENCE}
 AutoReqProv: no
 Requires: glibc >= 2.28, libstdc++.so.6()(64bit)
 Recommends: bzip2
@@ -168,7 +173,7 @@ ${fileList(entries)}
 
 export function writeToolsRpm(build, options) {
   const root = join(options.scratch, 'root');
-  const entries = toolsContents(build, {});
+  const entries = [...toolsContents(build, {}), ...licenceEntries(`${LICENCES}/metronome-tools`)];
   stage(entries, root);
   const arch = ARCHITECTURES[build.arch];
   return pack(toolsSpec(build, entries, root), `metronome-tools-${build.id}-1.${arch}.rpm`, arch, options);

@@ -4,6 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { at } from '../bootstrap.mjs';
 import { contents, shellScript, stage, toolsContents } from './contents.mjs';
+import { EXECUTABLE_LICENCE } from './licences.mjs';
+
+const licenceStatement = (
+  directory,
+) => `The executable is under ${EXECUTABLE_LICENCE}, and metronome's own source under GPL-2.0-or-later.
+See ${directory}/copyright, and the licence texts beside it.
+`;
 
 export const installScript = () => shellScript(readFileSync(at('build', 'package', 'scripts', 'install.sh'), 'utf8'));
 
@@ -13,7 +20,7 @@ export function stageTarball(build, directory) {
   stage(contents(build, { sbin: '@SBIN@' }), join(directory, 'system'), join(directory, 'prefix'));
   const extras = [
     { path: '/install.sh', content: installScript(), mode: 0o755 },
-    { path: '/LICENSE', source: at('LICENSE') },
+    { path: '/LICENSE', content: licenceStatement('prefix/share/doc/metronome') },
   ];
   stage(extras, directory);
 }
@@ -34,6 +41,10 @@ export function writeTarball(build, options) {
 export function writeToolsTarball(build, options) {
   const name = `metronome-tools-${build.id}-linux-${build.arch}`;
   const directory = join(options.scratch, name);
-  stage([...toolsContents(build, {}), { path: 'LICENSE', source: at('LICENSE') }], directory, directory);
+  stage(
+    [...toolsContents(build, {}), { path: 'LICENSE', content: licenceStatement('share/doc/metronome-tools') }],
+    directory,
+    directory,
+  );
   return pack(name, options);
 }

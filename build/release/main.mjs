@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { at, root, run } from '../bootstrap.mjs';
-import { thirdPartyLicences } from '../package/licences.mjs';
+import { writeLicences } from '../package/licences.mjs';
 import { latestSection, releaseProblems } from './checks.mjs';
 
 const OUTPUT = at('dist', 'release');
@@ -61,7 +61,7 @@ rmSync(OUTPUT, { recursive: true, force: true });
 const env = { ...process.env, METRONOME_BYTECODE: '' };
 run(process.execPath, [at('build', 'package', 'main.mjs'), '--output', OUTPUT], { env });
 writeFileSync(join(OUTPUT, 'NOTES.md'), `# metronome ${version}\n\n${latestSection(changelog).notes}\n`);
-writeFileSync(join(OUTPUT, 'third-party-licences'), thirdPartyLicences());
+writeLicences(OUTPUT);
 writeFileSync(join(OUTPUT, 'SHA256SUMS'), checksums());
 const next = version.endsWith('-dev') ? 'This is a development snapshot.' : `Tag it with: git tag v${version}`;
 console.log(`metronome ${version} is in ${OUTPUT}. ${next}`);

@@ -4,7 +4,8 @@ import { METRONOME_VERSION } from '../../cib/document/product.js';
 import { CHECKOUT, readPage } from '../harness/examples.js';
 
 const { releaseProblems } = await import(join(CHECKOUT, 'build/release/checks.mjs'));
-const { thirdPartyLicences } = await import(join(CHECKOUT, 'build/package/licences.mjs'));
+const { noticeProblems } = await import(join(CHECKOUT, 'build/package/bun-notices.mjs'));
+const { npmLicences } = await import(join(CHECKOUT, 'build/package/licences.mjs'));
 const manifest = JSON.parse(readPage('package.json'));
 
 const log = (first: string, notes = '- A fix.') =>
@@ -31,17 +32,27 @@ t.test('a release is refused for each inconsistency', async (t) => {
 });
 
 t.test('the licences cover what ships, and no build tool', async (t) => {
-  const names = [...thirdPartyLicences().matchAll(/^={79}\n(\S+)/gm)].map(([, name]) => name);
-  for (const name of [...Object.keys(manifest.dependencies), 'bun', 'koffi', 'preact', 'xmlchars'])
+  const names = [
+    ...npmLicences()
+      .join('')
+      .matchAll(/^={79}\n(\S+)/gm),
+  ].map(([, name]) => name);
+  for (const name of [...Object.keys(manifest.dependencies), 'koffi', 'preact', 'xmlchars'])
     t.ok(names.includes(name), name);
   t.notOk(names.includes('typescript'));
-  const notices: string[] = thirdPartyLicences()
-    .split(/^={79}\n/m)
-    .slice(1);
+  const notices: string[] = npmLicences();
   t.same(
     notices.filter((text) => !/warrant/i.test(text)),
     [],
     'each has the terms, not only their name',
   );
-  t.match(notices[0], /^bun .*JavaScriptCore.*relink/s);
+});
+
+t.test('packaging is refused if Bun does not match its notices', async (t) => {
+  const bun = JSON.parse(readPage('package-lock.json')).packages['node_modules/bun'].version;
+  t.same(noticeProblems({ bun, icu: '79' }), []);
+  t.same(noticeProblems({ bun: '99.0.0' }), [`it describes Bun ${bun}, not 99.0.0`]);
+  t.same(noticeProblems({ bun, libnew: '1' }), ['it has no notice for libnew']);
+  t.same(noticeProblems({ bun }, '| A fork of [`libnew`](url) | MIT |'), ['it has no notice for libnew']);
+  t.match(noticeProblems({ bun }, 'Another format').join(), /lists no libraries/);
 });
