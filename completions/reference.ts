@@ -7,6 +7,7 @@ import type { Command } from '../tools/command/command.js';
 import { commandsOf, GLOBAL_OPTIONS } from '../tools/pcs/cli/usage.js';
 import { NOUNS } from '../tools/pcs/nouns.js';
 import { TOOLS } from '../tools/registry.js';
+import { crmConfBlocks } from './crm-conf.js';
 import { code, escaped, inlineCode, paragraphs, table } from './markdown.js';
 import { commandParagraphs, crmLevels, NAVIGATION, optionGroups, optionHelp, SHOWN_TOPICS } from './outline.js';
 
@@ -88,6 +89,7 @@ async function toolsPage(): Promise<string> {
 /** The pages by file name. */
 export const referencePages = async (): Promise<Record<string, string>> => ({
   'crm.md': await crmPage(),
+  'crm-conf.md': page('crm.conf reference', crmConfBlocks()),
   'pcs.md': await pcsPage(),
   'tools.md': await toolsPage(),
 });

@@ -63,7 +63,7 @@ const COLORS = [
 const CORE: readonly Preference[] = [
   program('core.editor', ['vim', 'vi', 'emacs', 'nano'], 'editor command', 'EDITOR'),
   program('core.pager', ['less', 'more', 'pg'], 'pager command', 'PAGER'),
-  string('core.user', '', 'user to run privileged programs as'),
+  string('core.user', '', 'user that runs local host commands, through sudo'),
   string('core.hosts', '', 'user@host entries for SSH to other nodes'),
   flag('core.no_generating_ssh_key', 'no', 'do not generate SSH keys'),
   choice(
@@ -82,15 +82,15 @@ const CORE: readonly Preference[] = [
   choice('core.manage_children', 'ask', ['ask', 'never', 'always'], 'clear an attribute in the members of a group'),
   flag('core.force', 'no', 'always behave as with --force'),
   flag('core.debug', 'no', 'print debug messages'),
-  program('core.ptest', ['crm_simulate'], 'external program for simulating transitions'),
+  program('core.ptest', ['crm_simulate'], 'external simulator; the built-in one runs unless this is set'),
   program('core.dotty', ['dotty'], 'program that shows graphs'),
   program('core.dot', ['dot'], 'program that draws graphs'),
   flag('core.ignore_missing_metadata', 'no', 'ignore missing agent metadata'),
   string('core.report_tool_options', '', 'options given to report by history'),
-  string('core.lock_timeout', '120', 'seconds to wait for a lock held by another crm'),
+  string('core.lock_timeout', '120', 'seconds that cluster join waits for the cluster lock'),
   flag('core.no_ssh', 'no', 'never connect to other nodes'),
   flag('core.has_ra_advised_op', 'no', 'add advised operations to new resources'),
-  flag('core.has_fa_advised_op', 'no', 'add advised operations to new fence devices'),
+  flag('core.has_fa_advised_op', 'no', 'add advised operations to new fence devices, with has_ra_advised_op'),
   flag('core.OCF_1_1_SUPPORT', 'no', 'write roles as Promoted and Unpromoted'),
   string('core.ignore_advice', '', 'advice that verify and health leave out, as CODE or CODE:RESOURCE'),
   string('core.obscure_pattern', 'passw*', 'attributes whose values are not shown'),
@@ -98,13 +98,13 @@ const CORE: readonly Preference[] = [
 
 const PATHS: readonly Preference[] = [
   directory('path.sharedir', '/usr/share/crmsh', 'templates and cluster scripts'),
-  ofNode('path.cache', 'cache', 'cache directory'),
-  ofNode('path.crm_config', 'cib', 'the CIB'),
+  ofNode('path.cache', 'cache', 'cache of history'),
+  ofNode('path.crm_config', 'cib', 'where history and report find the CIB'),
   directory('path.crm_daemon_dir', '/usr/lib/pacemaker', 'has no effect: daemon metadata is built in'),
-  string('path.crm_daemon_user', 'hacluster', 'user the daemons run as'),
-  directory('path.ocf_root', '/usr/lib/ocf', 'resource agents'),
+  string('path.crm_daemon_user', 'hacluster', 'user whose file ownership a report checks'),
+  directory('path.ocf_root', '/usr/lib/ocf', 'resource agents, unless OCF_ROOT is set'),
   directory('path.crm_dtd_dir', '/usr/share/pacemaker', 'has no effect: schemas are built in'),
-  ofNode('path.pe_state_dir', 'inputs', 'saved scheduler inputs'),
+  ofNode('path.pe_state_dir', 'inputs', 'where history and report find scheduler inputs'),
   directory('path.heartbeat_dir', '/var/lib/heartbeat', 'traces of resource agents'),
   directory('path.hb_delnode', '/usr/share/heartbeat/hb_delnode', 'has no effect'),
   directory('path.nagios_plugins', '/usr/lib/nagios/plugins', 'has no effect: Nagios agents are not supported'),
@@ -154,7 +154,7 @@ const REPORT: readonly Preference[] = [
   flag('report.remove_exist_dest', 'no', 'overwrite an existing report'),
   flag('report.single_node', 'no', 'this node only'),
   string('report.sanitize_rule', 'passw.*', 'parameter names whose values are hidden'),
-  string('report.verbosity', '0', 'verbosity level'),
+  string('report.verbosity', '0', 'any value but 0 makes a report verbose'),
 ];
 
 /** How something looks if the user has not said how: `keyword`, `score` … */

@@ -66,7 +66,7 @@ const STAGES: Record<string, Stage> = {
         command,
       );
     }
-    await hosts.run('node1', 'mcrm cib delete trial; crm_attribute -N node2 -n rack -D');
+    await hosts.run('node1', 'mcrm cib delete draft; crm_attribute -N node2 -n rack -D');
     await removeResources(hosts, 'queue', 'web');
   },
   async 'a plan is what this Pacemaker does, and the migration check finds where we differ'(t, hosts) {

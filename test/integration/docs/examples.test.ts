@@ -21,6 +21,7 @@ import { runUntil } from './polling.js';
 const PAGES = [
   'README.md',
   'docs/agents.md',
+  'docs/cluster-scripts.md',
   'docs/concepts.md',
   'docs/differences.md',
   'docs/durability.md',

@@ -3,11 +3,40 @@ import { dirname, join } from 'node:path';
 import t from 'tap';
 import { paragraphs, table } from '../../../completions/markdown.js';
 import { referencePages } from '../../../completions/reference.js';
+import { PREFERENCES } from '../../../shell/preferences/table.js';
 import { CHECKOUT, readPage } from '../../harness/examples.js';
+import { bench } from '../../shell/harness.js';
 
 t.test('docs/reference/ is current; `npm run reference` rewrites it', async (t) => {
   for (const [name, text] of Object.entries(await referencePages()))
     t.ok(readPage(`docs/reference/${name}`) === text, name);
+});
+
+t.test('an option of crm.conf is described as having no effect exactly if no source reads it', async (t) => {
+  const source = readdirSync(CHECKOUT)
+    .filter((directory) => /^(?:lib|shell|tools)$/.test(directory))
+    .flatMap((directory) =>
+      readdirSync(join(CHECKOUT, directory), { recursive: true }).map((name) => `${directory}/${name}`),
+    )
+    .filter((file) => file.endsWith('.ts'))
+    .map((file) => readPage(file))
+    .join('');
+  const isRead = (name: string): boolean =>
+    [`get('${name}')`, `isOn('${name}')`, `palette('${name.replace('color.', '')}')`].some((call) =>
+      source.includes(call),
+    );
+  t.same(
+    PREFERENCES.filter(({ name, summary }) => isRead(name) === summary.startsWith('has no effect')),
+    [],
+  );
+});
+
+t.test('the script in docs/cluster-scripts.md adds its resource', async (t) => {
+  const script = /```yaml\n(.*?)```/s.exec(readPage('docs/cluster-scripts.md'))?.[1] ?? '';
+  const directory = t.testdir({ crm: { scripts: { worker: { 'main.yml': script } } } });
+  const crm = bench(directory, { env: { XDG_CONFIG_HOME: directory } });
+  t.ok(await crm.run('script run worker id=queue'), 'it runs', { output: crm.output() });
+  t.match(crm.saved(), /<op [^>]*id="queue-monitor-10s"/);
 });
 
 t.test('help text stays text', async (t) => {
