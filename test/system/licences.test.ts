@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import t from 'tap';
 import { CHECKOUT } from '../harness/examples.js';
 
-const missing = ['dpkg-deb', 'rpmbuild', 'rpm2cpio', 'cpio'].find((tool) => spawnSync(tool, ['--version']).error);
+const missing = ['dpkg-deb', 'rpmbuild', 'rpm2archive'].find((tool) => spawnSync(tool, ['--version']).error);
 const skip = missing !== undefined && `${missing} is missing`;
 const words = (text: string): string => text.replace(/\s+/g, ' ').trim();
 const read = (...path: string[]): string => words(readFileSync(resolve(CHECKOUT, ...path), 'utf8'));
@@ -58,8 +58,8 @@ t.test('every package carries the licences of what its executable contains', { s
   for (const [unpack, directory] of [
     ['dpkg-deb -x ../metronome_*.deb .', 'usr/share/doc/metronome'],
     ['dpkg-deb -x ../tools/*.deb .', 'usr/share/doc/metronome-tools'],
-    ['rpm2cpio ../metronome-[0-9]*.rpm | cpio -id "*/licenses/*"', 'usr/share/licenses/metronome'],
-    ['rpm2cpio ../tools/*.rpm | cpio -id "*/licenses/*"', 'usr/share/licenses/metronome-tools'],
+    ['rpm2archive -n - <"$(echo ../metronome-[0-9]*.rpm)" | tar -x', 'usr/share/licenses/metronome'],
+    ['rpm2archive -n - <"$(echo ../tools/*.rpm)" | tar -x', 'usr/share/licenses/metronome-tools'],
     ['tar --strip-components=1 -xf ../*.tar', 'prefix/share/doc/metronome'],
     ['tar --strip-components=1 -xf ../tools/*.tar', 'share/doc/metronome-tools'],
     ['tar -xf ../*.tgz', 'package/dist/licences'],
