@@ -1,13 +1,15 @@
+import assert from 'node:assert';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
+import { shellLine } from '../../../../daemon/host/processes/shell-line.js';
 import { downtimeText } from '../../../../daemon/simulation/downtime.js';
 import { assess } from '../../../../tools/health/assess.js';
 import { CODES } from '../../../../tools/health/codes.js';
 import { meta, primitive } from '../../../harness/cib.js';
-import { CRM } from '../../../harness/crm.js';
+import { built } from '../../../harness/crm.js';
 import { problemCodes } from '../../../harness/health.js';
 import { repository } from '../../../harness/repository.js';
 import { MISTAKES } from '../../../shell/scenarios/mistakes.js';
@@ -38,13 +40,19 @@ t.test('broken clusters get their codes and no others', async (t) => {
   }
 });
 
+/** As shell functions, since PATH may lead to upstream's clients. */
+const OUR_CLIENTS = ['crm', 'pcs'].map((name) => `${name}() { ${shellLine(built(name))} "$@"; }`).join('; ');
+
 t.test('the printed fixes clear their findings', async (t) => {
   const cases = Object.entries(BROKEN_IN_CIB);
   const directory = t.testdir(Object.fromEntries(cases.map(([name, [variation]]) => [name, cibFor(variation)])));
   for (const [name, [variation]] of cases) {
-    const env = { PATH: `${dirname(CRM[0])}:${process.env['PATH']}`, HOME: directory, CIB_file: join(directory, name) };
+    const env = { PATH: process.env['PATH'], HOME: directory, CIB_file: join(directory, name) };
     const fixes = new Set(findingsOf(variation).flatMap(({ fix }) => fix ?? []));
-    for (const fix of fixes) t.doesNotThrow(() => execFileSync('sh', ['-c', fix], { env, stdio: 'pipe' }), fix);
+    for (const fix of fixes) {
+      for (const command of fix.split(' && ')) assert.match(command, /^(crm|pcs) /, 'add it to OUR_CLIENTS');
+      t.doesNotThrow(() => execFileSync('sh', ['-c', `${OUR_CLIENTS}; ${fix}`], { env, stdio: 'pipe' }), fix);
+    }
     t.same(problemCodes(findingsOf(variation, readFileSync(env.CIB_file, 'utf8'))), [], name);
   }
 });
