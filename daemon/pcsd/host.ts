@@ -61,7 +61,6 @@ export const PATHS = {
   certificate: '/var/lib/pcsd/pcsd.crt',
   key: '/var/lib/pcsd/pcsd.key',
   tokens: '/var/lib/pcsd/pcs_users.conf',
-  sbd: '/etc/default/sbd',
 } as const;
 
 export const accessTo = (host: PcsdHost): NodeAccess => ({

@@ -23,7 +23,7 @@ export const RENAME = command({
   skill: 'administrator',
   async run(name, session) {
     const setup = await setupFor(session, { quiet: false, yes: true, inLab: true });
-    await checkRunning(setup, undefined, true, "Can't rename cluster when cluster service is stopped");
+    await checkRunning(setup, "Can't rename cluster when cluster service is stopped");
     if (!/^[\w.-]+$/.test(name)) throw new CibError('EINVAL', `invalid cluster name '${name}'`);
     const nodes = namesInConfiguration(session);
     const nameIn = (text: string | undefined) => valuesAt(parseLeniently(text), 'totem.cluster_name')[0];

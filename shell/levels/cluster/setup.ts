@@ -271,7 +271,7 @@ ${optionsHelp(REMOVE)}`,
     if (!options.qdevice && nodes.length === 0) throw invalid('No existing IP/hostname specified (use -c option)');
     const setup = await setupFor(session, { ...options, sharesConnection: true });
     if (options.qdevice) {
-      await checkRunning(setup, undefined, true, "Cluster is not active - can't execute removing action");
+      await checkRunning(setup, "Cluster is not active - can't execute removing action");
       await dropDevice(setup);
     } else await removeFromCluster(setup, nodes, options.force || session.options.force);
     return done(session, options.dryRun);

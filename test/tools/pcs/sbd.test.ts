@@ -3,7 +3,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { pack } from '../../../daemon/host/fs/packing.js';
-import { PATHS } from '../../../daemon/pcsd/host.js';
 import { tar } from '../../../tools/report/collect/files.js';
 import { NEEDS_BZIP2 } from '../../harness/bzip2.js';
 import { pcs } from '../../harness/pcs.js';
@@ -37,7 +36,7 @@ t.test('SBD is enabled where all nodes can have it', async (t) => {
   const served = await serveHosts(hosts, directory);
   t.teardown(served.end);
   const env = { ...served.env, PCS_SETTINGS_corosync_conf_file: join(directory, 'corosync.conf') };
-  const configured = () => hosts.map(({ files }) => files.get(PATHS.sbd));
+  const configured = () => hosts.map(({ files }) => files.get('/etc/default/sbd'));
 
   t.match(await pcs('stonith sbd enable', { env }), {
     code: 1,

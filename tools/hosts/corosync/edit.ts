@@ -43,7 +43,7 @@ export const nodeSections = (root: Section): Section[] => sectionsAt(root, ['nod
 export const addressKey = (link: number | string): string => `ring${link}_addr`;
 
 /** The numbers of the links that the nodes have addresses for. They need not be consecutive. */
-function linkNumbers(root: Section): number[] {
+export function linkNumbers(root: Section): number[] {
   const keys = new Set(nodeSections(root).flatMap((node) => [...valuesIn(node).keys()]));
   return [...keys]
     .flatMap((key) => /^ring(\d+)_addr$/.exec(key)?.[1] ?? [])

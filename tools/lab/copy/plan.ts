@@ -12,6 +12,7 @@ import { type AgentName, agentName, agentText } from '../../../daemon/agents/nam
 import { maintainedAttribute } from '../../../daemon/agents/stand-ins/attributes.js';
 import { standInMetadata } from '../../../daemon/agents/stand-ins/metadata.js';
 import type { Conditions, CopiedCluster, Fault } from '../../../daemon/agents/stand-ins/model.js';
+import { readAliases } from '../../../daemon/fencer/device.js';
 import { defaultVotes, hasQuorum, type QuorumVotes } from '../../../daemon/protection/votes.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { savedVotes } from '../../protection/read-votes.js';
@@ -162,7 +163,7 @@ function numbered(hosts: readonly Node[]): CopyPlan['members'] {
 const mappedPorts = (cib: Element): string[] =>
   [...cib.walk()]
     .filter((pair) => pair.get('name') === 'pcmk_host_map')
-    .flatMap((pair) => pair.get('value')?.match(/(?<=[:=])[^;\s]+/g) ?? []);
+    .flatMap((pair) => [...readAliases(pair.get('value')).values()]);
 
 function agentMetadata(cluster: Cluster, outdated: readonly Instance[]): Map<string, string> {
   const used = new Map<string, { agent: AgentName; parameters: Set<string> }>();

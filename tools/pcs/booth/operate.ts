@@ -2,6 +2,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { joinOutputs } from '../output/text.js';
 import { localRunner, localServices } from '../system/services.js';
 import { runTool } from '../system/tool.js';
 import { foundBooth, siteAddress } from './cluster.js';
@@ -10,12 +11,6 @@ import { installedName } from './configure.js';
 import { boothFiles, readBooth } from './files.js';
 
 /** What is done with a running booth, and with tickets. */
-
-const said = (...texts: readonly string[]): string =>
-  texts
-    .map((text) => text.trim())
-    .filter(Boolean)
-    .join('\n');
 
 /** `pcs booth start` and the like. */
 export const service =
@@ -38,7 +33,7 @@ export async function status(words: readonly string[], context: PcsContext): Pro
   const runner = localRunner(context);
   const part = async (title: string, args: readonly string[], problem: string): Promise<string[]> => {
     const { status: code, stdout, stderr } = await runner.run(undefined, ['booth', ...args, '-c', name]);
-    if (code !== 0 && code !== NOT_RUNNING) throw new Refused(`${problem}: ${said(stderr, stdout)}`);
+    if (code !== 0 && code !== NOT_RUNNING) throw new Refused(`${problem}: ${joinOutputs(stderr, stdout)}`);
     return stdout === '' ? [] : [title, stdout];
   };
   const daemon = await part('DAEMON STATUS:', ['status'], 'unable to get status of booth daemon');
@@ -60,7 +55,7 @@ export const hand =
     const { status: code, stdout, stderr } = await localRunner(context).run(undefined, argv);
     if (code === 0) return;
     throw new Refused(
-      `unable to ${operation} booth ticket '${ticket}' for site '${site}', reason: ${said(stderr, stdout)}`,
+      `unable to ${operation} booth ticket '${ticket}' for site '${site}', reason: ${joinOutputs(stderr, stdout)}`,
     );
   };
 
@@ -94,7 +89,7 @@ async function changeState(context: PcsContext, ticket: string, operation: 'stan
 async function perform(context: PcsContext, ticket: string, operation: string, option: string): Promise<void> {
   const { status: code, output, complaints } = await runTool(context, 'crm_ticket', [option, '--ticket', ticket]);
   if (code === 0) return;
-  throw new Refused(`unable to ${operation} booth ticket '${ticket}', reason: ${said(complaints, output)}`);
+  throw new Refused(`unable to ${operation} booth ticket '${ticket}', reason: ${joinOutputs(complaints, output)}`);
 }
 
 /** `pcs booth ticket cleanup`: forget a ticket. It stands by first, so that its loss does not fence nodes. */
@@ -127,6 +122,6 @@ export async function restart(words: readonly string[], context: PcsContext): Pr
       complaints,
       output,
     } = await runTool(context, 'crm_resource', ['--restart', '--resource', id]);
-    if (code !== 0) throw new Refused(`Unable to restart resource '${id}':\n${said(complaints, output)}`);
+    if (code !== 0) throw new Refused(`Unable to restart resource '${id}':\n${joinOutputs(complaints, output)}`);
   }
 }

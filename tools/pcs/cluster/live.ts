@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { changedHosts, knownHostsText } from '../../../daemon/clients/pcsd/known-hosts.js';
 import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
-import { readWhole } from '../../../daemon/host/fs/read.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import type { Step } from '../../hosts/driver.js';
 import { nodesWhere } from '../../hosts/fanout.js';
@@ -11,7 +10,7 @@ import { wipeStep } from '../../hosts/steps/join.js';
 import { startStep } from '../../hosts/steps/stack.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { readCorosync, reasonOf } from '../corosync/file.js';
+import { readBytes, readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { demand, onlineNodes } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
@@ -140,7 +139,7 @@ export async function changeKey([path, ...others]: readonly string[], context: P
   if (others.length > 0) throw new CommandLineError();
   const { reports } = context;
   const names = nodeNames(readCorosync(context));
-  const data = path === undefined ? randomBytes(KEY_BYTES) : readKey(path);
+  const data = path === undefined ? randomBytes(KEY_BYTES) : readBytes(path);
   if (data.length !== KEY_BYTES) {
     reports.objection(
       `${KEY_BYTES} bytes key must be provided for a corosync authkey, ${data.length} ${plural(data.length, 'byte')} key provided`,
@@ -173,12 +172,4 @@ export async function changeKey([path, ...others]: readonly string[], context: P
     };
     return [{ name: 'authkey', title: `Replacing and reloading the Corosync key on ${online.join(', ')}`, run }];
   });
-}
-
-function readKey(path: string): Buffer {
-  try {
-    return readWhole(path);
-  } catch (error) {
-    throw new Refused(`Unable to read file '${path}': ${reasonOf(error, path)}`);
-  }
 }

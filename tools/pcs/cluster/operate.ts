@@ -14,7 +14,7 @@ import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
-import { hasConfiguration, pathOf, readCorosync, textOf } from '../corosync/file.js';
+import { hasConfiguration, localNodeNames, pathOf, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { askHosts, demand } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine, pcsdEngine, type Targets } from '../hosts/engine.js';
@@ -88,7 +88,7 @@ export async function untilStarted(context: PcsContext, { nodes, isDirect }: Tar
   if (seconds === undefined) throw new Refused(`'${given}' is not a valid number of seconds to wait`);
   reports.info('Waiting for node(s) to start...');
   const end = world.now().getTime() + seconds * 1000;
-  const local = hasConfiguration(context) ? membersOf(readCorosync(context)).flatMap(({ name }) => name ?? []) : [];
+  const local = localNodeNames(context);
   // This host may belong to another cluster.
   const configured = isDirect || nodes.some((node) => local.includes(node)) ? local : nodes;
   // The node may have another name than its host.

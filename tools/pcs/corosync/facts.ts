@@ -1,4 +1,5 @@
 import { type Section, sectionsAt, sectionsIn, valueIn, valuesIn } from '../../../daemon/corosync/document.js';
+import { quorumOption } from '../../../daemon/protection/votes.js';
 import type { Options } from '../validation/checks.js';
 import { LINK_NAMES, NAMES } from './options.js';
 
@@ -81,8 +82,7 @@ export function linkOptions(root: Section): ReadonlyMap<string, Options> {
 
 const devices = (root: Section): Section[] => sectionsAt(root, ['quorum', 'device']);
 
-export const deviceModel = (root: Section): string | undefined =>
-  devices(root).reduce<string | undefined>((before, device) => valueIn(device, 'model') ?? before, undefined);
+export const deviceModel = (root: Section): string | undefined => quorumOption(root, 'device.model');
 
 export interface Device {
   readonly model: string;

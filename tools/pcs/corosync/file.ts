@@ -8,6 +8,7 @@ import { configurationFile } from '../../hosts/corosync/file.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { setting } from '../system/settings.js';
+import { membersOf } from './facts.js';
 
 /** corosync.conf of this host, or of --corosync_conf. */
 export const pathOf = ({ env, ...context }: PcsContext): string =>
@@ -17,6 +18,10 @@ export const hasConfiguration = (context: PcsContext): boolean => existsSync(pat
 
 /** @throws Refused if it cannot be read, or is no configuration of Corosync */
 export const readCorosync = (context: PcsContext): Section => parsed(textOf(context));
+
+/** The named nodes of this host's cluster; none if it has no corosync.conf. */
+export const localNodeNames = (context: PcsContext): string[] =>
+  hasConfiguration(context) ? membersOf(readCorosync(context)).flatMap(({ name }) => name ?? []) : [];
 
 const baselines = new WeakMap<PcsContext['reports'], Baseline>();
 
@@ -76,6 +81,15 @@ const REASONS: Readonly<Record<string, string>> = {
 export function reasonOf(error: unknown, path: string): string {
   const { code = '', message } = error as NodeJS.ErrnoException;
   return `${REASONS[code] ?? message}: '${path}'`;
+}
+
+/** A key, certificate or token. @throws Refused */
+export function readBytes(path: string): Buffer {
+  try {
+    return readWhole(path);
+  } catch (error) {
+    throw new Refused(`Unable to read file '${path}': ${reasonOf(error, path)}`);
+  }
 }
 
 function parsed(text: string, complain?: (problem: string) => void): Section {

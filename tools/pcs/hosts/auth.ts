@@ -10,7 +10,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair } from '../cli/words.js';
 import { membersOf } from '../corosync/facts.js';
-import { hasConfiguration, readCorosync } from '../corosync/file.js';
+import { hasConfiguration, localNodeNames, readCorosync } from '../corosync/file.js';
 import { listed } from '../output/text.js';
 import { isPort } from '../validation/values.js';
 import { askHosts, demand, requestTimeoutOf } from './client.js';
@@ -101,7 +101,7 @@ async function logIn(context: PcsContext, hosts: ReadonlyMap<string, Destination
 export async function tellMembers(context: PcsContext, added: Readonly<Record<string, KnownHost>>): Promise<void> {
   if (!hasConfiguration(context)) return;
   const { known_hosts: known } = readKnownHosts(context);
-  const members = membersOf(readCorosync(context)).flatMap(({ name }) => name ?? []);
+  const members = localNodeNames(context);
   const change = { known_hosts_add: added, known_hosts_remove: {} };
   const reachable = members.filter((name) => Object.hasOwn(known, name));
   await demand(context, reachable, 'known_hosts_change', { data_json: JSON.stringify(change) });

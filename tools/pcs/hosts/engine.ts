@@ -40,7 +40,9 @@ const STOPS_RESOURCES: ReadonlySet<string> = new Set(['cluster_stop', 'cluster_d
 /** Newer releases of pcs's pcsd use the second form. */
 const NO_CONFIGURATION = /^Unable to read corosync|Unable to read Corosync configuration.*No such file/;
 
-export type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
+/** @returns undefined if pcsd does not know the request */
+export type OptionalRequest = (node: string, action: string, form?: Fields) => Promise<string | undefined>;
+type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
 
 export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
   const isDryRun = context.has('dry-run');
@@ -122,13 +124,12 @@ interface ReportedService {
 
 function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request']): Hosts {
   const { reports } = context;
-  /** Undefined if pcsd does not know the request. */
-  const optional = async (node: string, action: string, form?: Fields): Promise<string | undefined> => {
+  const optional: OptionalRequest = async (node, action, form) => {
     const reply = await send(node, action, form);
     return reply.kind === 'answered' && reply.status === 404 ? undefined : bodyOf(node, reply);
   };
   return {
-    ...pcsdSbd(context, send, bodyOf),
+    ...pcsdSbd(context, request, optional),
     openCib: () => context.cib(),
     async readConfiguration(node) {
       const reply = await send(node, 'get_corosync_conf');

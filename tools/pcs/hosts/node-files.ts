@@ -10,7 +10,7 @@ import { everywhere } from '../../hosts/fanout.js';
 import type { Hosts } from '../../hosts/hosts.js';
 import type { PcsContext } from '../cli/context.js';
 import { placeOf } from '../system/settings.js';
-import type { Fields, PcsdEngine } from './engine.js';
+import type { OptionalRequest, PcsdEngine } from './engine.js';
 import { type SentFile, sendFiles } from './files.js';
 
 /** The files that every pcsd knows. */
@@ -45,11 +45,10 @@ function asStandard({ path, content, mode = 0 }: SharedFile): [title: string, fi
   return title && type ? [[title, { ...file, type }]] : [];
 }
 
-/** @param optional returns undefined if pcsd does not know the request */
 export function pcsdNodeFiles(
   context: PcsContext,
   request: PcsdEngine['request'],
-  optional: (node: string, action: string, form: Fields) => Promise<string | undefined>,
+  optional: OptionalRequest,
 ): Pick<Hosts, 'wipe' | 'installFiles' | 'certificate'> {
   const { reports } = context;
   const install = async (node: string, { path, content, mode = 0o600 }: SharedFile): Promise<void> => {

@@ -1,5 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
 import { changedHosts, type KnownHost } from '../../../daemon/clients/pcsd/known-hosts.js';
@@ -11,7 +11,7 @@ import { selfSigned } from '../../../daemon/pcsd/certificate.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { readCorosync, reasonOf } from '../corosync/file.js';
+import { readBytes, readCorosync, reasonOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { placeOf } from '../system/settings.js';
@@ -25,14 +25,6 @@ const filesOf = ({ env }: PcsContext) => ({
   key: placeOf(env, 'pcsd_key_location', PATHS.key),
   tokens: placeOf(env, 'pcsd_users_conf_location', PATHS.tokens),
 });
-
-function read(path: string): Buffer {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    throw new Refused(`Unable to read file '${path}': ${reasonOf(error, path)}`);
-  }
-}
 
 function write(path: string, content: string | Uint8Array): void {
   try {
@@ -50,7 +42,7 @@ export function useCertificate(words: readonly string[], context: PcsContext): v
   context.reports.deprecation(DEPRECATED);
   const [from, keyFrom] = words;
   if (from === undefined || keyFrom === undefined || words.length > 2) throw new CommandLineError();
-  const [certificate, key] = [read(from), read(keyFrom)];
+  const [certificate, key] = [readBytes(from), readBytes(keyFrom)];
   checkPair(certificate, key);
   replaceCertificate(context, certificate, key);
 }
@@ -93,7 +85,10 @@ export async function syncCertificates(words: readonly string[], context: PcsCon
   if (words.length > 0) throw new CommandLineError();
   const nodes = nodeNames(readCorosync(context));
   const files = filesOf(context);
-  const form = { ssl_cert: read(files.certificate).toString('utf8'), ssl_key: read(files.key).toString('utf8') };
+  const form = {
+    ssl_cert: readBytes(files.certificate).toString('utf8'),
+    ssl_key: readBytes(files.key).toString('utf8'),
+  };
   reports.info(`Synchronizing pcsd SSL certificates on node(s) ${listed(nodes)}...`);
   const updated = [...(await demand(context, nodes, 'set_certs', form)).keys()];
   for (const name of updated) reports.info(`${name}: Success`);
@@ -125,7 +120,7 @@ const saveTokens = (context: PcsContext, tokens: readonly Token[]): void =>
 
 function readTokens(context: PcsContext): Token[] {
   const { tokens } = filesOf(context);
-  return existsSync(tokens) ? parseTokens(read(tokens).toString('utf8')) : [];
+  return existsSync(tokens) ? parseTokens(readBytes(tokens).toString('utf8')) : [];
 }
 
 /** `pcs pcsd deauth`: who has these tokens has to log in again; everybody if none is named. */
@@ -144,7 +139,7 @@ const LONGEST_TOKEN = 256;
 /** `pcs pcsd accept_token`: hosts that are given the same file need no password: `pcs host auth --token`. */
 export function acceptToken([path, ...others]: readonly string[], context: PcsContext): void {
   if (path === undefined || others.length > 0) throw new CommandLineError('1 argument required');
-  const content = read(path);
+  const content = readBytes(path);
   if (content.length === 0) throw new Refused(`File '${path}' is empty`);
   if (content.length > LONGEST_TOKEN) throw new Refused(`Maximal token size of ${LONGEST_TOKEN} bytes exceeded`);
   const accepted = { ...newToken('hacluster', context.world.now().getTime()), token: content.toString('base64') };

@@ -2,11 +2,10 @@
 
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { Reply } from '../../../daemon/clients/pcsd/request.js';
 import { setupIn } from '../../../daemon/clients/sbd/node.js';
 import type { SbdHosts } from '../../hosts/hosts.js';
 import type { PcsContext } from '../cli/context.js';
-import type { PcsdEngine, Send } from './engine.js';
+import type { OptionalRequest, PcsdEngine } from './engine.js';
 import { localHost } from './local.js';
 
 export interface SbdCheck {
@@ -15,15 +14,14 @@ export interface SbdCheck {
   readonly device_list?: readonly { readonly path: string; readonly exist: boolean; readonly block_device: boolean }[];
 }
 
-export function pcsdSbd(context: PcsContext, send: Send, bodyOf: (node: string, reply: Reply) => string): SbdHosts {
-  const request: PcsdEngine['request'] = async (node, ...rest) => bodyOf(node, await send(node, ...rest));
+export function pcsdSbd(context: PcsContext, request: PcsdEngine['request'], optional: OptionalRequest): SbdHosts {
   const { reports } = context;
   const check = async (node: string, watchdog = '', disks: readonly string[] = []): Promise<SbdCheck> =>
     JSON.parse(await request(node, 'check_sbd', { watchdog, device_list: JSON.stringify(disks) }));
   return {
     async readSbd(node, disks = []) {
-      const reply = await send(node, 'get_sbd_state', { device_list: JSON.stringify(disks) });
-      if (reply.kind !== 'answered' || reply.status !== 404) return JSON.parse(bodyOf(node, reply));
+      const body = await optional(node, 'get_sbd_state', { device_list: JSON.stringify(disks) });
+      if (body !== undefined) return JSON.parse(body);
       // The pcsd of pcs, and our older builds.
       const { enabled, running } = (await check(node)).sbd;
       const text = enabled || running ? await request(node, 'get_sbd_config') : '';

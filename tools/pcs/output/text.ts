@@ -23,6 +23,13 @@ export function plural(count: number | { readonly length: number }, word: string
 export const indented = (lines: Iterable<string>, by = 2): string[] =>
   [...lines].map((line) => (line === '' ? line : ' '.repeat(by) + line));
 
+/** A program's outputs as one message, without the empty ones. */
+export const joinOutputs = (...texts: readonly string[]): string =>
+  texts
+    .map((text) => text.trim())
+    .filter(Boolean)
+    .join('\n');
+
 /** In quotes where it has one of those characters. */
 export function inQuotes(text: string, characters = /[= ]/): string {
   if (!characters.test(text)) return text;

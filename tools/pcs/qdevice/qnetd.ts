@@ -1,11 +1,12 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { NODE_PATHS } from '../../../daemon/clients/node/access.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { reasonOf } from '../corosync/file.js';
 import { wrongValue } from '../output/messages.js';
-import { listed } from '../output/text.js';
+import { joinOutputs, listed } from '../output/text.js';
 import { localRunner, localServices } from '../system/services.js';
 import { placeOf } from '../system/settings.js';
 
@@ -18,7 +19,7 @@ const GROUP = 'coroqnetd';
 const NOT_RUNNING = 3;
 
 const certificates = ({ env }: PcsContext): string =>
-  placeOf(env, 'corosync_qdevice_net_server_certs_dir', '/etc/corosync/qnetd/nssdb');
+  placeOf(env, 'corosync_qdevice_net_server_certs_dir', NODE_PATHS.qnetd);
 
 /** The database of certificates is there, in the form of any version of NSS. */
 const isSetUp = (context: PcsContext): boolean =>
@@ -30,18 +31,12 @@ function checkModel(model: string | undefined, others: readonly string[]): void 
   if (model !== 'net') throw new Refused(wrongValue('model', model, ['net']));
 }
 
-const said = (...texts: readonly string[]): string =>
-  texts
-    .map((text) => text.trim())
-    .filter(Boolean)
-    .join('\n');
-
 /** What the running server says; undefined if it does not run. @throws Refused if it cannot be asked */
 async function asked(context: PcsContext, args: readonly string[]): Promise<string | undefined> {
   const { status, stdout, stderr } = await localRunner(context).run(undefined, ['corosync-qnetd-tool', ...args]);
   if (status === 0) return stdout;
   if (status === NOT_RUNNING && /is qnetd running\?/i.test(stderr)) return undefined;
-  throw new Refused(`Unable to get status of quorum device 'net': ${said(stderr, stdout)}`);
+  throw new Refused(`Unable to get status of quorum device 'net': ${joinOutputs(stderr, stdout)}`);
 }
 
 /** Clusters would lose a vote with it. @throws Refused if there are any, and no --force */
@@ -69,7 +64,7 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
   checkModel(model, others);
   if (isSetUp(context)) throw new Refused("Quorum device 'net' has been already initialized");
   const { status, stdout, stderr } = await localRunner(context).run(undefined, ['corosync-qnetd-certutil', '-i']);
-  if (status !== 0) throw new Refused(`Unable to initialize quorum device 'net': ${said(stderr, stdout)}`);
+  if (status !== 0) throw new Refused(`Unable to initialize quorum device 'net': ${joinOutputs(stderr, stdout)}`);
   // On Debian the database is now root's alone, and the server could not read it. Without that group it runs as root.
   await localRunner(context).run(undefined, ['chgrp', '-R', GROUP, certificates(context)]);
   context.reports.info("Quorum device 'net' initialized");
@@ -120,7 +115,7 @@ export async function kill([model, ...others]: readonly string[], context: PcsCo
   const argv = ['killall', '--quiet', '--signal', '9', '--', SERVICE];
   const { status: code, stdout, stderr } = await localRunner(context).run(undefined, argv);
   // It fails without a word if there was nothing to kill.
-  const problem = said(stderr, stdout);
+  const problem = joinOutputs(stderr, stdout);
   if (code !== 0 && problem !== '') throw new Refused(`Unable to kill ${SERVICE}: ${problem}`);
   context.reports.info('quorum device killed');
 }

@@ -10,7 +10,7 @@ import { readCorosync } from '../corosync/file.js';
 import { checkGroup, QUORUM } from '../corosync/options.js';
 import { saveCorosync } from '../corosync/save.js';
 import { wrongValue } from '../output/messages.js';
-import { byCharacters, indented, listed } from '../output/text.js';
+import { byCharacters, indented, joinOutputs, listed } from '../output/text.js';
 import { runTool } from '../system/tool.js';
 import { isInteger } from '../validation/values.js';
 
@@ -80,19 +80,12 @@ export function checkQuorumOptions(
   }
 }
 
-/** What a tool of Corosync said, its complaints first. */
-const said = (complaints: string, output: string): string =>
-  [complaints, output]
-    .map((text) => text.trim())
-    .filter(Boolean)
-    .join('\n');
-
 /** `pcs quorum status` */
 export async function status(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
   const { status: code, output, complaints } = await runTool(context, 'corosync-quorumtool', ['-p']);
   // It exits with 2 where all is well and the partition has quorum, too.
-  if (code === 1 || code > 2) throw new Refused(`Unable to get quorum status: ${said(complaints, output)}`);
+  if (code === 1 || code > 2) throw new Refused(`Unable to get quorum status: ${joinOutputs(complaints, output)}`);
   return { text: () => [output] };
 }
 
@@ -102,5 +95,5 @@ export async function expectVotes(words: readonly string[], context: PcsContext)
   if (words.length !== 1) throw new CommandLineError();
   if (!isInteger(votes, 1)) throw new Refused(wrongValue('expected votes', votes, 'positive integer'));
   const { status: code, output, complaints } = await runTool(context, 'corosync-quorumtool', ['-e', votes]);
-  if (code !== 0) throw new Refused(`Unable to set expected votes: ${said(complaints, output)}`);
+  if (code !== 0) throw new Refused(`Unable to set expected votes: ${joinOutputs(complaints, output)}`);
 }

@@ -7,12 +7,15 @@ import type { HostEngine } from '../../hosts/hosts.js';
 import { viewsOf } from '../../hosts/quorum.js';
 import { setQuorumOptions } from '../corosync/edit.js';
 
+export const allowsTie = (root: Section): boolean => totalVotes(root) % 2 === 0 && !hasDevice(root);
+export const lacksTieBreaker = (root: Section): boolean => quorumOption(root, 'auto_tie_breaker') !== '1';
+
 /**
  * With diskless SBD, a tie resets both sides. Corosync reads `auto_tie_breaker` only when it starts, so a running
  * cluster is left to the guard. @param root the planned corosync.conf, which this edits
  */
 export async function breakTies(engine: HostEngine, root: Section, members: readonly string[]): Promise<void> {
-  if (totalVotes(root) % 2 === 1 || hasDevice(root) || quorumOption(root, 'auto_tie_breaker') === '1') return;
+  if (!allowsTie(root) || !lacksTieBreaker(root)) return;
   const isDiskless = async (node: string): Promise<boolean> =>
     (await ifReachable(engine.hosts.readSbd(node)))?.configured?.disks.length === 0;
   if ((await nodesWhere(members, isDiskless)).length === 0) return;

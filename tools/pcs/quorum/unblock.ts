@@ -1,5 +1,6 @@
 import { forced } from '../../../daemon/clients/cib/forced.js';
 import { commit } from '../../configuration/workspace/commit.js';
+import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
@@ -27,18 +28,10 @@ export async function unblock(words: readonly string[], context: PcsContext): Pr
   if (waits.status !== 0) throw new Refused('unable to check quorum status');
   const missing = await missingNodes(context);
   if (missing.length === 0) throw new Refused('no unjoined nodes found');
-  const isSure = context.has('yes') || context.has('force');
-  if (context.has('force') && !context.has('yes')) {
-    reports.deprecation(
-      'Using --force to confirm this action is deprecated and might be removed in a future release, use --yes instead',
-    );
-  }
-  reports.objection(
+  requireYes(
+    context,
     `If node(s) ${listed(missing)} are not powered off or they do have access to shared resources, data corruption and/or cluster failure may occur`,
-    'yes',
-    isSure,
   );
-  reports.check('');
   for (const name of missing) {
     const { status, complaints } = await runTool(context, 'stonith_admin', ['-C', name]);
     if (status !== 0) throw new Refused(`unable to confirm fencing of node '${name}'\n${complaints}`);

@@ -32,10 +32,11 @@ export async function knownNodes(context: PcsContext, cib: Element): Promise<Kno
     }
   }
   if (context.isAboutCluster) {
-    const { membersIn } = await import('../system/corosync.js');
-    for (const { name, addresses: own } of membersIn(context)) {
+    const { membersOf } = await import('../corosync/facts.js');
+    const { hasConfiguration, readCorosync } = await import('../corosync/file.js');
+    for (const { name, addresses: own } of hasConfiguration(context) ? membersOf(readCorosync(context)) : []) {
       if (name !== undefined) names.add(name);
-      for (const address of own) addresses.add(address);
+      for (const address of own.values()) addresses.add(address);
     }
   }
   return { names, addresses };

@@ -2,8 +2,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { membersOf } from '../corosync/facts.js';
-import { hasConfiguration, readCorosync } from '../corosync/file.js';
+import { localNodeNames } from '../corosync/file.js';
 import { byCharacters } from '../output/text.js';
 import { askTool, runTool } from '../system/tool.js';
 
@@ -25,11 +24,8 @@ async function nodesOf(context: PcsContext): Promise<Element[]> {
 
 const listedAfter = (title: string, names: readonly string[]): string => [` ${title}:`, ...names].join(' ');
 
-const memberNames = (context: PcsContext): string[] =>
-  hasConfiguration(context) ? membersOf(readCorosync(context)).flatMap(({ name }) => name ?? []) : [];
-
 async function configured(context: PcsContext): Promise<Answer> {
-  const members = memberNames(context);
+  const members = localNodeNames(context);
   const nodes = (await nodesOf(context))
     .filter((node) => node.get('type') !== 'remote')
     .map((node) => node.get('name'));
@@ -40,7 +36,7 @@ async function configured(context: PcsContext): Promise<Answer> {
 async function corosyncLines(context: PcsContext): Promise<string[]> {
   const { status, output } = await runTool(context, 'corosync-quorumtool', ['-l']);
   if (status === 1 || status > 2) throw new Refused('corosync not running');
-  const members = memberNames(context);
+  const members = localNodeNames(context);
   const isOnline = (name: string): boolean =>
     output.split('\n').some((line) => line.trim().split(/\s+/).includes(name));
   const sorted = [...members].sort(byCharacters);

@@ -1,6 +1,7 @@
 import { readAgent } from '../agents/agent.js';
 import { agentTypes } from '../agents/list.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { agentLines } from '../resource/agents.js';
@@ -72,18 +73,10 @@ export const confirm: PcsCommand = {
     if (node === undefined || more.length > 0) {
       throw new Refused('must specify one (and only one) node to confirm fenced');
     }
-    const { reports } = context;
-    if (context.has('force') && !context.has('yes')) {
-      reports.deprecation(
-        'Using --force to confirm this action is deprecated and might be removed in a future release, use --yes instead',
-      );
-    }
-    reports.objection(
+    requireYes(
+      context,
       `If node '${node}' is not powered off or it does have access to shared resources, data corruption and/or cluster failure may occur`,
-      'yes',
-      context.has('yes') || context.has('force'),
     );
-    reports.check('');
     await ask(context, ['-C', node], `unable to confirm fencing of node '${node}'\n`);
     return { text: () => [`Node: ${node} confirmed fenced`] };
   },

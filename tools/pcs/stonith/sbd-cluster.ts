@@ -3,7 +3,6 @@ import { type Form, problemOf } from '../../../daemon/clients/pcsd/request.js';
 import { DEFAULTS } from '../../../daemon/clients/sbd/node.js';
 import { devicesOf, effectiveLines, readSettings, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
 import type { Section } from '../../../daemon/corosync/document.js';
-import { totalVotes } from '../../hosts/corosync/voters.js';
 import type { Step } from '../../hosts/driver.js';
 import { nodesRunning } from '../../hosts/running.js';
 import { type SbdChange, sbdSteps } from '../../hosts/sbd/change.js';
@@ -15,7 +14,6 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair, pairs } from '../cli/words.js';
 import { setQuorumOptions } from '../corosync/edit.js';
-import { deviceModel, optionOf } from '../corosync/facts.js';
 import { layout, readCorosync } from '../corosync/file.js';
 import { isAnyNodeBehind, nodeNames, readyNodes } from '../corosync/save.js';
 import { liveCib } from '../hosts/cib.js';
@@ -24,6 +22,7 @@ import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
 import type { SbdCheck } from '../hosts/sbd.js';
 import { reporting } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
+import { allowsTie, lacksTieBreaker } from '../quorum/tie-breaker.js';
 import { localRunner } from '../system/services.js';
 import { COUNT, checkNames, checkValue, type Options, oneOf } from '../validation/checks.js';
 
@@ -137,7 +136,7 @@ async function enable(words: readonly string[], context: PcsContext): Promise<vo
   const disksOf = (name: string): readonly string[] => devices.of.get(name) ?? devices.all;
   const online = await onlineNodes(context, names);
   if (context.has('no-watchdog-validation')) reports.warning('Not validating the watchdog');
-  const needsTieBreaker = !usesDisks(devices) && totalVotes(root) % 2 === 0 && !deviceModel(root);
+  const needsTieBreaker = !usesDisks(devices) && allowsTie(root);
   const fileOf = (name: string): string => {
     const settings = new Map([...Object.entries(INITIAL), ...options, ['SBD_OPTS', `"-n ${name}"`]]);
     settings.set('SBD_WATCHDOG_DEV', watchdogOf(name));
@@ -158,9 +157,9 @@ async function enable(words: readonly string[], context: PcsContext): Promise<vo
   });
 }
 
+/** Unlike `breakTies`, this refuses a running cluster, as pcs does. */
 async function tieBreakerSteps(engine: PcsdEngine, root: Section): Promise<Step[]> {
-  const isOff = (file: Section): boolean => optionOf(file, 'quorum', 'auto_tie_breaker') !== '1';
-  if (!isOff(root) && !(await isAnyNodeBehind(engine.pcs, root, isOff))) return [];
+  if (!lacksTieBreaker(root) && !(await isAnyNodeBehind(engine.pcs, root, lacksTieBreaker))) return [];
   engine.warn(
     'auto_tie_breaker quorum option will be enabled to make SBD fencing effective. Cluster has to be offline to be able to make this change.',
   );

@@ -5,6 +5,7 @@ import { accessTo } from '../../../daemon/pcsd/host.js';
 import { sbdSteps } from '../../hosts/sbd/change.js';
 import { usesDisk } from '../../hosts/sbd/disks.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair, pairs } from '../cli/words.js';
@@ -23,15 +24,6 @@ import { SBD_CLUSTER } from './sbd-cluster.js';
 
 const TIMEOUTS = TIMEOUT_NAMES.map((name) => `${name}-timeout`);
 
-function confirm(context: PcsContext, warning: string): void {
-  if (context.has('force') && !context.has('yes'))
-    context.reports.deprecation(
-      'Using --force to confirm this action is deprecated and might be removed in a future release, use --yes instead',
-    );
-  context.reports.objection(warning, 'yes', context.has('yes') || context.has('force'));
-  context.reports.check('');
-}
-
 const setup: PcsCommand = {
   syntax:
     'device=<path> [device=<path>]... [watchdog-timeout=<integer>] [allocate-timeout=<integer>] [loop-timeout=<integer>] [msgwait-timeout=<integer>] --yes',
@@ -45,7 +37,7 @@ const setup: PcsCommand = {
     const devices = words.filter(isDevice).map((word) => pair(word)[1]);
     if (devices.length === 0) throw new CommandLineError('No device defined');
     const options = pairs(words.filter((word) => !isDevice(word)));
-    confirm(context, `All current content on device(s) ${listed(devices)} will be overwritten`);
+    requireYes(context, `All current content on device(s) ${listed(devices)} will be overwritten`);
     checkNames(reports, options, TIMEOUTS);
     for (const name of TIMEOUTS) checkValue(reports, options, name, COUNT);
     reports.check();
@@ -137,7 +129,7 @@ const testWatchdog: PcsCommand = {
   async run([path, ...more], context) {
     if (more.length > 0) throw new CommandLineError();
     const { reports } = context;
-    confirm(
+    requireYes(
       context,
       'This operation is expected to force-reboot this system without following any shutdown procedures',
     );

@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import { configuredLogins } from '../../configuration/crm-conf.js';
 import type { SetupContext } from '../../hosts/context.js';
+import { askForCoordinator } from '../../hosts/controller.js';
 import { sshRunner } from '../../hosts/ssh.js';
 import { insideLab } from '../../lab/reach.js';
 import type { PcsContext } from '../cli/context.js';
@@ -28,9 +29,6 @@ export function setupContext(context: PcsContext): SetupContext {
         ...{ withoutSudo: process.getuid?.() !== 0, ...insideLab(env), ...login },
       }),
     runTool: (name, args) => runTool(context, name, args),
-    async coordinator() {
-      const { status, output } = await runTool(context, 'crmadmin', ['--dc_lookup', '--quiet']);
-      return status === 0 ? output.trim() : undefined;
-    },
+    coordinator: () => askForCoordinator({ runTool: (name, args) => runTool(context, name, args) }),
   };
 }

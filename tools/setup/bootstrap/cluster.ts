@@ -81,8 +81,7 @@ export function firstStartSteps(setup: Setup, verifyMembership?: Step['verify'])
   ];
 }
 
-/** @throws CibError `EBUSY` if the cluster runs on a node, `ENOTCONN` if it should and does not */
-export async function checkRunning({ services }: Setup, host: string | undefined, should: boolean, problem: string) {
-  if ((await isActive(services, host, 'corosync')) === should) return;
-  throw new CibError(should ? 'ENOTCONN' : 'EBUSY', problem);
+/** @throws CibError `ENOTCONN` unless Corosync runs on this node */
+export async function checkRunning(setup: Setup, problem: string): Promise<void> {
+  if (!(await isCorosyncActive(setup))) throw new CibError('ENOTCONN', problem);
 }

@@ -117,7 +117,7 @@ async function checkOptions(
   const which = stage === undefined ? '' : ` ${stage} stage`;
   const continues = isResumed && (await isSameRequest(setup, request));
   if (stage !== undefined && RUNNING.includes(stage)) {
-    await checkRunning(setup, undefined, true, `Cluster is inactive - can't run${which}`);
+    await checkRunning(setup, `Cluster is inactive - can't run${which}`);
   } else if (!continues && (await isClusterActive(setup)) && !(stage !== undefined && EITHER.includes(stage))) {
     throw new CibError('EBUSY', `Cluster is currently active - can't run${which}`);
   }

@@ -1,12 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { readSharedFiles } from '../../../daemon/clients/node/shared-files.js';
-import { parseDocument, type Section, valueIn, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
+import { parseDocument, type Section, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
 import { hasDevice } from '../../../daemon/corosync/stack.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
-import { nodeSections } from '../../hosts/corosync/edit.js';
+import { linkNumbers } from '../../hosts/corosync/edit.js';
 import { configurationFile } from '../../hosts/corosync/file.js';
-import { linksOf } from '../../hosts/corosync/links.js';
 import { addNode, nodeNamed } from '../../hosts/corosync/nodes.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
 import { onEach } from '../../hosts/fanout.js';
@@ -190,18 +189,11 @@ function quorumPolicyStep(setup: Setup): Step {
 
 /** As many addresses as the other nodes have links. */
 async function ownAddresses(setup: Setup, root: Section, interfaces: readonly string[]): Promise<string[]> {
-  const links = Math.max(1, nodeSections(root)[0] ? linkCount(root) : 1);
+  const links = Math.max(1, linkNumbers(root).length);
   const ipv6 = valuesAt(root, 'totem.ip_version')[0] === 'ipv6';
   const addresses = await linkAddresses(setup, interfaces, { ipv6, second: links > 1 });
   if (addresses.length < links) {
     throw new CibError('EINVAL', `the cluster has ${links} links: specify one interface per link with -i`);
   }
   return addresses.slice(0, links);
-}
-
-function linkCount(root: Section): number {
-  const [transport = 'knet'] = valuesAt(root, 'totem.transport');
-  if (transport === 'knet') return linksOf(root).length;
-  const [first] = nodeSections(root);
-  return [0, 1].filter((link) => first && valueIn(first, `ring${link}_addr`) !== undefined).length;
 }

@@ -35,7 +35,7 @@ export async function removeFromCluster(setup: Setup, names: readonly string[], 
   const members = namesInConfiguration(context);
   // An interrupted removal of this node may have stopped it.
   if (!names.includes(context.host) || members.length === 0)
-    await checkRunning(setup, undefined, true, "Cluster is not active - can't execute removing action");
+    await checkRunning(setup, "Cluster is not active - can't execute removing action");
   // An interrupted run has locked a node that the file no longer lists.
   const named = (await clusterNodes(context)).filter((node) => names.includes(node));
   await runOperation(setup, {

@@ -78,7 +78,8 @@ class SbdCluster {
     if (wait > 0) return wait > daemon.watchdog ? 'resets' : 'survives';
     const listed = this.value('devices')?.split(',') ?? [];
     const written = listed.filter((path) => this.storage.disks.get(path)?.slots.has(name));
-    if (2 * written.length <= listed.length || !this.value('pcmk_host_list')?.includes(name)) return 'fails';
+    if (2 * written.length <= listed.length || !this.value('pcmk_host_list')?.toLowerCase().includes(name))
+      return 'fails';
     const msgwait = Math.min(...written.map((path) => this.storage.disks.get(path)?.timeouts[3] ?? 0));
     if (msgwait >= Number.parseInt(this.value('stonith-timeout') ?? '60', 10)) return 'fails';
     const isRead = daemon.slot === name && written.some((path) => daemon.disks.includes(path));
@@ -273,6 +274,13 @@ t.test('a new node can be fenced', async (t) => {
   t.match(await cluster.attempt(`${ADD_NODE} device=/dev/b`), { ok: false, said: /gamma cannot read/ });
   await cluster.run(`${ADD_NODE} device=/dev/a`);
   t.equal(cluster.value('pcmk_host_list'), 'host beta gamma');
+});
+
+t.test('a host list is extended whatever its case and separators', async (t) => {
+  const cluster = new SbdCluster(['/dev/a'], 5, { members: PAIR });
+  cluster.editCib('value="host beta"', 'value="HOST,beta;"');
+  await cluster.run(`${ADD_NODE} device=/dev/a`);
+  t.equal(cluster.value('pcmk_host_list'), 'HOST beta gamma');
 });
 
 for (const [name, disks, line, property, value] of [

@@ -176,13 +176,13 @@ t.test('a new node runs SBD if the members do', async (t) => {
   const add = 'cluster node add n2 addr=127.0.0.2';
   t.match(await run(`${add} watchdog=/dev/watchdog1`), { code: 1, stderr: /does not use SBD/ });
   member.enabled.add('sbd');
-  member.files.set(PATHS.sbd, 'SBD_OPTS="-v -n n1"\nSBD_WATCHDOG_TIMEOUT=20\n');
+  member.files.set('/etc/default/sbd', 'SBD_OPTS="-v -n n1"\nSBD_WATCHDOG_TIMEOUT=20\n');
   t.match(await run(add), { code: 1, stderr: /Watchdog '\/dev\/watchdog' does not exist on node 'n2'/ });
   t.match(await run(`${add} device=/dev/sdb`), { code: 1, stderr: /uses diskless SBD/ });
   t.notMatch(member.files.get(PATHS.corosync), 'n2');
   t.match(await run(`${add} watchdog=/dev/watchdog1 --no-watchdog-validation`), { code: 0 });
   t.equal(
-    other.files.get(PATHS.sbd),
+    other.files.get('/etc/default/sbd'),
     'SBD_OPTS="-v -n n2"\nSBD_WATCHDOG_TIMEOUT=20\nSBD_WATCHDOG_DEV=/dev/watchdog1\n',
   );
   t.ok(other.enabled.has('sbd'));

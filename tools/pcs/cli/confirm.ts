@@ -1,0 +1,11 @@
+import type { PcsContext } from './context.js';
+
+/** For a destructive command. @throws Refused unless --yes or --force is given */
+export function requireYes(context: PcsContext, warning: string): void {
+  if (context.has('force') && !context.has('yes'))
+    context.reports.deprecation(
+      'Using --force to confirm this action is deprecated and might be removed in a future release, use --yes instead',
+    );
+  context.reports.objection(warning, 'yes', context.has('yes') || context.has('force'));
+  context.reports.check('');
+}
