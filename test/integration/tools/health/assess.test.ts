@@ -40,8 +40,9 @@ t.test('broken clusters get their codes and no others', async (t) => {
   }
 });
 
-/** As shell functions, since PATH may lead to upstream's clients. */
-const OUR_CLIENTS = ['crm', 'pcs'].map((name) => `${name}() { ${shellLine(built(name))} "$@"; }`).join('; ');
+const PROGRAMS = ['crm', 'pcs', 'cibadmin'];
+/** As shell functions, since PATH may lead to upstream's programs. */
+const DEFINITIONS = PROGRAMS.map((name) => `${name}() { ${shellLine(built(name))} "$@"; }`).join('; ');
 
 t.test('the printed fixes clear their findings', async (t) => {
   const cases = Object.entries(BROKEN_IN_CIB);
@@ -50,8 +51,8 @@ t.test('the printed fixes clear their findings', async (t) => {
     const env = { PATH: process.env['PATH'], HOME: directory, CIB_file: join(directory, name) };
     const fixes = new Set(findingsOf(variation).flatMap(({ fix }) => fix ?? []));
     for (const fix of fixes) {
-      for (const command of fix.split(' && ')) assert.match(command, /^(crm|pcs) /, 'add it to OUR_CLIENTS');
-      t.doesNotThrow(() => execFileSync('sh', ['-c', `${OUR_CLIENTS}; ${fix}`], { env, stdio: 'pipe' }), fix);
+      for (const command of fix.split(' && ')) assert(PROGRAMS.includes(command.split(' ')[0] ?? ''), command);
+      t.doesNotThrow(() => execFileSync('sh', ['-c', `${DEFINITIONS}; ${fix}`], { env, stdio: 'pipe' }), fix);
     }
     t.same(problemCodes(findingsOf(variation, readFileSync(env.CIB_file, 'utf8'))), [], name);
   }
