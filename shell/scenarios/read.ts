@@ -100,11 +100,12 @@ function readStatement(reader: Reader, now: Date): Statement {
     case 'standby':
     case 'online':
       return {
-        event: { kind: 'attribute', node: readNode(reader), name: 'standby', value: String(verb === 'standby') },
+        event: { kind: 'node-mode', node: readNode(reader), name: 'standby', value: String(verb === 'standby') },
       };
     case 'attribute': {
       const node = readNode(reader);
       const [, name = '', value = ''] = reader.need(/([^=]+)=(.+)/, 'Expected <name>=<value>');
+      if (name === 'standby' || name === 'maintenance') return { event: { kind: 'node-mode', node, name, value } };
       return { event: { kind: verb, node, name, value } };
     }
     case 'cleanup':
@@ -150,7 +151,7 @@ function readCommand(reader: Reader, kind: (typeof COMMANDS)[number]): ScenarioE
   if (reader.done) return { kind: 'cluster-maintenance', isOn };
   oneOf(reader, 'for');
   if (reader.keyword('resource')) return { kind: 'resource-maintenance', resource: readId(reader), isOn };
-  return { kind: 'attribute', node: readNode(reader), name: kind, value: String(isOn) };
+  return { kind: 'node-mode', node: readNode(reader), name: kind, value: String(isOn) };
 }
 
 function readFailure(reader: Reader): ScenarioEvent {

@@ -222,7 +222,7 @@ export class Lab {
 
   /** Part nodes: the first stays with those that are not named, a single one loses all others. */
   async cut(nodes: readonly string[]): Promise<{ readonly near: readonly string[]; readonly far: readonly string[] }> {
-    const far = (nodes.length > 1 ? nodes.slice(1) : nodes).map((node) => this.check(node));
+    const far = nodes.map((node) => this.check(node)).slice(nodes.length > 1 ? 1 : 0);
     const near = this.nodes.filter((node) => !far.includes(node));
     if (near.length === 0) throw new CibError('EINVAL', 'each partition needs at least one node');
     if (this.hasMachines) {

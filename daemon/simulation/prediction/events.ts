@@ -32,12 +32,13 @@ export type ClusterEvent =
   | { readonly kind: 'stopped'; readonly primitive: Primitive; readonly node: Node }
   | { readonly kind: 'quorum'; readonly change: Partial<QuorumState> }
   | { readonly kind: 'configuration'; readonly configuration: Element }
-  | { readonly kind: 'attribute'; readonly node: Node; readonly name: string; readonly value: string }
+  /** A transient attribute is set or deleted. */
+  | { readonly kind: 'attribute'; readonly node: Node; readonly name: string; readonly value: string | undefined }
   /** An active instance ends, and its monitor reports that. If that is permanent, it cannot start there again. */
   | { readonly kind: 'crash'; readonly primitive: Primitive; readonly isPermanent: boolean }
   | { readonly kind: 'fault'; readonly fault: Fault }
-  /** The faults of a primitive are repaired, and its failures cleaned up. */
-  | { readonly kind: 'cleanup'; readonly primitive: Primitive }
+  /** The failures of a primitive are cleaned up. A repair also removes its faults. */
+  | { readonly kind: 'cleanup'; readonly primitive: Primitive; readonly isRepaired: boolean }
   | { readonly kind: 'ticket'; readonly ticket: string; readonly change: TicketChange }
   /** `now` is in milliseconds since 1970. */
   | { readonly kind: 'time'; readonly now: number };
@@ -90,7 +91,7 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
       world.facts.faults = [...world.facts.faults, event.fault];
       break;
     case 'cleanup':
-      cleanUp(world, event.primitive);
+      cleanUp(world, event.primitive, event.isRepaired);
       break;
     case 'ticket':
       changeTicket(world, cluster, event.ticket, event.change);
@@ -116,14 +117,9 @@ function failStops(world: World, node: Node): void {
   }
 }
 
-/** Really part of the configuration, which the operator's side keeps. */
-export const OPERATOR_ATTRIBUTES: readonly string[] = ['standby', 'maintenance'];
-
 function merge(world: World, node: Node, state: Element): void {
   world.stateOf(node).remove();
   world.cib.child('status')?.append(state.clone());
-  for (const [name, value] of world.facts.off.get(node.name) ?? [])
-    if (OPERATOR_ATTRIBUTES.includes(name)) world.setAttribute(node, name, value);
   world.facts.off.delete(node.name);
 }
 
@@ -141,9 +137,10 @@ function recordStopped(world: World, primitive: Primitive, node: Node): void {
   record(world, { primitive, node, task: 'stop', intervalMs: 0 }, OCF_SUCCESS, OCF_SUCCESS);
 }
 
-function setAttribute(world: World, node: Node, name: string, value: string): void {
+function setAttribute(world: World, node: Node, name: string, value: string | undefined): void {
   const saved = world.facts.off.get(node.name);
-  if (saved) world.facts.off.set(node.name, new Map([...saved, [name, value]]));
+  if (value === undefined) world.deleteAttributes(node, (each) => each === name);
+  else if (saved) world.facts.off.set(node.name, new Map([...saved, [name, value]]));
   else world.setAttribute(node, name, value);
 }
 
@@ -177,9 +174,10 @@ export function crash(world: World, primitive: Resource, isPermanent: boolean): 
     world.facts.faults = [...world.facts.faults, { resource: primitive.xml.id ?? '', task: 'start', node: node.name }];
 }
 
-function cleanUp(world: World, primitive: Primitive): void {
+function cleanUp(world: World, primitive: Primitive, isRepaired = true): void {
   const { facts, nodes } = world;
-  facts.faults = facts.faults.filter(({ resource, exit }) => resource !== primitive.xml.id || exit !== undefined);
+  if (isRepaired)
+    facts.faults = facts.faults.filter(({ resource, exit }) => resource !== primitive.xml.id || exit !== undefined);
   for (const node of nodes.filter(({ online }) => online)) {
     clearFailures(world, primitive, node);
     // The probe after the cleanup finds its real state.

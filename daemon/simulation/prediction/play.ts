@@ -54,7 +54,7 @@ export interface PlayedTransition {
 
 export function play(world: World, cluster: Cluster): PlayedTransition {
   const played: PlayedTransition = { cluster, operations: [], changesNodes: false, fencings: [] };
-  if (world.members.length === 0) return played;
+  if (world.controllers.length === 0) return played;
   const all = cluster.graph?.synapses ?? [];
   // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
   const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
@@ -64,13 +64,13 @@ export function play(world: World, cluster: Cluster): PlayedTransition {
 
 /** Undefined unless the action asks the fencer to fence a node. */
 function fencingOf(
-  { members, works, infrastructure }: World,
+  { controllers, works, infrastructure }: World,
   { task, pseudo, node, meta }: Action,
 ): FencingAnswer | undefined {
   if (task !== 'stonith' || pseudo || !node || meta.get('stonith_action') === 'on') return undefined;
   const answer = infrastructure.fencing(
     node.name,
-    members.map(({ name }) => name),
+    controllers.map(({ name }) => name),
     works,
   );
   const requested = int(meta.get('priority-fencing-delay'), 0);

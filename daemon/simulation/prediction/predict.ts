@@ -81,6 +81,8 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outc
     for (const node of members) world.powerOn(node);
     world.updateQuorum();
   }
+  const present = world.members;
+  for (const node of members) if (!present.includes(node) && node.running.length === 0) world.powerOff(node);
   world.facts.faults = hostFaults(world);
   if (!isNew && cluster.changes.some((change) => change.kind === 'node' || !change.blocked))
     world.assumptions.add('the pending actions complete first');

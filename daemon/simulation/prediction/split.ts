@@ -58,11 +58,14 @@ export function isolate(from: Outcome, names: readonly string[]): Situation[] {
 export function split(from: Outcome, sides: readonly (readonly string[])[]): Situation[] {
   const { votes, isDeviceDown } = from.facts.quorum;
   const largest = sides.filter((side) => sides.every((other) => other.length <= side.length));
-  if (votes.device === 0 || isDeviceDown || largest.length === 1) return divide(from, sides, largest[0]);
+  if (votes.device === 0 || largest.length === 1) return divide(from, sides, largest[0]);
   return largest.flatMap((chosen) =>
     divide(from, sides, chosen).map((each) => ({
       ...each,
-      conditions: [`the quorum device votes for ${chosen.join(', ')}`, ...each.conditions],
+      conditions: [
+        `the quorum device ${isDeviceDown ? 'would vote' : 'votes'} for ${chosen.join(', ')}`,
+        ...each.conditions,
+      ],
     })),
   );
 }

@@ -3,7 +3,7 @@ import type { Cluster, RunOptions } from '../../../cib/cluster/model/cluster.js'
 import { ConfigurationCache } from '../../../cib/cluster/model/configuration-cache.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { isMember } from '../../../cib/cluster/node-state.js';
+import { isControllerOnline, isMember } from '../../../cib/cluster/node-state.js';
 import type { Instance } from '../../../cib/cluster/placement/instances.js';
 import { SNAPSHOT_ELEMENT } from '../../../cib/document/snapshot.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -80,8 +80,8 @@ export interface WorldState {
 export const instanceKey = ({ unique, id, xml }: Resource, node: Node): string =>
   `${unique ? id : xml.id} ${node.name}`;
 
-/** Transient attributes that the cluster itself maintains, and promotion scores. */
-const NOT_RESTORED = /^(?:fail-count-|last-failure-|master-|#(?!health)|shutdown$|terminate$)/;
+/** Transient attributes that the cluster itself maintains, promotion scores, and modes that end with a reboot. */
+const NOT_RESTORED = /^(?:fail-count-|last-failure-|master-|#(?!health)|shutdown$|terminate$|standby$|maintenance$)/;
 
 export const transientPairs = (state: Element): Element[] =>
   [...(state.child('transient_attributes')?.walk() ?? [])].filter(({ name }) => name === 'nvpair');
@@ -167,6 +167,11 @@ export class World {
     return this.nodes.filter((node) => node.kind === 'cluster' && isMember(this.stateOf(node)));
   }
 
+  /** The members that run Pacemaker. The others only vote. */
+  get controllers(): Node[] {
+    return this.members.filter((node) => isControllerOnline(this.stateOf(node)));
+  }
+
   /** The node stops without notice. The cluster still expects it, and believes that its resources are active. */
   powerOff(node: Node): void {
     if (this.facts.off.has(node.name)) return;
@@ -174,7 +179,8 @@ export class World {
     const pairs = transientPairs(state).map((pair) => [pair.get('name') ?? '', pair.get('value') ?? ''] as const);
     this.facts.off.set(node.name, new Map(pairs.filter(([name]) => !NOT_RESTORED.test(name))));
     if (node.kind !== 'cluster' || !isMember(state)) return;
-    state.set('in_ccm', 'false').set('crmd', 'offline').set('join', 'down').set('expected', 'member');
+    if (isControllerOnline(state)) state.set('expected', 'member');
+    state.set('in_ccm', 'false').set('crmd', 'offline').set('join', 'down');
     state.child('transient_attributes')?.remove();
     this.hasNewMembers = true;
   }
@@ -243,7 +249,7 @@ export class World {
   updateQuorum(): void {
     if (!this.hasNewMembers) return;
     this.hasNewMembers = false;
-    const { cib, facts, infrastructure, members } = this;
+    const { cib, facts, infrastructure, members, controllers } = this;
     const names = members.map(({ name }) => name);
     const before = facts.quorum;
     facts.quorum = nextQuorum(before, names);
@@ -254,7 +260,8 @@ export class World {
     cib.set('have-quorum', isQuorate ? '1' : '0');
     if (isQuorate || members.length === 0) cib.unset('no-quorum-panic');
     else if (before.isQuorate) cib.set('no-quorum-panic', '1');
-    if (members[0] && !members.some(({ id }) => id === cib.get('dc-uuid'))) cib.set('dc-uuid', members[0].id);
+    if (controllers[0] && !controllers.some(({ id }) => id === cib.get('dc-uuid')))
+      cib.set('dc-uuid', controllers[0].id);
     if (!before.isQuorate || !disklessSbdResets(votes, names, isQuorate)) return;
     if (!infrastructure.isDiskless(this.works) && (isQuorate || !infrastructure.panics)) return;
     for (const member of members) {

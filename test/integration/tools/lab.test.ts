@@ -72,6 +72,7 @@ t.test('a node that the network is cut from loses quorum, and finds the others a
   const until = async (node: string, wanted: string) => {
     while ((await quorum(node)) !== wanted);
   };
+  await t.rejects(lab('cut', 'node9', 'node3'), /no node node9/);
   await recorded('cut', 'node1', 'node3');
   await until('node3', '0');
   t.equal(await quorum('node1'), '1', 'the others stay together');

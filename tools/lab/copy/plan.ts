@@ -2,6 +2,7 @@ import { parameters } from '../../../cib/cluster/meta.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { snapshotIn } from '../../../cib/document/snapshot.js';
 import { fencingWatchdogSeconds } from '../../../cib/options/watchdog.js';
@@ -119,7 +120,7 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
     faults: hardErrors(cluster),
     offline: named(({ kind, online, pending, unclean }) => kind === 'cluster' && (!online || pending) && !unclean),
     leaving: named(({ online, shutdown, unclean }) => online && shutdown && !unclean).filter(
-      (name) => (cluster.nodesByName.get(name)?.attributes.get('shutdown') ?? '0') !== '0',
+      (name) => (findNode(cluster, name)?.attributes.get('shutdown') ?? '0') !== '0',
     ),
     unclean: named(({ unclean, online, remoteFenced }) => unclean || (remoteFenced && !online)),
     hasDisklessSbd: hasTimeout && fencingEnabled,

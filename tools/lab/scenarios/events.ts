@@ -8,7 +8,15 @@ import { setAttributes } from '../copy/clients.js';
 import { addFaults, crash, primitivesNamed, removeFaults, resourcesNamed } from '../copy/faults.js';
 import { atOnce } from '../copy/idle.js';
 import { serviceName } from './facts.js';
-import { failNodes, returnNodes, setNetwork, setNodeAttribute, setQuorumDevice, shutDownNodes } from './node-events.js';
+import {
+  failNodes,
+  returnNodes,
+  setNetwork,
+  setNodeAttribute,
+  setNodeMode,
+  setQuorumDevice,
+  shutDownNodes,
+} from './node-events.js';
 import { isOn, nodesOf, StepFailure, select, servicesOf } from './references.js';
 import type { Rehearsal } from './rehearsal.js';
 
@@ -112,6 +120,8 @@ async function setTime({ lab, store, partitions }: Rehearsal, { ms, isRelative }
 function operate(rehearsal: Rehearsal, event: OperatorEvent, nodes: readonly string[]): Promise<void> {
   if (event.kind === 'cluster-maintenance')
     return rehearsal.run('crm_attribute', '--name=maintenance-mode', `--update=${event.isOn}`);
+  if (event.kind === 'node-mode')
+    return forEach(rehearsal, nodes, (node) => setNodeMode(rehearsal, node, event.name, event.value));
   const { resource } = event;
   if (event.kind === 'resource-maintenance')
     return rehearsal.run('crm', '--force', 'resource', 'maintenance', resource.id, event.isOn ? 'on' : 'off');

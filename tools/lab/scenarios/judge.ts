@@ -69,12 +69,15 @@ function serviceProblem(
     return unmet && [state, ...others.map((other) => stateText(scope, other))].join('; ');
   }
   const nodes = expectation.node && nodesOf(scope, expectation.node);
+  if (nodes && nodes.length > 1)
+    return nodes
+      .map((name) => serviceProblem(scope, { ...expectation, node: { kind: 'name', name } }, service))
+      .find(Boolean);
   const meant = <T extends ObservedInstance>(all: readonly T[]): T[] =>
     select(all, service, role).filter((each) => !nodes || isOn(each, nodes));
   if (expectation.kind === 'stopped')
     return meant([...facts.active, ...facts.blocked]).length === 0 ? undefined : state;
-  const active = meant(facts.active);
-  if (active.length === 0 || nodes?.some((node) => !active.some((each) => isOn(each, [node])))) return state;
+  if (meant(facts.active).length === 0) return state;
   const [loss] = meant(facts.losses).filter(({ cause }) => cause !== 'demote' || role === 'promoted');
   const hasArrived = facts.arrivals.some((each) => each.service === service && isOn(each, nodes ?? []));
   const isRestarted = nodes || role ? loss !== undefined || hasArrived : facts.restarted.includes(service);

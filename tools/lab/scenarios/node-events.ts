@@ -1,4 +1,7 @@
 /** The events of nodes and of the network, on a copy. */
+
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
 import { setAttributes } from '../copy/clients.js';
 import { atOnce, untilJoined } from '../copy/idle.js';
 import { requestShutdown } from '../copy/start.js';
@@ -59,7 +62,7 @@ export async function returnNodes(rehearsal: Rehearsal, given: readonly string[]
     for (const { name } of remotes) await rehearsal.run('crm_resource', '--cleanup', `--resource=${name}`);
   });
   for (const node of given) for (const set of [rehearsal.leaving, rehearsal.switchedOff]) set.delete(node);
-  const reconnected = remotes.map(({ name }) => name).filter((name) => !cluster.nodesByName.get(name)?.online);
+  const reconnected = remotes.map(({ name }) => name).filter((name) => !findNode(cluster, name)?.online);
   if (reconnected.length === 0) return;
   // A new connection erases a remote node's attributes.
   await rehearsal.waitForIdle();
@@ -108,13 +111,24 @@ const withoutDevice = ({ plan, isolated, hasDeviceFailed }: Rehearsal): string[]
     hasDeviceFailed || lacksDeviceVote || isolated.includes(name) ? name : [],
   );
 
-/** An existing attribute keeps its lifetime. A new one is transient, except for a node's mode. */
+function hasTransient(cluster: Cluster, node: string, name: string): boolean {
+  const state = cluster.cib.child('status')?.child('node_state', findNode(cluster, node)?.id);
+  return state?.child('transient_attributes')?.some((pair) => pair.get('name') === name) === true;
+}
+
+/** Standby and maintenance mode outlast a reboot. */
+export async function setNodeMode(rehearsal: Rehearsal, node: string, name: string, value: string): Promise<void> {
+  const words = [`--node=${node}`, `--name=${name}`];
+  await rehearsal.run('crm_attribute', ...words, `--update=${value}`, '--lifetime=forever');
+  if (hasTransient(rehearsal.cluster, node, name))
+    await rehearsal.run('crm_attribute', ...words, '--delete', '--lifetime=reboot');
+}
+
+/** An existing attribute keeps its lifetime. A new one is transient. */
 export async function setNodeAttribute(rehearsal: Rehearsal, node: string, name: string, value: string): Promise<void> {
   const { store, cluster } = rehearsal;
-  const known = cluster.nodesByName.get(node);
-  const transient = cluster.cib.child('status')?.child('node_state', known?.id)?.child('transient_attributes');
-  const isNew = known?.online && !known.attributes.has(name) && name !== 'standby' && name !== 'maintenance';
-  const isTransient = isNew || transient?.some((pair) => pair.get('name') === name);
+  const known = findNode(cluster, node);
+  const isTransient = (known?.online && !known.attributes.has(name)) || hasTransient(cluster, node, name);
   if (isTransient)
     await store.change(({ attributes }) => ({
       attributes: { ...attributes, [node]: { ...attributes[node], [name]: value } },

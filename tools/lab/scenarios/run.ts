@@ -1,4 +1,6 @@
 /** Runs failover tests on real daemons. It shares only the parsed file with the prediction, so each checks the other. */
+
+import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Environment } from '../../../daemon/agents/name.js';
 import { matchesOperation, type OperationFilter } from '../../../daemon/agents/stand-ins/model.js';
@@ -66,11 +68,11 @@ async function observeOnce(plan: CopyPlan, scenario: Scenario, run: LabRun): Pro
       run.progress?.('starting the lab');
       const rehearsal = await begin(lab, adapted, scenario);
       const { cluster, facts } = rehearsal;
-      result.online = hostNames(cluster).filter((name) => cluster.nodesByName.get(name)?.online);
+      result.online = hostNames(cluster).filter((name) => findNode(cluster, name)?.online);
       result.observations.push({ step: undefined, facts, total: facts });
       rehearsal.each = run.each ?? result.online[0];
       await play(rehearsal, scenario, result, run);
-      result.warnings = warningsOf(rehearsal, scenario);
+      result.warnings = warningsOf(rehearsal, scenario, result);
     });
   } catch (error) {
     if (!(error instanceof NotCopied)) throw error;
@@ -138,9 +140,15 @@ async function play(
   }
 }
 
-function warningsOf(rehearsal: Rehearsal, { steps }: Scenario): string[] {
+function warningsOf(rehearsal: Rehearsal, { steps }: Scenario, { failures }: ObservedScenario): string[] {
   const { activeTwice } = rehearsal.facts;
+  // A denial that held says nothing about later events.
   const asked = steps
+    .filter(
+      (step) =>
+        failures.some(({ line }) => line === step.line) ||
+        ('expectation' in step && 'is' in step.expectation && step.expectation.is),
+    )
     .flatMap((step) => ('expectation' in step ? step.expectation : []))
     .flatMap((each) =>
       each.kind === 'twice' ? servicesOf(rehearsal, each.resource) : each.kind === 'none-twice' ? activeTwice : [],

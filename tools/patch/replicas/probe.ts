@@ -1,6 +1,7 @@
 /** Runs the readiness commands and the built-in queries on the replicas' hosts. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf } from '../../../cib/cluster/model/relations.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
 import { isCopy } from '../../../daemon/host/lab.js';
 import type { Setup } from '../../hosts/setup.js';
@@ -42,7 +43,7 @@ export async function probeReplicas(
     // A built-in query would run the client, and contact the server, that the resource names.
     if (isCopy(setup.context.env) && !commands.has(service.service)) return;
     const program = programFor(service, replica, commands);
-    const host = cluster.nodesByName.get(replica.node);
+    const host = findNode(cluster, replica.node);
     if (!program || !host) return;
     const argv = ['timeout', '--kill-after=5', String(PROBE_TIMEOUT_SECONDS), ...program.argv];
     const ran = await attempt(setup.runner.run(addressOf(host), argv, program.input));

@@ -1,6 +1,6 @@
 /** Applies an event to one possible course of a scenario. A race between the sides of a split yields several. */
 import { onlineNodes } from '../../../daemon/simulation/audit.js';
-import { type ClusterEvent, OPERATOR_ATTRIBUTES } from '../../../daemon/simulation/prediction/events.js';
+import type { ClusterEvent } from '../../../daemon/simulation/prediction/events.js';
 import type { Outcome } from '../../../daemon/simulation/prediction/predict.js';
 import {
   heal,
@@ -16,7 +16,6 @@ import { nodeNames, type Progress, StepFailure } from './progress.js';
 import type { NodeReference, ScenarioEvent } from './scenario.js';
 
 export interface Branch extends Progress {
-  readonly situation: Situation;
   /** How the races so far have ended. */
   readonly conditions: readonly string[];
   /** From `isolate` or `split` until `heal`, even if only one side is left. */
@@ -60,7 +59,8 @@ function apply(branch: Branch, event: ScenarioEvent): Applied {
     if (!isSplit) throw new StepFailure('the network is not split');
     return { situations: [undivided(heal(situation))] };
   }
-  if (isSplit && ['isolate', 'split', 'return'].includes(event.kind))
+  const addsDevice = event.kind === 'quorum-device' && event.change !== 'fail' && event.change !== 'return';
+  if (isSplit && (addsDevice || ['isolate', 'split', 'return'].includes(event.kind)))
     throw new StepFailure("the network is still split: add 'heal' before this event");
   if (event.kind === 'split') {
     const sides = sidesOf(branch, event.sides);
@@ -100,6 +100,7 @@ function sidesOf(branch: Branch, references: readonly NodeReference[]): string[]
 const ON_ANY_SIDE: ReadonlySet<string> = new Set([
   'fail-node',
   'shutdown',
+  'attribute',
   'crash',
   'fault',
   'fail-device',
@@ -114,9 +115,7 @@ function applyToSides(branch: Branch, given: SideEvent): Applied {
     ? { ...given, node: { kind: 'list', items: names.map((name) => ({ kind: 'name', name }) as const) } as const }
     : given;
   const refusals: StepFailure[] = [];
-  const isOnAnySide =
-    event.kind === 'attribute' ? !OPERATOR_ATTRIBUTES.includes(event.name) : ON_ANY_SIDE.has(event.kind);
-  const concerned = situation.sides.slice(0, isOnAnySide ? undefined : 1);
+  const concerned = situation.sides.slice(0, ON_ANY_SIDE.has(event.kind) ? undefined : 1);
   const resolved = concerned.map((side): Resolved => {
     try {
       return resolveEvent({ ...branch, current: side }, event);

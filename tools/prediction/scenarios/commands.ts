@@ -23,6 +23,10 @@ export function configurationAfter(cluster: Cluster, event: OperatorEvent, nodes
     case 'cluster-maintenance':
       setProperty(cib, 'maintenance-mode', String(event.isOn), used);
       break;
+    case 'node-mode':
+      for (const node of nodes)
+        setAttribute(entryOf(cib, node), 'instance_attributes', [event.name, event.value], used, `nodes-${node.id}`);
+      break;
     case 'resource-maintenance':
       setMeta(cib, event.resource.id, ['maintenance', String(event.isOn)], used);
       break;
@@ -36,6 +40,12 @@ export function configurationAfter(cluster: Cluster, event: OperatorEvent, nodes
         relocate(cluster, cib, event.kind, event.resource, node);
   }
   return cib.child('configuration') as Element;
+}
+
+/** A remote or guest node has no entry until it gets an attribute. */
+function entryOf(cib: Element, { id, name }: Node): Element {
+  const nodes = cib.child('configuration')?.child('nodes') as Element;
+  return nodes.child('node', id) ?? nodes.append(new Element('node', { id, type: 'remote', uname: name }));
 }
 
 function setProperty(cib: Element, name: string, value: string, used: Set<string>): void {

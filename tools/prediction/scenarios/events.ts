@@ -1,8 +1,11 @@
 /** Turns an event of a scenario into events of the prediction. An event that would change nothing is refused. */
 
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { outermost } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
+import { serviceOf } from '../../../cib/cluster/placement/services.js';
 import type { DeviceAlgorithm } from '../../../daemon/protection/votes.js';
 import { onlineNodes } from '../../../daemon/simulation/audit.js';
 import { type ClusterEvent, monitorOf } from '../../../daemon/simulation/prediction/events.js';
@@ -35,19 +38,14 @@ export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
     case 'crash':
       return resolveCrash(progress, event, nodes);
     case 'fault': {
-      const resource = primitivesNamed(current.cluster(), event.resource.id)[0]?.xml.id ?? '';
-      return {
-        nodes,
-        events: (nodes ?? [undefined]).map((node) => ({ kind: 'fault', fault: { resource, task: event.task, node } })),
-      };
+      const ids = new Set(firstService(current.cluster(), event.resource.id).map(({ xml }) => xml.id ?? ''));
+      const faults = [...ids].flatMap((resource) =>
+        (nodes ?? [undefined]).map((node) => ({ resource, task: event.task, node })),
+      );
+      return { nodes, events: faults.map((fault) => ({ kind: 'fault', fault })) };
     }
     case 'cleanup':
-      return {
-        events: primitivesNamed(current.cluster(), event.resource.id).map((primitive) => ({
-          kind: 'cleanup',
-          primitive,
-        })),
-      };
+      return { events: cleanupEvents(current.cluster(), event.resource.id) };
     case 'ticket':
       return { events: [event] };
     case 'time':
@@ -61,9 +59,26 @@ export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
       const [left] = event.kind === 'ban' && !event.node ? placesOf(progress, event.resource) : [];
       const targets = 'node' in event && event.node ? nodesNamed(progress, event.node) : [];
       const configuration = configurationAfter(current.cluster(), event, targets);
-      return { nodes: nodes ?? left?.nodes, events: [{ kind: 'configuration', configuration }] };
+      // A transient value would override the permanent one.
+      const deletions = targets.flatMap((node): ClusterEvent[] =>
+        event.kind === 'node-mode' ? [{ kind: 'attribute', node, name: event.name, value: undefined }] : [],
+      );
+      return { nodes: nodes ?? left?.nodes, events: [{ kind: 'configuration', configuration }, ...deletions] };
     }
   }
+}
+
+/** The instances of a group's first member, or of any other resource. Each container of a bundle has its own ID. */
+function firstService(cluster: Cluster, id: string): Primitive[] {
+  const all = primitivesNamed(cluster, id);
+  return all.filter((each) => all[0] && serviceOf(each) === serviceOf(all[0]));
+}
+
+/** Like `crm_resource --cleanup`, it covers the whole group or clone of a member. */
+function cleanupEvents(cluster: Cluster, id: string): ClusterEvent[] {
+  const named = primitivesNamed(cluster, id);
+  const all = named[0] ? primitivesNamed(cluster, outermost(named[0]).id) : [];
+  return all.map((primitive) => ({ kind: 'cleanup', primitive, isRepaired: named.includes(primitive) }));
 }
 
 const POWER_EVENTS = { 'fail-node': 'node-fails', return: 'node-returns', shutdown: 'shutdown' } as const;
@@ -104,18 +119,13 @@ function deviceFailure(primitive: Primitive): ClusterEvent[] {
   return monitorOf(primitive) ? [fault, { kind: 'crash', primitive, isPermanent: false }] : [fault];
 }
 
-/** Of a group, the first member fails. */
 function resolveCrash(
   { current }: Progress,
   { resource, isPermanent }: Extract<ScenarioEvent, { kind: 'crash' }>,
   named: readonly string[] | undefined,
 ): Resolved {
-  const all = primitivesNamed(current.cluster(), resource.id);
-  const active = all
-    .filter(
-      ({ xml, role }) =>
-        xml === all[0]?.xml && (!resource.role || (role === Role.promoted) === (resource.role === 'promoted')),
-    )
+  const active = firstService(current.cluster(), resource.id)
+    .filter(({ role }) => !resource.role || (role === Role.promoted) === (resource.role === 'promoted'))
     .flatMap((primitive) =>
       primitive.activeNodes
         .filter(({ online }) => online)

@@ -108,22 +108,26 @@ function violationOf(
   }
 }
 
-/** The order has to be enforced: by a dependency in the transition, or by an earlier transition. */
+/** The order has to be enforced: by a dependency in the transition, or by an earlier transition of that side. */
 function checkOrder(progress: Progress, first: OperationReference, second: OperationReference): void {
   const actionsOf = ({ task, resource }: OperationReference) =>
     servicesNamed(progress, resource.id).map((service) => {
-      const found = progress.current.transitions.flatMap(({ operations, cluster }, position) =>
-        operations
+      const found = progress.current.transitions.flatMap((transition) =>
+        transition.operations
           .filter((each) => !each.fault && each.task === task && serviceOf(each.primitive) === service)
-          .map(({ action }) => ({ action, position, graph: cluster.graph })),
+          .map(({ action }) => ({ action, transition })),
       );
       if (found.length === 0) throw new StepFailure(`the latest event causes no ${task} of ${service}`, service);
       return found;
     });
   const firsts = actionsOf(first);
-  for (const { action, position, graph } of actionsOf(second).flat()) {
-    const awaited = prerequisitesOf(action, graph);
-    if (firsts.every((own) => own.some((each) => each.position < position || awaited.has(each.action)))) continue;
+  for (const { action, transition } of actionsOf(second).flat()) {
+    const awaited = prerequisitesOf(action, transition.cluster.graph);
+    const earlier = progress.situation.sides.flatMap(({ transitions }) =>
+      transitions.slice(0, Math.max(0, transitions.indexOf(transition))),
+    );
+    if (firsts.every((own) => own.some((each) => earlier.includes(each.transition) || awaited.has(each.action))))
+      continue;
     throw new StepFailure(
       `the ${second.task} of ${second.resource.id} does not wait for the ${first.task} of ${first.resource.id}`,
     );

@@ -4,12 +4,14 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Instance } from '../../../cib/cluster/placement/instances.js';
 import { nodesOf, serviceOf } from '../../../cib/cluster/placement/services.js';
 import type { Outcome } from '../../../daemon/simulation/prediction/predict.js';
+import type { Situation } from '../../../daemon/simulation/prediction/split.js';
 import { hostsOf } from '../../health/survey.js';
 import { primitivesNamed } from './names.js';
 import { type NodeReference, type ResourceReference, referenceText } from './scenario.js';
 
 export interface Progress {
   readonly current: Outcome;
+  readonly situation: Situation;
   /** One for each event so far. Before the first event: the actions that are due anyway. */
   readonly outcomes: readonly Outcome[];
   /** What `each node` and `that node` stand for. */

@@ -9,7 +9,7 @@ import type { Outcome } from '../../../daemon/simulation/prediction/predict.js';
 import { advance, type Branch, firstBranch } from './branches.js';
 import { checkExpectation } from './expectations.js';
 import { checkNames } from './names.js';
-import { StepFailure } from './progress.js';
+import { StepFailure, servicesNamed } from './progress.js';
 import { referencesIn, type Scenario, type ScenarioEvent, type ScenarioStep, type TestFile } from './scenario.js';
 
 export interface FailedStep {
@@ -72,13 +72,28 @@ function runScenario(
     // The later steps would be about another situation than their author meant.
     if (result.failure && 'event' in step) break;
   }
-  const isExpected = steps.some((step) => 'expectation' in step && step.expectation.kind.endsWith('twice'));
-  const warnings = isExpected ? [] : branches.flatMap(({ outcomes }) => outcomes.flatMap(doubleRunTexts));
+  const warnings = branches.flatMap((branch) => unreportedDoubleRuns(branch, steps, failures));
   return {
     failures: failures.length > 0 ? failures : unusedFaults(steps, branches),
     assumptions: [...new Set(branches.flatMap(({ current }) => current.assumptions))],
     ...(warnings.length > 0 && { warnings: [...new Set(warnings)] }),
   };
+}
+
+/** The double runs that the scenario neither expects nor fails for. */
+function unreportedDoubleRuns(
+  branch: Branch,
+  steps: readonly ScenarioStep[],
+  failures: readonly FailedStep[],
+): string[] {
+  const expected = steps
+    .flatMap((step) => ('expectation' in step ? step.expectation : []))
+    .flatMap((each) => (each.kind === 'twice' && each.is ? servicesNamed(branch, each.resource.id) : []));
+  return branch.outcomes
+    .flatMap((each) =>
+      doubleRunTexts({ ...each, twice: each.twice.filter(({ resource }) => !expected.includes(resource)) }),
+    )
+    .filter((text) => !failures.some(({ problem }) => problem.includes(text)));
 }
 
 /** A step has to succeed in every branch. */

@@ -16,8 +16,14 @@ export type NodeReference =
   /** `each` repeats the scenario for every node; `that` is the node of the latest event that had one. */
   | { readonly kind: 'each' | 'all' | 'that' };
 
-/** What `crm resource` and `crm maintenance` do. A node's maintenance mode is an attribute. */
+/** What `crm resource`, `crm node` and `crm maintenance` do. */
 export type OperatorEvent =
+  | {
+      readonly kind: 'node-mode';
+      readonly node: NodeReference;
+      readonly name: 'standby' | 'maintenance';
+      readonly value: string;
+    }
   | { readonly kind: 'move' | 'ban'; readonly resource: ResourceReference; readonly node: NodeReference | undefined }
   | { readonly kind: 'clear' | 'stop' | 'start'; readonly resource: ResourceReference }
   | { readonly kind: 'resource-maintenance'; readonly resource: ResourceReference; readonly isOn: boolean }

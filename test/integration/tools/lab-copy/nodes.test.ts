@@ -47,3 +47,26 @@ t.test('a quorum device keeps one side running', (t) =>
     expect a stopped`,
   ),
 );
+
+t.test('`each node` includes a node with capitals in its name', (t) =>
+  checkVerdicts(
+    t,
+    'node 1: N1\nprimitive a ocf:acme:app\nproperty stonith-enabled=false\n',
+    `standby each node
+    # false
+    expect a started`,
+  ),
+);
+
+t.test('a restart is expected on every named node, and a cleanup covers the group', (t) =>
+  checkVerdicts(
+    t,
+    `${PAIR}primitive b ocf:acme:app op monitor interval=10s meta migration-threshold=1
+primitive c ocf:acme:app\ngroup g b c\nclone gs g\nproperty stonith-enabled=false\n`,
+    `fail monitor of b on n1
+    cleanup c
+    expect b restarted on n1
+    # false
+    expect b restarted on all nodes`,
+  ),
+);

@@ -3,6 +3,7 @@
  * to an action; the logs then say who or what made each. If that was the cluster itself, its action is traced in turn.
  */
 import { withoutInstance } from '../../../../cib/cluster/find.js';
+import { findNode } from '../../../../cib/cluster/nodes.js';
 import { HIDDEN } from '../../../../cib/options/secrets.js';
 import type { Difference, DifferenceOf } from '../../../../daemon/simulation/causes/difference.js';
 import { configurationText, resourcesOf } from '../../../../daemon/simulation/causes/text.js';
@@ -117,7 +118,7 @@ export class Causes {
         `A probe found ${resource} ${change} on ${node}; no input shows whether it was in maintenance`,
       );
     }
-    const isInMaintenance = decision?.cluster.nodesByName.get(node)?.maintenance;
+    const isInMaintenance = decision && findNode(decision.cluster, node)?.maintenance;
     if (isInMaintenance || decision?.inventory.get(resource)?.isManaged === false) {
       return origin(
         'maintenance',

@@ -2,6 +2,7 @@
 import { groupOf } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
+import { findNode } from '../../../../cib/cluster/nodes.js';
 import { INFINITY_SCORE, scoreText } from '../../../../cib/number/score.js';
 import { accountsOf } from '../../../../daemon/scheduler/explain/account.js';
 import type { NodeAccount, Part } from '../../../../daemon/scheduler/explain/explanation.js';
@@ -46,7 +47,7 @@ const OWN_SOURCES: ReadonlySet<Part['source']> = new Set(['location', 'health', 
 export function exclusionOf(primitive: Resource, node: string): string | undefined {
   const { cluster } = primitive;
   const name = loggedName(primitive);
-  if (cluster.nodesByName.get(node)?.standbyOnFail) return `${node} was put in standby (on-fail=standby)`;
+  if (findNode(cluster, node)?.standbyOnFail) return `${node} was put in standby (on-fail=standby)`;
   const subject = subjectNamed(cluster, name);
   const [account] = subject ? accountsOf(subject, nodesAsked(cluster, node)) : [];
   const part = account?.contributions.find(({ source, score }) => OWN_SOURCES.has(source) && score <= -INFINITY_SCORE);

@@ -1,0 +1,117 @@
+/** Scenarios that a real cluster fails, and that a careless prediction would pass. */
+import { writeFileSync } from 'node:fs';
+import t, { type Test } from 'tap';
+import { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
+import { clusterOf, DATABASE, POWER, service, start, type TestedCluster } from './cluster.js';
+
+const WEB = [service('web'), 'location l web 50: node1'];
+const UNFENCED = 'property stonith-enabled=false';
+const directory = t.testdir();
+
+async function running(statements: readonly string[], nodes = 3): Promise<TestedCluster> {
+  const cluster = await clusterOf(directory, statements.join('\n'), { nodes });
+  start(cluster);
+  return cluster;
+}
+
+const run = ({ test }: TestedCluster, steps: string) => test(`scenario s\n${steps.replaceAll('; ', '\n')}`);
+
+/** @param problem without it, the scenario passes */
+async function check(t: Test, on: TestedCluster, steps: string, problem?: string): Promise<void> {
+  t.match(await run(on, steps), { ok: problem === undefined, said: problem ?? 'PASS' }, steps);
+}
+
+/** Replaces the state of a node with that after a shutdown of Pacemaker. */
+function stopNode(on: TestedCluster, id: string, runsCorosync: boolean): void {
+  const cib = parseXml(on.saved());
+  const state = { id, uname: `node${id}`, in_ccm: `${runsCorosync}`, crmd: 'offline', join: 'down', expected: 'down' };
+  cib.child('status')?.child('node_state', id)?.remove();
+  cib.child('status')?.append(new Element('node_state', state));
+  writeFileSync(on.file, serializePretty(cib));
+  start(on);
+}
+
+t.test('standby has its lifetime', async (t) => {
+  const on = await running([POWER, ...WEB]);
+  await check(t, on, 'standby node1; fail node1; return node1; expect web started not on node1');
+  await on.step('node standby node1 reboot');
+  await check(t, on, 'fail node1; return node1; expect web not restarted', 'was restarted');
+  await check(t, on, 'online node1; expect web started on node1');
+  await on.step('node standby node1');
+  await check(t, on, 'online node1; fail node1; return node1; expect web started on node1');
+});
+
+t.test('a node that is down from the start', async (t) => {
+  const on = await running([POWER, service('web'), 'location l web 50: node3', 'location r web rule -inf: bad eq 1']);
+  stopNode(on, '3', false);
+  await check(t, on, 'return node3; expect web started on node3');
+  await check(t, on, 'standby node3; return node3; expect web started not on node3');
+  await check(t, on, 'attribute node3 bad=1; return node3; expect web started not on node3');
+});
+
+t.test('a node that runs only Corosync votes, but does not fence', async (t) => {
+  const on = await running([POWER, ...WEB, 'location p power -inf: node3']);
+  stopNode(on, '2', true);
+  await check(t, on, 'fail node1; expect web started', 'node1 cannot be fenced');
+  await check(t, on, 'fail node3; expect node3 fenced; expect web not restarted');
+  await check(t, on, 'fail node1 and node3; expect no node fenced');
+  await check(t, on, 'fail node2; expect no node fenced; return node2; fail node1; expect web started');
+});
+
+t.test('a failure applies to every container of a bundle', async (t) => {
+  const on = await running([POWER, 'bundle b podman image=x replicas=3']);
+  await check(t, on, 'fail start of b; stop b; start b; expect b stopped');
+  await check(t, on, 'fail resource b on each node; expect b started instances 2');
+});
+
+t.test('a cleanup covers the whole group, but repairs only the member', async (t) => {
+  const group = [service('a', 'meta migration-threshold=1'), service('b'), 'group g a b', 'location l g 50: node1'];
+  const on = await running([POWER, ...group]);
+  await check(t, on, 'fail monitor of a; cleanup b; expect g started on node1');
+  await check(t, on, 'fail resource a; cleanup b; expect g started not on node1');
+});
+
+t.test('a quorum device that returns during a split may vote for either side', async (t) => {
+  const on = await running([POWER, ...WEB], 2);
+  const steps = 'quorum device; fail quorum device; split node1; return quorum device';
+  await check(t, on, `${steps}; expect node2 fenced`, 'node2 is not fenced');
+  await check(t, on, `${steps}; expect one node fenced`);
+  await check(t, on, 'split node1; quorum device; expect web started', "add 'heal'");
+});
+
+t.test('nothing orders the actions of two sides', async (t) => {
+  const on = await running([UNFENCED, ...WEB]);
+  await check(t, on, 'isolate node1; expect stop of web after start of web', 'does not wait');
+  await check(t, on, 'isolate node1; expect start of web after stop of web', 'does not wait');
+});
+
+t.test('only an expectation that covers a double run replaces its warning', async (t) => {
+  const on = await running([UNFENCED, ...WEB, service('other'), 'location o other 50: node2']);
+  const warning = 'WARNING: web runs twice';
+  t.match((await run(on, 'isolate node1; expect other not active twice')).said, warning);
+  t.match((await run(on, 'expect no resource active twice; isolate node1; expect web started')).said, warning);
+  t.notMatch((await run(on, 'isolate node1; expect web active twice; heal; expect web started')).said, warning);
+});
+
+t.test('a failure that no monitor reports is not recovered', async (t) => {
+  const on = await running([POWER, ...WEB, service('off', 'enabled=false'), service('lax', 'on-fail=ignore')]);
+  await check(t, on, 'fail monitor of off; expect off started', 'no recurring monitor');
+  await check(t, on, 'fail monitor of lax; expect lax started', 'lax is not running');
+  await check(t, on, 'maintenance on for node1; fail monitor of web; expect web started', 'no recurring monitor');
+});
+
+t.test('rules and bans apply to later events', async (t) => {
+  const on = await running([
+    POWER,
+    ...WEB,
+    DATABASE,
+    service('job', 'meta rule date gt 2026-06-01 target-role=Stopped'),
+  ]);
+  await check(t, on, 'expect job started; time 2026-07-01; expect job stopped');
+  await check(t, on, 'ban web from node2; move web to node2; expect web started on node2');
+  await check(t, on, 'ban web; clear web; expect web started on node1');
+  await check(t, on, 'stop web; start web; expect web not restarted', 'was restarted');
+  await check(t, on, 'fail promote of db; standby node of db:Promoted; expect db promoted', 'FAIL');
+});
