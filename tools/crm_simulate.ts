@@ -5,6 +5,7 @@ import { serializePretty } from '../cib/xml/serialize.js';
 import { writeDurably } from '../daemon/host/fs/write.js';
 import { flag, value } from '../daemon/host/options/option.js';
 import type { Args } from '../daemon/host/options/parse.js';
+import { UsageError } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { asData } from './command/data.js';
@@ -228,13 +229,10 @@ function rejected(error: CibError, source: InputSource, context: Context): Comma
 }
 
 async function profiled(directory: string, args: Args<Name>, context: Context): Promise<CommandResult<Simulation>> {
+  const repeat = args.value('repeat') ?? '1';
+  if (!/^[-+]?\d+$/.test(repeat)) throw new UsageError(`Cannot parse integer value “${repeat}” for -N`);
   const { profile } = await import('./simulation/profile.js');
-  const files = await profile(
-    directory,
-    simulationOptions(args, { kind: 'pipe' }, context),
-    Number(args.value('repeat') ?? 1),
-    context,
-  );
+  const files = await profile(directory, simulationOptions(args, { kind: 'pipe' }, context), Number(repeat), context);
   return { value: shown(files.length > 0 ? [{ kind: 'timings', files }] : [], true) };
 }
 

@@ -187,3 +187,13 @@ t.test('the present, and the time recorded in a CIB, are judged as clocks show t
   writeFileSync(cib.path, cib.text.replace('<cib ', `<cib execution-date="${nine.getTime() / 1000}" `));
   t.match((await cib.run(crmSimulate, `-x ${cib.path} -sQ`, { now })).stdout, holds);
 });
+
+t.test('--repeat needs a number', async (t) => {
+  t.match(await run(`-P ${cib.directory} -N abc`), { code: 64, stderr: 'Cannot parse integer value' });
+});
+
+t.test('--node-fail, --show-utilization and --pending', async (t) => {
+  t.match((await run('-S --node-fail n1')).stdout, /Failing node n1.*Started n2/s);
+  t.match((await run('--show-utilization')).stdout, /Utilization Information:.*n1 capacity/s);
+  t.same(await run('-R --pending'), await run('-R'));
+});
