@@ -68,13 +68,13 @@ function subjectsOf(
   { cluster, members }: Outcome,
   { nodes, isolation, resources }: AuditOptions,
 ): { failing: Node[]; isolated: Node[]; primitives: Primitive[] } {
-  const failing = onlineNodes(cluster()).filter(({ name }) =>
+  const failing = onlineNodes(cluster).filter(({ name }) =>
     typeof nodes === 'boolean' ? nodes : nodes.includes(name),
   );
   const isolated = failing.filter(
     ({ kind }) => isolation && (kind === 'remote' || (kind === 'cluster' && members.length > 1)),
   );
-  return { failing, isolated, primitives: resources ? activePrimitives(cluster()) : [] };
+  return { failing, isolated, primitives: resources ? activePrimitives(cluster) : [] };
 }
 
 /** How many consequences `audit` will yield. */
@@ -190,9 +190,9 @@ export const harmsOnlyPinned = (consequence: Consequence): boolean =>
 
 /** Outages and faults that need no failure. */
 export function existingFaults(start: Outcome): string[] {
-  const { down, unpromoted } = existingOutages(start.cluster(), start.placement);
+  const { down, unpromoted } = existingOutages(start.cluster, start.placement);
   return [
-    ...orderingCycles(start.cluster()).map(({ text }) => text),
+    ...orderingCycles(start.cluster).map(({ text }) => text),
     blockageOf(start),
     down.length > 0 ? `already down: ${down.join(', ')} (see \`resource why\`)` : undefined,
     unpromoted.length > 0 ? `no promoted instance: ${unpromoted.join(', ')} (see \`resource why\`)` : undefined,

@@ -27,7 +27,7 @@ export async function runTests(
   const results: ScenarioResult[] = [];
   const base = (await target?.call({ operation: 'query' }))?.output ?? cib;
   const start = await baselineAfterCommit(session, base, cib);
-  for (const doubt of fencingDoubts(start.cluster())) session.say('warning', doubt);
+  for (const doubt of fencingDoubts(start.cluster)) session.say('warning', doubt);
   for (const result of runScenarios(tests, start)) {
     results.push(result);
     progress?.(`${results.length} simulated`);

@@ -43,7 +43,7 @@ export function planOrder(cluster: Cluster, nodes: readonly string[], driver?: s
   const search = (state: Outcome, left: readonly string[], turns: PlannedTurn[], cost: number): void => {
     if (best && cost >= best.cost) return;
     if (left.length === 0) best = { turns, cost };
-    for (const node of leastBusyFirst(state.cluster(), left, driver)) {
+    for (const node of leastBusyFirst(state.cluster, left, driver)) {
       if (best && (budget <= 0 || cost >= best.cost)) return;
       budget--;
       const { turn, after } = predictTurn(state, node);
@@ -71,7 +71,7 @@ export const simulateTurn = (cluster: Cluster, node: string): { turn: PlannedTur
   predictTurn(baseline(cluster, infrastructureOf(cluster)), node);
 
 function predictTurn(start: Outcome, node: string): { turn: PlannedTurn; after: Outcome } {
-  const named = (state: Outcome) => state.cluster().nodes.filter(({ name }) => name === node);
+  const named = (state: Outcome) => state.cluster.nodes.filter(({ name }) => name === node);
   const withStandby = (state: Outcome, isOn: boolean): Outcome =>
     predict(
       state,
@@ -82,7 +82,7 @@ function predictTurn(start: Outcome, node: string): { turn: PlannedTurn; after: 
     drained,
     named(start).some(({ standby }) => standby),
   );
-  const lost = outages(baselineOf(servicesOf(start.cluster())), servicesOf(drained.cluster()));
+  const lost = outages(baselineOf(servicesOf(start.cluster)), servicesOf(drained.cluster));
   const stuck = named(drained).flatMap(({ running }) => running.map(({ id }) => id));
   const obstacle =
     (lost.length > 0 ? `no other node can take over ${lost.join(', ')}` : undefined) ??
@@ -102,7 +102,7 @@ function interruptionsOf(start: Outcome, outcome: Outcome, isOnReturn: boolean):
     for (const [name, instances] of servicesOf(cluster))
       if (instances.length > 0 && servingOf(instances).every(({ id }) => affected.has(id))) interrupted.add(name);
   }
-  const [before, after] = [servicesOf(start.cluster()), servicesOf(outcome.cluster())];
+  const [before, after] = [servicesOf(start.cluster), servicesOf(outcome.cluster)];
   return [...interrupted].map((service) => {
     const [from, to] = [servingOf(before.get(service) ?? []), servingOf(after.get(service) ?? [])];
     const isPromotion = to.some(({ isPromoted }) => isPromoted);

@@ -44,5 +44,5 @@ function startOf(cluster: Cluster, votes: QuorumVotes | undefined, ids: Readonly
   const whole = baseline(cluster, infrastructureOf(cluster, votes));
   if (!ids) return whole;
   const part = unpack(restrictedTo(whole.cib, ids), whole.run);
-  return { ...whole, cib: part.cib, cluster: () => part, infrastructure: infrastructureOf(part, votes) };
+  return { ...whole, cib: part.cib, cluster: part, infrastructure: infrastructureOf(part, votes) };
 }

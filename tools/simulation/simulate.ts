@@ -1,5 +1,4 @@
 import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
-import { ConfigurationCache } from '../../cib/cluster/model/configuration-cache.js';
 import type { Graph } from '../../cib/cluster/model/graph.js';
 import type { ScoreEntry } from '../../cib/cluster/model/score.js';
 import { unpack } from '../../cib/cluster/unpack.js';
@@ -73,8 +72,6 @@ class SimulationRun {
   /** Something was, or would have been, shown. */
   private begun = false;
   private readonly simulated: SimulatedCluster;
-  /** What is configured of resources and operations stays the same throughout. */
-  private readonly memory = new ConfigurationCache();
 
   constructor(
     private readonly cib: Element,
@@ -116,7 +113,7 @@ class SimulationRun {
 
   private look(): Cluster {
     const { scores, utilization } = this.wanted;
-    const options = { ...this.options(), scores, utilization, memory: this.memory };
+    const options = { ...this.options(), scores, utilization };
     try {
       const cluster = unpack(this.cib, options);
       createRequiredActions(cluster);
@@ -252,7 +249,7 @@ function graphOf({ graph }: Cluster): Graph {
 function notices(cluster: Cluster): Part[] {
   const { options, disabledCount, instanceCount, blockedCount } = cluster;
   const notices: Part[] = [];
-  if (options.maintenanceMode) notices.push({ kind: 'disabled', why: 'maintenance' });
+  if (options.maintenanceMode) notices.push({ kind: 'disabled' });
   if (disabledCount > 0 || blockedCount > 0) {
     const text = `${disabledCount} of ${instanceCount} resource instances DISABLED and ${blockedCount} BLOCKED from further action due to failure`;
     notices.push({ kind: 'counts', text });

@@ -13,8 +13,8 @@ export interface Simulation {
 
 export type Part =
   | { readonly kind: 'remark'; readonly text: string }
-  /** Nothing will be done about resources: maintenance mode, or all are to be stopped. */
-  | { readonly kind: 'disabled'; readonly why: 'maintenance' | 'stop-all' }
+  /** The cluster is in maintenance mode. */
+  | { readonly kind: 'disabled' }
   /** How many resources are disabled or blocked. */
   | { readonly kind: 'counts'; readonly text: string }
   | {

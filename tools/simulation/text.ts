@@ -20,7 +20,7 @@ export function simulationText({ parts, fancy }: Simulation): string {
       continue;
     }
     out += begun ? '\n' : '';
-    out += part.kind === 'disabled' ? disabledText(part.why) : partText(part);
+    out += part.kind === 'disabled' ? MAINTENANCE_BANNER : partText(part);
     begun = true;
   }
   return out;
@@ -74,8 +74,5 @@ function eventsText(title: string, events: readonly Parameters<typeof stepLine>[
 /** A text of lists made the content of a list. */
 const nested = (text: string): string => text.replace(/^(?=.)/gm, '  ').replace(/^ {2}(?=\S)/gm, '  * ');
 
-function disabledText(why: 'maintenance' | 'stop-all'): string {
-  return why === 'maintenance'
-    ? '\n              *** Resource management is DISABLED ***\n  The cluster will not attempt to start, stop or recover services\n'
-    : '\n    *** Resource management is DISABLED ***\n  The cluster will keep all resources stopped\n';
-}
+const MAINTENANCE_BANNER =
+  '\n              *** Resource management is DISABLED ***\n  The cluster will not attempt to start, stop or recover services\n';

@@ -2,20 +2,12 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { withDirectoryLock } from '../../host/fs/directory-lock.js';
+import { readIfPresent } from '../../host/fs/read.js';
 import { COPY_FILES, copyNodeDirectory, copyOf } from '../../host/lab.js';
 import type { Environment } from '../name.js';
 import type { Conditions, CopiedCluster, InstanceRole, StandInRecord } from './model.js';
 
 const WATCH_INTERVAL_MS = 100;
-
-function readIfPresent(file: string): string | undefined {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw error;
-  }
-}
 
 function replaceFile(file: string, text: string): void {
   mkdirSync(dirname(file), { recursive: true });

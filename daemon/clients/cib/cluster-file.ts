@@ -1,4 +1,4 @@
-import { linkSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { linkSync, realpathSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { diskDigest } from '../../../cib/digest/digest.js';
 import { lastWritten } from '../../../cib/operations/version.js';
@@ -15,6 +15,7 @@ import {
 import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { readIfPresent } from '../../host/fs/read.js';
 import { syncDirectory, writeDurably } from '../../host/fs/write.js';
 
 /** Is it the file that the cluster on this host starts from? */
@@ -46,34 +47,24 @@ export function writeClusterFile(path: string, root: Element, now: number): void
 }
 
 function verify(path: string): void {
-  const digest = textOf(signatureOf(path))?.trim();
-  const text = textOf(path);
+  const digest = readIfPresent(signatureOf(path))?.trim();
+  const text = readIfPresent(path);
   if (digest === undefined || text === undefined) return;
   if (diskDigest(parseDocument(text)) !== digest) throw new CibError('cib_modified', undefined, { file: path });
 }
 
 function backUp(directory: string, file: string): void {
-  if (textOf(join(directory, file)) === undefined) return;
+  if (readIfPresent(join(directory, file)) === undefined) return;
   const series = join(directory, SERIES_FILE);
-  const number = readSeries(textOf(series) ?? '0');
+  const number = readSeries(readIfPresent(series) ?? '0');
   const backup = backupName(number);
   for (const [from, to] of [
     [file, backup],
     [signatureOf(file), signatureOf(backup)],
   ] as const) {
     rmSync(join(directory, to), { force: true });
-    if (textOf(join(directory, from)) !== undefined) linkSync(join(directory, from), join(directory, to));
+    if (readIfPresent(join(directory, from)) !== undefined) linkSync(join(directory, from), join(directory, to));
   }
   writeDurably(series, String(nextInSeries(number)));
   syncDirectory(directory);
-}
-
-/** Undefined if there is no such file. */
-function textOf(path: string): string | undefined {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw error;
-  }
 }

@@ -38,3 +38,12 @@ function readStream(fd: number, source: string): Buffer {
   }
   throw tooLarge(source);
 }
+
+export function readIfPresent(file: string): string | undefined {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
+  }
+}

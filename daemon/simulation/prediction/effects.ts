@@ -96,7 +96,7 @@ export function blockageOf({ stalled, unfenced, hasQuorum, fencingProblems }: Ou
 
 /** Why nothing has kept resources from running twice. */
 export function doubleRunCause({ cluster, fencingProblems }: Outcome): string {
-  if (!cluster().options.fencingEnabled) return 'fencing is disabled';
+  if (!cluster.options.fencingEnabled) return 'fencing is disabled';
   return [...new Set(fencingProblems.values())].join('; ') || 'its start does not wait for fencing';
 }
 

@@ -1,4 +1,6 @@
 /** What can happen to a cluster, and how its status section shows it. */
+
+import { Exit } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isGuest, isPrimitive } from '../../../cib/cluster/model/relations.js';
@@ -16,7 +18,8 @@ import { withdrawAttributes } from './attributes.js';
 import { clearFailures, eraseHistory, isFailureEntry, raiseFailCount, record } from './history.js';
 import { assumeScores } from './promotion.js';
 import type { QuorumState } from './quorum.js';
-import { endStray, leaveStrays } from './strays.js';
+import { probeFinds } from './reconnection.js';
+import { leaveStrays } from './strays.js';
 import { type Fault, instanceKey, type World } from './world.js';
 
 export type TicketChange = 'grant' | 'revoke' | 'standby' | 'activate';
@@ -43,7 +46,6 @@ export type ClusterEvent =
   /** `now` is in milliseconds since 1970. */
   | { readonly kind: 'time'; readonly now: number };
 
-const [OCF_SUCCESS, OCF_ERR_GENERIC, OCF_NOT_RUNNING, OCF_RUNNING_PROMOTED] = [0, 1, 7, 8];
 const ASSUMED_MONITOR_INTERVAL_MS = 10_000;
 
 export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent): void {
@@ -111,7 +113,7 @@ function failNode(world: World, node: Node): void {
 function failStops(world: World, node: Node): void {
   for (const primitive of node.running.filter(isPrimitive).filter(({ managed }) => managed)) {
     const stop = { primitive, node, task: 'stop', intervalMs: 0 };
-    record(world, stop, OCF_ERR_GENERIC, OCF_SUCCESS);
+    record(world, stop, Exit.error, Exit.ok);
     raiseFailCount(world, stop, INFINITY_SCORE);
     world.assumptions.add(`without fencing, the cluster tries to stop the resources on ${node.name}, and fails`);
   }
@@ -128,13 +130,13 @@ function reconnect(world: World, node: Node): void {
   const strays = world.facts.strays.filter(({ place }) => place.name === node.name);
   world.powerOn(node);
   if (isPrimitive(node.remote)) cleanUp(world, node.remote);
-  for (const { primitive, isPromoted } of strays)
-    record(world, { primitive, node, task: isPromoted ? 'promote' : 'start', intervalMs: 0 }, OCF_SUCCESS, OCF_SUCCESS);
+  world.facts.strays = [...world.facts.strays, ...strays];
+  for (const { primitive } of strays) probeFinds(world, { primitive, node, task: 'monitor', intervalMs: 0 });
 }
 
 function recordStopped(world: World, primitive: Primitive, node: Node): void {
   eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry));
-  record(world, { primitive, node, task: 'stop', intervalMs: 0 }, OCF_SUCCESS, OCF_SUCCESS);
+  record(world, { primitive, node, task: 'stop', intervalMs: 0 }, Exit.ok, Exit.ok);
 }
 
 function setAttribute(world: World, node: Node, name: string, value: string | undefined): void {
@@ -167,7 +169,7 @@ export function crash(world: World, primitive: Resource, isPermanent: boolean): 
   const intervalMs = monitorOf(primitive)?.intervalMs ?? ASSUMED_MONITOR_INTERVAL_MS;
   const monitor = { primitive, node, task: 'monitor', intervalMs };
   if (!monitorOf(primitive)) world.assumptions.add('the cluster notices the failure of a resource that has no monitor');
-  record(world, monitor, OCF_NOT_RUNNING, primitive.role === Role.promoted ? OCF_RUNNING_PROMOTED : OCF_SUCCESS);
+  record(world, monitor, Exit.notRunning, primitive.role === Role.promoted ? Exit.runningPromoted : Exit.ok);
   raiseFailCount(world, monitor);
   if (primitive.role === Role.promoted) assumeScores(world, primitive, 'crash');
   if (isPermanent)
@@ -181,8 +183,7 @@ function cleanUp(world: World, primitive: Primitive, isRepaired = true): void {
   for (const node of nodes.filter(({ online }) => online)) {
     clearFailures(world, primitive, node);
     // The probe after the cleanup finds its real state.
-    if (endStray(world, primitive, node))
-      record(world, { primitive, node, task: 'start', intervalMs: 0 }, OCF_SUCCESS, OCF_SUCCESS);
+    probeFinds(world, { primitive, node, task: 'monitor', intervalMs: 0 });
     if (facts.crashed.delete(instanceKey(primitive, node))) recordStopped(world, primitive, node);
   }
 }

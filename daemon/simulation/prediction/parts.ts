@@ -19,7 +19,7 @@ export const failPermanently = (start: Outcome, primitive: Primitive): Outcome =
 
 /** @returns `failPermanently` for primitives of that cluster. Its outcome may omit unaffected resources. */
 export function failureByParts(start: Outcome): (primitive: Primitive) => Outcome {
-  const cluster = start.cluster();
+  const cluster = start.cluster;
   const all = primitivesOf(cluster);
   const mayRebalance = all.some((each) => !each.fenceDevice && followsLoad(each));
   const isSettled = cluster.changes.length === 0 && start.stalled === undefined;
@@ -35,7 +35,7 @@ export function failureByParts(start: Outcome): (primitive: Primitive) => Outcom
     if (!part) return failPermanently(start, primitive);
     const small = starts.get(part) ?? restrict({ ...start, assumptions }, new Set([...shared, ...part]), loads);
     starts.set(part, small);
-    const own = primitivesOf(small.cluster()).find(({ id }) => id === primitive.id);
+    const own = primitivesOf(small.cluster).find(({ id }) => id === primitive.id);
     const outcome = own && small.transitions.length === 0 && failPermanently(small, own);
     return outcome && staysWithin(outcome, part, cluster) ? outcome : failPermanently(start, primitive);
   };
@@ -89,7 +89,7 @@ function staysWithin({ transitions, unfenced, cluster }: Outcome, part: Readonly
     );
   return (
     unfenced.length === 0 &&
-    keepsNodes(cluster()) &&
+    keepsNodes(cluster) &&
     transitions.every(
       (played) =>
         !played.changesNodes &&

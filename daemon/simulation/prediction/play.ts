@@ -3,11 +3,9 @@
  * write what Pacemaker's does instead: there, all fencing succeeds, and cancellations and cleanups have no effect.
  */
 
-import { UNFENCED } from '../../../cib/cluster/attributes.js';
-import { intervalOf } from '../../../cib/cluster/history/operation.js';
+import { Exit, intervalOf } from '../../../cib/cluster/history/operation.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
 import { isPrimitive } from '../../../cib/cluster/model/relations.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { servesClients } from '../../../cib/cluster/placement/services.js';
@@ -17,7 +15,6 @@ import type { Element } from '../../../cib/xml/element.js';
 import { eventKind } from '../../scheduler/graph/graph-xml.js';
 import { type ActionResult, execute } from '../execute.js';
 import { updateAttribute } from './attributes.js';
-import { crash } from './events.js';
 import {
   clearFailures,
   eraseHistory,
@@ -28,11 +25,10 @@ import {
   recordReload,
   setShutdownLock,
 } from './history.js';
+import { isImpossibleFencing, performOnNode } from './node-actions.js';
 import { forgetRemote, probeFinds } from './reconnection.js';
-import { endStray, keepUnstopped, leaveStrays } from './strays.js';
-import { type Fault, type FencingAnswer, instanceKey, type World } from './world.js';
-
-const OCF_ERR_GENERIC = 1;
+import { endStray, keepUnstopped } from './strays.js';
+import { type Fault, instanceKey, type World } from './world.js';
 
 export interface PlayedOperation extends Operation {
   readonly action: Action;
@@ -62,47 +58,10 @@ export function play(world: World, cluster: Cluster): PlayedTransition {
   return played;
 }
 
-/** Undefined unless the action asks the fencer to fence a node. */
-function fencingOf(
-  { controllers, works, infrastructure }: World,
-  { task, pseudo, node, meta }: Action,
-): FencingAnswer | undefined {
-  if (task !== 'stonith' || pseudo || !node || meta.get('stonith_action') === 'on') return undefined;
-  const answer = infrastructure.fencing(
-    node.name,
-    controllers.map(({ name }) => name),
-    works,
-  );
-  const requested = int(meta.get('priority-fencing-delay'), 0);
-  return { ...answer, delay: { min: answer.delay.min + requested, max: answer.delay.max + requested } };
-}
-
-function isImpossibleFencing(world: World, action: Action): boolean {
-  const answer = action.task === 'stonith' && fencingOf(world, action);
-  if (!answer) return false;
-  const { effect, reason, assumption } = answer;
-  if (assumption !== undefined) world.assumptions.add(assumption);
-  if (reason !== undefined) world.fencingProblems.set(action.node?.name ?? '', reason);
-  return effect === 'impossible' || (effect === 'fences' && world.isFencingPending);
-}
-
 function perform(world: World, action: Action, played: PlayedTransition): ActionResult {
   const { task, node, resource, meta } = action;
   if (!node) return 'done';
-  if (task === 'stonith' || task === 'do_shutdown') {
-    played.changesNodes = true;
-    const { isQuorate } = world.facts.quorum;
-    if (fencingOf(world, action)?.isUnconfirmed) {
-      world.fenced.add(node.name);
-      world.endStrays(node);
-      world.powerOff(node);
-      world.updateQuorum();
-      return 'failed';
-    }
-    changeNode(world, node, action, played);
-    // The loss of quorum aborts the transition.
-    return isQuorate && !world.facts.quorum.isQuorate ? 'failed' : 'done';
-  }
+  if (task === 'stonith' || task === 'do_shutdown') return performOnNode(world, node, action, played);
   if (eventKind(action) === 'pseudo_event' || !isPrimitive(resource) || task === 'notify') return 'done';
   if (node.kind === 'cluster' && world.facts.off.has(node.name)) return 'failed';
   const operation = { primitive: resource, node, task, intervalMs: int(meta.get('interval'), 0) };
@@ -117,34 +76,11 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
   }
   if (!fault) succeed(world, operation, expected);
   else if (task === 'monitor' && operation.intervalMs === 0)
-    record(world, operation, fault.exit ?? OCF_ERR_GENERIC, expected);
+    record(world, operation, fault.exit ?? Exit.error, expected);
   else fail(world, operation, fault);
   return fault || updateAttribute(world, operation) || forgetRemote(world, operation, played.operations)
     ? 'failed'
     : 'done';
-}
-
-function changeNode(world: World, node: Node, action: Action, played: PlayedTransition): void {
-  const { task, meta } = action;
-  if (meta.get('stonith_action') === 'on') {
-    world.setAttribute(node, UNFENCED, String(world.simulated.now));
-    for (const name of ['digests-all', 'digests-secure']) world.setAttribute(node, `#${name}`, meta.get(name) ?? '');
-    return;
-  }
-  if (task === 'do_shutdown' && node.running.some(({ managed }) => !managed))
-    world.assumptions.add(
-      `the shutdown of ${node.name} ends its unmanaged resources; if only the cluster stops there, they keep running`,
-    );
-  const answer = fencingOf(world, action);
-  if (answer?.effect !== 'nothing') {
-    if (task === 'stonith' && hostOf(node, 'current') === node) world.fenced.add(node.name);
-    if (answer) played.fencings.push({ target: node.name, ...answer.delay });
-    world.endStrays(node);
-  } else if (!world.facts.off.has(node.name)) leaveStrays(world, played.cluster, node);
-  world.confirmDown(node);
-  if (answer?.effect === 'fences' && node.remote && !node.remote.failed) crash(world, node.remote, false);
-  // A guest is fenced by the stop of its container, and returns with the next start.
-  if (node.kind === 'guest') world.powerOn(node);
 }
 
 function faultOf({ facts }: World, { primitive, node, task, intervalMs }: Operation): Fault | undefined {
@@ -163,7 +99,7 @@ function faultOf({ facts }: World, { primitive, node, task, intervalMs }: Operat
   );
 }
 
-function fail(world: World, given: Operation, { exit = OCF_ERR_GENERIC }: Fault): void {
+function fail(world: World, given: Operation, { exit = Exit.error }: Fault): void {
   const operation = given.task === 'migrate_from' ? { ...given, task: 'start' } : given;
   const { task, primitive, node } = operation;
   const { migrationThreshold, cluster } = primitive;

@@ -33,7 +33,7 @@ export const hasNeverRun = (cib: Element): boolean => !cib.child('status')?.chil
 
 /** An idle cluster, and how it got there. It is the starting point for further events. */
 export interface Outcome extends WorldState {
-  cluster(): Cluster;
+  readonly cluster: Cluster;
   /** Before the events. */
   readonly before: Placement;
   readonly placement: Placement;
@@ -100,7 +100,7 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outc
  * @param isFencingPending predicts only what the cluster does before any fencing completes
  */
 export function predict(from: Outcome, events: readonly ClusterEvent[], isFencingPending = false): Outcome {
-  const cluster = from.cluster();
+  const cluster = from.cluster;
   const world = new World(from, cluster.nodes);
   for (const event of events) applyEvent(world, cluster, event);
   world.updateQuorum();
@@ -201,7 +201,7 @@ function outcomeOf(
     infrastructure,
     facts,
     ...course,
-    cluster: () => cluster,
+    cluster,
     placement,
     doubtful: () => reallyActive(world, cluster, ({ state }) => state === 'failed'),
     assumptions: [...world.assumptions],

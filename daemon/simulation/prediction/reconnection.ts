@@ -1,11 +1,11 @@
 /** A new connection erases a remote node's history. Until the probes end, the scheduler does not know what runs there. */
+
+import { Exit } from '../../../cib/cluster/history/operation.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { eraseHistory, type Operation, record } from './history.js';
 import { endStray } from './strays.js';
 import { instanceKey, type World } from './world.js';
-
-const [OCF_SUCCESS, OCF_NOT_RUNNING, OCF_RUNNING_PROMOTED] = [0, 7, 8];
 
 /** @param earlier the operations of this transition @returns whether the history had active instances */
 export function forgetRemote(
@@ -35,6 +35,6 @@ export function probeFinds(world: World, operation: Operation): boolean {
   const found = world.facts.strays.find(
     (each) => instanceKey(each.primitive, each.place) === instanceKey(primitive, node),
   );
-  if (found) record(world, operation, found.isPromoted ? OCF_RUNNING_PROMOTED : OCF_SUCCESS, OCF_NOT_RUNNING);
+  if (found) record(world, operation, found.isPromoted ? Exit.runningPromoted : Exit.ok, Exit.notRunning);
   return found !== undefined && endStray(world, primitive, node);
 }

@@ -32,7 +32,7 @@ const nodeEvents = (
   from: Outcome,
   kind: 'node-fails' | 'remote-isolated' | 'remote-reachable',
   names: readonly string[],
-): ClusterEvent[] => from.cluster().nodes.flatMap((node) => (names.includes(node.name) ? { kind, node } : []));
+): ClusterEvent[] => from.cluster.nodes.flatMap((node) => (names.includes(node.name) ? { kind, node } : []));
 
 /** Cuts nodes off from all others and from the quorum device. */
 export function isolate(from: Outcome, names: readonly string[]): Situation[] {
@@ -222,7 +222,7 @@ function heldBy(side: Side): Outcome['placement'] {
 /** Ends a split. The configuration is that of the first side. */
 export function heal({ sides: [main, ...others], whole }: Situation): Outcome {
   const merges = others.flatMap(({ cib, members, cluster }) =>
-    cluster().nodes.flatMap((node): ClusterEvent[] => {
+    cluster.nodes.flatMap((node): ClusterEvent[] => {
       const state = cib
         .child('status')
         ?.elements('node_state')

@@ -72,7 +72,7 @@ export const AUDIT = command({
     const progress = session.isOnTerminal ? session.console.progress : undefined;
     const faults = existingFaults(start);
     for (const fault of faults) session.say('error', fault);
-    for (const doubt of fencingDoubts(start.cluster())) session.say('warning', doubt);
+    for (const doubt of fencingDoubts(start.cluster)) session.say('warning', doubt);
     const consequences: Consequence[] = [];
     const [nodes, resources] = [given.has('nodes'), given.has('resources')];
     const options = { nodes: nodes || !resources, isolation: true, resources: resources || !nodes, timing };
@@ -84,7 +84,7 @@ export const AUDIT = command({
     progress?.('');
     const summary = auditSummary(consequences, faults);
     if (consequences.length === 0) session.say('error', summary.trimEnd());
-    else if (isText) session.console.out(summary + auditDetails(consequences, start.cluster(), given.has('full')));
+    else if (isText) session.console.out(summary + auditDetails(consequences, start.cluster, given.has('full')));
     const counts = (each: Consequence): boolean =>
       isHarmful(each) && !(given.has('allow-pinned') && harmsOnlyPinned(each));
     const failed = faults.length > 0 || consequences.length === 0 || consequences.some(counts);

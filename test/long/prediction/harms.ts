@@ -23,7 +23,7 @@ const accountOf = (outcome: Outcome): Account => ({
 });
 
 export function compare(outcome: Outcome, facts: Facts) {
-  const cluster = outcome.cluster();
+  const cluster = outcome.cluster;
   const services = [
     ...new Set(
       primitivesOf(cluster).flatMap((each) => (!each.removed && servesClients(each) && serviceOf(each)) || []),

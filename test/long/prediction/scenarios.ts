@@ -15,7 +15,7 @@ export const stepOf = (text: string): EventStep =>
 
 /** A few related events, separated by semicolons. */
 function drawEpisode(random: Random, { current }: Branch): string {
-  const cluster = current.cluster();
+  const cluster = current.cluster;
   const [node, other] = random.shuffle(hostsOf(cluster).map(({ name }) => `node ${name}`));
   const all = primitivesOf(cluster).filter((each) => !each.removed && serviceOf(each));
   const [instance] = random.shuffle(

@@ -44,7 +44,7 @@ export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
 }
 
 function* alreadyDown(start: Outcome): Iterable<HealthFinding> {
-  const outages = existingOutages(start.cluster(), start.placement);
+  const outages = existingOutages(start.cluster, start.placement);
   for (const resource of outagesIn(outages)) {
     const problem = outages.down.includes(resource) ? 'is enabled, but does not run' : 'has no promoted instance';
     yield finding('resource-down', `${resource} ${problem}`, { resource, inspect: crm('resource', 'why', resource) });

@@ -16,6 +16,7 @@ import type { Conditions, CopiedCluster, Fault } from '../../../daemon/agents/st
 import { readAliases } from '../../../daemon/fencer/device.js';
 import { defaultVotes, hasQuorum, type QuorumVotes } from '../../../daemon/protection/votes.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
+import { usesSbd } from '../../protection/fencing-plan.js';
 import { savedVotes } from '../../protection/read-votes.js';
 import { MAX_NODES } from '../layout.js';
 import {
@@ -126,7 +127,7 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
     hasDisklessSbd: hasTimeout && fencingEnabled,
     selfFences:
       (hasTimeout && fencingEnabled) ||
-      (haveWatchdog && !primitivesOf(cluster).some(({ agent }) => /sbd$/.test(agent.type))),
+      (haveWatchdog && !primitivesOf(cluster).some(({ agent }) => usesSbd({ agent: agent.type }))),
     lostState: [
       ...lostState(cluster, active),
       ...(hasOtherQuorum ? ['the quorum in the status, which the votes contradict'] : []),

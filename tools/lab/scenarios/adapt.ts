@@ -5,6 +5,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { OperationFilter } from '../../../daemon/agents/stand-ins/model.js';
 import { type QuorumVotes, totalVotes } from '../../../daemon/protection/votes.js';
 import type { Scenario, ScenarioEvent, ScenarioStep } from '../../prediction/scenarios/scenario.js';
+import { usesSbd } from '../../protection/fencing-plan.js';
 import { primitivesNamed } from '../copy/faults.js';
 import { overrideOptions } from '../copy/files.js';
 import type { CopyPlan } from '../copy/plan.js';
@@ -72,7 +73,7 @@ export function adaptPlan(plan: CopyPlan, { steps }: Scenario): CopyPlan {
   const losesDisk = events.some(
     (event) =>
       event.kind === 'fail-device' &&
-      primitivesNamed(plan.cluster, event.resource.id).some(({ agent }) => /sbd$/.test(agent.type)),
+      primitivesNamed(plan.cluster, event.resource.id).some(({ agent }) => usesSbd({ agent: agent.type })),
   );
   const selfFences = plan.selfFences || (losesDisk && plan.standIns.hasWatchdog);
   return { ...plan, votes, selfFences, cib: withoutWaits(plan, events.some(splitsNetwork)) };

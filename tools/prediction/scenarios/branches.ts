@@ -68,7 +68,7 @@ function apply(branch: Branch, event: ScenarioEvent): Applied {
   }
   if (event.kind !== 'isolate') return applyToSides(branch, event);
   const nodes = nodeNames(branch, event.node);
-  const cut = onlineNodes(current.cluster()).filter(({ name, kind }) => nodes.includes(name) && kind !== 'guest');
+  const cut = onlineNodes(current.cluster).filter(({ name, kind }) => nodes.includes(name) && kind !== 'guest');
   if (cut.length === 0) throw new StepFailure(`${nodes.join(', ')}: not an online cluster node or remote node`);
   if (current.members.length > 1 && current.members.every((name) => nodes.includes(name)))
     throw new StepFailure("these nodes would stay together: use 'split NODE from NODE'");

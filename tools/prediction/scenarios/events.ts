@@ -38,14 +38,14 @@ export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
     case 'crash':
       return resolveCrash(progress, event, nodes);
     case 'fault': {
-      const ids = new Set(firstService(current.cluster(), event.resource.id).map(({ xml }) => xml.id ?? ''));
+      const ids = new Set(firstService(current.cluster, event.resource.id).map(({ xml }) => xml.id ?? ''));
       const faults = [...ids].flatMap((resource) =>
         (nodes ?? [undefined]).map((node) => ({ resource, task: event.task, node })),
       );
       return { nodes, events: faults.map((fault) => ({ kind: 'fault', fault })) };
     }
     case 'cleanup':
-      return { events: cleanupEvents(current.cluster(), event.resource.id) };
+      return { events: cleanupEvents(current.cluster, event.resource.id) };
     case 'ticket':
       return { events: [event] };
     case 'time':
@@ -53,12 +53,12 @@ export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
     case 'quorum-device':
       return { events: [quorumDeviceEvent(progress, event.change)] };
     case 'fail-device':
-      return { events: primitivesNamed(current.cluster(), event.resource.id).flatMap(deviceFailure) };
+      return { events: primitivesNamed(current.cluster, event.resource.id).flatMap(deviceFailure) };
     default: {
       if (current.members.length === 0) throw new StepFailure('no node is online to run the command');
       const [left] = event.kind === 'ban' && !event.node ? placesOf(progress, event.resource) : [];
       const targets = 'node' in event && event.node ? nodesNamed(progress, event.node) : [];
-      const configuration = configurationAfter(current.cluster(), event, targets);
+      const configuration = configurationAfter(current.cluster, event, targets);
       // A transient value would override the permanent one.
       const deletions = targets.flatMap((node): ClusterEvent[] =>
         event.kind === 'node-mode' ? [{ kind: 'attribute', node, name: event.name, value: undefined }] : [],
@@ -86,7 +86,7 @@ const POWER_EVENTS = { 'fail-node': 'node-fails', return: 'node-returns', shutdo
 function powerEvents(progress: Progress, kind: keyof typeof POWER_EVENTS, reference: NodeReference): ClusterEvent[] {
   const { current } = progress;
   const running = [
-    ...onlineNodes(current.cluster()).map(({ name }) => name),
+    ...onlineNodes(current.cluster).map(({ name }) => name),
     ...current.members,
     ...current.facts.isolated,
   ];
@@ -124,7 +124,7 @@ function resolveCrash(
   { resource, isPermanent }: Extract<ScenarioEvent, { kind: 'crash' }>,
   named: readonly string[] | undefined,
 ): Resolved {
-  const active = firstService(current.cluster(), resource.id)
+  const active = firstService(current.cluster, resource.id)
     .filter(({ role }) => !resource.role || (role === Role.promoted) === (resource.role === 'promoted'))
     .flatMap((primitive) =>
       primitive.activeNodes

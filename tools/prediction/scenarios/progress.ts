@@ -31,7 +31,7 @@ export class StepFailure extends Error {
 }
 
 export const servicesNamed = ({ current }: Progress, id: string): string[] => [
-  ...new Set(primitivesNamed(current.cluster(), id).flatMap((each) => serviceOf(each) ?? [])),
+  ...new Set(primitivesNamed(current.cluster, id).flatMap((each) => serviceOf(each) ?? [])),
 ];
 
 export const instancesIn = ({ current }: Progress, service: string, role: ResourceReference['role']): Instance[] =>
@@ -70,7 +70,7 @@ export function nodeNames(progress: Progress, reference: NodeReference): readonl
     case 'selection': {
       const { name, value } = reference;
       const { cluster, facts } = progress.current;
-      const selected = hostsOf(cluster()).filter(
+      const selected = hostsOf(cluster).filter(
         (node) => (facts.off.get(node.name)?.get(name) ?? node.attributes.get(name)) === value,
       );
       if (selected.length === 0) throw new StepFailure(`no node has ${name}=${value}`);
@@ -79,7 +79,7 @@ export function nodeNames(progress: Progress, reference: NodeReference): readonl
     case 'each':
       return progress.each === undefined ? [] : [progress.each];
     case 'all':
-      return hostsOf(progress.current.cluster()).map(({ name }) => name);
+      return hostsOf(progress.current.cluster).map(({ name }) => name);
     case 'that':
       if (progress.that.length === 0) throw new StepFailure("'that node' needs an earlier event on a node");
       return progress.that;
@@ -96,5 +96,5 @@ export function nodeNames(progress: Progress, reference: NodeReference): readonl
 
 export function nodesNamed(progress: Progress, reference: NodeReference): Node[] {
   const names = nodeNames(progress, reference);
-  return progress.current.cluster().nodes.filter(({ name }) => names.includes(name));
+  return progress.current.cluster.nodes.filter(({ name }) => names.includes(name));
 }

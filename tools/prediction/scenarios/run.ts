@@ -35,8 +35,8 @@ export interface ScenarioResult {
 
 /** @throws CibError if the file has an unknown name, or the cluster has no online node */
 export function* runScenarios(tests: TestFile, start: Outcome): Iterable<ScenarioResult> {
-  checkNames(tests, start.cluster());
-  const online = onlineNodes(start.cluster()).map(({ name }) => name);
+  checkNames(tests, start.cluster);
+  const online = onlineNodes(start.cluster).map(({ name }) => name);
   if (online.length === 0) throw new CibError('ENXIO', 'cannot run the tests: the CIB has no online node');
   for (const scenario of tests.scenarios) {
     const repeats = scenario.steps.some((step) => referencesIn(step).nodes.some(({ kind }) => kind === 'each'));

@@ -35,7 +35,7 @@ t.test('random configurations', async (t) => {
     ]);
     t.strictSame(quick, plain, `SEED=${seed}`, { statements });
     const fail = failureByParts(start);
-    shortcuts += primitivesOf(start.cluster()).filter(
+    shortcuts += primitivesOf(start.cluster).filter(
       (each) => each.id === 'c' && fail(each).placement.size < start.placement.size,
     ).length;
   }
