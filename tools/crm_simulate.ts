@@ -169,7 +169,7 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Si
   return { value: simulation, errors, ...(!result.complete && { exit: 'ERROR' as const }) };
 }
 
-/** A simulation that knows what it is as JSON. */
+/** Adds the JSON rendering. */
 function shown(parts: Simulation['parts'], fancy: boolean): Simulation & { toJSON(): unknown } {
   const simulation = { parts, fancy };
   return { ...simulation, toJSON: () => asData(simulationElements(simulation)) };
@@ -198,7 +198,7 @@ function save(file: string | undefined, text: () => string, code?: 'graph_error'
   }
 }
 
-/** Keep the result where it is wanted. What was changed in the live cluster alone cannot be kept. */
+/** Saves the resulting CIB. `--in-place` never writes to a live cluster. */
 async function store(cib: Element, args: Args<Name>, source: InputSource, context: Context): Promise<void> {
   const inPlace = args.has('in-place');
   if (inPlace && source.kind === 'live') {
@@ -216,12 +216,12 @@ async function store(cib: Element, args: Args<Name>, source: InputSource, contex
   }
 }
 
-/** What is wrong with the input: said by whoever looked at it, or here. */
+/** Reports invalid input, unless the reader already has. */
 function rejected(error: CibError, source: InputSource, context: Context): CommandResult<Simulation> {
-  // What the schema does not allow was said as it was found, unless the CIB could not even be opened.
+  // Schema violations were already printed, unless the CIB could not be opened.
   const isTold = error.code === 'schema_validation' && error.details.length === 0;
   const silent = isTold || (source.kind !== 'live' && error.code === 'cib_corrupt');
-  // That an upgrade failed is for people to read, whatever the format
+  // A failed upgrade is reported as plain text in every format.
   const plain = error.code === 'transform_failed';
   if (plain) context.warn(`${error.message}\n`);
   const errors = silent || plain ? [] : [`${context.program}: ${error.located}`, ...error.details];

@@ -1,20 +1,17 @@
 import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 
-/** How doing an action went. */
 export type ActionResult =
   | 'done'
-  /** What waits for it must not be done. */
+  /** The actions that depend on it must not run. */
   | 'failed'
   /** It could not even be started. */
   | 'refused';
 
 /**
- * Do the actions of a transition in the order in which the controller would start them, if each were
- * done at once: in rounds over all that is left, so that what became possible behind the place of
- * the round comes in the next. After a failure nothing is begun but points in the transition.
+ * Runs actions in the controller's order: in repeated passes over the graph. A failure aborts the transition.
  * @param isParallel actions that are ready when one fails have begun too, as in a real cluster
- * @returns false if something is left that waits for what never comes
+ * @returns false if the transition stalls
  */
 export function execute({ synapses }: Graph, perform: (synapse: Synapse) => ActionResult, isParallel = false): boolean {
   const waiting = Int32Array.from(synapses, ({ inputs }) => inputs.length);
@@ -32,7 +29,7 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
       const outcome = perform(synapse);
       if (outcome !== 'done' && isParallel && !aborted) begun = Array.from(waiting, (count) => count === 0);
       if (outcome !== 'done') aborted = true;
-      // What was refused is no progress
+      // A refused action is no progress.
       if (outcome !== 'refused') fired = true;
       if (outcome === 'refused') continue;
       for (const next of dependents.get(synapse.action.id) ?? []) {
@@ -46,7 +43,7 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
   return aborted || done.every((is) => is === 1);
 }
 
-/** Places of the synapses that wait for an action, by its id. */
+/** The indexes of the synapses that depend on an action, by its ID. */
 function dependentsOf(synapses: readonly Synapse[]): Map<number, number[]> {
   const dependents = new Map<number, number[]>();
   synapses.forEach(({ inputs }, place) => {

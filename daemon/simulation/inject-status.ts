@@ -11,10 +11,7 @@ export function isAmbiguous(element: Element): boolean {
   return false;
 }
 
-/**
- * Merge an element into another as the CIB merges what modifies it: children go by name and id. Of
- * two that are the same by these, the first gets what both say, and the second stays as it was.
- */
+/** Merges like a CIB `modify`, by name and ID. Of duplicate children, the first gets the updates of both. */
 export function injectStatus(target: Element, update: Element): void {
   for (const [name, value] of update.attributes()) target.set(name, value);
   for (const child of update.elements()) {

@@ -5,7 +5,7 @@ import { countFailure, historyFor, recordResult } from './result.js';
 import type { SimulatedCluster } from './simulated-cluster.js';
 import type { StepReport } from './step.js';
 
-/** What is made up before the scheduler looks. */
+/** Synthetic events that are applied before the scheduler runs. */
 export interface Injections {
   readonly quorum?: string | undefined;
   readonly watchdog?: string | undefined;
@@ -20,7 +20,7 @@ export interface Injections {
   readonly operations: readonly string[];
 }
 
-/** What was made up: data for the lines that `crm_simulate` prints. */
+/** An injected event, as `crm_simulate` reports it. */
 export type Modification =
   | { readonly kind: 'quorum' | 'watchdog'; readonly value: string }
   | { readonly kind: 'node'; readonly action: 'Online' | 'Offline' | 'Failing'; readonly node: string }
@@ -31,7 +31,7 @@ export type Modification =
     }
   | { readonly kind: 'operation'; readonly spec: string };
 
-/** Make events happen. The cluster is that of the CIB as it was. */
+/** @param cluster unpacked from the CIB before the injections */
 export function inject(
   cluster: Cluster,
   simulated: SimulatedCluster,
@@ -84,7 +84,7 @@ function injectOperation(cluster: Cluster, simulated: SimulatedCluster, spec: st
   const [key, node, exit] = fields;
   if (key === undefined || node === undefined || exit === undefined) {
     const count = fields.filter((field) => field !== undefined).length;
-    // Nothing at all was read if the text ended before the first field
+    // Like sscanf(3), which returns -1 for empty input.
     const found = spec === '' ? -1 : count;
     problem(`Invalid operation spec: ${spec}.  Only found ${found} fields`);
     return;

@@ -5,7 +5,6 @@ import { Element } from '../../cib/xml/element.js';
 import type { SimulatedCluster } from './simulated-cluster.js';
 import type { StepReport } from './step.js';
 
-/** What an operation came to. */
 export interface OperationResult {
   /** Name of the resource in the history. */
   readonly resource: string;
@@ -69,7 +68,7 @@ export function recordResult(history: Element, result: OperationResult, now: num
   }
 }
 
-/** Classes of agents that can be made up. */
+/** The agent classes for which a history can be created. */
 const CLASSES = new Set(['ocf', 'stonith', 'service', 'systemd', 'lsb']);
 
 export interface AgentNames {
@@ -79,7 +78,7 @@ export interface AgentNames {
 }
 
 /**
- * The history of a resource on a node, made up if it has none.
+ * Finds or creates the history of a resource on a node.
  * @param name as the cluster calls it
  * @param preferred as histories call it
  */

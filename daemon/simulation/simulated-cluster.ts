@@ -2,13 +2,10 @@ import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { injectStatus, isAmbiguous } from './inject-status.js';
 
-/** Who is named as the origin of what is made up. */
+/** The value of `crm-debug-origin`. */
 const ORIGIN = 'crm_simulate';
 
-/**
- * A CIB in which made-up events take place. It is changed as the cluster would change it: elements
- * keep their order, new ones come last, and each change counts in the version.
- */
+/** Applies simulated events to a CIB as a cluster would: it appends new elements, and raises the version. */
 export class SimulatedCluster {
   private histories = new WeakMap<Element, Map<string, Element | undefined>>();
   private ambiguous = new WeakMap<Element, boolean>();
@@ -24,13 +21,13 @@ export class SimulatedCluster {
     private readonly configureNodes = false,
   ) {}
 
-  /** The state of a node; it is made up if it has none. */
+  /** Finds or creates a `node_state`. */
   nodeState(name: string, id?: string): Element {
     if (this.configureNodes) this.configureNode(name);
     const status = this.section(this.cib, 'status');
     for (const state of status.elements('node_state')) if (state.get('uname') === name) return state;
     const known = id ?? this.idOf(name);
-    // There may be one that does not know its name yet
+    // An existing entry may lack the name.
     let state = known === undefined ? undefined : status.child('node_state', known);
     if (state) state.set('uname', name);
     else state = status.append(new Element('node_state', { ...(known !== undefined && { id: known }), uname: name }));
@@ -38,10 +35,7 @@ export class SimulatedCluster {
     return state;
   }
 
-  /**
-   * What a change of a node's state is made on, to be committed: the state itself, unless it names something twice.
-   * Then it is a copy, since changes are merged by name and id, which is another thing there.
-   */
+  /** The element to edit before `commit`. A state with duplicate IDs is copied, since a merge treats those differently. */
   draft(state: Element): Element {
     let ambiguous = this.ambiguous.get(state);
     if (ambiguous === undefined) {
@@ -79,7 +73,7 @@ export class SimulatedCluster {
     if (replace || draft !== state || changed.length > 0) this.commit(state, draft);
   }
 
-  /** Forget what a node did and what it was told: it went down. */
+  /** Erases the history and the transient attributes of a node that went down. */
   forget(state: Element): void {
     for (const name of ['lrm', 'transient_attributes']) {
       const found = state.child(name);
@@ -166,7 +160,7 @@ export class SimulatedCluster {
     return parent.child(name) ?? parent.append(new Element(name));
   }
 
-  /** Those that a node has two of are not found. */
+  /** A duplicate ID maps to undefined. */
   private historiesOf(state: Element): Map<string, Element | undefined> {
     let known = this.histories.get(state);
     if (known) return known;

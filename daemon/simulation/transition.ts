@@ -1,7 +1,4 @@
-/**
- * A transition played through. In: the graph, and a cluster that is simulated in a CIB. Out: the steps
- * as they happen; their results stand in the CIB as the cluster would have written them.
- */
+/** Executes a transition graph for `crm_simulate`: reports each step, and records its result in the CIB. */
 
 import { findResource } from '../../cib/cluster/find.js';
 import type { Action } from '../../cib/cluster/model/action.js';

@@ -4,10 +4,7 @@ import { readConfiguration } from '../hosts/corosync/file.js';
 import { nodeNamed } from '../hosts/corosync/nodes.js';
 import type { LabLayout } from './layout.js';
 
-/**
- * A node of a lab on loopback, as pcsd sees a host. All nodes have one corosync.conf: who is not named there has none,
- * and what one of them loses the others need.
- */
+/** A loopback node as a pcsd host. corosync.conf is shared, so it is hidden from non-members, and never deleted. */
 export function labHost(
   layout: LabLayout,
   node: string,

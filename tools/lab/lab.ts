@@ -25,27 +25,26 @@ import { killNode, killNodes, processesOf, runsProgram, signalNode } from './pro
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What a node of a lab is doing. */
 export interface LabNodeStatus {
   readonly node: string;
   readonly state: 'down' | 'starting' | 'frozen' | 'running';
-  /** State of its controller, and who coordinates, if it answers. */
+  /** Absent if the controller does not answer. */
   readonly controller?: ControllerStatus | undefined;
 }
 
 const ENGINE = 'corosync';
 const LAUNCHER = 'pacemakerd';
 const REMOTE_DAEMON = 'pacemaker-remoted';
-/** Milliseconds between two looks, and until a node that does not answer counts as frozen. */
-const PAUSE = 25;
-const SILENCE = 1000;
+
+const POLL_INTERVAL_MS = 25;
+const FROZEN_TIMEOUT_MS = 1000;
 /** Only a frozen node should reach it: without the reload, a new node cannot join. */
 const RELOAD_TIMEOUT_MS = 15_000;
 
-/** Nodes on loopback have the name of their host: Bash shows before its prompt which of them it is on. */
+/** Loopback nodes share the host's name, so Bash's prompt gets the node's name as a prefix. */
 const promptFor = (node: string): Environment => ({ PROMPT_COMMAND: `PS1="(${node}) \${PS1#(${node}) }"` });
 
-/** A cluster on this host alone. Its nodes are ordinary processes, or machines of their own to look at. */
+/** A cluster on this host. Its nodes are ordinary processes, or run in their own namespaces. */
 export class Lab {
   readonly layout: LabLayout;
   private readonly machines: Machines;
@@ -78,7 +77,7 @@ export class Lab {
   }
 
   /**
-   * Start all nodes that do not run; the lab is made if there is none, with so many nodes.
+   * Starts all stopped nodes. Creates the lab, with `count` nodes, if it does not exist.
    * @param kind as it was if absent
    */
   async up(count: number | undefined, kind?: LabKind): Promise<readonly string[]> {
@@ -91,15 +90,16 @@ export class Lab {
     const nodes = [...known];
     for (let number = known.length + 1; nodes.length < wanted; number++)
       if (!copy?.nodes.includes(`node${number}`)) nodes.push(`node${number}`);
-    const isOther = netns !== before.netns || engine !== before.engine;
+    const changesKind = netns !== before.netns || engine !== before.engine;
     const isUp = (copy?.nodes ?? known).some((node) => this.runs(node));
-    if (isOther && copy) throw new CibError('EINVAL', 'a copy of a cluster cannot run with --netns or --engine');
-    if (isOther && isUp)
+    if (changesKind && copy) throw new CibError('EINVAL', 'a copy of a cluster cannot run with --netns or --engine');
+    if (changesKind && isUp)
       throw new CibError('EBUSY', "the lab is running in a different mode: run 'crm lab down' first");
-    // While it was down, another lab may have come.
-    const isOusted = !isUp && !hasPage(directory) && takenPorts().has(before.port);
-    const port = isOusted ? freePort(directory) : before.port;
-    const isChanged = isOther || isOusted || nodes.length > known.length || this.layout.strangersIn(nodes).length > 0;
+    // Another lab may have taken the port while this one was down.
+    const isPortTaken = !isUp && !hasPage(directory) && takenPorts().has(before.port);
+    const port = isPortTaken ? freePort(directory) : before.port;
+    const isChanged =
+      changesKind || isPortTaken || nodes.length > known.length || this.layout.unconfiguredAmong(nodes).length > 0;
     if (isChanged) this.layout.write({ ...before, nodes, port, netns, engine });
     if (netns) this.machines.open();
     if (isChanged) this.reload();
@@ -109,7 +109,7 @@ export class Lab {
     return nodes;
   }
 
-  /** Have the nodes that run read corosync.conf again: one of them tells the others. */
+  /** Reloads corosync.conf through one running node, which notifies the others. */
   private reload(): void {
     for (const node of this.nodes.filter((each) => this.runs(each))) {
       const [file = '', ...args] = this.commandOn(node, [...commandFor('corosync-cfgtool'), '-R']);
@@ -117,7 +117,7 @@ export class Lab {
     }
   }
 
-  /** Start the cluster on a node, as its boot would. One that has lost its engine is booted anew, whatever is left of it. */
+  /** Starts the cluster on a node. If its membership engine is not running, the node is rebooted. */
   async start(node: string): Promise<void> {
     const directory = this.layout.nodeDirectory(this.check(node));
     mkdirSync(directory, { recursive: true });
@@ -137,7 +137,7 @@ export class Lab {
     closeSync(output);
   }
 
-  /** The node is up, and somebody has stopped the cluster there. */
+  /** Starts Pacemaker on a node whose membership engine is running. */
   private launch(node: string, output: number): void {
     const mark = `${NODE_MARK}=${this.layout.nodeDirectory(node)}`;
     const [file = '', ...args] = this.commandOn(node, ['env', mark, ...commandFor(LAUNCHER)]);
@@ -162,7 +162,7 @@ export class Lab {
     this.thaw(node);
     if (!this.nodes.includes(node)) {
       signalNode(directory, 'SIGTERM');
-      while (this.runs(node)) await sleep(PAUSE);
+      while (this.runs(node)) await sleep(POLL_INTERVAL_MS);
       return;
     }
     try {
@@ -174,13 +174,13 @@ export class Lab {
       if (!(error instanceof CibError)) throw error;
     }
     signalNode(directory, 'SIGTERM');
-    // Who starts it again at once must not take the engine that is leaving for one that stays.
-    while (runsProgram(directory, ENGINE)) await sleep(PAUSE);
+    // Otherwise an immediate start would mistake the exiting engine for a running one.
+    while (runsProgram(directory, ENGINE)) await sleep(POLL_INTERVAL_MS);
     const others = (await this.status()).filter(({ state }) => state === 'running');
     await Promise.all(others.map((other) => untilDeparted(node, this.layout.environment(other.node, this.env))));
   }
 
-  /** Cut the power of a node: nothing of it is left but its disk. */
+  /** Powers off a node. Only its disk is kept. */
   kill(node: string): void {
     const directory = this.layout.nodeDirectory(this.check(node));
     killNode(directory);
@@ -214,13 +214,13 @@ export class Lab {
     return [...(hasMachines ? this.machines.enter(node) : []), 'env', '-i', ...assignments, ...program];
   }
 
-  /** The same for a line of a shell; undefined if that is no node which can be reached so from here. */
+  /** The same for a shell command line; undefined if the host is not a node that this process can enter. */
   reach(host: string, line: string): readonly string[] | undefined {
     if (!this.allNodes.includes(host) || !this.isSeenWhole) return undefined;
     return this.commandOn(host, ['sh', '-c', line]);
   }
 
-  /** Part nodes: the first stays with those that are not named, a single one loses all others. */
+  /** Splits the network. A single node is isolated; of several, the first stays with the unnamed nodes. */
   async cut(nodes: readonly string[]): Promise<{ readonly near: readonly string[]; readonly far: readonly string[] }> {
     const far = nodes.map((node) => this.check(node)).slice(nodes.length > 1 ? 1 : 0);
     const near = this.nodes.filter((node) => !far.includes(node));
@@ -234,11 +234,11 @@ export class Lab {
       await copy.change(({ cuts }) => ({ cuts: [...cuts, far] }));
       return { near, far };
     }
-    const deafen = (side: readonly string[], other: readonly string[]) =>
+    const block = (side: readonly string[], other: readonly string[]) =>
       side.map((node) =>
         this.ignore(node, (before) => [...new Set([...before, ...other.map((one) => this.idOf(one))])]),
       );
-    await Promise.all([...deafen(near, far), ...deafen(far, near)]);
+    await Promise.all([...block(near, far), ...block(far, near)]);
     return { near, far };
   }
 
@@ -249,14 +249,14 @@ export class Lab {
     else await Promise.all(this.nodes.map((node) => this.ignore(node, () => [])));
   }
 
-  /** A node that was removed, and came back, may have another than before. */
+  /** A node that was removed and added again may have a new ID. */
   private idOf(node: string): string {
     const root = readConfiguration(this.layout.environment(node, this.env));
     const found = nodeNamed(root, node);
     return (found && valueIn(found, 'nodeid')) ?? '';
   }
 
-  /** Have a node's engine drop what these nodes send. One that is down starts with open ears. */
+  /** Makes a node's engine drop packets from these nodes. A restart clears the list. */
   private async ignore(node: string, change: (before: readonly string[]) => readonly string[]): Promise<void> {
     if (!this.runs(node)) return;
     const engine = await openAdministration(this.layout.environment(node, this.env), 'crm');
@@ -269,12 +269,12 @@ export class Lab {
     }
   }
 
-  /** Serve the lab's web page. @returns a link that lets in once */
+  /** Serve the lab's web page. @returns a single-use login link */
   page(): Promise<string> {
     return openPage(this.layout, this.env);
   }
 
-  /** End all nodes at once, and leave their files. */
+  /** Kills all nodes, and keeps their files. */
   down(): void {
     closePage(this.layout.directory);
     const { copy } = this.layout;
@@ -304,7 +304,7 @@ export class Lab {
 
   private async statusOf(node: string): Promise<LabNodeStatus> {
     const silence = new Promise<LabNodeStatus>((resolve) => {
-      setTimeout(() => resolve({ node, state: 'frozen' }), SILENCE).unref();
+      setTimeout(() => resolve({ node, state: 'frozen' }), FROZEN_TIMEOUT_MS).unref();
     });
     return Promise.race([silence, this.ask(node)]);
   }
@@ -321,14 +321,14 @@ export class Lab {
     }
   }
 
-  /** Wait until all nodes take part and have nothing left to do. @throws CibError `ETIME` */
+  /** Waits until all nodes have joined and the DC is idle. @throws CibError `ETIME` */
   async settled(timeoutMs: number): Promise<void> {
     for (const end = clock.monotonic() + timeoutMs; clock.monotonic() < end; ) {
       const states = (await this.status()).map(({ controller }) => controller?.state);
       const isSettled = states.every((state) => state === 'S_IDLE' || state === 'S_NOT_DC');
-      // A node that has not found the others yet coordinates itself.
+      // A node that has not found the others yet is its own DC.
       if (isSettled && states.filter((state) => state === 'S_IDLE').length === 1) return;
-      await sleep(PAUSE);
+      await sleep(POLL_INTERVAL_MS);
     }
     const states = (await this.status()).map(({ node, state, controller }) => `${node}: ${controller?.state ?? state}`);
     throw new CibError(
@@ -340,7 +340,7 @@ export class Lab {
     );
   }
 
-  /** Whether this process can see those of all nodes. One on a machine of its own cannot. */
+  /** Whether the processes of all nodes are visible. False inside a node's PID namespace. */
   get isSeenWhole(): boolean {
     return !this.hasMachines || this.machines.isOutside;
   }

@@ -20,18 +20,17 @@ import { COPY_FILES } from '../../daemon/host/lab.js';
 import { checkStoreFormat, STORE_FORMAT } from '../../daemon/host/versions.js';
 import { addNode, nodeNamed } from '../hosts/corosync/nodes.js';
 
-/** Of what kind the nodes of a lab are. */
 export interface LabKind {
-  /** They are machines of their own, on a network of the lab; else they are processes on loopback. */
+  /** Each node has its own namespaces on a private network, instead of running on loopback. */
   readonly netns: boolean;
-  /** What tells them of each other: our own engine, or a real Corosync. */
+  /** The membership engine. */
   readonly engine: 'embedded' | 'corosync';
 }
 
-/** What a lab is made of, in `lab.json`. */
+/** The content of `lab.json`. */
 export interface LabSettings extends LabKind {
   readonly nodes: readonly string[];
-  /** By UDP that of nodes on loopback, by TCP that of the web page. */
+  /** The UDP port of loopback nodes, and the TCP port of the web UI. */
   readonly port: number;
   /** It is a copy of a cluster, with stand-ins instead of agents. */
   readonly isCopy?: true;
@@ -40,22 +39,22 @@ export interface LabSettings extends LabKind {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 const SYSTEM_OCF = '/usr/lib/ocf';
-/** Settings that lead to other clusters, or to files. */
+/** Variables that would select another cluster or a CIB file. */
 const FOREIGN = [
   ...['CIB_file', 'CIB_shadow', 'CIB_shadow_dir', 'CIB_user', 'COROSYNC_MAIN_CONFIG_FILE', 'PCMK_cib_socket'],
   ...['METRONOME_ARGV0', 'METRONOME_DIR', 'METRONOME_ENGINE'],
 ];
 const FENCE_AGENT = 'fence_lab';
-/** Milliseconds until a node that says nothing is taken for lost. */
-const TOKEN = 1000;
-/** Of the key by which nodes on a network know each other. */
-const KEY_BYTES = 256;
 
-/** What nodes have in common, beside `lab.json`. */
+const TOKEN_MS = 1000;
+
+const AUTHKEY_BYTES = 256;
+
+/** The files that all nodes share, besides `lab.json`. */
 const SHARED = 'authkey corosync.conf fence hosts ocf page remote-key secrets shadow ssh_key ssh_key.pub'.split(' ');
 
 export const ON_LOOPBACK: LabKind = { netns: false, engine: 'embedded' };
-/** A machine on the network of a lab that is none of its nodes. */
+/** An extra host on the lab's network. */
 export const CLIENT = 'client';
 /** Addresses for documentation (RFC 5737), which lead nowhere else. */
 const NETWORK = '192.0.2';
@@ -65,10 +64,7 @@ export const MAX_NODES = 32;
 
 export const loopbackAddress = (index: number): string => `${LOOPBACK}.${index + 1}`;
 
-/**
- * Where the files of a lab are: one folder for each node, as if it were a machine of its own, and
- * what they share. Two labs in two directories do not know of each other.
- */
+/** The files of a lab: a directory for each node, and shared files. Labs in different directories are independent. */
 export class LabLayout {
   /** Absolute: processes find their node, and recognise a copy, by this path. */
   readonly directory: string;
@@ -101,19 +97,19 @@ export class LabLayout {
     return this.exists && this.settings.isCopy ? new CopyStore(this.directory) : undefined;
   }
 
-  /** All nodes on loopback have it. */
+  /** Shared by all loopback nodes. */
   get corosyncFile(): string {
     return join(this.directory, 'corosync.conf');
   }
 
   /** Nodes that the cluster does not know: new ones, and those that were removed from it. */
-  strangersIn(nodes: readonly string[]): readonly string[] {
+  unconfiguredAmong(nodes: readonly string[]): readonly string[] {
     if (!existsSync(this.corosyncFile)) return nodes;
     const root = parseDocument(readFileSync(this.corosyncFile, 'utf8'), this.corosyncFile);
     return nodes.filter((name) => !nodeNamed(root, name));
   }
 
-  /** Write down which nodes there are; what they share is made if it is missing, and kept unless they are of another kind. */
+  /** Saves the settings and creates missing shared files. corosync.conf is replaced only if the lab's kind changes. */
   write(settings: LabSettings, initial = corosyncConf(settings)): void {
     const { nodes, port, ...kind } = settings;
     mkdirSync(join(this.directory, 'shadow'), { recursive: true });
@@ -127,11 +123,11 @@ export class LabLayout {
     const hosts = [...nodes, CLIENT].map((name) => `${this.addressOf(name)} ${name}\n`);
     writeFileSync(join(this.directory, 'hosts'), `127.0.0.1 localhost\n${hosts.join('')}`);
     const key = join(this.directory, 'authkey');
-    if (kind.netns && !existsSync(key)) writeFileSync(key, randomBytes(KEY_BYTES), { mode: 0o400 });
+    if (kind.netns && !existsSync(key)) writeFileSync(key, randomBytes(AUTHKEY_BYTES), { mode: 0o400 });
     if (!settings.isCopy) this.linkAgents();
   }
 
-  /** Delete the files of the lab, and no others that somebody may have put beside them. */
+  /** Deletes the lab's files, but no others in its directory. */
   remove(): void {
     const nodes = (this.copy?.nodes ?? this.settings.nodes).map((node) => basename(this.nodeDirectory(node)));
     for (const name of [...nodes, CLIENT, ...SHARED, COPY_FILES, basename(this.file)])
@@ -143,14 +139,14 @@ export class LabLayout {
   private linkAgents(): void {
     const resources = join(this.directory, 'ocf', 'resource.d');
     const fences = join(this.directory, 'fence');
-    for (const folder of [resources, fences]) mkdirSync(folder, { recursive: true });
+    for (const directory of [resources, fences]) mkdirSync(directory, { recursive: true });
     const links = [
       [join(ownAgents(), 'ocf', 'metronome'), join(resources, 'metronome')],
       ...['heartbeat', 'pacemaker'].map((name) => [join(SYSTEM_OCF, 'resource.d', name), join(resources, name)]),
       // For a host without Pacemaker's agents: a remote node needs one of them.
       [join(ownAgents(), 'pacemaker'), join(resources, 'pacemaker')],
       [join(SYSTEM_OCF, 'lib'), join(this.directory, 'ocf', 'lib')],
-      [join(programFolder(), FENCE_AGENT), join(fences, FENCE_AGENT)],
+      [join(binDirectory(), FENCE_AGENT), join(fences, FENCE_AGENT)],
     ] as const;
     for (const [target, link] of links)
       if (existsSync(target as string) && !existsSync(link as string)) symlinkSync(target as string, link as string);
@@ -175,19 +171,19 @@ export class LabLayout {
     return `${netns ? NETWORK : LOOPBACK}.${node === CLIENT ? CLIENT_HOST : nodes.indexOf(node) + 1}`;
   }
 
-  /** What makes a process one of a node, or a client of its daemons. */
+  /** The environment of a node's daemons and their clients. */
   environment(node: string, env: Environment): Environment {
     return { ...this.clientEnvironment(env), METRONOME_DIR: this.nodeDirectory(node), METRONOME_NODE: node };
   }
 
-  /** What makes a process a client of the lab: of any node that is there. */
+  /** The environment of a client that connects to any running node. */
   clientEnvironment(env: Environment): Environment {
     return {
       ...this.commonEnvironment(env),
       METRONOME_DIR: this.settings.nodes.map((node) => this.nodeDirectory(node)).join(':'),
       COROSYNC_MAIN_CONFIG_FILE: this.corosyncFile,
       CIB_shadow_dir: join(this.directory, 'shadow'),
-      // All nodes have them at once.
+      // Shared, so secrets need no synchronization.
       PCMK_secrets_dir: join(this.directory, 'secrets'),
       PCMK_authkey_location: env['PCMK_authkey_location'] ?? join(this.directory, 'remote-key'),
       ...this.copyEnvironment(env),
@@ -207,7 +203,7 @@ export class LabLayout {
     };
   }
 
-  /** What makes a process one of a node that is a machine of its own: there every file is in its usual place. */
+  /** The environment inside a node's namespaces, where all files have their default paths. */
   environmentOnMachine(node: string, env: Environment): Environment {
     return { ...this.commonEnvironment(env), METRONOME_NODE: node };
   }
@@ -220,7 +216,7 @@ export class LabLayout {
       METRONOME_ENGINE: this.settings.engine,
       METRONOME_FENCE_AGENTS: join(this.directory, 'fence'),
       OCF_ROOT: join(this.directory, 'ocf'),
-      PATH: `${programFolder()}:${env['PATH'] ?? '/usr/bin:/bin'}`,
+      PATH: `${binDirectory()}:${env['PATH'] ?? '/usr/bin:/bin'}`,
     };
   }
 }
@@ -230,7 +226,7 @@ export const corosyncConf = ({ netns, engine }: LabKind): string => `totem {
     version: 2
     cluster_name: lab
     transport: udpu
-    token: ${TOKEN}
+    token: ${TOKEN_MS}
 ${netns ? '' : '    interface {\n        linknumber: 0\n    }\n'}}
 ${engine === 'corosync' ? '\nsystem {\n    sched_rr: no\n}\n' : ''}
 nodelist {
@@ -251,4 +247,4 @@ const isScript = (): boolean => /^(?:node|bun)/.test(basename(process.execPath))
 const distribution = (): string =>
   isScript() ? join(dirname(process.argv[1] ?? ''), '..') : dirname(process.execPath);
 const ownAgents = (): string => join(distribution(), 'agents');
-const programFolder = (): string => join(distribution(), 'bin');
+const binDirectory = (): string => join(distribution(), 'bin');

@@ -11,19 +11,16 @@ import { type Link, partLinks, SWITCH } from './switches.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What it takes, and the packages that have it. */
+/** The required programs, with their packages. */
 const PROGRAMS = { ip: 'iproute2', unshare: 'util-linux', nsenter: 'util-linux', tar: 'tar' };
-/** Parts of the host's disk that nodes see through a layer of their own. */
+/** Host directories that each node sees through its own overlay. */
 const LAYERED = ['/etc', '/var'];
 const COROSYNC = '/usr/sbin/corosync';
 const SSHD = '/usr/sbin/sshd';
-/** What a program on a node needs of the lab's environment, however it was started. */
+/** The variables that every program on a node needs, also under sshd or an init script. */
 const LASTING = ['PATH', 'METRONOME_LAB', 'METRONOME_ENGINE', 'METRONOME_FENCE_AGENTS', 'OCF_ROOT'];
 
-/**
- * The client holds the switch that nodes are plugged into; its one process is their power switch.
- * Nothing of a lab is in the host's network, and all of it is gone with its processes.
- */
+/** The client's namespace holds the bridge. Its only process is the power switch, and the network ends with it. */
 const CLIENT_SCRIPT = `set -e
 address=$1; shift
 hostname ${CLIENT}
@@ -33,7 +30,7 @@ ip address add "$address" dev ${SWITCH}
 ip link set ${SWITCH} up
 "$@" </dev/null >/dev/null 2>&1 &`;
 
-/** What a node changes in /etc and /var is its own, and stays; what is in memory goes with its power. */
+/** A node's changes in /etc and /var are private and persistent. /run and /dev/shm are lost at power-off. */
 const DISK_SCRIPT = `set -e
 directory=$1
 for part in etc var; do
@@ -43,13 +40,13 @@ for part in etc var; do
 done
 mount -t tmpfs tmpfs /dev/shm
 mount -t tmpfs tmpfs /mnt
-# Of the host's /run the folders alone: packages have made them for their programs.
+# Copy only the directories of /run, which packages expect to exist.
 (cd /run && find . -xdev -path ./systemd -prune -o -path ./netns -prune -o -type d -print0 |
   tar --create --null --no-recursion --files-from=-) | tar --extract --preserve-permissions --directory=/mnt
 mount --move /mnt /run
 mkdir -p "$directory/lib" "$directory/cib" "$directory/pengine" "$directory/membership"
 chown -R hacluster:haclient "$directory/lib" "$directory/cib" "$directory/pengine" "$directory/log" 2>/dev/null || :
-# A cluster of the host is none of the lab's business. Nodes on loopback have their configuration in the same folders.
+# Hide the cluster of the host. Loopback nodes keep their state in the same directories.
 for part in run:/run/metronome log:/var/log/pacemaker membership:/var/lib/corosync \
   lib:/var/lib/pacemaker cib:/var/lib/pacemaker/cib pengine:/var/lib/pacemaker/pengine; do
   mkdir -p "\${part#*:}"
@@ -68,7 +65,7 @@ nsenter --target "$client" --net ip link set "$name" master ${SWITCH} up
 mount -t sysfs sysfs /sys
 mkdir -p /etc/corosync
 ln -sf "$lab/corosync.conf" "$lab/authkey" /etc/corosync
-# A link would lead users of services, such as postgres, into a folder that may be closed to them.
+# A symlink would point into a directory that service users, such as postgres, may be unable to read.
 mount --bind "$lab/hosts" /etc/hosts
 # Nodes log in to each other as those of a real cluster do, and services start as they do with the system.
 mkdir -p /run/sshd /etc/ssh/ssh_config.d /etc/default /etc/init.d
@@ -77,7 +74,7 @@ printf '%s\\n' "IdentityFile $lab/ssh_key" 'StrictHostKeyChecking no' 'UserKnown
 printf '%s\\n' "$lasting" >/etc/default/pacemaker
 printf '%s\\n' "$service" >/etc/init.d/corosync
 chmod 755 /etc/init.d/corosync
-# The first process of a machine takes leave of those whose parents have ended; this shell does, as it waits.
+# PID 1 has to reap orphans, which this shell does while it waits.
 exec unshare --pid --fork --mount-proc sh -c "$daemons sleep infinity & wait"`;
 
 /** The service `corosync` of a node: the host's script would start the host's engine, and not stop the lab's. */
@@ -97,7 +94,7 @@ case $1 in
   *) exit 2 ;;
 esac`;
 
-/** Nodes of a lab as machines of their own: each with its network, processes, name and files. */
+/** Lab nodes with their own network, PID, UTS and mount namespaces. */
 export class Machines {
   private readonly clientDirectory: string;
 
@@ -108,12 +105,12 @@ export class Machines {
     this.clientDirectory = layout.nodeDirectory(CLIENT);
   }
 
-  /** Process that has the network; undefined if it is down, or if this is one of the nodes. */
+  /** The PID that holds the network namespace; undefined if the network is down, or inside a node. */
   private get client(): string | undefined {
     return processesOf(this.clientDirectory)[0]?.toString();
   }
 
-  /** Whether this is no process of a node. */
+  /** Whether this process runs outside all nodes. */
   get isOutside(): boolean {
     return this.client !== undefined;
   }
@@ -133,7 +130,7 @@ export class Machines {
     run(['unshare', '--net', '--uts', ...script], environment);
     if (existsSync(SSHD) && !existsSync(this.key))
       run(['ssh-keygen', '-q', '-t', 'ecdsa', '-N', '', '-f', this.key], this.env);
-    // What is wrong with the disk is better said now than found in a node's log.
+    // Try the mounts now, so that an error reaches the user instead of a node's log.
     const trial = join(this.clientDirectory, 'trial');
     run(['mkdir', '-p', join(trial, 'run'), join(trial, 'log')], this.env);
     run(['unshare', '--mount', 'sh', '-c', DISK_SCRIPT, 'sh', trial], this.env);
@@ -152,7 +149,7 @@ export class Machines {
       throw new CibError('EINVAL', `a --netns lab cannot be under ${part}: set METRONOME_LAB to another directory`);
   }
 
-  /** Switch a node on. @param output descriptor of a file for what it says besides its logs */
+  /** Switch a node on. @param output the descriptor for its stdout and stderr */
   boot(node: string, output: number): void {
     const { layout } = this;
     const engine = layout.settings.engine === 'corosync' ? [COROSYNC] : commandFor('corosync');
@@ -194,12 +191,12 @@ export class Machines {
     return ['nsenter', '--target', String(pid), '--net', '--mount', '--uts', '--ipc', '--pid', '--wd=/'];
   }
 
-  /** Nobody hears a node any more that has no power. */
+  /** Removes the link of a node that is powered off. */
   unplug(node: string): void {
     if (this.client !== undefined) spawnSync('nsenter', ['--target', this.client, '--net', 'ip', 'link', 'del', node]);
   }
 
-  /** Part nodes from those who hear them, or plug all into one switch again. */
+  /** Separates nodes from their partitions, or merges all partitions. */
   plug(far: readonly string[] | 'together'): void {
     const ip = [...this.enter(CLIENT), 'ip'];
     const links = JSON.parse(run([...ip, '-json', 'link', 'show'], this.env)) as Link[];
@@ -212,7 +209,7 @@ export class Machines {
   }
 }
 
-/** Run a program on this host. @returns what it prints @throws CibError with its complaint */
+/** Run a program on this host. @returns its stdout @throws CibError with its stderr */
 function run(argv: readonly string[], env: Environment, input?: string): string {
   const [file = '', ...args] = argv;
   const { status, stdout, stderr, error } = spawnSync(file, args, { env, encoding: 'utf8', input });

@@ -8,15 +8,15 @@ import { startDaemon } from '../../daemon/host/processes/subdaemon.js';
 import type { LabLayout } from './layout.js';
 import { processesOf, signalNode } from './processes.js';
 
-/** The web page of a lab, served on loopback by a process of its own. Who can write to the lab's files gets in. */
+/** A lab's web UI, served on loopback by its own process. Any user who can write the lab's files can log in. */
 
 /** The program that serves it. */
 export const PAGE = 'metronome-page';
-/** Links that are kept; older ones lead nowhere any more. */
-const MOST_KEYS = 8;
-/** Milliseconds between two looks whether it is served, and how often to look. */
-const PAUSE = 25;
-const LOOKS = 800;
+/** Older login links expire. */
+const MAX_KEYS = 8;
+
+const POLL_INTERVAL_MS = 25;
+const MAX_POLLS = 800;
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -25,14 +25,14 @@ const keysOf = (lab: string): string => join(directoryOf(lab), 'keys');
 
 export const hasPage = (lab: string): boolean => processesOf(directoryOf(lab)).length > 0;
 
-/** Serve the page of a lab unless that is done already. @returns a link that lets in once */
+/** Serve the page of a lab unless that is done already. @returns a single-use login link */
 export async function openPage(layout: LabLayout, env: Environment): Promise<string> {
   const { directory } = layout;
   const { port } = layout.settings;
   const place = directoryOf(directory);
   mkdirSync(keysOf(directory), { recursive: true, mode: 0o700 });
   if (!hasPage(directory)) {
-    // The link would hand its key to whoever that is.
+    // The link would reveal its key to that other server.
     if (await isServed(port))
       throw new CibError('EBUSY', `port ${port} is in use: run 'crm lab down' and 'crm lab up' to select a free one`);
     const output = openSync(join(place, 'output.log'), 'a', 0o640);
@@ -41,9 +41,9 @@ export async function openPage(layout: LabLayout, env: Environment): Promise<str
     startDaemon(PAGE, () => {}, { args, environment, output }).unref();
     closeSync(output);
   }
-  for (let looks = 0; !(await isServed(port)); looks++) {
-    if (looks === LOOKS) throw new CibError('ETIME', `the web UI failed to start: see the logs in ${place}`);
-    await new Promise((resolve) => setTimeout(resolve, PAUSE));
+  for (let polls = 0; !(await isServed(port)); polls++) {
+    if (polls === MAX_POLLS) throw new CibError('ETIME', `the web UI failed to start: see the logs in ${place}`);
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
   return `http://127.0.0.1:${port}/#key=${newKey(directory)}`;
 }
@@ -55,24 +55,24 @@ export const closePage = (directory: string): void => {
 const isServed = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1');
-    const tell = (answer: boolean) => () => {
+    const finish = (answer: boolean) => () => {
       socket.destroy();
       resolve(answer);
     };
-    socket.on('connect', tell(true)).on('error', tell(false));
+    socket.on('connect', finish(true)).on('error', finish(false));
   });
 
-/** The names of files are the keys. The first part says which came first. */
+/** Each key is a file name, which begins with a sequence number. */
 function newKey(directory: string): string {
   const known = readdirSync(keysOf(directory)).sort();
   const next = Number.parseInt(known.at(-1) ?? '0', 36) + 1;
-  for (const key of known.slice(0, 1 - MOST_KEYS)) rmSync(join(keysOf(directory), key));
+  for (const key of known.slice(0, 1 - MAX_KEYS)) rmSync(join(keysOf(directory), key));
   const key = `${next.toString(36).padStart(6, '0')}-${randomBytes(16).toString('hex')}`;
   writeFileSync(join(keysOf(directory), key), '', { mode: 0o600 });
   return key;
 }
 
-/** Whether a key lets in. It does so once. */
+/** Consumes a key. @returns whether it was valid */
 export function takeKey(directory: string, key: string): boolean {
   if (!/^\w+-\w+$/.test(key)) return false;
   try {

@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 
-/** Ports that systems give out least. */
+/** Below the ephemeral port range. */
 const FIRST = 20_000;
 const COUNT = 10_000;
-/** The states of a socket that waits for others, by the kernel's table of them (proc(5)). */
+/** The state of a listening socket in each table of /proc/net (proc(5)). */
 const LISTENING = { udp: '07', udp6: '07', tcp: '0A', tcp6: '0A' };
 
-/** Ports on which somebody on this host listens, by UDP or by TCP. */
+/** The listening UDP and TCP ports of this host. */
 export function takenPorts(): ReadonlySet<number> {
   const ports = Object.entries(LISTENING).flatMap(([table, state]) => {
     const text = existsSync(`/proc/net/${table}`) ? readFileSync(`/proc/net/${table}`, 'latin1') : '';
@@ -18,7 +18,7 @@ export function takenPorts(): ReadonlySet<number> {
 }
 
 /**
- * A port for a lab. Its directory says where to look first, so that labs which start at the same moment choose apart.
+ * The search starts at a hash of the directory, so that labs which start together choose different ports.
  * @throws CibError `EBUSY` if all are taken
  */
 export function freePort(directory: string, taken = takenPorts()): number {

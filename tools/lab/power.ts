@@ -4,16 +4,12 @@ import { connectToDaemon } from '../../daemon/clients/listener.js';
 import { listen } from '../../daemon/host/net/sockets.js';
 import { CLIENT, type LabLayout } from './layout.js';
 
-/** What is done with a node's power; it throws CibError if it cannot. */
+/** @throws CibError if the action fails */
 export type SwitchPower = (action: string, node: string) => Promise<void>;
 
 const socketOf = (layout: LabLayout): string => join(layout.nodeDirectory(CLIENT), 'power');
 
-/**
- * Switch nodes that are machines of their own for as long as the lab is up: none of them can see the
- * processes of another, so they ask for it here. A request is a line, and so is the answer: what is
- * wrong, or nothing.
- */
+/** Serves nodes in namespaces, which cannot kill each other. A request is one line; the reply is empty or an error. */
 export async function servePower(layout: LabLayout, act: SwitchPower): Promise<never> {
   await listen(socketOf(layout), 0o600, (connection) => {
     connection.onData(async (line) => {
@@ -31,7 +27,7 @@ export async function servePower(layout: LabLayout, act: SwitchPower): Promise<n
   return new Promise(() => {});
 }
 
-/** Ask for it on a node. @throws CibError `ENOTCONN` if nobody answers, `EIO` with what went wrong */
+/** Requests a power action from inside a node. @throws CibError `ENOTCONN` if nobody answers, `EIO` with what went wrong */
 export async function askPower(layout: LabLayout, action: string, node: string): Promise<void> {
   const { stream } = await connectToDaemon([socketOf(layout)]);
   const answer = await new Promise<string>((resolve) => {

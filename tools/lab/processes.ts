@@ -6,10 +6,9 @@ import { startOf } from '../../daemon/host/processes/process.js';
 
 const KILL_TIMEOUT_MS = 30_000;
 const EXEC_TIMEOUT_MS = 1000;
-const ALL = /^\d+$/;
+const PID = /^\d+$/;
 
-/** Of which processes it can know: a machine of its own has a number for itself. */
-function horizonOf(pid: number | 'self'): string | undefined {
+function pidNamespaceOf(pid: number | 'self'): string | undefined {
   try {
     return readlinkSync(`/proc/${pid}/ns/pid`);
   } catch {
@@ -40,7 +39,7 @@ function environmentOf(pid: number): readonly string[] {
   }
 }
 
-/** Anybody can wear the mark of a node: root must not take their namespaces for its machine, and enter them. */
+/** Any user can set a node's mark, and root must not enter that user's namespaces. */
 const isOwn = (pid: number): boolean => statusField(pid, 'Uid') === process.getuid?.();
 
 /** NaN if the process has exited. */
@@ -54,7 +53,7 @@ function statusField(pid: number, name: 'Uid' | 'PPid'): number {
 
 const allProcesses = (): number[] =>
   readdirSync('/proc')
-    .filter((name) => ALL.test(name))
+    .filter((name) => PID.test(name))
     .map(Number);
 
 /** Directories of this user's labs that run here. */
@@ -66,7 +65,7 @@ export function runningLabs(): readonly string[] {
   return [...new Set(marks.map((mark) => dirname(mark.slice(start.length))))];
 }
 
-/** Those of a node that know each other only, and not this process: all, if it is a machine of its own. */
+/** The processes in a node's own PID namespace, if it has one. */
 export function insidersOf(directory: string): number[] {
   return membersOf(directory).insiders;
 }
@@ -81,10 +80,10 @@ function membersOf(directory: string): { readonly marked: number[]; readonly ins
   const mark = `${NODE_MARK}=${directory}`;
   const all = allProcesses();
   const marked = all.filter((pid) => environmentOf(pid).includes(mark));
-  const horizons = new Set(marked.filter(isOwn).map(horizonOf));
-  for (const known of [horizonOf('self'), undefined]) horizons.delete(known);
-  // Some write over their environment, PostgreSQL for one.
-  return { marked, insiders: horizons.size === 0 ? [] : all.filter((pid) => horizons.has(horizonOf(pid))) };
+  const namespaces = new Set(marked.filter(isOwn).map(pidNamespaceOf));
+  for (const known of [pidNamespaceOf('self'), undefined]) namespaces.delete(known);
+  // Some programs, such as PostgreSQL, overwrite their environment.
+  return { marked, insiders: namespaces.size === 0 ? [] : all.filter((pid) => namespaces.has(pidNamespaceOf(pid))) };
 }
 
 /** Whether a process is one of these programs: the executable by that name, or called so. */
@@ -100,7 +99,7 @@ function isProgram(pid: number, programs: readonly string[]): boolean {
 export const runsProgram = (directory: string, program: string): boolean =>
   processesOf(directory).some((pid) => isProgram(pid, [program]));
 
-/** Kill programs of a node. What they have started goes on. */
+/** Kills programs of a node, but not their children. */
 export function killPrograms(directory: string, programs: readonly string[]): void {
   killAll(() => processesOf(directory).filter((pid) => isProgram(pid, programs)));
 }
@@ -109,12 +108,12 @@ export function killPrograms(directory: string, programs: readonly string[]): vo
 export function signalNode(directory: string, signal: NodeJS.Signals): number {
   const processes = processesOf(directory);
   send(processes, signal);
-  if (signal === 'SIGCONT') send(enterersOf(processes), signal);
+  if (signal === 'SIGCONT') send(nsenterParentsOf(processes), signal);
   return processes.length;
 }
 
 /** The nsenter of a command on a node stops when that command does, and then would never reap it. */
-const enterersOf = (processes: readonly number[]): number[] =>
+const nsenterParentsOf = (processes: readonly number[]): number[] =>
   processes.map((pid) => statusField(pid, 'PPid')).filter((pid) => isProgram(pid, ['nsenter']));
 
 function send(processes: readonly number[], signal: NodeJS.Signals): void {
@@ -139,12 +138,12 @@ export function killNodes(directories: readonly string[]): void {
 }
 
 function killAll(find: () => readonly number[]): void {
-  // What a process starts while others are being killed, as the launcher does, goes with the next look.
+  // The next pass finds the processes that were spawned meanwhile, as by the launcher.
   for (let found = find(); found.length > 0; found = find()) {
-    const waiting = enterersOf(found);
+    const waiting = nsenterParentsOf(found);
     send(found, 'SIGKILL');
     send(waiting, 'SIGCONT');
-    // One that is dying has no environment any more, but still its sockets
+    // An exiting process has no environment, but still holds its sockets.
     for (let waitedMs = 0; found.some(startOf); waitedMs++) {
       if (waitedMs === KILL_TIMEOUT_MS)
         throw new CibError('ETIME', `Timed out killing processes ${found.filter(startOf).join(', ')}`);

@@ -9,8 +9,7 @@ export interface Link {
 export const SWITCH = 'lan';
 
 /**
- * How nodes are parted: who shared a switch with them no longer does, but those of them that shared
- * one still do. So a cut leaves earlier ones as they are.
+ * Moves nodes to new bridges, one for each bridge that they leave, so that earlier splits remain.
  * @param far nodes, or `together` to undo all cuts
  * @returns lines for `ip -batch`
  */

@@ -7,8 +7,7 @@ import { type SimulationOptions, simulate } from './simulate.js';
 import type { StatusContent, Timing } from './simulation.js';
 
 /**
- * Processor time that each XML file of a directory takes to be decided upon; those that are no valid
- * CIB are left out.
+ * The CPU time to schedule each XML file of a directory. Invalid CIBs are skipped.
  * @throws CibError if the directory cannot be read
  */
 export async function profile(

@@ -19,12 +19,11 @@ import { simulateTransition } from '../../daemon/simulation/transition.js';
 import { ALL, type Section, type View } from '../status/view.js';
 import type { Part, ScoresTitle, StatusContent } from './simulation.js';
 
-/** What is asked of a simulation. */
 export interface SimulationOptions {
   readonly quiet: boolean;
-  /** Have the scheduler decide. */
+  /** Calculate the transition. */
   readonly process: boolean;
-  /** And do what it decided. */
+  /** Also execute it. */
   readonly execute: boolean;
   readonly scores: boolean;
   readonly utilization: boolean;
@@ -38,7 +37,7 @@ export interface SimulationOptions {
 
 type StatusTitle = Extract<Part, { kind: 'status' }>['title'];
 
-/** What the caller does with what comes up on the way. */
+/** Callbacks for intermediate results. */
 export interface Hooks {
   readonly now: Date;
   /** Takes problems, a line each. */
@@ -60,9 +59,7 @@ export interface SimulationResult {
   readonly complete: boolean;
 }
 
-/**
- * Play through what a cluster would do. The CIB is changed: it becomes what would be.
- */
+/** Simulates a cluster's response, and updates the CIB in place. */
 export function simulate(cib: Element, wanted: SimulationOptions, hooks: Hooks): SimulationResult {
   return new SimulationRun(cib, wanted, hooks).run();
 }
@@ -87,14 +84,14 @@ class SimulationRun {
 
   run(): SimulationResult {
     const { wanted, parts, cib, hooks } = this;
-    let cluster = this.look();
+    let cluster = this.unpackCib();
     if (!wanted.quiet) {
       parts.push(...notices(cluster), this.status('Current cluster status', cluster, { pending: true }));
     }
-    if (asks(wanted.injections)) {
+    if (hasInjections(wanted.injections)) {
       this.modify(cluster);
       this.begun = true;
-      cluster = this.look();
+      cluster = this.unpackCib();
     }
     hooks.input?.(cib);
     let complete = true;
@@ -104,14 +101,14 @@ class SimulationRun {
     }
     hooks.log(cluster);
     if (wanted.execute && !wanted.quiet) {
-      const revised = this.look();
+      const revised = this.unpackCib();
       hooks.log(revised);
       parts.push(this.status('Revised Cluster Status', revised, {}));
     }
     return { parts, cib, complete };
   }
 
-  private look(): Cluster {
+  private unpackCib(): Cluster {
     const { scores, utilization } = this.wanted;
     const options = { ...this.options(), scores, utilization };
     try {
@@ -160,18 +157,18 @@ class SimulationRun {
     decide(cluster);
     if (wanted.scores || wanted.utilization) {
       this.separate();
-      parts.push({ kind: 'scores', title: scoresTitle(wanted), entries: this.told(cluster.scores) });
+      parts.push({ kind: 'scores', title: scoresTitle(wanted), entries: this.visibleScores(cluster.scores) });
       this.begun = true;
     }
     this.hooks.decided?.(cluster, graphOf(cluster));
     if (!wanted.quiet) parts.push({ kind: 'changes', changes: cluster.changes });
   }
 
-  private told(entries: readonly ScoreEntry[]): readonly ScoreEntry[] {
+  private visibleScores(entries: readonly ScoreEntry[]): readonly ScoreEntry[] {
     return this.wanted.quiet ? entries.filter(({ kind }) => kind !== 'remark') : entries;
   }
 
-  /** Lists are kept apart even where they are not shown: scripts have come to expect it. */
+  /** Sections are separated even where they are hidden, because scripts expect the blank line. */
   private separate(): void {
     if (this.wanted.quiet && this.begun) this.parts.push({ kind: 'remark', text: '' });
   }
@@ -191,7 +188,7 @@ class SimulationRun {
     return complete;
   }
 
-  /** Options of a run; says which time it pretends to be. */
+  /** Also reports the simulated time. */
   private options(): RunOptions {
     const { date } = this.wanted;
     const recorded = recordedTime(this.cib);
@@ -220,7 +217,7 @@ class SimulationRun {
   }
 }
 
-/** What Pacemaker makes of a CIB that is of a feature set beyond its own: a cluster of nothing, without even the defaults. */
+/** Pacemaker treats a CIB with a newer feature set as an empty cluster without defaults. */
 const unsupported = (): Element => {
   const pair = new Element('nvpair', { name: 'start-failure-is-fatal', value: 'false' });
   const options = new Element('crm_config', {}, [new Element('cluster_property_set', {}, [pair])]);
@@ -230,7 +227,7 @@ const unsupported = (): Element => {
 /** Time at which the CIB was saved for a scheduler, in seconds since 1970. */
 const recordedTime = (cib: Element): number | undefined => int(cib.get('execution-date'), undefined);
 
-/** A date is as good as none if it cannot be understood. */
+/** An invalid date is ignored. */
 function parsedDate(date: string, clock: DateTime): DateTime | undefined {
   try {
     return parseDate(date, clock);
@@ -245,7 +242,7 @@ function graphOf({ graph }: Cluster): Graph {
   return graph;
 }
 
-/** What is to be known before the status is looked at. */
+/** The notices above the status. */
 function notices(cluster: Cluster): Part[] {
   const { options, disabledCount, instanceCount, blockedCount } = cluster;
   const notices: Part[] = [];
@@ -262,6 +259,6 @@ function scoresTitle({ scores, utilization }: SimulationOptions): ScoresTitle {
   return scores ? 'Assignment Scores' : 'Utilization Information';
 }
 
-/** Whether anything is to be made up; a quorum alone does not count, for Pacemaker does not heed it then. */
-const asks = ({ quorum, watchdog, ...lists }: Injections): boolean =>
+/** Pacemaker ignores `--quorum` unless another event is injected too. */
+const hasInjections = ({ quorum, watchdog, ...lists }: Injections): boolean =>
   watchdog !== undefined || Object.values(lists).some((list) => list.length > 0);

@@ -7,7 +7,7 @@ import type { Step } from '../../daemon/simulation/step.js';
 /** What a simulation has to show, in order. */
 export interface Simulation {
   readonly parts: readonly Part[];
-  /** Lists have headings and points; not so if scores alone are asked for. */
+  /** Lists have headings and bullets, unless only scores are requested. */
   readonly fancy: boolean;
 }
 
@@ -37,5 +37,5 @@ export interface Timing {
   readonly seconds: number;
 }
 
-/** The state of a cluster as it was, in the form that is asked for: the scheduler goes on with the cluster. */
+/** The status is rendered at once, because the scheduler then changes the cluster. */
 export type StatusContent = { readonly text: string } | { readonly elements: readonly Element[] };

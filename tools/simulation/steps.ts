@@ -8,7 +8,7 @@ type Event = Step | Modification;
 /** A node's state as an XPath: Pacemaker shows where it put an attribute, in a document of that state alone. */
 const STATE_PATH = '/node_state';
 
-/** What happened as a point of a list; problems and remarks have no place in it. */
+/** A step as a list item; undefined for problems and remarks. */
 export function stepLine(step: Event): Outline | undefined {
   const text = stepText(step);
   return text === undefined ? undefined : item(text);

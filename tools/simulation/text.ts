@@ -57,10 +57,10 @@ function partText(part: Listed): string {
   }
 }
 
-/** Remarks are no points of the list. */
+/** Remarks get no bullet. */
 const scoreText = (entry: ScoreEntry): string => `${entry.kind === 'remark' ? '' : '  * '}${scoreLine(entry)}\n`;
 
-/** Points of a list; remarks stand between them at the margin. */
+/** A bulleted list, with unindented remarks between its items. */
 function eventsText(title: string, events: readonly Parameters<typeof stepLine>[0][]): string {
   let out = `${title}:\n`;
   for (const event of events) {
@@ -71,7 +71,7 @@ function eventsText(title: string, events: readonly Parameters<typeof stepLine>[
   return out;
 }
 
-/** A text of lists made the content of a list. */
+/** Nests rendered lists one level deeper. */
 const nested = (text: string): string => text.replace(/^(?=.)/gm, '  ').replace(/^ {2}(?=\S)/gm, '  * ');
 
 const MAINTENANCE_BANNER =

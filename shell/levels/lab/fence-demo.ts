@@ -5,7 +5,6 @@ import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { labNode, openLab } from './open.js';
 
-/** Milliseconds until the cluster should have dealt with it. */
 const FENCING_TIMEOUT_MS = 60_000;
 
 export const FENCE_DEMO = command({

@@ -45,13 +45,12 @@ export const STATUS = command({
   render: { text: ({ nodes }, session) => (session.isOnTerminal ? nodeTable(nodes) : nodes.map(line).join('')) },
 });
 
-/** What only a shell makes sense of. */
-const FOR_SHELL = /[\s=|&;<>()$`"'\\*?[\]{}~#!]/;
+const SHELL_METACHARACTERS = /[\s=|&;<>()$`"'\\*?[\]{}~#!]/;
 
-/** As after ssh, a line may be one word. */
+/** As with ssh, one argument may be a whole command line. */
 const programIn = (words: readonly string[], { env }: Session): readonly string[] => {
   const [first = env['SHELL'] || '/bin/sh', ...more] = words;
-  return words.length === 1 && FOR_SHELL.test(first) ? ['sh', '-c', first] : [first, ...more];
+  return words.length === 1 && SHELL_METACHARACTERS.test(first) ? ['sh', '-c', first] : [first, ...more];
 };
 
 export const SH = command({
@@ -72,8 +71,7 @@ export const SH = command({
   },
 });
 
-/** Lines that are shown. */
-const LAST = 100;
+const MAX_LOG_LINES = 100;
 
 export const LOGS = command({
   name: 'logs',
@@ -85,13 +83,13 @@ export const LOGS = command({
     const nodes = node === undefined ? lab.allNodes : [lab.check(node)];
     const lines = nodes.flatMap((one) => {
       try {
-        return readFileSync(lab.layout.logFile(one), 'utf8').trimEnd().split('\n').slice(-LAST);
+        return readFileSync(lab.layout.logFile(one), 'utf8').trimEnd().split('\n').slice(-MAX_LOG_LINES);
       } catch {
         // It has never run.
         return [];
       }
     });
-    return { value: { lines: lines.sort().slice(-LAST) } };
+    return { value: { lines: lines.sort().slice(-MAX_LOG_LINES) } };
   },
   render: { text: ({ lines }) => lines.map((text) => `${text}\n`).join('') },
 });

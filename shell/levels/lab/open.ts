@@ -8,13 +8,13 @@ import { word } from '../../grammar/argument.js';
 import { found } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
 
-/** The lab that is meant: that of the environment, or the user's own. It may be still to be made. */
+/** The lab of METRONOME_LAB, or the user's default. It may not exist yet. */
 export function chosenLab({ env }: Pick<Session, 'env'>): Lab {
   const state = env['XDG_STATE_HOME'] || join(env['HOME'] ?? ownAccount()?.home ?? '/', '.local', 'state');
   return new Lab(env['METRONOME_LAB'] || join(state, 'metronome', 'lab'), env);
 }
 
-/** The same for commands that need one. @throws CibError `ENXIO` that tells where labs run, if nobody said which is meant */
+/** The same for commands that need one. @throws CibError `ENXIO` with the running labs, if the default one is missing */
 export function openLab(session: Pick<Session, 'env'>): Lab {
   const lab = chosenLab(session);
   if (lab.layout.exists || session.env['METRONOME_LAB']) return lab;

@@ -7,7 +7,7 @@ import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { chosenLab, openLab } from './open.js';
 
-/** Milliseconds that a lab may take to settle: a busy host is slow. */
+/** Allows for a busy host. */
 const IDLE_TIMEOUT_MS = 60_000;
 
 const KIND = {
@@ -30,7 +30,7 @@ const END = {
   delete: { flags: ['--delete'], summary: 'also delete the lab files' },
 } as const satisfies OptionTable;
 
-/** How many nodes, and of what kind; undefined what is to stay as it is. */
+/** An undefined count or kind stays unchanged. */
 const WANTED = made(withOptions(KIND, free('<number of nodes>')), ({ options, words }) => {
   const [count, ...more] = words;
   const isCount = count === undefined || (/^\d+$/.test(count) && Number(count) > 0 && Number(count) <= MAX_NODES);

@@ -77,7 +77,7 @@ t.test("format 2: terms, events, lab and pcsd's files", async (t) => {
   );
   const lab = new LabLayout(at('.'));
   t.match(lab.settings, { nodes: ['node1', 'node2'], engine: 'embedded' });
-  t.same(lab.strangersIn(lab.settings.nodes), []);
+  t.same(lab.unconfiguredAmong(lab.settings.nodes), []);
   const token = btoa('fixture');
   t.match(parseKnownHosts(read('pcsd/known-hosts')).known_hosts, { node1: { token } });
   t.match(parseTokens(read('pcsd/pcs_users.conf')), [{ token, username: 'hacluster' }]);
