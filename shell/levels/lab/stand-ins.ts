@@ -6,7 +6,14 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { StandInRecord } from '../../../daemon/agents/stand-ins/model.js';
 import type { CopyStore } from '../../../daemon/agents/stand-ins/store.js';
 import { openLive } from '../../../daemon/clients/cib/live.js';
-import { addFaults, crash, primitivesNamed, removeFaults, resourcesNamed } from '../../../tools/lab/copy/faults.js';
+import {
+  addFaults,
+  crash,
+  failureTargets,
+  primitivesNamed,
+  removeFaults,
+  resourcesNamed,
+} from '../../../tools/lab/copy/faults.js';
 import type { Lab } from '../../../tools/lab/lab.js';
 import { list, object, text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
@@ -52,22 +59,25 @@ export const FAIL = command({
   async run({ action, id, node }, session) {
     const { lab, store } = openCopy(session);
     const nodes = node === undefined ? lab.allNodes : [lab.check(node)];
-    const all = primitivesNamed(await clusterWith(session, lab, id), id);
-    const resource = withoutInstance(all[0]?.id ?? id);
+    const all = failureTargets(await clusterWith(session, lab, id), id);
+    const ids = [...new Set(all.map((each) => withoutInstance(each.id)))];
     const where = node === undefined ? '' : ` on ${node}`;
     if (action === 'fence' && !all[0]?.fenceDevice) throw new CibError('EINVAL', `${id} is not a fence device`);
     if (action !== 'monitor') {
-      await addFaults(store, [{ resource, action, node }]);
-      return remarks(`Every ${action} operation of ${resource}${where} fails until: crm lab repair ${id}`);
+      await addFaults(
+        store,
+        ids.map((resource) => ({ resource, action, node })),
+      );
+      return remarks(`Every ${action} operation of ${ids.join(', ')}${where} fails until: crm lab repair ${id}`);
     }
-    const names = new Set([
-      resource,
-      ...all.map((each) => each.id).filter((name) => withoutInstance(name) === resource),
-    ]);
-    const active = nodes
+    const names = new Set([...ids, ...all.map((each) => each.id)]);
+    const containers = store.cluster.remotes
+      .filter(({ name, isBundle }) => isBundle && node !== undefined && store.hostOf(name) === node)
+      .map(({ name }) => name);
+    const active = [...nodes, ...containers]
       .flatMap((place) => [...names].map((name) => ({ place, name })))
       .filter(({ place, name }) => store.roleOf(place, name) !== 'stopped');
-    if (active.length === 0) throw new CibError('ENXIO', `${resource} is not running${where}`);
+    if (active.length === 0) throw new CibError('ENXIO', `${id} is not running${where}`);
     for (const { place, name } of active) await crash(lab, store, place, name);
     return remarks(...active.map(({ place, name }) => `${name} has crashed on ${place}`));
   },

@@ -20,6 +20,12 @@ export const resourcesNamed = ({ resources }: Cluster, id: string): Resource[] =
 export const primitivesNamed = (cluster: Cluster, id: string): Primitive[] =>
   resourcesNamed(cluster, id).flatMap(partsOf);
 
+/** The instances that a failure hits: those of a group's first member, or of any other resource. */
+export function failureTargets(cluster: Cluster, id: string): Primitive[] {
+  const all = primitivesNamed(cluster, id);
+  return all.filter((each) => all[0] && serviceOf(each) === serviceOf(all[0]));
+}
+
 function recordCrash(store: CopyStore, node: string, resource: string): void {
   store.record({ kind: 'crashed', node, resource, role: 'stopped' }, systemClock.now());
   store.setRole(node, resource, 'stopped');

@@ -5,9 +5,8 @@ import type { OperationFilter } from '../../../daemon/agents/stand-ins/model.js'
 import { systemClock } from '../../../daemon/host/time/clock.js';
 import { type OperatorEvent, referenceText, type ScenarioEvent } from '../../prediction/scenarios/scenario.js';
 import { setAttributes } from '../copy/clients.js';
-import { addFaults, crash, primitivesNamed, removeFaults, resourcesNamed } from '../copy/faults.js';
+import { addFaults, crash, failureTargets, primitivesNamed, removeFaults, resourcesNamed } from '../copy/faults.js';
 import { atOnce } from '../copy/idle.js';
-import { serviceName } from './facts.js';
 import {
   failNodes,
   returnNodes,
@@ -80,9 +79,7 @@ function forEach<T>({ lab, store }: Rehearsal, items: readonly T[], change: (ite
 
 /** For the first member of a group. @param nodes any node if empty */
 export function faultsOf({ plan }: Rehearsal, id: string, action: string, nodes: readonly string[]): OperationFilter[] {
-  const all = primitivesNamed(plan.cluster, id);
-  const first = all.filter((each) => all[0] && serviceName(each) === serviceName(all[0]));
-  return [...new Set(first.map((each) => withoutInstance(each.id)))].flatMap((resource) =>
+  return [...new Set(failureTargets(plan.cluster, id).map((each) => withoutInstance(each.id)))].flatMap((resource) =>
     (nodes.length > 0 ? nodes : [undefined]).map((node) => ({ resource, action, node })),
   );
 }
