@@ -30,6 +30,7 @@ import {
   writesHeaders,
 } from './disks.js';
 import { withNodeName } from './nodes.js';
+import { checkOnePartition } from './partition.js';
 
 /** Plain data, which crm records to resume a change. */
 export interface SbdChange {
@@ -113,6 +114,7 @@ export async function sbdSteps(
   const [first, last]: [Step[], Step[]] = manner.cibStep
     ? [[manner.cibStep], []]
     : await cibSteps(engine, plans, change);
+  if (first.length > 0) await checkOnePartition(engine, nodes, change.skipsNodes);
   const isUnfinished = !restart && (disks.isDeferred || last.length > 0);
   return [
     ...disks.fresh,
@@ -144,7 +146,7 @@ function diskSteps(
   let isDeferred = false;
   for (const disk of disks?.devices ?? []) {
     const wanted = disks?.timeouts as Timeouts;
-    const isUsed = usesDisk(before, disk);
+    const isUsed = plans.some((plan) => usesDisk(plan.before, disk));
     const defers = isUsed && !restarts && running > wanted.watchdog && msgwaitFor(running) > wanted.msgwait;
     const timeouts = defers ? { ...wanted, msgwait: msgwaitFor(running) } : wanted;
     isDeferred ||= defers;
@@ -154,9 +156,14 @@ function diskSteps(
     // sbd may still run with the path of a failed disk that this blank one replaces.
     const isBlank = plans.every((plan) => !plan.before.headers.some(({ path }) => path === disk));
     if (isUsed && !(isBlank && added.includes(disk))) {
-      used.push(createStep(engine, disk, timeouts), ...allocate(disk));
+      // A disk that may have failed comes first, so that its failure leaves all timeouts as they were.
+      used[header ? 'push' : 'unshift'](createStep(engine, disk, timeouts), ...allocate(disk));
       rewritten.push(written);
-    } else fresh.push({ ...createStep(engine, disk, timeouts), effect: writesHeaders(nodes, [written]) });
+    } else {
+      fresh.push({ ...createStep(engine, disk, timeouts), effect: writesHeaders(nodes, [written]) });
+      // Fencing may still write to a disk that no node reads.
+      if (!added.includes(disk)) fresh.push(...allocate(disk));
+    }
   }
   if (used.length > 0) used.push({ effect: writesHeaders(nodes, rewritten) });
   const unwatched = plans.find((plan) => booleanValue(settingOf(plan.before, 'SBD_PACEMAKER')) === false);

@@ -97,8 +97,14 @@ export function fitRace(cib: Element, configuration: string | undefined, now: nu
 /**
  * Adds the delays before the steps create a pair, or removes them afterwards. This host must run the cluster by then.
  * @param configuration corosync.conf after the steps
+ * @param startsHost an earlier step starts the cluster on this host
  */
-export function withRaceDelays(engine: HostEngine, configuration: string, steps: readonly Step[]): Step[] {
+export function withRaceDelays(
+  engine: HostEngine,
+  configuration: string,
+  steps: readonly Step[],
+  startsHost = false,
+): Step[] {
   const { hosts, context } = engine;
   const fitting = (text: string | undefined) => (cib: Element) => fitRace(cib, text, context.now().getTime());
   const apply = async (text: string | undefined): Promise<boolean> => {
@@ -113,7 +119,10 @@ export function withRaceDelays(engine: HostEngine, configuration: string, steps:
   let hasChanged = false;
   const step: Step = {
     name: 'fencing',
-    effect: (setup) => (setup.running.size > 0 ? editsCib(fitting(configuration))(setup) : setup),
+    effect(setup) {
+      const isStopped = !startsHost && setup.sbd.has(context.host) && !setup.running.has(context.host);
+      return setup.running.size === 0 || isStopped ? setup : editsCib(fitting(configuration))(setup);
+    },
     async run() {
       hasChanged = await apply(configuration);
       if (hasChanged) engine.note('Adjusted the two-node fencing delays');

@@ -30,6 +30,13 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
   const down = await unreachableNodes(engine, removal);
   const leaving = removal.leaving.filter((node) => !down.includes(node));
   const remaining = removal.remaining.filter((node) => !down.includes(node));
+  if (remaining.length === 0 && removal.remaining.length > 0 && !engine.isForced)
+    throw new CibError(
+      'ENOTCONN',
+      'No remaining node can be reached, so all would still expect the removed votes',
+      {},
+      ['Restore access to one of them, or put --force before the command'],
+    );
   for (const node of leaving) await checkSameCluster(engine, node, removal.configuration);
   if (!engine.isForced) refuseLoss(engine, await lossByStopping(engine, leaving));
   if (remaining.length === 1) await checkLastNode(engine, remaining[0] as string);

@@ -21,6 +21,8 @@ export interface ChangeNeeds {
   readonly stopped?: boolean;
   /** corosync-qdevice has to read it again. */
   readonly device?: boolean;
+  /** It changes which nodes have quorum. */
+  readonly quorum?: boolean;
   /** Steps that precede the new file. @param nodes those that get it */
   prepare?(engine: HostEngine, nodes: readonly string[]): Promise<Step[]>;
 }
@@ -66,15 +68,17 @@ export async function readyNodes(context: PcsContext, root: Section, stopped = f
   return [...online.keys()];
 }
 
-async function update(context: PcsContext, root: Section, { stopped, device, prepare }: ChangeNeeds): Promise<void> {
+async function update(
+  context: PcsContext,
+  root: Section,
+  { stopped, device, quorum, prepare }: ChangeNeeds,
+): Promise<void> {
   const nodes = await readyNodes(context, root, stopped);
   const configuration = layout(root);
   // A node is renamed in corosync.conf before it is in the fence devices.
   await changeHosts(context, 'reconfiguration', { nodes, tolerated: UNFENCED }, async (engine) => {
-    if (device) {
-      await checkSkipped(engine, nodes);
-      return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
-    }
+    if (device || quorum) await checkSkipped(engine, nodes);
+    if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
     if (!stopped) await checkVotes(engine, nodes, configuration);
     return [...((await prepare?.(engine, nodes)) ?? []), configurationStep(engine, nodes, configuration, !stopped)];
   });

@@ -26,4 +26,7 @@ export async function checkSkipped(engine: PcsdEngine, reachable: readonly strin
   else if (mayHaveQuorum && !hasSoleQuorum)
     reports.objection(`Unless powered off, ${listed(skipped)} may have quorum and may still run resources`);
   reports.check();
+  reports.warning(
+    `corosync.conf will be outdated on ${listed(skipped)}: before the cluster starts there, run 'pcs cluster sync' here, or 'pcs cluster destroy' on a removed node`,
+  );
 }

@@ -22,6 +22,7 @@ import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
 import type { SbdCheck } from '../hosts/sbd.js';
 import { reporting } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
+import { checkSkipped } from '../quorum/skipped.js';
 import { allowsTie, lacksTieBreaker } from '../quorum/tie-breaker.js';
 import { localRunner } from '../system/services.js';
 import { COUNT, checkNames, checkValue, type Options, oneOf } from '../validation/checks.js';
@@ -164,14 +165,18 @@ async function tieBreakerSteps(engine: PcsdEngine, root: Section): Promise<Step[
     'auto_tie_breaker quorum option will be enabled to make SBD fencing effective. Cluster has to be offline to be able to make this change.',
   );
   setQuorumOptions(root, new Map([['auto_tie_breaker', '1']]));
-  return [configurationStep(engine, await readyNodes(engine.pcs, root, true), layout(root), false)];
+  const nodes = await readyNodes(engine.pcs, root, true);
+  await checkSkipped(engine, nodes);
+  return [configurationStep(engine, nodes, layout(root), false)];
 }
 
 /** `pcs stonith sbd disable` */
 async function disable(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
-  const online = await onlineNodes(context, nodeNames(readCorosync(context)));
-  await changeHosts(context, 'sbd', { nodes: online }, (engine) => switchSteps(engine, online, { service: 'disable' }));
+  const names = nodeNames(readCorosync(context));
+  const online = await onlineNodes(context, names);
+  const change: SbdChange = { service: 'disable', skipsNodes: online.length < names.length };
+  await changeHosts(context, 'sbd', { nodes: online }, (engine) => switchSteps(engine, online, change));
 }
 
 /** While only peers run, this host's CIB may be outdated, and their pcsd can only reset the watchdog timeout. */

@@ -3,7 +3,8 @@ import { DEFAULTS, readSbd, TIMEOUT_NAMES } from '../../../daemon/clients/sbd/no
 import { effectiveLines, readSettings } from '../../../daemon/clients/sbd/sysconfig.js';
 import { accessTo } from '../../../daemon/pcsd/host.js';
 import { sbdSteps } from '../../hosts/sbd/change.js';
-import { usesDisk } from '../../hosts/sbd/disks.js';
+import { identityOf, usesDisk } from '../../hosts/sbd/disks.js';
+import { fencingDisks } from '../../hosts/steps/cib.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
@@ -11,6 +12,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair, pairs } from '../cli/words.js';
 import { hasConfiguration, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
+import { localCib } from '../hosts/cib.js';
 import { changeHosts } from '../hosts/engine.js';
 import { localHost } from '../hosts/local.js';
 import { jsonText } from '../output/json.js';
@@ -23,6 +25,18 @@ import { SBD_CLUSTER } from './sbd-cluster.js';
 /** SBD of this host: its disks and watchdogs. */
 
 const TIMEOUTS = TIMEOUT_NAMES.map((name) => `${name}-timeout`);
+
+/** After a disk's removal, fencing writes to it for the nodes that have not restarted. */
+async function isUsedByCluster(context: PcsContext, devices: readonly string[]): Promise<boolean> {
+  if (!hasConfiguration(context) || isSampleConfiguration(textOf(context))) return false;
+  const host = accessTo(await localHost(context));
+  const local = await readSbd(host, devices);
+  if (devices.some((device) => usesDisk(local, device))) return true;
+  if (!local.configured && !local.running) return false;
+  const written = fencingDisks(await localCib(context));
+  const report = await readSbd(host, written);
+  return devices.some((device) => written.some((disk) => identityOf(report, disk) === identityOf(local, device)));
+}
 
 const setup: PcsCommand = {
   syntax:
@@ -44,9 +58,7 @@ const setup: PcsCommand = {
     const those = `${plural(devices, 'device')} ${listed(devices)}`;
     reports.info(`Initializing ${those}...`);
     const host = await localHost(context);
-    const local = await readSbd(accessTo(host), devices);
-    const isUsed = devices.some((device) => usesDisk(local, device));
-    if (isUsed && hasConfiguration(context) && !isSampleConfiguration(textOf(context))) {
+    if (await isUsedByCluster(context, devices)) {
       const given = [...options].map(([name, value]) => [name.replace('-timeout', ''), Number(value)]);
       const disks = { devices, timeouts: { ...DEFAULTS, ...Object.fromEntries(given) } };
       const nodes = nodeNames(readCorosync(context));

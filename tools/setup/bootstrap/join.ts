@@ -158,7 +158,7 @@ async function planJoin(setup: Setup, { seed, interfaces }: JoinOptions): Promis
     ...steps,
     ...firstStartSteps(setup, () => missingPeers(setup, seed)),
     ...(awaitsDevice ? [{ name: 'qdevice', verify: () => missingDeviceVote(setup, [context.host]) }] : []),
-    ...withRaceDelays(setup, writeDocument(root), []),
+    ...withRaceDelays(setup, writeDocument(root), [], true),
     ...(others.length === 1 ? [quorumPolicyStep(setup)] : []),
     finishStep(setup, 'join'),
   ];

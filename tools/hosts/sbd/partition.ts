@@ -1,0 +1,25 @@
+import { CibError } from '../../../cib/result/error.js';
+import type { HostEngine } from '../hosts.js';
+import { viewsOf } from '../quorum.js';
+
+/**
+ * An edit of the CIB reaches only one partition. The other would fence with the old disks and timeouts, and its CIB can
+ * win when they merge.
+ * @throws CibError `EBUSY`, unless the operation is forced
+ */
+export async function checkOnePartition(
+  engine: HostEngine,
+  nodes: readonly string[],
+  skipsNodes = false,
+): Promise<void> {
+  const [first, ...others] = await viewsOf(engine, nodes);
+  if (!first) return;
+  const [node, { members, isQuorate }] = first;
+  const [apart] = others.find(([, { self }]) => !members.some(({ id }) => id === self)) ?? [];
+  if (apart === undefined && (isQuorate || !skipsNodes)) return;
+  const cause = apart ? `${node} does not see ${apart}, which is in another partition` : `${node} has no quorum`;
+  const problem = `${cause}, so some nodes may keep the old fencing configuration`;
+  if (!engine.isForced)
+    throw new CibError('EBUSY', `${problem}: reconnect the nodes first, or put --force before the command`);
+  engine.warn(problem);
+}
