@@ -10,13 +10,14 @@ const entryOf = (text: string, name: string): string | undefined =>
   entriesOf(text).find((entry) => entry.includes(`name: ${name}\n`));
 const listedVotes = (text: string): number =>
   entriesOf(text).reduce((sum, entry) => sum + (numberIn(entry, 'quorum_votes') ?? 1), 0);
-const runs = (node: FakeNode, service: string): boolean => !node.down && node.services.get(service)?.active === true;
 
 export class Votequorum {
   /** The file that each running Corosync has read. */
   readonly loaded = new Map<FakeNode, string>();
   /** The file that it started with. */
   readonly started = new Map<FakeNode, string>();
+  /** The far side of a split. Such a node keeps running while it is `down` for the local host. */
+  readonly cutOff = new Set<FakeNode>();
   serverAnswers = true;
 
   constructor(
@@ -27,17 +28,25 @@ export class Votequorum {
   /** Follows the starts and stops since the last call. */
   update(): void {
     for (const node of this.nodes()) {
-      const text = runs(node, 'corosync') ? (this.loaded.get(node) ?? this.fileOf(node)) : undefined;
+      const text = this.runs(node, 'corosync') ? (this.loaded.get(node) ?? this.fileOf(node)) : undefined;
       if (text !== undefined && !this.loaded.has(node)) this.started.set(node, text);
       if (text === undefined) this.loaded.delete(node);
       else this.loaded.set(node, text);
     }
   }
 
+  private runs(node: FakeNode, service: string): boolean {
+    return (!node.down || this.cutOff.has(node)) && node.services.get(service)?.active === true;
+  }
+
+  private isSameSide(a: FakeNode, b: FakeNode): boolean {
+    return this.cutOff.has(a) === this.cutOff.has(b);
+  }
+
   /** Two nodes communicate if each has the other in its node list. */
   private peers(node: FakeNode): FakeNode[] {
     return [...this.loaded].flatMap(([peer, text]) =>
-      entryOf(text, node.name) && entryOf(this.text(node), peer.name) ? peer : [],
+      this.isSameSide(node, peer) && entryOf(text, node.name) && entryOf(this.text(node), peer.name) ? peer : [],
     );
   }
 
@@ -49,8 +58,14 @@ export class Votequorum {
     return numberIn(entryOf(this.text(node), node.name) ?? '', key) ?? 1;
   }
 
+  /** qnetd votes for the side with more clients, or else with the first. */
   private casts(node: FakeNode): boolean {
-    return this.serverAnswers && runs(node, 'corosync-qdevice') && this.text(node).includes('model: net');
+    const clients = this.nodes().filter(
+      (each) => this.runs(each, 'corosync-qdevice') && this.text(each).includes('model: net'),
+    );
+    const side = clients.filter((each) => this.isSameSide(node, each));
+    const wins = 2 * side.length + Number(side[0] === clients[0]) > clients.length;
+    return this.serverAnswers && clients.includes(node) && wins;
   }
 
   private breaksTies(node: FakeNode): boolean {
@@ -65,7 +80,8 @@ export class Votequorum {
     for (const peer of this.peers(node)) {
       total += this.own(peer, 'quorum_votes');
       const text = this.text(peer);
-      expected = Math.max(expected, numberIn(text, 'expected_votes') ?? listedVotes(text), total + device);
+      const listed = listedVotes(text) + (numberIn(text, 'votes') === undefined ? device : 0);
+      expected = Math.max(expected, numberIn(text, 'expected_votes') ?? listed, total + device);
     }
     if (this.casts(node)) total += device;
     const twoNode = numberIn(this.text(node), 'two_node') === 1;

@@ -14,7 +14,13 @@ export class SharedDisks {
   readonly disks = new Map<string, Disk>();
   /** `node:path` where the path is a blank local disk. */
   readonly unshared = new Set<string>();
+  /** These keep their contents, but no node can read or write them. */
+  readonly failed = new Set<string>();
   private created = 0;
+
+  get working(): Map<string, Disk> {
+    return new Map([...this.disks].filter(([path]) => !this.failed.has(path)));
+  }
 
   create(path: string, timeouts = DEFAULT_TIMEOUTS, slots: readonly string[] = []): void {
     this.disks.set(path, { uuid: ++this.created, timeouts, slots: new Set(slots) });
@@ -27,6 +33,7 @@ export class SharedDisks {
   readonly program: Program = (argv, { name }) => {
     if (argv[0] !== 'sbd' || !argv.includes('-d')) return undefined;
     const after = (word: string): string => argv[argv.indexOf(word) + 1] as string;
+    if (this.failed.has(after('-d'))) return { status: 1, stderr: 'Input/output error\n' };
     if (argv.includes('create'))
       this.create(
         after('-d'),

@@ -28,6 +28,8 @@ export interface Model {
 type Side = readonly ModelNode[];
 
 export const TIE = 'a tie of weighted votes resets every node';
+export const RACE = 'both nodes fence at once';
+export const NO_HEADER = 'has a disk without a header';
 const DEVICE_SYNC_SECONDS = 30;
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 const namesOf = (side: Side): string => side.map(({ name }) => name).join();
@@ -51,7 +53,9 @@ export function startSbd(hostname: string, settings: string, storage: Disks): Sb
   return {
     slot: /-n (\w+)/.exec(settings)?.[1] ?? hostname,
     disks,
-    watchdog: storage.get(disks[0] ?? '')?.timeouts[0] ?? Number(/WATCHDOG_TIMEOUT=(\d+)/.exec(settings)?.[1] ?? 5),
+    watchdog:
+      disks.flatMap((path) => storage.get(path) ?? [])[0]?.timeouts[0] ??
+      Number(/WATCHDOG_TIMEOUT=(\d+)/.exec(settings)?.[1] ?? 5),
     dumpSeconds: Number(/-C (\d+)/.exec(settings)?.[1] ?? 0),
     debugLevel: settings.match(/-Z/g)?.length ?? 0,
   };
@@ -115,7 +119,7 @@ function* nodeFaults(model: Model, node: ModelNode): Generator<string> {
   const { name, sbd, loaded } = node;
   const wait = secondsIn(model.cib, 'stonith-watchdog-timeout');
   if (votequorum(node).isRejected) yield `votequorum rejects the options of ${name}`;
-  if (sbd?.disks.some((path) => !model.disks.has(path))) yield `${name} has a disk without a header`;
+  if (sbd?.disks.some((path) => !model.disks.has(path))) yield `${name} ${NO_HEADER}`;
   if (sbd && sbd.debugLevel > 1) yield `${name} only logs instead of resetting`;
   if (wait > 0 && !(sbd?.disks.length === 0 && wait > sbd.watchdog)) yield `${name} outlives the watchdog wait`;
   if (sbd?.disks.length === 0 && loaded.includes('model: net') && sbd.watchdog < DEVICE_SYNC_SECONDS)
@@ -137,21 +141,27 @@ function* splitFaults({ cib }: Model, favoured: Side, other: Side): Generator<st
   // Only a pair may settle a split by a race, and only if fencing acts on its target.
   const races = favoured.length + other.length === 2 && !waits;
   const hasWinner = favoured.concat(other).some(({ name }) => valueIn(cib, 'pcmk_delay_base').startsWith(`${name}:`));
-  if (sides.every(({ isActive }) => isActive) && !(races && hasWinner)) yield `${split}: both sides stay active`;
+  if (sides.every(({ isActive }) => isActive) && !(races && hasWinner))
+    yield `${split}: ${races ? RACE : 'both sides stay active'}`;
   if (sides.every(({ startsAlone }) => startsAlone) && !races) yield `${split}: both sides start`;
   if (other.length > 1 || sides.some(({ survives }) => survives)) return;
   const { own, expected, device } = votequorum(other[0] as ModelNode);
   yield `${split}: ${2 * own === expected && (favoured.length > 1 || device > 0) ? TIE : 'every node resets'}`;
 }
 
+/** Corosync ignores a node that its list lacks. */
+const isConnected = (side: Side): boolean =>
+  side.every(({ loaded }) => side.every(({ name }) => loaded.includes(`name: ${name}\n`)));
+
 export function faultsOf(model: Model): string[] {
   const { nodes, cib } = model;
   const faults = nodes.flatMap((node) => [...nodeFaults(model, node)]);
+  if (!isConnected(nodes)) faults.push('the node lists differ');
   if (valueIn(cib, 'stonith-enabled') === 'false') faults.push('fencing is disabled');
   if (nodes.length > 0 && !isQuorate(nodes, true, true)) faults.push('the whole cluster has no quorum');
   for (let mask = 1; mask < 2 ** nodes.length - 1; mask++) {
     const side = (bit: number): Side => nodes.filter((_, at) => ((mask >> at) & 1) === bit);
-    faults.push(...splitFaults(model, side(1), side(0)));
+    if (isConnected(side(1)) && isConnected(side(0))) faults.push(...splitFaults(model, side(1), side(0)));
   }
   return faults;
 }

@@ -57,3 +57,5 @@ export const OPERATIONS: Readonly<Record<string, Arguments>> = {
 /** Whether to stop the cluster for a command, which allows pcs to change the tie breaker. */
 export const runsStopped = (command: string, line: string, pick: Pick): boolean =>
   command === 'pcs quorum update' || (/^pcs .*(sbd enable|remove(?! host))/.test(line) && pick([true, false, false]));
+
+export const canSkipNodes = (command: string): boolean => command.startsWith('pcs ') && !command.endsWith('setup');

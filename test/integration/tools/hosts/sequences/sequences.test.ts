@@ -1,12 +1,16 @@
-/** Random sequences of unforced crm and pcs commands on one cluster. After each, it can fence and survives a split. */
+/**
+ * Random sequences of unforced crm and pcs commands on one cluster, with outages between them. No command makes an
+ * outage worse, and without the outage the cluster can fence and survives a split.
+ */
 import t from 'tap';
 import { fc } from '../../../../harness/property.js';
 import { scaled } from '../../../../harness/scale.js';
 import { FIRST_SEED, seedsOr } from '../../../../simulator/seeds.js';
 import { Cluster, type Start } from './cluster.js';
-import { DISKS, JOIN, OPERATIONS, type Pick, runsStopped } from './operations.js';
+import { canSkipNodes, DISKS, JOIN, OPERATIONS, type Pick, runsStopped } from './operations.js';
+import { OUTAGES } from './outages.js';
 
-const USUAL_SEEDS = 16;
+const USUAL_SEEDS = 24;
 const STEPS = 20;
 const MIN_SUCCESSES = 3;
 const VOTES = ['111', '111', '1111', '122', '222', '311', '1121'].map((digits) => [...digits].map(Number));
@@ -17,6 +21,7 @@ const COMMANDS = Object.keys(OPERATIONS).flatMap((command) =>
 );
 
 const directory = t.testdir();
+const counts = { healthy: 0, degraded: 0 };
 const successes = new Map<string, number>();
 
 function picker(seed: number): Pick {
@@ -38,11 +43,23 @@ async function operate(cluster: Cluster, pick: Pick): Promise<void> {
   const command = cluster.members.includes('host') ? pick(COMMANDS) : JOIN;
   const words = OPERATIONS[command]?.(cluster, pick);
   if (words === false) return operate(cluster, pick);
-  const line = `${command} ${words}`.replace('= ', '=').trim();
+  const skips =
+    (cluster.outage === 'down' || cluster.outage === 'isolated') && canSkipNodes(command) && pick([true, true, false]);
+  const line = `${command} ${words}${skips ? ' --skip-offline' : ''}`.replace('= ', '=').trim();
+  // crm goes on without the nodes that it cannot reach.
+  const client = skips ? 'crm' : 'pcs';
   const stops = runsStopped(command, line, pick);
-  if (stops) await cluster.run('pcs cluster stop --all');
+  if (stops) await cluster.run(`${client} cluster stop --all`);
   if (await cluster.run(line)) successes.set(command, (successes.get(command) ?? 0) + 1);
-  if (stops) await cluster.run('pcs cluster start --all');
+  if (stops) await cluster.run(`${client} cluster start --all`);
+}
+
+async function changeOutage(cluster: Cluster, pick: Pick): Promise<void> {
+  if (cluster.outage) return cluster.repair();
+  const kind = pick([...OUTAGES, 'disk'] as const);
+  const nodes = cluster.members.filter((name) => kind !== 'down' || name !== 'host');
+  const target = pick(kind === 'disk' ? cluster.disks : nodes);
+  if (target) cluster.fail(kind, target);
 }
 
 const seeds = seedsOr(scaled(USUAL_SEEDS));
@@ -51,13 +68,18 @@ for (let seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++)
     const pick = picker(seed);
     const start = startOf(pick);
     const cluster = new Cluster(directory, start);
-    for (let step = 0; step < STEPS && cluster.unannouncedFaults().length === 0; step++) await operate(cluster, pick);
+    for (let step = 0; step < STEPS && cluster.unannouncedFaults().length === 0; step++) {
+      if (pick([true, false, false, false])) await changeOutage(cluster, pick);
+      counts[cluster.outage ? 'degraded' : 'healthy']++;
+      await operate(cluster, pick);
+    }
     const faults = cluster.unannouncedFaults();
     if (faults.length > 0 || process.env['SEED']) t.comment([JSON.stringify(start), ...cluster.transcript].join('\n'));
     t.equal(faults.length, 0, faults[0] ?? 'no faults');
   });
 
 t.test('every command succeeds often enough', { skip: seeds < USUAL_SEEDS && 'too few seeds' }, async (t) => {
+  t.ok(counts.degraded > counts.healthy / 3, `${counts.degraded} commands during an outage, ${counts.healthy} without`);
   for (const command of Object.keys(OPERATIONS)) {
     const count = successes.get(command) ?? 0;
     t.ok(count >= MIN_SUCCESSES, `${command}: ${count} times`);
