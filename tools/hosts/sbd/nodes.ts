@@ -26,11 +26,12 @@ export const withNodeName = (options: string | undefined, name: string | undefin
  * @param own the node's devices; by default the paths that a member uses
  */
 export async function newNodeSbdSteps(
-  { hosts, context }: HostEngine,
+  engine: HostEngine,
   members: readonly string[],
   node: string,
   own?: { readonly watchdog: string | undefined; readonly disks: readonly string[] },
 ): Promise<Step[]> {
+  const { hosts, context } = engine;
   const reports = await Promise.all(members.map((member) => ifReachable(hosts.readSbd(member))));
   const model = reports.find((report) => report?.configured);
   if (!model?.configured) {
@@ -49,6 +50,7 @@ export async function newNodeSbdSteps(
   const written = isDiskless ? [] : fencingDisks((await currentCib({ hosts, context }, [source])).cib);
   const found = await hosts.readSbd(node, [...disks, ...written]);
   checkSameDisks(node, headersOf(found, disks), headersOf(model, model.configured.disks));
+  await checkRemovedDisks(engine, members[reports.indexOf(model)] as string, written, node);
   // Fencing may still write to a removed disk, on which the node would never allocate its slot.
   const unread = headersOf(found, written)?.filter(({ path }) => !disks.includes(path)) ?? [];
   const slots = unread.map(({ path }) => slotsStep({ hosts }, [node], path));
@@ -66,6 +68,25 @@ export async function newNodeSbdSteps(
     effect: changesSbd([node], () => ({ ...found, configured: setupIn(text, found.headers) })),
   };
   return [step, ...slots, ...(active === undefined ? [] : [hostListStep({ hosts }, active, members, node)])];
+}
+
+/** A new node never gets a slot on a removed disk that has failed. @param written the disks of the fence devices */
+async function checkRemovedDisks(
+  { hosts, isForced, warn }: HostEngine,
+  member: string,
+  written: readonly string[],
+  node: string,
+): Promise<void> {
+  if (written.length === 0) return;
+  const { configured, headers, isPartial } = await hosts.readSbd(member, written);
+  const lost = written.filter(
+    (disk) => !configured?.disks.includes(disk) && !headers.some(({ path }) => path === disk),
+  );
+  if (isPartial || 2 * lost.length < written.length) return;
+  const problem = `Fencing ${node} would need a slot on ${lost.join(', ')}, which ${member} cannot read`;
+  if (!isForced)
+    throw new CibError('EBUSY', `${problem}: finish the removal of the disk first, or put --force before the command`);
+  warn(problem);
 }
 
 /** An SBD device that lists all members gets the new node, too. */

@@ -77,7 +77,7 @@ async function update(
   const configuration = layout(root);
   // A node is renamed in corosync.conf before it is in the fence devices.
   await changeHosts(context, 'reconfiguration', { nodes, tolerated: UNFENCED }, async (engine) => {
-    if (device || quorum) await checkSkipped(engine, nodes);
+    if (device || quorum) await checkSkipped(engine, nodes, root);
     if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
     if (!stopped) await checkVotes(engine, nodes, configuration);
     return [...((await prepare?.(engine, nodes)) ?? []), configurationStep(engine, nodes, configuration, !stopped)];

@@ -69,7 +69,7 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   checkKnown(context, servers);
   const cluster = optionOf(root, 'totem', 'cluster_name') ?? '';
   await changeHosts(context, 'qdevice', { nodes }, async (engine) => {
-    await checkSkipped(engine, nodes);
+    await checkSkipped(engine, nodes, root);
     const preparation = await Promise.all(servers.map((server) => exchangeStep(engine, nodes, server, cluster)));
     return deviceSteps(engine, { nodes, configuration: layout(root), preparation, isIdle: true });
   });

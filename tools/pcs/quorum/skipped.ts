@@ -1,4 +1,7 @@
+import type { Section } from '../../../daemon/corosync/document.js';
 import { afterAllJoined, hasQuorum, totalVotes, votesIn } from '../../../daemon/protection/votes.js';
+import { deviceSyncSeconds } from '../../hosts/corosync/timing.js';
+import { nodesWhere } from '../../hosts/fanout.js';
 import { viewsOf } from '../../hosts/quorum.js';
 import { readCorosync } from '../corosync/file.js';
 import type { PcsdEngine } from '../hosts/engine.js';
@@ -7,9 +10,10 @@ import { listed } from '../output/text.js';
 /**
  * Nodes that --skip-offline leaves out keep the old votes, so a change of the votes could give quorum to both sides.
  * @param reachable the nodes that get the change
+ * @param planned corosync.conf after a change of the quorum device
  * @throws Refused unless forced
  */
-export async function checkSkipped(engine: PcsdEngine, reachable: readonly string[]): Promise<void> {
+export async function checkSkipped(engine: PcsdEngine, reachable: readonly string[], planned?: Section): Promise<void> {
   const { reports } = engine.pcs;
   const votes = afterAllJoined(votesIn(readCorosync(engine.pcs)));
   const absent = votes.nodes.filter(({ name }) => !reachable.includes(name));
@@ -25,6 +29,13 @@ export async function checkSkipped(engine: PcsdEngine, reachable: readonly strin
     reports.objection(`'${member.name}' is still a Corosync member, and would keep the old votes: start its pcsd`);
   else if (mayHaveQuorum && !hasSoleQuorum)
     reports.objection(`Unless powered off, ${listed(skipped)} may have quorum and may still run resources`);
+  const waitsLonger = planned && deviceSyncSeconds(planned) > deviceSyncSeconds(readCorosync(engine.pcs));
+  const isDiskless = async (node: string): Promise<boolean> =>
+    (await engine.hosts.readSbd(node)).configured?.disks.length === 0;
+  if (waitsLonger && (await nodesWhere(reached, isDiskless)).length > 0)
+    reports.objection(
+      `Cannot check that SBD_WATCHDOG_TIMEOUT on ${listed(skipped)} exceeds the qdevice's sync_timeout`,
+    );
   reports.check();
   reports.warning(
     `corosync.conf will be outdated on ${listed(skipped)}: before the cluster starts there, run 'pcs cluster sync' here, or 'pcs cluster destroy' on a removed node`,

@@ -78,3 +78,20 @@ t.test('a stopped node warns that it leaves a pair without fencing delays', asyn
   cluster.fail('stopped', 'host');
   t.match(await run(cluster, 'pcs cluster node remove host'), /^done.*fencing-race/s);
 });
+
+t.test('a node joins only once fencing no longer needs a failed disk', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  const remove = 'crm sbd device remove /dev/a';
+  const add = 'pcs cluster node add delta addr=10.0.0.4 --start --no-watchdog-validation device=/dev/b';
+  cluster.fail('disk', '/dev/a');
+  t.match(await run(cluster, 'crm sbd device add /dev/b', remove, add), /would need a slot on .dev.a/);
+  t.match(await run(cluster, 'crm cluster restart --all', remove, add), /^done/);
+});
+
+t.test('a quorum device is not added past a node with an unknown watchdog timeout', async (t) => {
+  const cluster = new Cluster(directory, { ...USUAL, disks: [], votes: [1, 1, 1, 1, 1], watchdog: 10 });
+  cluster.fail('down', 'gamma');
+  await run(cluster, `${ENABLE} SBD_WATCHDOG_TIMEOUT=35 --skip-offline`, 'crm cluster restart --all');
+  const add = 'pcs quorum device add model net host=arbiter algorithm=ffsplit --skip-offline';
+  t.match(await run(cluster, add), /Cannot check that SBD_WATCHDOG_TIMEOUT on 'gamma'/);
+});
