@@ -4,9 +4,9 @@ import { basename } from 'node:path';
  * The one executable: the name it is called by chooses the command, as in busybox.
  * `metronome NAME ARG…` does the same under any name.
  */
-import { onUnstoredChange } from './daemon/clients/cib/unstored.js';
-import { allowPacemaker } from './daemon/clients/pacemaker/fallback.js';
-import { writeAll } from './daemon/host/stdio.js';
+import { onUnstoredChange } from './lib/clients/cib/unstored.js';
+import { allowPacemaker } from './lib/clients/pacemaker/fallback.js';
+import { writeAll } from './lib/os/stdio.js';
 
 /** `exe`: `crm cluster upgrade` asks /proc/PID/exe which build a daemon runs. */
 const OWN_NAMES = new Set(['exe', 'metronome', 'main', 'main.js', 'main.ts']);
@@ -24,7 +24,7 @@ const DAEMONS: ReadonlyMap<string, () => Promise<Run>> = new Map([
   ['pacemaker-execd', async () => (await import('./daemon/executor/main.js')).runExecutor],
   ['pacemaker-fenced', async () => (await import('./daemon/fencer/main.js')).runFencer],
   ['pacemaker-remoted', async () => (await import('./daemon/executor/main.js')).runRemoteExecutor],
-  ['pacemaker-schedulerd', async () => (await import('./daemon/scheduler/service/main.js')).runScheduler],
+  ['pacemaker-schedulerd', async () => (await import('./daemon/scheduler/main.js')).runScheduler],
   ['pcsd', async () => (await import('./web/main.js')).runPcsd],
 ]);
 /** Clients ask them what version they are, and what options they have. */
@@ -62,12 +62,12 @@ async function main(): Promise<number> {
     return name === 'crm' ? 2 : 64;
   }
   if (DESCRIBED.test(name) && (TOLD.has(args[0] ?? '') || !DAEMONS.has(name))) {
-    const { runDescribed } = await import('./tools/options/daemon.js');
+    const { runDescribed } = await import('./tools/daemon-metadata.js');
     return runDescribed(name, args);
   }
   const daemon = DAEMONS.get(name);
   if (daemon) {
-    (await import('./daemon/host/processes/process.js')).ignoreDebugSignals();
+    (await import('./lib/os/processes/process.js')).ignoreDebugSignals();
     const { switchToDaemonUser } = await import('./daemon/launcher/unprivileged.js');
     await switchToDaemonUser(name, process.env);
     // What a daemon has left open must not keep it when it has been told to stop.

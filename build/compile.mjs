@@ -111,6 +111,7 @@ const SOURCES = [
   'cib',
   'completions',
   'daemon',
+  'lib',
   'shell',
   'tools',
   'web',

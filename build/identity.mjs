@@ -1,4 +1,4 @@
-/** Names a build of the working tree (`Build` in daemon/host/build.ts). */
+/** Names a build of the working tree (`Build` in lib/os/build.ts). */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { at, root } from './bootstrap.mjs';

@@ -41,7 +41,7 @@ Object.assign(env, {
 if (isNew) {
   // The instance that sets its score first would be promoted. The README expects the website on node1.
   const script = [
-    `load update "${at('build', 'examples', 'lab.crm')}"`,
+    `load update "${at('examples', 'lab.crm')}"`,
     'location first-primary databases rule $role=Promoted -inf: #uname ne node1',
     'commit',
   ];

@@ -2,11 +2,11 @@ import { readdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { SCHEMAS } from '../cib/schema/versions.js';
 import type { Element } from '../cib/xml/element.js';
-import type { ClientEnvironment } from '../daemon/clients/cib/client.js';
-import { openCib } from '../daemon/clients/cib/open.js';
-import { shadowFile } from '../daemon/clients/cib/shadow.js';
-import type { ValueKind } from '../daemon/host/options/option.js';
-import { writeAll } from '../daemon/host/stdio.js';
+import type { ClientEnvironment } from '../lib/clients/cib/client.js';
+import { openCib } from '../lib/clients/cib/open.js';
+import { shadowFile } from '../lib/clients/cib/shadow.js';
+import type { ValueKind } from '../lib/os/arguments/option.js';
+import { writeAll } from '../lib/os/stdio.js';
 import { TOOLS } from '../tools/registry.js';
 
 const SECTIONS =

@@ -1,4 +1,4 @@
-import type { Command } from '../tools/command/command.js';
+import type { Command } from '../lib/command/command.js';
 import { CANDIDATES_COMMAND, isFile, type Word, words } from './model.js';
 
 const quote = (text: string): string => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`;

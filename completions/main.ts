@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Command } from '../tools/command/command.js';
+import type { Command } from '../lib/command/command.js';
 import { TOOLS } from '../tools/registry.js';
 import { bashCompletion, CRM_COMPLETION } from './bash.js';
 import { CRM_FISH_COMPLETION, fishCompletion } from './fish.js';

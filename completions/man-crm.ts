@@ -1,4 +1,4 @@
-import type { OptionSpec } from '../daemon/host/options/option.js';
+import type { OptionSpec } from '../lib/os/arguments/option.js';
 import { commandHelp } from '../shell/help.js';
 import type { Command } from '../shell/level.js';
 import { OPTIONS } from '../shell/options.js';

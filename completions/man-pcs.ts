@@ -1,5 +1,5 @@
-import { OPTIONS } from '../daemon/host/settings.js';
-import { PATHS, PORT } from '../daemon/pcsd/host.js';
+import { OPTIONS } from '../lib/os/settings.js';
+import { PATHS, PORT } from '../lib/pcsd/host.js';
 import { commandsOf, GLOBAL_OPTIONS } from '../tools/pcs/cli/usage.js';
 import { NOUNS } from '../tools/pcs/nouns.js';
 import { definition, definitions, header, option, prose, seeAlso, troff } from './troff.js';

@@ -1,4 +1,4 @@
-import type { Command } from '../tools/command/command.js';
+import type { Command } from '../lib/command/command.js';
 import { optionGroups } from './outline.js';
 import { header, option, troff } from './troff.js';
 

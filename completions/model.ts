@@ -1,6 +1,6 @@
-import type { OptionSpec, ValueKind } from '../daemon/host/options/option.js';
-import type { Command } from '../tools/command/command.js';
-import { allOptions } from '../tools/command/help.js';
+import type { Command } from '../lib/command/command.js';
+import { allOptions } from '../lib/command/help.js';
+import type { OptionSpec, ValueKind } from '../lib/os/arguments/option.js';
 
 /** An option as completions show it. */
 export interface Word {

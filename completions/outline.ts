@@ -1,12 +1,13 @@
 /** What the man pages and the reference both list, without markup. */
-import type { OptionSpec } from '../daemon/host/options/option.js';
+
+import type { Command } from '../lib/command/command.js';
+import { allOptions, groupsOf } from '../lib/command/help.js';
+import type { OptionSpec } from '../lib/os/arguments/option.js';
 import { commandHelp } from '../shell/help.js';
 import { isLevel, type Level, type Command as ShellCommand } from '../shell/level.js';
 import { COMMON, UP } from '../shell/levels/common.js';
 import { ROOT } from '../shell/levels/root/root.js';
 import { TOPICS } from '../shell/topics.js';
-import type { Command } from '../tools/command/command.js';
-import { allOptions, groupsOf } from '../tools/command/help.js';
 
 export const NAVIGATION = [...COMMON, UP];
 export const SHOWN_TOPICS = TOPICS.filter(({ name }) => name !== 'CommandLine');

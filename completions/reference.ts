@@ -1,9 +1,10 @@
 /** docs/reference/, from the same tables as the help and the man pages. */
-import type { OptionSpec } from '../daemon/host/options/option.js';
+
+import type { Command } from '../lib/command/command.js';
+import type { OptionSpec } from '../lib/os/arguments/option.js';
 import { commandHelp } from '../shell/help.js';
 import type { Command as ShellCommand } from '../shell/level.js';
 import { OPTIONS } from '../shell/options.js';
-import type { Command } from '../tools/command/command.js';
 import { commandsOf, GLOBAL_OPTIONS } from '../tools/pcs/cli/usage.js';
 import { NOUNS } from '../tools/pcs/nouns.js';
 import { TOOLS } from '../tools/registry.js';

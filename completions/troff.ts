@@ -1,5 +1,5 @@
 import { METRONOME_VERSION } from '../cib/document/product.js';
-import type { OptionSpec } from '../daemon/host/options/option.js';
+import type { OptionSpec } from '../lib/os/arguments/option.js';
 import { optionHelp } from './outline.js';
 
 /** Escape backslashes, hyphens, quotes and leading control characters, so that text is printed as written. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fromFileError, inFile } from '../cib/result/error.js';
-import { readText, STANDARD_INPUT } from '../daemon/host/fs/text.js';
+import { readText, STANDARD_INPUT } from '../lib/os/fs/text.js';
 import { type LogicalLine, logicalLines } from './grammar/words.js';
 import { goUp } from './navigate.js';
 import { answer, type LineResult, runLine } from './run.js';

@@ -1,8 +1,8 @@
-import { flag, value } from '../daemon/host/options/option.js';
-import { type Args, UsageError } from '../daemon/host/options/parse.js';
-import { command } from '../tools/command/command.js';
-import { processContext, processStreams } from '../tools/command/process.js';
-import { runCommand } from '../tools/command/run.js';
+import { command } from '../lib/command/command.js';
+import { processContext, processStreams } from '../lib/command/process.js';
+import { runCommand } from '../lib/command/run.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 
 const OPTIONS = {
   from: value('TIME', 'Start time: "YYYY-M-D H:M:S", or H:M:S today', { short: 'f' }),

@@ -16,7 +16,7 @@ export async function noteEditAttempt(
 ): Promise<void> {
   if (!env['CIB_shadow'] || !level.edits) return;
   const args = words.slice(1).map(({ text }) => text);
-  if (meansToEdit(command, args)) (await import('../daemon/clients/cib/shadow.js')).markEditAttempt(env);
+  if (meansToEdit(command, args)) (await import('../lib/clients/cib/shadow.js')).markEditAttempt(env);
 }
 
 /** For the commands of a level that `edits`. */

@@ -1,14 +1,14 @@
 /** Keeps the configuration that is being edited on top of the cluster's, by rebasing the staged edits. */
 import { CibError } from '../cib/result/error.js';
 import type { Element } from '../cib/xml/element.js';
-import type { CibClient } from '../daemon/clients/cib/client.js';
-import { Reconciler } from '../tools/configuration/commit/conflicts.js';
-import { revisionIn } from '../tools/configuration/journal/past.js';
-import { editable } from '../tools/configuration/workspace/commit.js';
-import { readCurrent } from '../tools/configuration/workspace/current.js';
-import type { Edits } from '../tools/configuration/workspace/merge.js';
-import { Conflicting } from '../tools/configuration/workspace/merge-conflict.js';
-import { Workspace } from '../tools/configuration/workspace/workspace.js';
+import type { CibClient } from '../lib/clients/cib/client.js';
+import { Reconciler } from '../lib/editing/commit/conflicts.js';
+import { revisionIn } from '../lib/editing/journal/past.js';
+import { editable } from '../lib/editing/workspace/commit.js';
+import { readCurrent } from '../lib/editing/workspace/current.js';
+import type { Edits } from '../lib/editing/workspace/merge.js';
+import { Conflicting } from '../lib/editing/workspace/merge-conflict.js';
+import { Workspace } from '../lib/editing/workspace/workspace.js';
 import type { Message } from './level.js';
 import { conflictPolicy } from './levels/review.js';
 import type { Session } from './session.js';

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { withSignalCleanup } from '../daemon/host/before-signal.js';
+import { withSignalCleanup } from '../lib/os/before-signal.js';
 
 /** Ctrl-C: the command is left, and what it still wants to do is not done. */
 export class Interrupted extends Error {

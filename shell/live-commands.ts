@@ -13,6 +13,6 @@ const NAVIGATION = /\.(?:help|ls|cd|up|quit)$/;
 export async function announceLiveCommand(session: Session): Promise<void> {
   const { command, env } = session;
   if (!ACTS_LIVE.some((pattern) => pattern.test(command)) || NAVIGATION.test(command)) return;
-  const notice = await (await import('../tools/command/live-notice.js')).liveNotice(env, 'crm');
+  const notice = await (await import('../lib/command/live-notice.js')).liveNotice(env, 'crm');
   if (notice !== undefined) session.say('warning', notice);
 }

@@ -1,5 +1,5 @@
 import { CibError } from '../cib/result/error.js';
-import { nearest } from '../tools/command/suggest.js';
+import { nearest } from '../lib/command/suggest.js';
 import { type Entry, isLevel, type Level } from './level.js';
 
 export const isNamed = (entry: Entry, name: string): boolean =>

@@ -1,9 +1,9 @@
 import { hostname } from 'node:os';
 import { CibError } from '../cib/result/error.js';
-import { UsageError } from '../daemon/host/options/parse.js';
-import { shellLine } from '../daemon/host/processes/shell-line.js';
-import { isTerminal, writeAll } from '../daemon/host/stdio.js';
-import { useSystemZone } from '../daemon/host/time/zone.js';
+import { UsageError } from '../lib/os/arguments/parse.js';
+import { shellLine } from '../lib/os/processes/shell-line.js';
+import { isTerminal, writeAll } from '../lib/os/stdio.js';
+import { useSystemZone } from '../lib/os/time/zone.js';
 import { isLevel } from './level.js';
 import { type CommandLine, parseCommandLine, USAGE } from './options.js';
 import { startupFile } from './preferences/startup.js';

@@ -1,6 +1,6 @@
-import { optionLine } from '../daemon/host/options/help.js';
-import { flag, type OptionSpec, value } from '../daemon/host/options/option.js';
-import { type Args, parseArgs, UsageError } from '../daemon/host/options/parse.js';
+import { optionLine } from '../lib/os/arguments/help.js';
+import { flag, type OptionSpec, value } from '../lib/os/arguments/option.js';
+import { type Args, parseArgs, UsageError } from '../lib/os/arguments/parse.js';
 import type { ShellOptions } from './session.js';
 import { DISPLAYS, type Display } from './terminal/colors.js';
 

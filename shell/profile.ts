@@ -1,6 +1,6 @@
 import { Session } from 'node:inspector/promises';
 import { fromSystemError } from '../cib/result/error.js';
-import { writeDurably } from '../daemon/host/fs/write.js';
+import { writeDurably } from '../lib/os/fs/write.js';
 
 /**
  * Do something, and note what takes the time.

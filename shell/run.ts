@@ -1,5 +1,5 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
-import { reportSuccess } from '../tools/command/success.js';
+import { reportSuccess } from '../lib/command/success.js';
 import type { Answer } from './answer/answer.js';
 import { HELP_OUTPUT } from './answer/help.js';
 import { noteEditAttempt } from './edit-attempt.js';
@@ -221,7 +221,7 @@ async function recordedArguments(session: Session, [name, ...words]: readonly Wo
   const texts = words.map(({ text }) => text);
   if (name?.text === 'secret') return texts.slice(0, 3);
   const secret = await (await import('./levels/secrets.js')).secretNames(session);
-  const { maskedLine } = await import('../tools/configuration/secrets.js');
+  const { maskedLine } = await import('../lib/editing/secrets.js');
   // The value may be the next argument.
   const at = texts.map((text) => `${text} value`).findIndex((text) => maskedLine(text, secret) !== text);
   return at < 0 ? texts : [...texts.slice(0, at), '...'];

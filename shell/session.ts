@@ -1,11 +1,11 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { Sleep } from '../daemon/clients/cib/changes.js';
-import type { CibClient, LiveClient } from '../daemon/clients/cib/client.js';
-import { forced, noting } from '../daemon/clients/cib/forced.js';
-import { type Daemons, localDaemons } from '../tools/command/daemons.js';
-import type { Workspace } from '../tools/configuration/workspace/workspace.js';
-import type { SetupContext, ToolRun } from '../tools/hosts/context.js';
-import type { Login, Runner } from '../tools/hosts/runner.js';
+import type { Sleep } from '../lib/clients/cib/changes.js';
+import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
+import { forced, noting } from '../lib/clients/cib/forced.js';
+import { type Daemons, localDaemons } from '../lib/command/daemons.js';
+import type { Workspace } from '../lib/editing/workspace/workspace.js';
+import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
+import type { Login, Runner } from '../lib/hosts/runner.js';
 import type { Answer } from './answer/answer.js';
 import type { Draft } from './drafts/draft.js';
 import type { StagedConflict } from './following.js';
@@ -169,12 +169,12 @@ export class Session implements SetupContext {
 
   /** A shell goes on when the node is lost that it looked at the cluster from. */
   async openCib(env: Environment): Promise<CibClient> {
-    const { openCib } = await import('../daemon/clients/cib/open.js');
+    const { openCib } = await import('../lib/clients/cib/open.js');
     const open = () => openCib(env, 'crm', undefined, { unchecked: true });
     const first = await open();
     if (first.backend !== 'live') return first;
-    const { SteadyClient } = await import('../daemon/clients/cib/steady.js');
-    const { watchingTrials } = await import('../tools/configuration/trial/watch.js');
+    const { SteadyClient } = await import('../lib/clients/cib/steady.js');
+    const { watchingTrials } = await import('../lib/editing/trial/watch.js');
     const client = new SteadyClient(first as LiveClient, open as () => Promise<LiveClient>);
     // The event log keeps only two words, which for `cib undo` inside `configure` would not include the verb.
     const words = () => [...this.command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...this.commandArguments];
@@ -233,11 +233,11 @@ export class Session implements SetupContext {
   /** Name of the node that coordinates the cluster; undefined if there is none, or no cluster. */
   async coordinator(): Promise<string | undefined> {
     if (this.outside.coordinator) return this.outside.coordinator();
-    return (await import('../tools/hosts/controller.js')).askForCoordinator(this);
+    return (await import('../lib/hosts/controller.js')).askForCoordinator(this);
   }
 
   async sleep(milliseconds: number, signal?: AbortSignal): Promise<void> {
-    const sleep = this.outside.sleep ?? (await import('../daemon/clients/cib/changes.js')).realSleep;
+    const sleep = this.outside.sleep ?? (await import('../lib/clients/cib/changes.js')).realSleep;
     throwIfInterrupted();
     await sleep(milliseconds, signal);
     throwIfInterrupted();
@@ -253,10 +253,7 @@ export class Session implements SetupContext {
     const messages = mayBeStale ? await this.follow() : [];
     for (const { level, text } of showsConflicts || !this.conflict ? messages : []) this.say(level, text);
     if (!this.space) {
-      const [client, { Workspace }] = await Promise.all([
-        this.cib(),
-        import('../tools/configuration/workspace/workspace.js'),
-      ]);
+      const [client, { Workspace }] = await Promise.all([this.cib(), import('../lib/editing/workspace/workspace.js')]);
       this.space = await Workspace.open(client);
       await this.readingOf(this.space);
     }
@@ -302,7 +299,7 @@ export class Session implements SetupContext {
 
   /** Take up edits that were made before. */
   async resume({ base, cib, changed, renames }: Draft): Promise<void> {
-    const { Workspace } = await import('../tools/configuration/workspace/workspace.js');
+    const { Workspace } = await import('../lib/editing/workspace/workspace.js');
     this.space = Workspace.resumed(base, cib, changed, renames);
     await this.readingOf(this.space);
     for (const { level, text } of await this.follow()) this.say(level, text);
@@ -340,7 +337,7 @@ export class Session implements SetupContext {
     await this.switchTo(name);
     if (!edits) return;
     try {
-      const { takenOver } = await import('../tools/configuration/workspace/commit.js');
+      const { takenOver } = await import('../lib/editing/workspace/commit.js');
       this.space = await takenOver(edits, (await this.workspace()).base);
     } catch (error) {
       await this.switchTo(before);

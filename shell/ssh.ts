@@ -1,9 +1,9 @@
 import { hostname } from 'node:os';
-import { isCopy } from '../daemon/host/lab.js';
-import { splitLogins } from '../tools/configuration/crm-conf.js';
-import type { Login, Runner } from '../tools/hosts/runner.js';
-import { sshRunner } from '../tools/hosts/ssh.js';
-import { insideLab } from '../tools/lab/reach.js';
+import { splitLogins } from '../lib/editing/crm-conf.js';
+import type { Login, Runner } from '../lib/hosts/runner.js';
+import { sshRunner } from '../lib/hosts/ssh.js';
+import { insideLab } from '../lib/lab/reach.js';
+import { isCopy } from '../lib/os/lab.js';
 import type { Preferences } from './preferences/preferences.js';
 import type { Session } from './session.js';
 

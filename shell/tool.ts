@@ -1,7 +1,7 @@
 import type { Element } from '../cib/xml/element.js';
-import type { CibClient } from '../daemon/clients/cib/client.js';
+import type { CibClient } from '../lib/clients/cib/client.js';
+import type { ToolRun } from '../lib/hosts/context.js';
 import type { Embedder } from '../tools/embedded.js';
-import type { ToolRun } from '../tools/hosts/context.js';
 import type { Session } from './session.js';
 
 /** What a tool found, as data. */

@@ -1,7 +1,7 @@
 import type { Cluster } from '../cib/cluster/model/cluster.js';
 import { CibError } from '../cib/result/error.js';
-import type { Goal } from '../tools/configuration/live/goals.js';
-import type { Waiter } from '../tools/configuration/live/wait.js';
+import type { Goal } from '../lib/editing/live/goals.js';
+import type { Waiter } from '../lib/editing/live/wait.js';
 import { throwIfInterrupted, whenLeft } from './interruption.js';
 import { report } from './report.js';
 import type { Session } from './session.js';
@@ -22,7 +22,7 @@ export async function waiterOf(session: Session): Promise<Waiter> {
 
 /** @throws WaitTimeout, NoDc */
 export async function idleCluster(session: Session): Promise<Cluster> {
-  const { waitForIdle } = await import('../tools/configuration/live/wait.js');
+  const { waitForIdle } = await import('../lib/editing/live/wait.js');
   return waitForIdle(await session.cib(), await waiterOf(session), { needsDc: true });
 }
 
@@ -30,9 +30,9 @@ export async function idleCluster(session: Session): Promise<Cluster> {
 export async function awaitGoals(session: Session, goals: readonly Goal[] = []): Promise<boolean> {
   if ((await session.cib()).backend !== 'live') return true;
   const [{ missedGoal }, { NoDc }, { startDeferredBy }] = await Promise.all([
-    import('../tools/configuration/live/goals.js'),
-    import('../tools/configuration/live/wait.js'),
-    import('../tools/configuration/live/deferred.js'),
+    import('../lib/editing/live/goals.js'),
+    import('../lib/editing/live/wait.js'),
+    import('../lib/editing/live/deferred.js'),
   ]);
   try {
     const cluster = await idleCluster(session);

@@ -15,35 +15,28 @@ const MAX_FUNCTION_LINES = 70;
 const FLOORS: readonly (readonly string[])[] = [
   ['cib'],
   ['cib/cluster'],
-  ['daemon/host'],
+  ['lib/os'],
   // corosync.conf, which daemons read and tools write.
-  ['daemon/corosync'],
+  ['lib/corosync'],
   ['daemon/protection'],
   // The files of a CIB directory, which tools read too.
-  ['daemon/cib/store'],
-  ['daemon/ipc'],
-  ['daemon/clients'],
-  ['daemon/agents'],
-  ['daemon/scheduler'],
-  ['daemon/simulation'],
+  ['lib/store'],
+  ['lib/ipc'],
+  ['lib/clients'],
+  ['lib/agents'],
+  ['lib/scheduler'],
+  ['lib/simulation'],
   // One daemon each: they never import each other.
   [
     ...['daemon/membership', 'daemon/cib', 'daemon/attributes', 'daemon/executor'],
-    ...[
-      'daemon/fencer',
-      'daemon/controller',
-      'daemon/scheduler/service',
-      'daemon/launcher',
-      'daemon/pcsd',
-      'daemon/director',
-    ],
+    ...['daemon/fencer', 'daemon/controller', 'daemon/scheduler', 'daemon/launcher', 'lib/pcsd', 'daemon/director'],
   ],
-  ['tools/command'],
-  ['tools/protection'],
-  ['tools/configuration'],
-  ['tools/hosts'],
-  ['tools/setup'],
-  ['tools/report'],
+  ['lib/command'],
+  ['lib/protection'],
+  ['lib/editing'],
+  ['lib/hosts'],
+  ['lib/setup'],
+  ['lib/history'],
   ['tools'],
   ['shell'],
   ['completions'],
@@ -53,14 +46,7 @@ const FLOORS: readonly (readonly string[])[] = [
 ];
 
 /** Places that are the edge to the world; everything else gets clock and randomness handed in. */
-const EDGES = [
-  'daemon/host/',
-  'tools/command/process.ts',
-  'shell/main.ts',
-  'shell/terminal/',
-  'daemon/clients/',
-  'web/page/',
-];
+const EDGES = ['lib/os/', 'lib/command/process.ts', 'shell/main.ts', 'shell/terminal/', 'lib/clients/', 'web/page/'];
 
 interface Source {
   readonly path: string;
@@ -191,7 +177,7 @@ t.test('clock and randomness are handed in', async (t) => {
 
 /** Used by tests only for the moment, and why. */
 const AWAITED: Readonly<Record<string, string>> = {
-  'daemon/scheduler/reschedule.ts': 'for who holds a live CIB; measured by build/bench/scheduler.mjs',
+  'lib/scheduler/reschedule.ts': 'for who holds a live CIB; measured by bench/scheduler.mjs',
 };
 
 t.test('no file is dead', async (t) => {

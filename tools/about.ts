@@ -1,8 +1,8 @@
 import { METRONOME_VERSION } from '../cib/document/product.js';
-import { BUILD } from '../daemon/host/build.js';
-import { commandFolder } from '../daemon/host/processes/subdaemon.js';
-import { writeAll } from '../daemon/host/stdio.js';
-import { PROTOCOL_VERSIONS, rangeText, STORE_FORMAT } from '../daemon/host/versions.js';
+import { BUILD } from '../lib/os/build.js';
+import { commandFolder } from '../lib/os/processes/subdaemon.js';
+import { writeAll } from '../lib/os/stdio.js';
+import { PROTOCOL_VERSIONS, rangeText, STORE_FORMAT } from '../lib/os/versions.js';
 
 const USAGE = `Usage: metronome COMMAND [ARGUMENT...]
        metronome --version [--json]

@@ -1,17 +1,12 @@
 import { CibError } from '../cib/result/error.js';
 import { parseInterval } from '../cib/time/interval.js';
 import { Element } from '../cib/xml/element.js';
-import type {
-  Attributes,
-  AttributeUpdate,
-  AttributeValue,
-  SyncPoint,
-} from '../daemon/clients/attributes/attributes.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { type Args, UsageError } from '../daemon/host/options/parse.js';
-import { meantNode } from './attributes/node.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
+import { meantNode } from '../lib/attributes/node.js';
+import type { Attributes, AttributeUpdate, AttributeValue, SyncPoint } from '../lib/clients/attributes/attributes.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 
 const OPTIONS = {
   name: value('NAME', 'Name of the attribute', { short: 'n', group: 'required', complete: 'attribute' }),

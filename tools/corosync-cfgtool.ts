@@ -1,10 +1,10 @@
 import { CibError } from '../cib/result/error.js';
 import { Element } from '../cib/xml/element.js';
-import type { Administration, Link } from '../daemon/clients/membership/administration.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import type { Args } from '../daemon/host/options/parse.js';
-import { type CommandResult, command } from './command/command.js';
-import { checkNumber, withEngine } from './corosync/open.js';
+import type { Administration, Link } from '../lib/clients/membership/administration.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import { checkNumber, withEngine } from '../lib/command/corosync.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import type { Args } from '../lib/os/arguments/parse.js';
 
 interface LinkedNode {
   readonly id: number;

@@ -6,13 +6,13 @@ import {
   type MapName,
   type MapType,
   type MapValue,
-} from '../daemon/clients/membership/administration.js';
-import { readWhole } from '../daemon/host/fs/read.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import type { Args } from '../daemon/host/options/parse.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
-import { withEngine } from './corosync/open.js';
+} from '../lib/clients/membership/administration.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { withEngine } from '../lib/command/corosync.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import type { Args } from '../lib/os/arguments/parse.js';
+import { readWhole } from '../lib/os/fs/read.js';
 
 interface Value {
   readonly entries: readonly (MapValue & { readonly key: string })[];

@@ -1,8 +1,8 @@
 import { Element } from '../cib/xml/element.js';
-import type { GroupProcess } from '../daemon/clients/membership/administration.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { type CommandResult, command } from './command/command.js';
-import { withEngine } from './corosync/open.js';
+import type { GroupProcess } from '../lib/clients/membership/administration.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import { withEngine } from '../lib/command/corosync.js';
+import { flag, value } from '../lib/os/arguments/option.js';
 
 interface Value {
   readonly processes: readonly (GroupProcess & { readonly addresses: readonly string[] })[];

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { closeSync, openSync, readSync } from 'node:fs';
 import { fromFileError } from '../cib/result/error.js';
-import { writeDurably } from '../daemon/host/fs/write.js';
-import { nodeFile } from '../daemon/host/lab.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { type CommandResult, command } from './command/command.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import { writeDurably } from '../lib/os/fs/write.js';
+import { nodeFile } from '../lib/os/lab.js';
 
 /** Bytes: `TOTEM_PRIVATE_KEY_LEN_MIN` and `_MAX`, and what is usual. */
 const SIZES = { least: 128, most: 4096, usual: 256 } as const;

@@ -1,11 +1,11 @@
 import { ctime } from '../cib/time/ctime.js';
 import { Element } from '../cib/xml/element.js';
-import type { Administration, QuorumStatus, Votes } from '../daemon/clients/membership/administration.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import type { Args } from '../daemon/host/options/parse.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
-import { checkNumber, nodeNames, withEngine } from './corosync/open.js';
+import type { Administration, QuorumStatus, Votes } from '../lib/clients/membership/administration.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { checkNumber, nodeNames, withEngine } from '../lib/command/corosync.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import type { Args } from '../lib/os/arguments/parse.js';
 
 interface Member {
   readonly id: number;

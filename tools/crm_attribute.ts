@@ -1,11 +1,11 @@
 import type { OptionList } from '../cib/options/option.js';
-import { flag, optional, value } from '../daemon/host/options/option.js';
-import { type Args, UsageError } from '../daemon/host/options/parse.js';
-import { attributeText, attributeXml } from './attributes/attribute.js';
-import { type AttributeReport, type AttributeRequest, performAttribute } from './attributes/perform.js';
-import { type CommandResult, command } from './command/command.js';
-import { shownAs } from './command/manner.js';
-import { optionListText, optionListXml } from './options/list.js';
+import { attributeText, attributeXml } from '../lib/attributes/attribute.js';
+import { type AttributeReport, type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import { shownAs } from '../lib/command/manner.js';
+import { optionListText, optionListXml } from '../lib/command/option-list.js';
+import { flag, optional, value } from '../lib/os/arguments/option.js';
+import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 
 interface Value extends Partial<AttributeReport> {
   readonly options?: OptionList;

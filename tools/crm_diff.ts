@@ -5,11 +5,11 @@ import { CibError, isIllegible } from '../cib/result/error.js';
 import { Element, Text } from '../cib/xml/element.js';
 import { parseDocument } from '../cib/xml/parse.js';
 import { serializePretty } from '../cib/xml/serialize.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { type Args, UsageError } from '../daemon/host/options/parse.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
-import { readXml } from './command/input.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { readXml } from '../lib/command/input.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 
 interface Value {
   /** Whether `xml` is the difference of two documents or a patched document. */

@@ -1,8 +1,8 @@
 import { ERRNO, EXIT, RC, type ReturnCode } from '../cib/result/codes.js';
 import { Element } from '../cib/xml/element.js';
-import { flag } from '../daemon/host/options/option.js';
-import { command } from './command/command.js';
-import { exitCode } from './command/run.js';
+import { command } from '../lib/command/command.js';
+import { exitCode } from '../lib/command/run.js';
+import { flag } from '../lib/os/arguments/option.js';
 
 interface Code {
   readonly code: number;

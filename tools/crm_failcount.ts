@@ -1,18 +1,18 @@
 import { CibError } from '../cib/result/error.js';
 import { parseInterval } from '../cib/time/interval.js';
 import { xpathLiteral } from '../cib/xpath/literal.js';
-import type { CibClient } from '../daemon/clients/cib/client.js';
-import { findElements } from '../daemon/clients/cib/find.js';
-import { isSameName } from '../daemon/clients/membership/registry.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { parseArgs, UsageError } from '../daemon/host/options/parse.js';
-import { attributeXml } from './attributes/attribute.js';
-import { connect, Failure } from './attributes/client.js';
-import { targetNode } from './attributes/node.js';
-import { performAttribute } from './attributes/perform.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
-import { shownAs } from './command/manner.js';
+import { attributeXml } from '../lib/attributes/attribute.js';
+import { connect, Failure } from '../lib/attributes/client.js';
+import { targetNode } from '../lib/attributes/node.js';
+import { performAttribute } from '../lib/attributes/perform.js';
+import type { CibClient } from '../lib/clients/cib/client.js';
+import { findElements } from '../lib/clients/cib/find.js';
+import { isSameName } from '../lib/clients/membership/registry.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { shownAs } from '../lib/command/manner.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import { parseArgs, UsageError } from '../lib/os/arguments/parse.js';
 
 interface Value {
   /** Attribute the count was found in. */
@@ -164,8 +164,8 @@ async function sum(client: CibClient, node: string, prefix: string): Promise<str
 /** What crm_resource does: cleaning up is the controller's work, and a file is left as it is. */
 async function forget({ node, resource, operation, interval }: Target, quiet: boolean, context: Context) {
   const [{ crmResource }, { allOptions }] = await Promise.all([
-    import('./crm_resource.js'),
-    import('./command/help.js'),
+    import('./crm_resource/main.js'),
+    import('../lib/command/help.js'),
   ]);
   const which = operation === undefined ? [] : ['--operation', operation, '--interval', `${interval}ms`];
   const words = ['--cleanup', '--node', node, '--resource', resource, ...which, ...(quiet ? ['--quiet'] : [])];

@@ -1,8 +1,8 @@
-import { flag, value } from '../daemon/host/options/option.js';
-import { UsageError } from '../daemon/host/options/parse.js';
-import { type AttributeRequest, performAttribute } from './attributes/perform.js';
-import { renderScript, type ScriptReport, together } from './attributes/script.js';
-import { type CommandResult, command } from './command/command.js';
+import { type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
+import { renderScript, type ScriptReport, together } from '../lib/attributes/script.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import { UsageError } from '../lib/os/arguments/parse.js';
 
 export const crmMaster = command({
   name: 'crm_master',

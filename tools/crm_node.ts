@@ -2,19 +2,19 @@ import type { Request } from '../cib/operations/request.js';
 import { CibError } from '../cib/result/error.js';
 import { Element } from '../cib/xml/element.js';
 import { xpathLiteral } from '../cib/xpath/literal.js';
-import { connectAttributes } from '../daemon/clients/attributes/live.js';
-import { findElements } from '../daemon/clients/cib/find.js';
+import { connectAttributes } from '../lib/clients/attributes/live.js';
+import { findElements } from '../lib/clients/cib/find.js';
 import {
   type ControllerClient,
   connectController,
   type KnownNode,
   type KnownNodes,
-} from '../daemon/clients/controller/controller.js';
-import { isSameName } from '../daemon/clients/membership/registry.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
-import { helpText } from './command/help.js';
+} from '../lib/clients/controller/controller.js';
+import { isSameName } from '../lib/clients/membership/registry.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { helpText } from '../lib/command/help.js';
+import { flag, value } from '../lib/os/arguments/option.js';
 
 /** A node that the controller has never seen has no state. */
 type ListedNode = Omit<KnownNode, 'isMember'> & Partial<KnownNode>;

@@ -8,11 +8,11 @@ import { localTime } from '../cib/time/local.js';
 import { parseDate } from '../cib/time/parse.js';
 import { Element } from '../cib/xml/element.js';
 import { parseDocument } from '../cib/xml/parse.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { UsageError } from '../daemon/host/options/parse.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
-import { logXmlError } from './command/xmlerror.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { logXmlError } from '../lib/command/xmlerror.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import { UsageError } from '../lib/os/arguments/parse.js';
 
 interface Check {
   readonly rule: string;

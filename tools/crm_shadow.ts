@@ -8,19 +8,19 @@ import { CibError, fromSystemError, isIllegible } from '../cib/result/error.js';
 import { Element, Text } from '../cib/xml/element.js';
 import { parseDocument } from '../cib/xml/parse.js';
 import { serializePretty } from '../cib/xml/serialize.js';
-import type { CibClient } from '../daemon/clients/cib/client.js';
-import { forced } from '../daemon/clients/cib/forced.js';
-import { openCib } from '../daemon/clients/cib/open.js';
-import { markEdited, shadowFile } from '../daemon/clients/cib/shadow.js';
-import { readText } from '../daemon/host/fs/text.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { type Args, UsageError } from '../daemon/host/options/parse.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
-import { configuredSecrets } from './configuration/crm-conf.js';
-import { impactText } from './configuration/impact/impact.js';
-import { maskedPatch } from './configuration/secrets.js';
-import { type Shadow, ShadowStore } from './configuration/shadow/store.js';
+import type { CibClient } from '../lib/clients/cib/client.js';
+import { forced } from '../lib/clients/cib/forced.js';
+import { openCib } from '../lib/clients/cib/open.js';
+import { markEdited, shadowFile } from '../lib/clients/cib/shadow.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { configuredSecrets } from '../lib/editing/crm-conf.js';
+import { impactText } from '../lib/editing/impact/impact.js';
+import { maskedPatch } from '../lib/editing/secrets.js';
+import { type Shadow, ShadowStore } from '../lib/editing/shadow/store.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import { type Args, UsageError } from '../lib/os/arguments/parse.js';
+import { readText } from '../lib/os/fs/text.js';
 
 /** What a query or command on a shadow copy has to show. */
 interface Value {
@@ -216,7 +216,7 @@ async function create(run: Run, reset: boolean): Promise<CommandResult<Value>> {
     if (reset) return danger(run, 'The reset command overwrites the active shadow configuration', 'shadow file');
     if (exists(run.file)) return alreadyExists(run);
   }
-  const { createShadow } = await import('./configuration/shadow/branch.js');
+  const { createShadow } = await import('../lib/editing/shadow/branch.js');
   const fail = failWith(`Could not ${reset ? 'reset' : 'create'} the shadow instance '${run.instance}'`);
   await run.real(async (client) => createShadow(run.store, client, await query(client), run.context.now()).catch(fail));
   return enter(run, 'A new shadow instance was created. To begin using it');
@@ -258,7 +258,7 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
     return danger(run, 'The commit command overwrites the active cluster configuration', 'cluster');
   }
   run.mustExist();
-  const { commitByReplace } = await import('./configuration/shadow/commit.js');
+  const { commitByReplace } = await import('../lib/editing/shadow/commit.js');
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
   const { warnings } = await run.real(async (client) =>
     commitByReplace(await run.readWithBase(), client, {
@@ -272,9 +272,9 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
 async function merge(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
   const [{ Branch }, { commitByMerge }, { defaultChecks }] = await Promise.all([
-    import('./configuration/shadow/branch.js'),
-    import('./configuration/shadow/commit.js'),
-    import('./configuration/workspace/verify.js'),
+    import('../lib/editing/shadow/branch.js'),
+    import('../lib/editing/shadow/commit.js'),
+    import('../lib/editing/workspace/verify.js'),
   ]);
   const { context } = run;
   let lines: string[] = [];

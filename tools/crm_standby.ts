@@ -1,7 +1,7 @@
-import { flag, value } from '../daemon/host/options/option.js';
-import { type AttributeRequest, performAttribute } from './attributes/perform.js';
-import { renderScript, type ScriptReport, together } from './attributes/script.js';
-import { type CommandResult, command } from './command/command.js';
+import { type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
+import { renderScript, type ScriptReport, together } from '../lib/attributes/script.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import { flag, value } from '../lib/os/arguments/option.js';
 
 export const crmStandby = command({
   name: 'crm_standby',

@@ -3,14 +3,14 @@ import type { Finding } from '../cib/schema/finding.js';
 import type { Element } from '../cib/xml/element.js';
 import { parseDocument } from '../cib/xml/parse.js';
 import { serializePretty } from '../cib/xml/serialize.js';
-import { readText } from '../daemon/host/fs/text.js';
-import { writeDurably } from '../daemon/host/fs/write.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import type { Args } from '../daemon/host/options/parse.js';
-import { command } from './command/command.js';
-import { type Context, LOG_LEVELS } from './command/context.js';
-import { heuristicsWarnings } from './configuration/checks/heuristics.js';
-import { verifyCib } from './configuration/verification.js';
+import { command } from '../lib/command/command.js';
+import { type Context, LOG_LEVELS } from '../lib/command/context.js';
+import { heuristicsWarnings } from '../lib/editing/checks/heuristics.js';
+import { verifyCib } from '../lib/editing/verification.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import type { Args } from '../lib/os/arguments/parse.js';
+import { readText } from '../lib/os/fs/text.js';
+import { writeDurably } from '../lib/os/fs/write.js';
 
 interface Value {
   readonly valid: boolean;

@@ -3,16 +3,16 @@ import { formatDate } from '../cib/time/format.js';
 import { parseInterval } from '../cib/time/interval.js';
 import { localFromEpoch } from '../cib/time/local.js';
 import { Element } from '../cib/xml/element.js';
-import { type ControllerStatus, connectController } from '../daemon/clients/controller/controller.js';
-import { connectLauncher, type LauncherStatus } from '../daemon/clients/launcher/launcher.js';
-import { flag, optional, value } from '../daemon/host/options/option.js';
-import { UsageError } from '../daemon/host/options/parse.js';
-import { askWithin } from './command/ask.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
-import { helpText } from './command/help.js';
-import { listNodes, type NodeEntry } from './nodes/list.js';
-import { STACK_STATES } from './status/stack-state.js';
+import { type ControllerStatus, connectController } from '../lib/clients/controller/controller.js';
+import { connectLauncher, type LauncherStatus } from '../lib/clients/launcher/launcher.js';
+import { askWithin } from '../lib/command/ask.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { helpText } from '../lib/command/help.js';
+import { flag, optional, value } from '../lib/os/arguments/option.js';
+import { UsageError } from '../lib/os/arguments/parse.js';
+import { listNodes, type NodeEntry } from '../lib/status/node-list.js';
+import { STACK_STATES } from '../lib/status/stack-state.js';
 
 type Style = 'lines' | 'names' | 'exports';
 

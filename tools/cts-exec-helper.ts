@@ -3,15 +3,15 @@ import { Execution, Exit } from '../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../cib/cluster/history/text.js';
 import { CibError } from '../cib/result/error.js';
 import { parseInterval } from '../cib/time/interval.js';
-import { providers, providersOf, types } from '../daemon/agents/list.js';
-import { type Connection, connectDaemon } from '../daemon/clients/connection.js';
-import type { AgentReference } from '../daemon/clients/executor/executor.js';
-import type { ExecutorEvent, ExecutorRequest } from '../daemon/clients/executor/live.js';
-import { connectRemote, KEY_FILE, REMOTE_PORT } from '../daemon/clients/executor/remote.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { type Args, parseArgs } from '../daemon/host/options/parse.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
+import { providers, providersOf, types } from '../lib/agents/list.js';
+import { type Connection, connectDaemon } from '../lib/clients/connection.js';
+import type { AgentReference } from '../lib/clients/executor/executor.js';
+import type { ExecutorEvent, ExecutorRequest } from '../lib/clients/executor/live.js';
+import { connectRemote, KEY_FILE, REMOTE_PORT } from '../lib/clients/executor/remote.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { flag, value } from '../lib/os/arguments/option.js';
+import { type Args, parseArgs } from '../lib/os/arguments/parse.js';
 
 const TIME_LIMIT = 20_000;
 
@@ -80,7 +80,7 @@ const RUNNING: ReadonlySet<unknown> = new Set(['OK', Exit.ok, Exit.runningPromot
 
 /** Its agent says, with the parameters that are configured. */
 async function isRunning(args: Options, context: Context): Promise<CommandResult<string>> {
-  const { crmResource } = await import('./crm_resource.js');
+  const { crmResource } = await import('./crm_resource/main.js');
   const words = ['--force-check', '--quiet', '--resource', args.value('rsc-id') ?? ''];
   const { exit = 'OK', errors = [] } = await crmResource.run(parseArgs(crmResource.options, words), context);
   return RUNNING.has(exit) ? {} : { exit: 'ERROR', errors };

@@ -1,6 +1,6 @@
-import { value } from '../daemon/host/options/option.js';
-import { type CommandResult, command } from './command/command.js';
-import { nameOfNodeId } from './fencing/node-id.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import { nameOfNodeId } from '../lib/command/node-id.js';
+import { value } from '../lib/os/arguments/option.js';
 
 /** Milliseconds that all devices together may take. */
 /** Enforced by the fencer, which does not count a stall of the cluster layer. */

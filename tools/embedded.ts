@@ -1,13 +1,13 @@
 /** Running our tools inside the calling process, for crm, pcs and the web page. */
 import { CibError } from '../cib/result/error.js';
 import type { Element } from '../cib/xml/element.js';
-import type { CibClient } from '../daemon/clients/cib/client.js';
-import type { Command } from './command/command.js';
-import type { Context } from './command/context.js';
-import type { Daemons } from './command/daemons.js';
-import { type MakeContext, type ResultReceiver, runCommand, type Streams } from './command/run.js';
-import type { ToolRun } from './hosts/context.js';
-import type { Runner } from './hosts/runner.js';
+import type { CibClient } from '../lib/clients/cib/client.js';
+import type { Command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import type { Daemons } from '../lib/command/daemons.js';
+import { type MakeContext, type ResultReceiver, runCommand, type Streams } from '../lib/command/run.js';
+import type { ToolRun } from '../lib/hosts/context.js';
+import type { Runner } from '../lib/hosts/runner.js';
 import { TOOLS } from './registry.js';
 
 /** What the caller lends to a tool. */

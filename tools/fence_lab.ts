@@ -1,7 +1,7 @@
 import { CibError } from '../cib/result/error.js';
-import { fenceAgent } from './fencing/agent.js';
-import { Lab } from './lab/lab.js';
-import { askPower, type SwitchPower, servePower } from './lab/power.js';
+import { fenceAgent } from '../lib/command/fence-agent.js';
+import { Lab } from '../lib/lab/lab.js';
+import { askPower, type SwitchPower, servePower } from '../lib/lab/power.js';
 
 const NOTHING = { value: { text: '' } };
 

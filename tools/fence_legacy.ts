@@ -1,6 +1,6 @@
 import { CibError } from '../cib/result/error.js';
-import { startProgram } from '../daemon/host/processes/program.js';
-import { fenceAgent } from './fencing/agent.js';
+import { fenceAgent } from '../lib/command/fence-agent.js';
+import { startProgram } from '../lib/os/processes/program.js';
 
 /** Actions by the names that cluster-glue has for them. */
 const OLD_NAMES: Readonly<Record<string, string>> = { reboot: 'reset', poweron: 'on', poweroff: 'off' };

@@ -1,5 +1,5 @@
 import { CibError } from '../cib/result/error.js';
-import { fenceAgent } from './fencing/agent.js';
+import { fenceAgent } from '../lib/command/fence-agent.js';
 
 /** Configured as a device, it says which nodes end themselves. The fencer does what there is to do. */
 export const fenceWatchdog = fenceAgent({

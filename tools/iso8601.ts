@@ -7,9 +7,9 @@ import { localTime } from '../cib/time/local.js';
 import { parseDate } from '../cib/time/parse.js';
 import { parsePeriod } from '../cib/time/period.js';
 import { Element, Text } from '../cib/xml/element.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { flag, value } from '../lib/os/arguments/option.js';
 
 /** What was asked for, as text; parts that were not asked for, or not reached, are absent. */
 interface Value {

@@ -9,8 +9,8 @@ import {
   stateOf,
   stopInstance,
 } from '../daemon/director/instance.js';
-import { flag } from '../daemon/host/options/option.js';
-import { type CommandResult, command } from './command/command.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import { flag } from '../lib/os/arguments/option.js';
 
 const ORDERS = ['start', 'stop', 'restart', 'try-restart', 'reload', 'force-reload', 'status'] as const;
 type Order = (typeof ORDERS)[number];

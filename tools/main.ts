@@ -1,5 +1,5 @@
-import { processContext, processStreams } from './command/process.js';
-import { runCommand } from './command/run.js';
+import { processContext, processStreams } from '../lib/command/process.js';
+import { runCommand } from '../lib/command/run.js';
 import { TOOLS } from './registry.js';
 import { unknownCommand } from './unknown.js';
 

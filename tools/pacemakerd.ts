@@ -2,10 +2,10 @@ import { FEATURE_SET } from '../cib/document/empty.js';
 import { PACEMAKER_VERSION, PRODUCT_BUILD } from '../cib/document/product.js';
 import { CibError } from '../cib/result/error.js';
 import { Element, Text } from '../cib/xml/element.js';
-import { connectLauncher } from '../daemon/clients/launcher/launcher.js';
-import { flag, value } from '../daemon/host/options/option.js';
-import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
+import { connectLauncher } from '../lib/clients/launcher/launcher.js';
+import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
+import { flag, value } from '../lib/os/arguments/option.js';
 
 /** What this build can do, by the names that Pacemaker has for it. */
 const FEATURES = ['cibsecrets', 'corosync-ge-2', 'monotonic', 'remote', 'systemd'];
@@ -64,7 +64,7 @@ async function shutDown({ env, program }: Context): Promise<CommandResult<Value>
 
 async function dismissSbd({ env }: Context): Promise<CommandResult<Value>> {
   const { stopAndDismissSbd } = await import('../daemon/launcher/sbd/dismiss.js');
-  const { sshRunner } = await import('./hosts/ssh.js');
+  const { sshRunner } = await import('../lib/hosts/ssh.js');
   await stopAndDismissSbd(env, sshRunner({ self: [], env, users: [], disabled: true, interactive: false }));
   return {};
 }

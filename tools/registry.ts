@@ -1,4 +1,4 @@
-import type { Command } from './command/command.js';
+import type { Command } from '../lib/command/command.js';
 
 type Load = () => Promise<Command>;
 
@@ -8,8 +8,8 @@ const load = (module: Promise<any>, name: string): Promise<Command> => module.th
 /** Every tool by name; each loads only its own modules. */
 export const TOOLS: Readonly<Record<string, Load>> = {
   attrd_updater: () => load(import('./attrd_updater.js'), 'attrdUpdater'),
-  cibadmin: () => load(import('./cibadmin.js'), 'cibadmin'),
-  cibsecret: () => load(import('./cibsecret.js'), 'cibsecret'),
+  cibadmin: () => load(import('./cibadmin/main.js'), 'cibadmin'),
+  cibsecret: () => load(import('./cibsecret/main.js'), 'cibsecret'),
   'corosync-cfgtool': () => load(import('./corosync-cfgtool.js'), 'corosyncCfgtool'),
   'corosync-cmapctl': () => load(import('./corosync-cmapctl.js'), 'corosyncCmapctl'),
   'corosync-cpgtool': () => load(import('./corosync-cpgtool.js'), 'corosyncCpgtool'),
@@ -18,17 +18,17 @@ export const TOOLS: Readonly<Record<string, Load>> = {
   crm_attribute: () => load(import('./crm_attribute.js'), 'crmAttribute'),
   crm_diff: () => load(import('./crm_diff.js'), 'crmDiff'),
   crm_error: () => load(import('./crm_error.js'), 'crmError'),
-  crm_exporter: () => load(import('./crm_exporter.js'), 'crmExporter'),
+  crm_exporter: () => load(import('./crm_exporter/main.js'), 'crmExporter'),
   crm_failcount: () => load(import('./crm_failcount.js'), 'crmFailcount'),
   crm_master: () => load(import('./crm_master.js'), 'crmMaster'),
-  crm_mon: () => load(import('./crm_mon.js'), 'crmMon'),
+  crm_mon: () => load(import('./crm_mon/main.js'), 'crmMon'),
   crm_node: () => load(import('./crm_node.js'), 'crmNode'),
-  crm_resource: () => load(import('./crm_resource.js'), 'crmResource'),
+  crm_resource: () => load(import('./crm_resource/main.js'), 'crmResource'),
   crm_rule: () => load(import('./crm_rule.js'), 'crmRule'),
   crm_shadow: () => load(import('./crm_shadow.js'), 'crmShadow'),
-  crm_simulate: () => load(import('./crm_simulate.js'), 'crmSimulate'),
+  crm_simulate: () => load(import('./crm_simulate/main.js'), 'crmSimulate'),
   crm_standby: () => load(import('./crm_standby.js'), 'crmStandby'),
-  crm_ticket: () => load(import('./crm_ticket.js'), 'crmTicket'),
+  crm_ticket: () => load(import('./crm_ticket/main.js'), 'crmTicket'),
   crm_verify: () => load(import('./crm_verify.js'), 'crmVerify'),
   crmadmin: () => load(import('./crmadmin.js'), 'crmadmin'),
   'cts-exec-helper': () => load(import('./cts-exec-helper.js'), 'ctsExecHelper'),
@@ -36,9 +36,9 @@ export const TOOLS: Readonly<Record<string, Load>> = {
   fence_lab: () => load(import('./fence_lab.js'), 'fenceLab'),
   fence_legacy: () => load(import('./fence_legacy.js'), 'fenceLegacy'),
   fence_watchdog: () => load(import('./fence_watchdog.js'), 'fenceWatchdog'),
-  ipvsadm: () => load(import('./ipvsadm.js'), 'ipvsadm'),
+  ipvsadm: () => load(import('./ipvsadm/main.js'), 'ipvsadm'),
   iso8601: () => load(import('./iso8601.js'), 'iso8601'),
   ldirectord: () => load(import('./ldirectord.js'), 'ldirectord'),
   pacemakerd: () => load(import('./pacemakerd.js'), 'pacemakerd'),
-  stonith_admin: () => load(import('./stonith_admin.js'), 'stonithAdmin'),
+  stonith_admin: () => load(import('./stonith_admin/main.js'), 'stonithAdmin'),
 };

@@ -1,5 +1,5 @@
-import { writeAll } from '../daemon/host/stdio.js';
-import { nearest } from './command/suggest.js';
+import { nearest } from '../lib/command/suggest.js';
+import { writeAll } from '../lib/os/stdio.js';
 
 /** Say that no command has this name, and which one may be meant. @returns the exit status */
 export function unknownCommand(name: string, known: readonly string[]): number {

@@ -1,7 +1,7 @@
 import { CibError } from '../cib/result/error.js';
-import type { LiveClient } from '../daemon/clients/cib/client.js';
-import type { Fencer } from '../daemon/clients/fencer/fencer.js';
-import type { Clock } from '../daemon/host/time/clock.js';
+import type { LiveClient } from '../lib/clients/cib/client.js';
+import type { Fencer } from '../lib/clients/fencer/fencer.js';
+import type { Clock } from '../lib/os/time/clock.js';
 
 /** The cluster that is shown; each method connects anew. @throws CibError `ENOTCONN` if it does not run here */
 export interface ClusterAccess {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Answer } from '../daemon/pcsd/exchange.js';
+import type { Answer } from '../lib/pcsd/exchange.js';
 import { reply } from './reply.js';
 
 /** A file of the page under a name that changes with its content: browsers keep it for ever. */

@@ -1,5 +1,5 @@
-import type { Clock } from '../daemon/host/time/clock.js';
-import type { Exchange } from '../daemon/pcsd/exchange.js';
+import type { Clock } from '../lib/os/time/clock.js';
+import type { Exchange } from '../lib/pcsd/exchange.js';
 import type { Feed } from './feed.js';
 import { SECURITY_HEADERS } from './reply.js';
 import type { Update } from './view/update.js';

@@ -1,8 +1,8 @@
 import { CibError } from '../cib/result/error.js';
-import type { LiveClient } from '../daemon/clients/cib/client.js';
-import { pendingTrial } from '../daemon/clients/cib/trial.js';
-import type { Fencer } from '../daemon/clients/fencer/fencer.js';
-import type { Clock } from '../daemon/host/time/clock.js';
+import type { LiveClient } from '../lib/clients/cib/client.js';
+import { pendingTrial } from '../lib/clients/cib/trial.js';
+import type { Fencer } from '../lib/clients/fencer/fencer.js';
+import type { Clock } from '../lib/os/time/clock.js';
 import { answered, type ClusterAccess } from './access.js';
 import { Feed } from './feed.js';
 

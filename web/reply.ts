@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { gzipSync } from 'node:zlib';
-import type { Answer } from '../daemon/pcsd/exchange.js';
+import type { Answer } from '../lib/pcsd/exchange.js';
 
 type Headers = Readonly<Record<string, string>>;
 

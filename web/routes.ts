@@ -1,11 +1,11 @@
 import { CibError } from '../cib/result/error.js';
-import type { LiveClient } from '../daemon/clients/cib/client.js';
-import { isBound } from '../daemon/clients/cib/guard.js';
-import { pendingTrial } from '../daemon/clients/cib/trial.js';
-import type { Clock } from '../daemon/host/time/clock.js';
-import type { Answer, Exchange } from '../daemon/pcsd/exchange.js';
-import type { PcsdHost, Ran } from '../daemon/pcsd/host.js';
-import { dismissNotices } from '../tools/configuration/journal/dropped.js';
+import type { LiveClient } from '../lib/clients/cib/client.js';
+import { isBound } from '../lib/clients/cib/guard.js';
+import { pendingTrial } from '../lib/clients/cib/trial.js';
+import { dismissNotices } from '../lib/editing/journal/dropped.js';
+import type { Clock } from '../lib/os/time/clock.js';
+import type { Answer, Exchange } from '../lib/pcsd/exchange.js';
+import type { PcsdHost, Ran } from '../lib/pcsd/host.js';
 import type { ClusterAccess } from './access.js';
 import { type Consent, carryOut, commandsOf, plan, textOf } from './change/plan.js';
 import type { Previews } from './change/previews.js';

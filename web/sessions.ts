@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
-import type { User } from '../daemon/pcsd/access.js';
+import type { User } from '../lib/pcsd/access.js';
 
 /** Milliseconds after which a session that nobody uses is over. */
 const LIFE = 12 * 3600 * 1000;

@@ -4,13 +4,13 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import type { Clock } from '../daemon/host/time/clock.js';
-import type { User } from '../daemon/pcsd/access.js';
-import type { Areas } from '../daemon/pcsd/exchange.js';
-import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../daemon/pcsd/exchange.js';
-import type { PcsdHost, Ran } from '../daemon/pcsd/host.js';
-import type { LogInResult } from '../daemon/pcsd/login.js';
-import { userOf } from '../daemon/pcsd/remote.js';
+import type { Clock } from '../lib/os/time/clock.js';
+import type { User } from '../lib/pcsd/access.js';
+import type { Areas } from '../lib/pcsd/exchange.js';
+import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../lib/pcsd/exchange.js';
+import type { PcsdHost, Ran } from '../lib/pcsd/host.js';
+import type { LogInResult } from '../lib/pcsd/login.js';
+import { userOf } from '../lib/pcsd/remote.js';
 import type { ClusterAccess } from './access.js';
 import { Previews } from './change/previews.js';
 import { Document } from './document.js';

@@ -1,8 +1,8 @@
 import { hostname } from 'node:os';
-import { parseKnownHosts } from '../daemon/clients/pcsd/known-hosts.js';
-import { ask, problemOf } from '../daemon/clients/pcsd/request.js';
-import { startCluster } from '../daemon/pcsd/cluster.js';
-import { PATHS, type PcsdHost, type Ran } from '../daemon/pcsd/host.js';
+import { parseKnownHosts } from '../lib/clients/pcsd/known-hosts.js';
+import { ask, problemOf } from '../lib/clients/pcsd/request.js';
+import { startCluster } from '../lib/pcsd/cluster.js';
+import { PATHS, type PcsdHost, type Ran } from '../lib/pcsd/host.js';
 
 /** Seconds that another host may take to start its cluster. */
 const START_TIMEOUT_SECONDS = 60;

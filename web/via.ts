@@ -1,10 +1,10 @@
 import { request as ask } from 'node:https';
 import { pipeline } from 'node:stream/promises';
-import { type KnownHosts, parseKnownHosts } from '../daemon/clients/pcsd/known-hosts.js';
-import { connectPinned } from '../daemon/clients/pcsd/pinning.js';
-import type { User } from '../daemon/pcsd/access.js';
-import type { Answer, Exchange } from '../daemon/pcsd/exchange.js';
-import { PATHS, type PcsdHost } from '../daemon/pcsd/host.js';
+import { type KnownHosts, parseKnownHosts } from '../lib/clients/pcsd/known-hosts.js';
+import { connectPinned } from '../lib/clients/pcsd/pinning.js';
+import type { User } from '../lib/pcsd/access.js';
+import type { Answer, Exchange } from '../lib/pcsd/exchange.js';
+import { PATHS, type PcsdHost } from '../lib/pcsd/host.js';
 import { failure } from './reply.js';
 
 /**

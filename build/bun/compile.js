@@ -23,7 +23,7 @@ const substitutes = {
       importer.includes('/node_modules/') ? undefined : { path: join(import.meta.dir, basename(path)) },
     );
     build.onLoad({ filter: /\/web\/assets\.ts$/ }, () => ({ contents: assetsModule(), loader: 'js' }));
-    // cli-table3 draws no colours for us, and this probe would touch process.stderr (daemon/host/stdio.ts).
+    // cli-table3 draws no colours for us, and this probe would touch process.stderr (lib/os/stdio.ts).
     build.onLoad({ filter: /\/@colors\/colors\/lib\/system\/supports-colors\.js$/ }, () => ({
       contents: 'exports.supportsColor = () => false;',
       loader: 'js',

@@ -1,5 +1,5 @@
 /**
- * What `daemon/clients/daemon-stream.ts` is, by Bun's own sockets: loading and making those of `node:net` takes
+ * What `lib/clients/daemon-stream.ts` is, by Bun's own sockets: loading and making those of `node:net` takes
  * four of the eight milliseconds that a tool may take. See there for what each function does.
  */
 export async function connectTo(path) {

@@ -1,4 +1,4 @@
-/** What `daemon/host/ffi/libc.ts` is, by Bun's own means: koffi takes each daemon two megabytes of memory. */
+/** What `lib/os/ffi/libc.ts` is, by Bun's own means: koffi takes each daemon two megabytes of memory. */
 import { dlopen } from 'bun:ffi';
 
 export async function loadLibc() {

@@ -1,5 +1,5 @@
 /**
- * `daemon/host/ffi/native.ts` without koffi's JavaScript part. That part only finds the addon and wraps deprecated
+ * `lib/os/ffi/native.ts` without koffi's JavaScript part. That part only finds the addon and wraps deprecated
  * calls, but it loads `node:util`, and searches `node_modules` from the working directory upwards, where any user
  * could put an addon.
  */
@@ -10,7 +10,7 @@ const STACK_BYTES = 8 * 1024 * 1024;
 
 let native;
 
-/** @type {typeof import('../../daemon/host/ffi/native.js').loadNative} */
+/** @type {typeof import('../../lib/os/ffi/native.js').loadNative} */
 export async function loadNative() {
   if (native) return native;
   const addon = { exports: {} };

@@ -3,7 +3,7 @@
  * ones pay, the process starts anew, as itself, with them set.
  */
 import { statSync } from 'node:fs';
-import { HEAP_CAP, isOvercommitStrict, SMALL_RESERVATIONS } from '../../daemon/host/overcommit.js';
+import { HEAP_CAP, isOvercommitStrict, SMALL_RESERVATIONS } from '../../lib/os/overcommit.js';
 
 const RLIMIT_DATA = 2;
 /**

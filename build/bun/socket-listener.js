@@ -1,5 +1,5 @@
 /**
- * What `daemon/host/net/socket-listener.ts` is, by Bun's own sockets: a tool is a new client of a daemon each time, and
+ * What `lib/os/net/socket-listener.ts` is, by Bun's own sockets: a tool is a new client of a daemon each time, and
  * the streams of `node:net` take a daemon longer than its answer. See there for what each function does.
  */
 import { connectTo } from './daemon-stream.js';

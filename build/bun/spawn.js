@@ -1,6 +1,6 @@
-/** `daemon/host/processes/spawn.ts` without the overhead of `node:child_process`, which every agent action would pay. */
+/** `lib/os/processes/spawn.ts` without the overhead of `node:child_process`, which every agent action would pay. */
 
-/** @type {typeof import('../../daemon/host/processes/spawn.js').spawnProcess} */
+/** @type {typeof import('../../lib/os/processes/spawn.js').spawnProcess} */
 export const spawnProcess = (file, args, { env, stdio, user, exited }) =>
   Bun.spawn([file, ...args], {
     env,

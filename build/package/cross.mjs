@@ -39,10 +39,7 @@ function smokeTest(native, { arch, executable }) {
     console.error(`Skipping the ${arch} smoke test: it needs ${emulator} and the C library in ${libraries}`);
     return;
   }
-  for (const args of [
-    ['--version'],
-    ['crm_simulate', '--simulate', '--xml-file', at('build', 'examples', 'lab.xml')],
-  ]) {
+  for (const args of [['--version'], ['crm_simulate', '--simulate', '--xml-file', at('examples', 'lab.xml')]]) {
     const expected = execFileSync(native.executable, args);
     for (const pageSize of pageSizes) {
       const emulated = execFileSync(emulator, ['-p', String(pageSize), '-L', libraries, executable, ...args]);

@@ -1,7 +1,7 @@
 import { INFINITY_SCORE, parseScore } from '../../cib/number/score.js';
 import { posixPattern } from '../../cib/posix/pattern.js';
-import type { AttributeSetType, AttributeUpdate, FailureFilter } from '../clients/attributes/attributes.js';
-import { isSameName } from '../clients/membership/registry.js';
+import type { AttributeSetType, AttributeUpdate, FailureFilter } from '../../lib/clients/attributes/attributes.js';
+import { isSameName } from '../../lib/clients/membership/registry.js';
 
 /** What one node's value of an attribute is; undefined once it has been unset. */
 export interface NodeValue {

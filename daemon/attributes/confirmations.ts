@@ -1,6 +1,6 @@
-import type { SyncPoint } from '../clients/attributes/attributes.js';
-import type { MemberKey } from '../clients/membership/membership.js';
-import { invariant } from '../host/invariant.js';
+import type { SyncPoint } from '../../lib/clients/attributes/attributes.js';
+import type { MemberKey } from '../../lib/clients/membership/membership.js';
+import { invariant } from '../../lib/os/invariant.js';
 
 /** How long a client that waits for the whole cluster waits for its peers. It cannot expire during a stall. */
 const CONFIRMATION_TIMEOUT_MS = 15_000;

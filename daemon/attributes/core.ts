@@ -1,11 +1,11 @@
-import type { AttributeValue } from '../clients/attributes/attributes.js';
-import type { AttributesRequest } from '../clients/attributes/live.js';
-import { type GroupMember, type Member, type MemberKey, memberKey } from '../clients/membership/membership.js';
-import { isSameName } from '../clients/membership/registry.js';
-import { invariant } from '../host/invariant.js';
-import type { ClusterEvent } from '../host/logging/events.js';
-import type { LogEffect, LogLevel } from '../host/logging/log.js';
-import { earliest, type Machine, type Tick } from '../host/machine.js';
+import type { AttributeValue } from '../../lib/clients/attributes/attributes.js';
+import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
+import { type GroupMember, type Member, type MemberKey, memberKey } from '../../lib/clients/membership/membership.js';
+import { isSameName } from '../../lib/clients/membership/registry.js';
+import { invariant } from '../../lib/os/invariant.js';
+import type { ClusterEvent } from '../../lib/os/logging/events.js';
+import type { LogEffect, LogLevel } from '../../lib/os/logging/log.js';
+import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
 import {
   type AttributeChange,
   type AttributeTable,

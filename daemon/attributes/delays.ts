@@ -1,5 +1,5 @@
-import { isSameName } from '../clients/membership/registry.js';
-import { earliest } from '../host/machine.js';
+import { isSameName } from '../../lib/clients/membership/registry.js';
+import { earliest } from '../../lib/os/machine.js';
 import type { Attribute, AttributeChange, AttributeTable } from './attribute.js';
 import type { Contribution, SentDelay } from './messages.js';
 

@@ -1,4 +1,4 @@
-import { type GroupMember, type MemberKey, memberKey } from '../clients/membership/membership.js';
+import { type GroupMember, type MemberKey, memberKey } from '../../lib/clients/membership/membership.js';
 import type { Contribution } from './messages.js';
 
 /**

@@ -1,4 +1,4 @@
-import type { MemberKey } from '../clients/membership/membership.js';
+import type { MemberKey } from '../../lib/clients/membership/membership.js';
 import { type Attribute, type AttributeTable, fromSent } from './attribute.js';
 import type { Contribution } from './messages.js';
 

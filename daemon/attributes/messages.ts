@@ -1,5 +1,5 @@
-import type { FailureFilter } from '../clients/attributes/attributes.js';
-import type { MemberKey } from '../clients/membership/membership.js';
+import type { FailureFilter } from '../../lib/clients/attributes/attributes.js';
+import type { MemberKey } from '../../lib/clients/membership/membership.js';
 import type { SentAttribute, SentUpdate } from './attribute.js';
 
 /** What a client waits for: the ticket is its request's number with the manager it asked. */

@@ -1,5 +1,5 @@
-import type { Member } from '../clients/membership/membership.js';
-import { isSameName, NodeRegistry } from '../clients/membership/registry.js';
+import type { Member } from '../../lib/clients/membership/membership.js';
+import { isSameName, NodeRegistry } from '../../lib/clients/membership/registry.js';
 import type { Contribution } from './messages.js';
 
 /** The cluster nodes that an attribute manager knows, from the node list and from its peers. */

@@ -1,8 +1,8 @@
 import type { Request } from '../../cib/operations/request.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
-import type { AttributesRequest } from '../clients/attributes/live.js';
-import { WRITING_STATUS } from '../clients/cib/guard.js';
-import { checkRequest } from '../ipc/shape.js';
+import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
+import { WRITING_STATUS } from '../../lib/clients/cib/guard.js';
+import { checkRequest } from '../../lib/ipc/shape.js';
 import { ATTRIBUTES_REQUESTS } from './request.js';
 import { writeRequest } from './status.js';
 

@@ -1,4 +1,4 @@
-import type { AttributeUpdate } from '../clients/attributes/attributes.js';
+import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js';
 import { type AttributeTable, namesOf } from './attribute.js';
 
 const MEBIBYTE = 1024 * 1024;

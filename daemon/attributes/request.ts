@@ -1,6 +1,6 @@
-import type { AttributeUpdate, FailureFilter } from '../clients/attributes/attributes.js';
-import type { AttributesRequest } from '../clients/attributes/live.js';
-import { type Check, isFlag, isName, isPeriod, isValue, listOf, oneOf, optional, record } from '../ipc/shape.js';
+import type { AttributeUpdate, FailureFilter } from '../../lib/clients/attributes/attributes.js';
+import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
+import { type Check, isFlag, isName, isPeriod, isValue, listOf, oneOf, optional, record } from '../../lib/ipc/shape.js';
 
 const UPDATE = record({
   name: isName,

@@ -2,11 +2,11 @@ import type { Request } from '../../cib/operations/request.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
-import type { ClientEnvironment, LiveClient } from '../clients/cib/client.js';
-import { findElements } from '../clients/cib/find.js';
-import { openLive } from '../clients/cib/live.js';
-import { isOfDaemons, touches } from '../clients/cib/touches.js';
-import { isSameName } from '../clients/membership/registry.js';
+import type { ClientEnvironment, LiveClient } from '../../lib/clients/cib/client.js';
+import { findElements } from '../../lib/clients/cib/find.js';
+import { openLive } from '../../lib/clients/cib/live.js';
+import { isOfDaemons, touches } from '../../lib/clients/cib/touches.js';
+import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Write, WrittenValue } from './writes.js';
 
 const ALERTS = 'configuration/alerts';

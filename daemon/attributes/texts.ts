@@ -1,8 +1,8 @@
 import { maskedValue, SECRET_NAMES } from '../../cib/options/secrets.js';
 import { posixPattern } from '../../cib/posix/pattern.js';
 import { formatInterval } from '../../cib/time/interval.js';
-import type { AttributesRequest } from '../clients/attributes/live.js';
-import type { ClusterEvent } from '../host/logging/events.js';
+import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
+import type { ClusterEvent } from '../../lib/os/logging/events.js';
 import type { AttributeChange, AttributeTable } from './attribute.js';
 
 const masked = (name: string, value: string | undefined): string | undefined =>

@@ -1,5 +1,5 @@
-import type { GroupProtocol } from '../clients/membership/messages.js';
-import { maybe } from '../ipc/schema.js';
+import type { GroupProtocol } from '../../lib/clients/membership/messages.js';
+import { maybe } from '../../lib/ipc/schema.js';
 import type { Message } from './messages.js';
 
 const AWAITED = { ticket: maybe('number'), confirm: maybe('boolean') };

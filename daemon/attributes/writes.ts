@@ -1,7 +1,7 @@
 import { maskedValue, SECRET_NAMES } from '../../cib/options/secrets.js';
-import type { AttributeSetType } from '../clients/attributes/attributes.js';
-import { invariant } from '../host/invariant.js';
-import type { LogLevel } from '../host/logging/log.js';
+import type { AttributeSetType } from '../../lib/clients/attributes/attributes.js';
+import { invariant } from '../../lib/os/invariant.js';
+import type { LogLevel } from '../../lib/os/logging/log.js';
 import type { Attribute, AttributeTable } from './attribute.js';
 import type { Delays } from './delays.js';
 

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { unstoredError } from '../clients/cib/unstored.js';
+import { unstoredError } from '../../lib/clients/cib/unstored.js';
 import type { Effect, Performed } from './effects.js';
 import type { Job } from './ordering.js';
 

@@ -10,10 +10,10 @@ import {
   unindent,
 } from '../../cib/store/disk.js';
 import { XmlCheck } from '../../cib/xml/check.js';
-import { type Files, replaceFile } from '../host/fs/files.js';
-import { encodeState, stateName, statesNewestFirst } from './store/checkpoint-state.js';
-import type { Lineage } from './store/entry.js';
-import { isSegmentName, superfluous } from './store/journal.js';
+import { type Files, replaceFile } from '../../lib/os/fs/files.js';
+import { encodeState, stateName, statesNewestFirst } from '../../lib/store/checkpoint-state.js';
+import type { Lineage } from '../../lib/store/entry.js';
+import { isSegmentName, superfluous } from '../../lib/store/journal.js';
 
 /** The document at one point, as text in pieces that do not change any more. */
 export interface Snapshot {

@@ -1,10 +1,10 @@
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import { RequestReader, writeRequest } from '../clients/cib/protocol.js';
-import { DeliveryClock } from '../clients/membership/delivery-clock.js';
-import type { GroupMember, MemberKey, Membership, MembershipView } from '../clients/membership/membership.js';
-import { type Agreement, MessageGroup } from '../clients/membership/messages.js';
-import type { Log } from '../host/logging/log.js';
+import { RequestReader, writeRequest } from '../../lib/clients/cib/protocol.js';
+import { DeliveryClock } from '../../lib/clients/membership/delivery-clock.js';
+import type { GroupMember, MemberKey, Membership, MembershipView } from '../../lib/clients/membership/membership.js';
+import { type Agreement, MessageGroup } from '../../lib/clients/membership/messages.js';
+import type { Log } from '../../lib/os/logging/log.js';
 import {
   type DocumentState,
   type Entry,

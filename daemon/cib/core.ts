@@ -1,13 +1,13 @@
 import { isPrivileged } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
 import { CibError } from '../../cib/result/error.js';
-import { invariant } from '../host/invariant.js';
+import { invariant } from '../../lib/os/invariant.js';
+import { overlapNotes, type PendingConfirmation } from '../../lib/store/pending-confirmation.js';
+import { RECORD, termPayload } from '../../lib/store/record.js';
 import { Acknowledgements, doubtfulReplyTo, replyTo, unstoredReplyTo } from './acknowledgements.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { type Entry, type Job, NOBODY } from './ordering.js';
-import { overlapNotes, type PendingConfirmation } from './pending-confirmation.js';
 import { failureOf, isOutdated } from './rollback.js';
-import { RECORD, termPayload } from './store/record.js';
 
 /** What a daemon that is alone has performed, and shows once the changes up to `sequence` are on disk. */
 interface Waiting {

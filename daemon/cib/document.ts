@@ -16,17 +16,17 @@ import { ownStrings } from '../../cib/xml/own-strings.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RepeatedTag } from '../../cib/xml/repeated-tag.js';
 import { openTag, serialize, serializePretty, serializeTo } from '../../cib/xml/serialize.js';
-import type { Log } from '../host/logging/log.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import type { Lineage } from '../../lib/store/entry.js';
+import { type PendingConfirmation, ROLLBACK } from '../../lib/store/pending-confirmation.js';
+import { changePayload, signature } from '../../lib/store/record.js';
+import type { Terms } from '../../lib/store/recovery.js';
 import type { Snapshot } from './checkpoint.js';
 import type { CommittedUpdate, Performed } from './effects.js';
 import { daemonEnvironment, Validation } from './environment.js';
 import type { DocumentState, Entry, Job } from './ordering.js';
-import { type PendingConfirmation, ROLLBACK } from './pending-confirmation.js';
 import type { ReplicaDocument } from './replication/message.js';
 import { SerializedCache } from './serialized-cache.js';
-import type { Lineage } from './store/entry.js';
-import { changePayload, signature } from './store/record.js';
-import type { Terms } from './store/recovery.js';
 import { describeTrial } from './trial-query.js';
 
 /** The text of a CIB as it is to be saved, in pieces, most of which were printed before. */

@@ -7,8 +7,11 @@ import { isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
 import { CibError } from '../../cib/result/error.js';
-import type { HistoryRange, Interest, JournalEntry } from '../clients/cib/client.js';
-import { encodeFrame, FRAME } from '../ipc/frame.js';
+import type { HistoryRange, Interest, JournalEntry } from '../../lib/clients/cib/client.js';
+import { encodeFrame, FRAME } from '../../lib/ipc/frame.js';
+import { type Lineage, verbOf } from '../../lib/store/entry.js';
+import { type PendingConfirmation, readPending } from '../../lib/store/pending-confirmation.js';
+import { recover } from '../../lib/store/recovery.js';
 import { Core } from './core.js';
 import { LiveDocument } from './document.js';
 import { DROPPED_CHANGES, droppedFrom, droppedMessage, hasDiverged } from './dropped.js';
@@ -16,11 +19,8 @@ import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effe
 import { Interests } from './interests.js';
 import { MAX_NOTICES, NoticeFile } from './notice-file.js';
 import { ALONE, type Job, localOrdering, NOBODY, type OpenOrdering, type Ordering } from './ordering.js';
-import { type PendingConfirmation, readPending } from './pending-confirmation.js';
 import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest, sinceTrial } from './rollback.js';
 import { storageNotices } from './storage-notices.js';
-import { type Lineage, verbOf } from './store/entry.js';
-import { recover } from './store/recovery.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 const ORIGIN = { user: 'root', client: 'pacemaker-based' };

@@ -2,9 +2,9 @@
 import { DROPPED_CHANGE, type DroppedChange, droppedChangeId } from '../../cib/document/dropped.js';
 import { noticeTime } from '../../cib/document/notices.js';
 import { Element } from '../../cib/xml/element.js';
+import { type JournalEntry, type Lineage, verbOf } from '../../lib/store/entry.js';
+import { versionText } from '../../lib/store/record.js';
 import type { NoticeKind } from './notice-file.js';
-import { type JournalEntry, type Lineage, verbOf } from './store/entry.js';
-import { versionText } from './store/record.js';
 
 /** Whether a CIB has configuration changes that the one replacing it lacks. */
 export const hasDiverged = (own: Lineage, winner: Lineage): boolean =>

@@ -1,9 +1,9 @@
 import type { FailedRollback } from '../../cib/document/trial.js';
 import type { Version } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
-import type { LogLevel } from '../host/logging/log.js';
+import type { LogLevel } from '../../lib/os/logging/log.js';
+import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import type { Entry, Job, Ordered } from './ordering.js';
-import type { PendingConfirmation } from './pending-confirmation.js';
 
 /** A change that was performed on the document in memory, which knows how to take it back. */
 export interface CommittedUpdate {

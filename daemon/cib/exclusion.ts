@@ -1,11 +1,11 @@
-import { writeCompatibility } from '../clients/cib/compatibility.js';
-import { speaks } from '../clients/membership/agreement.js';
-import type { Membership } from '../clients/membership/membership.js';
-import type { Agreement } from '../clients/membership/messages.js';
-import { openAdministration } from '../clients/membership/open.js';
-import type { Log } from '../host/logging/log.js';
-import { FATAL } from '../host/processes/panic.js';
-import { rangeText, UNVERSIONED } from '../host/versions.js';
+import { writeCompatibility } from '../../lib/clients/cib/compatibility.js';
+import { speaks } from '../../lib/clients/membership/agreement.js';
+import type { Membership } from '../../lib/clients/membership/membership.js';
+import type { Agreement } from '../../lib/clients/membership/messages.js';
+import { openAdministration } from '../../lib/clients/membership/open.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import { FATAL } from '../../lib/os/processes/panic.js';
+import { rangeText, UNVERSIONED } from '../../lib/os/versions.js';
 import { NAME } from './settings.js';
 
 /**

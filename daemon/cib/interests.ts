@@ -1,7 +1,7 @@
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import type { Interest } from '../clients/cib/client.js';
-import { concerns } from '../clients/cib/touches.js';
+import type { Interest } from '../../lib/clients/cib/client.js';
+import { concerns } from '../../lib/clients/cib/touches.js';
 
 /** Characters of a patchset beyond which it is sent to all: to look into it would hold up others. */
 const LARGE = 64 * 1024;

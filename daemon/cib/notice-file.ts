@@ -1,7 +1,7 @@
 import { isResolved, noticesNamed, updateNotices } from '../../cib/document/notices.js';
 import type { Request } from '../../cib/operations/request.js';
 import type { Element } from '../../cib/xml/element.js';
-import { replaceFile } from '../host/fs/files.js';
+import { replaceFile } from '../../lib/os/fs/files.js';
 import type { WriterOptions } from './writer.js';
 
 /** The newest are kept. */

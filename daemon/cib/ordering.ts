@@ -1,5 +1,5 @@
 import type { Request, Version } from '../../cib/operations/request.js';
-import { PROTOCOL_VERSIONS } from '../host/versions.js';
+import { PROTOCOL_VERSIONS } from '../../lib/os/versions.js';
 import type { ReplicaDocument } from './replication/message.js';
 
 export const TICK_MS = 1000;

@@ -17,10 +17,10 @@ import { isBookkeeping, rebase } from '../../cib/patch/rebase.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import type { HistoryRange, JournalEntry } from '../../lib/store/entry.js';
+import { type PendingConfirmation, rollbackOrigin } from '../../lib/store/pending-confirmation.js';
+import { versionText } from '../../lib/store/record.js';
 import type { NoticeKind } from './notice-file.js';
-import { type PendingConfirmation, rollbackOrigin } from './pending-confirmation.js';
-import type { HistoryRange, JournalEntry } from './store/entry.js';
-import { versionText } from './store/record.js';
 
 /** From this protocol version on, a rollback may be a transaction that is tied to the configuration alone. */
 const GUARDED_SINCE = 2;

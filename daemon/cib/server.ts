@@ -1,13 +1,13 @@
-import { systemAccounts } from '../host/accounts.js';
-import type { Log } from '../host/logging/log.js';
-import { loadCredentials } from '../host/net/credentials.js';
-import type { SocketConnection } from '../host/net/socket-listener.js';
-import { listen } from '../host/net/sockets.js';
-import { afterReading, descriptorLimit } from '../host/processes/process.js';
-import { systemClock } from '../host/time/clock.js';
-import { Admission, admissionLimits } from '../ipc/admission.js';
-import { actingAs } from '../ipc/identity.js';
-import { Turns } from '../ipc/turns.js';
+import { Admission, admissionLimits } from '../../lib/ipc/admission.js';
+import { actingAs } from '../../lib/ipc/identity.js';
+import { Turns } from '../../lib/ipc/turns.js';
+import { systemAccounts } from '../../lib/os/accounts.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import { loadCredentials } from '../../lib/os/net/credentials.js';
+import type { SocketConnection } from '../../lib/os/net/socket-listener.js';
+import { listen } from '../../lib/os/net/sockets.js';
+import { afterReading, descriptorLimit } from '../../lib/os/processes/process.js';
+import { systemClock } from '../../lib/os/time/clock.js';
 import type { Driver } from './driver.js';
 import { type Daemon, type Limits, Session } from './session.js';
 

@@ -2,7 +2,7 @@ import { FEATURE_SET } from '../../cib/document/empty.js';
 import type { Origin, Request, Version } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { type ParseLimits, parseXml } from '../../cib/xml/parse.js';
-import type { HistoryRange, Interest, JournalEntry } from '../clients/cib/client.js';
+import type { HistoryRange, Interest, JournalEntry } from '../../lib/clients/cib/client.js';
 import {
   FEATURES,
   PROTOCOL,
@@ -14,13 +14,13 @@ import {
   VERSION_SIZE,
   type Welcome,
   writeEntry,
-} from '../clients/cib/protocol.js';
-import type { SocketConnection } from '../host/net/socket-listener.js';
-import type { Visitor } from '../ipc/admission.js';
-import { CHUNK_SIZE, encodeFrame, FRAME, FrameReader, HEADER_SIZE, writeHeader } from '../ipc/frame.js';
-import { acceptHello } from '../ipc/handshake.js';
-import type { Identity } from '../ipc/identity.js';
-import { writeError } from '../ipc/message.js';
+} from '../../lib/clients/cib/protocol.js';
+import type { Visitor } from '../../lib/ipc/admission.js';
+import { CHUNK_SIZE, encodeFrame, FRAME, FrameReader, HEADER_SIZE, writeHeader } from '../../lib/ipc/frame.js';
+import { acceptHello } from '../../lib/ipc/handshake.js';
+import type { Identity } from '../../lib/ipc/identity.js';
+import { writeError } from '../../lib/ipc/message.js';
+import type { SocketConnection } from '../../lib/os/net/socket-listener.js';
 
 export interface Limits {
   /** Largest first message, in bytes. */

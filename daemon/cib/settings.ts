@@ -1,9 +1,9 @@
-import type { ClientEnvironment } from '../clients/cib/client.js';
-import { nodeDirectories } from '../host/fs/directories.js';
-import { LOG_LEVELS, type LogLevel } from '../host/logging/log.js';
-import { readDaemonOptions, type Shown } from '../host/options/daemon.js';
-import { flag, value } from '../host/options/option.js';
-import { SYSTEM_RUN_DIRECTORY, socketIn } from '../ipc/location.js';
+import type { ClientEnvironment } from '../../lib/clients/cib/client.js';
+import { SYSTEM_RUN_DIRECTORY, socketIn } from '../../lib/ipc/location.js';
+import { readDaemonOptions, type Shown } from '../../lib/os/arguments/daemon.js';
+import { flag, value } from '../../lib/os/arguments/option.js';
+import { nodeDirectories } from '../../lib/os/fs/directories.js';
+import { LOG_LEVELS, type LogLevel } from '../../lib/os/logging/log.js';
 import type { Settings } from './effects.js';
 import type { Limits } from './session.js';
 

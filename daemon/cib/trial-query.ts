@@ -1,11 +1,11 @@
-/** The answer to a `trial` request. `daemon/clients/cib/trial.ts` reads it. */
+/** The answer to a `trial` request. `lib/clients/cib/trial.ts` reads it. */
 import type { Access } from '../../cib/operations/environment.js';
 import type { Request } from '../../cib/operations/request.js';
 import { Element } from '../../cib/xml/element.js';
 import { openTag, serialize } from '../../cib/xml/serialize.js';
-import type { PendingConfirmation } from './pending-confirmation.js';
+import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
+import { versionText } from '../../lib/store/record.js';
 import { inverseOf } from './rollback.js';
-import { versionText } from './store/record.js';
 
 /**
  * A user whom ACLs restrict learns of a trial if it is that user's own, or if the attributes of the root are

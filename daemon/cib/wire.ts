@@ -1,7 +1,7 @@
 import { deflateSync, inflateSync } from 'node:zlib';
 import type { Request } from '../../cib/operations/request.js';
-import type { GroupProtocol } from '../clients/membership/messages.js';
-import { maybe } from '../ipc/schema.js';
+import type { GroupProtocol } from '../../lib/clients/membership/messages.js';
+import { maybe } from '../../lib/ipc/schema.js';
 import type { ReplicaMessage } from './replication/message.js';
 
 /** Characters from which on a message is compressed: a large CIB takes a tenth of the time to get to all nodes. */

@@ -1,13 +1,13 @@
 import { fromSystemError } from '../../cib/result/error.js';
-import type { HistoryRange, JournalEntry } from '../clients/cib/client.js';
-import type { Files } from '../host/fs/files.js';
-import type { Log } from '../host/logging/log.js';
+import type { HistoryRange, JournalEntry } from '../../lib/clients/cib/client.js';
+import type { Files } from '../../lib/os/fs/files.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import { EndMark } from '../../lib/store/end-mark.js';
+import { Journal, readHistory } from '../../lib/store/journal.js';
+import { type PendingConfirmation, writePending } from '../../lib/store/pending-confirmation.js';
+import type { Unwritten } from '../../lib/store/record.js';
 import { type Snapshot, writeCheckpoint } from './checkpoint.js';
 import type { Event } from './effects.js';
-import { type PendingConfirmation, writePending } from './pending-confirmation.js';
-import { EndMark } from './store/end-mark.js';
-import { Journal, readHistory } from './store/journal.js';
-import type { Unwritten } from './store/record.js';
 
 /** A place in the journal at which a checkpoint was taken. */
 interface CheckpointMark {

@@ -1,12 +1,12 @@
 import { CibError } from '../../cib/result/error.js';
-import { type AlertEvent, alertsFor } from '../agents/alerts/alert.js';
-import { type Recipient, readRecipients } from '../agents/alerts/recipients.js';
-import type { LiveClient } from '../clients/cib/client.js';
-import type { ActionResult, Executor } from '../clients/executor/executor.js';
-import type { FencingAction } from '../clients/fencer/fencer.js';
-import type { Member, Membership } from '../clients/membership/membership.js';
-import type { Log } from '../host/logging/log.js';
-import type { Clock } from '../host/time/clock.js';
+import { type AlertEvent, alertsFor } from '../../lib/agents/alerts/alert.js';
+import { type Recipient, readRecipients } from '../../lib/agents/alerts/recipients.js';
+import type { LiveClient } from '../../lib/clients/cib/client.js';
+import type { ActionResult, Executor } from '../../lib/clients/executor/executor.js';
+import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
+import type { Member, Membership } from '../../lib/clients/membership/membership.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 import { readKey } from './transition/key.js';
 
 interface AlertHost {

@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Attributes } from '../clients/attributes/attributes.js';
-import type { Log } from '../host/logging/log.js';
-import type { Clock } from '../host/time/clock.js';
+import type { Attributes } from '../../lib/clients/attributes/attributes.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 import type { AttributeEffect } from './effects.js';
 
 const RETRY_INTERVAL_MS = 200;

@@ -1,10 +1,10 @@
 import type { Request } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { AttributeUpdate, FailureFilter } from '../clients/attributes/attributes.js';
-import type { ControllerRequest } from '../clients/controller/controller.js';
-import type { FencingAction, FencingRequest } from '../clients/fencer/fencer.js';
-import type { GroupMember, Member, MembershipView } from '../clients/membership/membership.js';
+import type { AttributeUpdate, FailureFilter } from '../../lib/clients/attributes/attributes.js';
+import type { ControllerRequest } from '../../lib/clients/controller/controller.js';
+import type { FencingAction, FencingRequest } from '../../lib/clients/fencer/fencer.js';
+import type { GroupMember, Member, MembershipView } from '../../lib/clients/membership/membership.js';
 import type { RequestResult } from './clients/requests.js';
 import type { OperationEffect, OperationEvent } from './operations/effects.js';
 import type { ControllerMessage } from './protocol/messages.js';

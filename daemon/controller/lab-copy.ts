@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { CopyStore } from '../agents/stand-ins/store.js';
-import type { Scheduler } from '../clients/scheduler/scheduler.js';
+import type { CopyStore } from '../../lib/agents/stand-ins/store.js';
+import type { Scheduler } from '../../lib/clients/scheduler/scheduler.js';
 
 const PAUSE_POLL_INTERVAL_MS = 25;
 

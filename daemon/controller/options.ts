@@ -4,8 +4,8 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { fencingWatchdogSeconds, judgeWatchdogTimeout } from '../../cib/options/watchdog.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
-import type { Member } from '../clients/membership/membership.js';
-import { FATAL, PANIC } from '../host/processes/panic.js';
+import type { Member } from '../../lib/clients/membership/membership.js';
+import { FATAL, PANIC } from '../../lib/os/processes/panic.js';
 import { NodeLoads } from './nodes/load.js';
 import type { LoadLimits } from './transition/execution.js';
 

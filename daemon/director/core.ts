@@ -2,10 +2,7 @@
  * Decides who takes connections: results of checks and configurations go in, changes of the kernel's
  * table, checks to be made and lines for the log come out.
  */
-import type { Machine, Tick } from '../host/machine.js';
-import type { Check } from './configuration/check.js';
-import type { CheckedServer, Configuration, ServiceConfiguration } from './configuration/configuration.js';
-import type { Phase } from './configuration/directives.js';
+
 import {
   changesBetween,
   changeTable,
@@ -16,7 +13,11 @@ import {
   type Table,
   type TableChange,
   type VirtualServer,
-} from './table.js';
+} from '../../lib/ipvs/table.js';
+import type { Machine, Tick } from '../../lib/os/machine.js';
+import type { Check } from './configuration/check.js';
+import type { CheckedServer, Configuration, ServiceConfiguration } from './configuration/configuration.js';
+import type { Phase } from './configuration/directives.js';
 
 export interface CheckResult {
   readonly up: boolean;

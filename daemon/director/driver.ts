@@ -1,17 +1,17 @@
 import { appendFileSync, readFileSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { CibError } from '../../cib/result/error.js';
-import { type Running, runMachine } from '../host/machine.js';
-import { startProgram } from '../host/processes/program.js';
-import type { Clock } from '../host/time/clock.js';
+import type { Engine } from '../../lib/ipvs/engine.js';
+import { systemNames } from '../../lib/ipvs/names.js';
+import { type Running, runMachine } from '../../lib/os/machine.js';
+import { startProgram } from '../../lib/os/processes/program.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 import { runCheck } from './checks/run.js';
 import { type Configuration, readConfiguration } from './configuration/configuration.js';
 import { Director, type DirectorEffect, type DirectorEvent } from './core.js';
-import type { Engine } from './engines/engine.js';
 import { type Write, writeMoment } from './log.js';
 import { sendAlert } from './mail.js';
 import { isWithdrawn } from './maintenance.js';
-import { systemNames } from './names.js';
 import { TableWriter } from './writer.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
-import { commandFor } from '../host/processes/subdaemon.js';
+import { commandFor } from '../../lib/os/processes/subdaemon.js';
 
 export interface Instance {
   readonly file: string;

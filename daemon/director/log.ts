@@ -1,8 +1,8 @@
 import { appendFileSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
-import { harmless } from '../host/logging/printable.js';
-import { startProgram } from '../host/processes/program.js';
-import { writeAll } from '../host/stdio.js';
+import { harmless } from '../../lib/os/logging/printable.js';
+import { startProgram } from '../../lib/os/processes/program.js';
+import { writeAll } from '../../lib/os/stdio.js';
 
 export type Write = (text: string) => void;
 

@@ -1,4 +1,4 @@
-import { startProgram } from '../host/processes/program.js';
+import { startProgram } from '../../lib/os/processes/program.js';
 import { Conversation } from './checks/conversation.js';
 import type { ServiceConfiguration } from './configuration/configuration.js';
 

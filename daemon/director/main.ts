@@ -1,9 +1,9 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { startDaemon } from '../host/processes/subdaemon.js';
-import { systemClock as clock } from '../host/time/clock.js';
+import { openEngine } from '../../lib/ipvs/open.js';
+import { startDaemon } from '../../lib/os/processes/subdaemon.js';
+import { systemClock as clock } from '../../lib/os/time/clock.js';
 import { DirectorDriver, loadConfiguration } from './driver.js';
-import { openEngine } from './engines/open.js';
 import type { Instance } from './instance.js';
 import { openDirectorLog } from './log.js';
 

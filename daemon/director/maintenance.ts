@@ -1,6 +1,6 @@
 import { lookupService } from 'node:dns/promises';
 import { readdirSync } from 'node:fs';
-import { endpoint } from './table.js';
+import { endpoint } from '../../lib/ipvs/table.js';
 
 /**
  * Whether a file in the directory withdraws a server: by its address or its name, short or whole, with

@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Engine } from './engines/engine.js';
-import { serviceKey, type Table, type TableChange } from './table.js';
+import type { Engine } from '../../lib/ipvs/engine.js';
+import { serviceKey, type Table, type TableChange } from '../../lib/ipvs/table.js';
 
 /**
  * Changes the kernel's table, one call of the engine at a time. What comes up for a service meanwhile goes in

@@ -4,23 +4,23 @@ import { Exit } from '../../cib/cluster/history/operation.js';
 import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { formatInterval } from '../../cib/time/interval.js';
-import { agentLimits, daemonEnvironment } from '../agents/environment.js';
+import { agentLimits, daemonEnvironment } from '../../lib/agents/environment.js';
 import {
   alreadyEnded,
   missingAgentResult,
   type RunningOperation,
   serviceClass,
   startOperation,
-} from '../agents/execute.js';
-import type { Environment } from '../agents/name.js';
-import { agentName } from '../agents/name.js';
-import { readMetadata } from '../agents/read.js';
-import { revealSecrets } from '../agents/secrets.js';
-import { type AlertRun, isRemoteNode, type ResourceAction } from '../clients/executor/executor.js';
-import { systemAccounts } from '../host/accounts.js';
-import { type ProgramEnd, startProgram } from '../host/processes/program.js';
-import { commandFolder } from '../host/processes/subdaemon.js';
-import { logFacility } from '../host/settings.js';
+} from '../../lib/agents/execute.js';
+import type { Environment } from '../../lib/agents/name.js';
+import { agentName } from '../../lib/agents/name.js';
+import { readMetadata } from '../../lib/agents/read.js';
+import { revealSecrets } from '../../lib/agents/secrets.js';
+import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
+import { systemAccounts } from '../../lib/os/accounts.js';
+import { type ProgramEnd, startProgram } from '../../lib/os/processes/program.js';
+import { commandFolder } from '../../lib/os/processes/subdaemon.js';
+import { logFacility } from '../../lib/os/settings.js';
 import type { Agents } from './driver.js';
 import type { FenceDevices } from './fencing.js';
 import type { ActionJournal } from './journal.js';

@@ -1,8 +1,8 @@
 /** `pacemaker-remoted` as the first process of a bundle's container. */
 import { existsSync, readFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
-import { loadLibc } from '../host/ffi/libc.js';
-import { startDaemon } from '../host/processes/subdaemon.js';
+import { loadLibc } from '../../lib/os/ffi/libc.js';
+import { startDaemon } from '../../lib/os/processes/subdaemon.js';
 
 /** Settings that differ between hosts, which a bundle's options cannot express. */
 const SETTINGS_FILE = '/etc/pacemaker/pcmk-init.env';

@@ -7,10 +7,10 @@ import {
   isRemoteNode,
   type QueuedAction,
   type ResourceAction,
-} from '../clients/executor/executor.js';
-import { Heap } from '../host/heap.js';
-import { invariant } from '../host/invariant.js';
-import { earliest, type Machine, type Tick } from '../host/machine.js';
+} from '../../lib/clients/executor/executor.js';
+import { Heap } from '../../lib/os/heap.js';
+import { invariant } from '../../lib/os/invariant.js';
+import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
 import { concerns, hasLastingEffect, reportsStopped, type Survivor, Survivors } from './survivors.js';
 
 /** How one run of an agent ended. */

@@ -1,14 +1,14 @@
 import { CibError } from '../../cib/result/error.js';
-import { alreadyEnded, failureOf, type RunningOperation } from '../agents/execute.js';
-import type { AgentReference, AlertRun, Executor, ResourceAction } from '../clients/executor/executor.js';
-import type { ExecutorEvent, ExecutorRequest } from '../clients/executor/live.js';
-import { describeIgnored } from '../host/logging/events.js';
-import type { Log } from '../host/logging/log.js';
-import { printable } from '../host/logging/printable.js';
-import { type Running, runMachine } from '../host/machine.js';
-import { endText, type ProgramEnd } from '../host/processes/program.js';
-import type { Clock } from '../host/time/clock.js';
-import type { Caller, Service } from '../ipc/service.js';
+import { alreadyEnded, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
+import type { AgentReference, AlertRun, Executor, ResourceAction } from '../../lib/clients/executor/executor.js';
+import type { ExecutorEvent, ExecutorRequest } from '../../lib/clients/executor/live.js';
+import type { Caller, Service } from '../../lib/ipc/service.js';
+import { describeIgnored } from '../../lib/os/logging/events.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import { printable } from '../../lib/os/logging/printable.js';
+import { type Running, runMachine } from '../../lib/os/machine.js';
+import { endText, type ProgramEnd } from '../../lib/os/processes/program.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 import { type CoreEffect, type CoreEvent, ExecutorCore } from './core.js';
 import type { Survivor } from './survivors.js';
 

@@ -1,9 +1,9 @@
 import { CibError } from '../../cib/result/error.js';
 import { formatInterval } from '../../cib/time/interval.js';
-import { alreadyEnded, type Execution, failureOf, type RunningOperation } from '../agents/execute.js';
-import type { ResourceAction } from '../clients/executor/executor.js';
-import type { DeviceResult, Fencer, FencingDevice } from '../clients/fencer/fencer.js';
-import type { Cancel, Clock } from '../host/time/clock.js';
+import { alreadyEnded, type Execution, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
+import type { ResourceAction } from '../../lib/clients/executor/executor.js';
+import type { DeviceResult, Fencer, FencingDevice } from '../../lib/clients/fencer/fencer.js';
+import type { Cancel, Clock } from '../../lib/os/time/clock.js';
 
 const OK: Execution = { status: 'done', exit: 0 };
 const NOT_RUNNING: Execution = { status: 'done', exit: 7 };

@@ -1,11 +1,11 @@
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
 import { uptime } from 'node:os';
 import { join } from 'node:path';
-import type { Execution, RunningOperation } from '../agents/execute.js';
-import type { Environment } from '../agents/name.js';
-import type { ResourceAction } from '../clients/executor/executor.js';
-import type { Log } from '../host/logging/log.js';
-import { nodeBootId, startOf } from '../host/processes/process.js';
+import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
+import type { Environment } from '../../lib/agents/name.js';
+import type { ResourceAction } from '../../lib/clients/executor/executor.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import { nodeBootId, startOf } from '../../lib/os/processes/process.js';
 import { type AgentProcess, findAgentProcesses } from './agent-processes.js';
 import type { SurvivingAgent } from './driver.js';
 import { hasLastingEffect } from './survivors.js';

@@ -1,9 +1,9 @@
 import { CibError } from '../../cib/result/error.js';
-import { type Execution, failureOf, type RunningOperation } from '../agents/execute.js';
-import type { ActionResult, QueuedAction, ResourceAction } from '../clients/executor/executor.js';
-import { ConnectionOutput, REMOTE_CONNECTION_LOST } from '../clients/executor/executor.js';
-import { REMOTE_PORT, type RemoteExecutor } from '../clients/executor/remote.js';
-import type { Clock } from '../host/time/clock.js';
+import { type Execution, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
+import type { ActionResult, QueuedAction, ResourceAction } from '../../lib/clients/executor/executor.js';
+import { ConnectionOutput, REMOTE_CONNECTION_LOST } from '../../lib/clients/executor/executor.js';
+import { REMOTE_PORT, type RemoteExecutor } from '../../lib/clients/executor/remote.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 
 /** Milliseconds between two tries to reach a node that may just be starting. */
 const RETRY = 1000;

@@ -1,15 +1,15 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import type { RemoteGreeting } from '../clients/executor/live.js';
-import type { Log } from '../host/logging/log.js';
-import { loadCredentials } from '../host/net/credentials.js';
-import type { SocketConnection } from '../host/net/socket-listener.js';
-import { listen } from '../host/net/sockets.js';
-import { nextSerial } from '../host/serial.js';
-import { type Clock, systemClock } from '../host/time/clock.js';
-import { identify } from '../ipc/identity.js';
-import type { DaemonName } from '../ipc/location.js';
-import { secure } from '../ipc/remote/secure-stream.js';
-import { type Caller, type Service, type ServiceOptions, serveTrusted } from '../ipc/service.js';
+import type { RemoteGreeting } from '../../lib/clients/executor/live.js';
+import { identify } from '../../lib/ipc/identity.js';
+import type { DaemonName } from '../../lib/ipc/location.js';
+import { secure } from '../../lib/ipc/remote/secure-stream.js';
+import { type Caller, type Service, type ServiceOptions, serveTrusted } from '../../lib/ipc/service.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import { loadCredentials } from '../../lib/os/net/credentials.js';
+import type { SocketConnection } from '../../lib/os/net/socket-listener.js';
+import { listen } from '../../lib/os/net/sockets.js';
+import { nextSerial } from '../../lib/os/serial.js';
+import { type Clock, systemClock } from '../../lib/os/time/clock.js';
 import type { ExecutorDriver } from './driver.js';
 
 /** Daemons that agents and administrators talk to: on a remote node those of the cluster node answer. */

@@ -1,7 +1,7 @@
 import { promisedWatchdogSeconds, WATCHDOG_ATTRIBUTE } from '../../cib/options/remote-watchdog.js';
-import { openLive } from '../clients/cib/live.js';
-import { removeNodeAttribute, STANDBY, setStandby } from '../clients/cib/start-state.js';
-import type { Log } from '../host/logging/log.js';
+import { openLive } from '../../lib/clients/cib/live.js';
+import { removeNodeAttribute, STANDBY, setStandby } from '../../lib/clients/cib/start-state.js';
+import type { Log } from '../../lib/os/logging/log.js';
 
 /** Put a remote node in standby or online, as it has asked, before its connection counts as started. @throws CibError */
 export async function applyStartState(node: string, state: string, log: Log): Promise<void> {

@@ -1,7 +1,7 @@
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { isProbe } from '../../cib/cluster/operations/key.js';
-import { isRemoteNode, type ResourceAction } from '../clients/executor/executor.js';
-import { earliest } from '../host/machine.js';
+import { isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
+import { earliest } from '../../lib/os/machine.js';
 import type { RunResult } from './core.js';
 
 /** An action whose agent may still be running: it has outlived a previous executor, or a SIGKILL from this one. */

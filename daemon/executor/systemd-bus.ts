@@ -1,6 +1,6 @@
-import { BUS, type Bus, BusError, type BusObject } from '../host/dbus/bus.js';
-import type { BusMessage, BusValue } from '../host/dbus/message.js';
-import type { Clock } from '../host/time/clock.js';
+import { BUS, type Bus, BusError, type BusObject } from '../../lib/os/dbus/bus.js';
+import type { BusMessage, BusValue } from '../../lib/os/dbus/message.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 
 export const SERVICE = 'org.freedesktop.systemd1';
 export const MANAGER: BusObject = {

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Execution, RunningOperation } from '../agents/execute.js';
-import { unitName } from '../agents/list.js';
-import type { ResourceAction } from '../clients/executor/executor.js';
-import { BUS, type Bus, BusError } from '../host/dbus/bus.js';
-import type { Log } from '../host/logging/log.js';
-import type { Clock } from '../host/time/clock.js';
+import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
+import { unitName } from '../../lib/agents/list.js';
+import type { ResourceAction } from '../../lib/clients/executor/executor.js';
+import { BUS, type Bus, BusError } from '../../lib/os/dbus/bus.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 import { isUnreachable, MANAGER, PROPERTIES, SERVICE, SystemdSession, subscribe } from './systemd-bus.js';
 
 const ACTIVE: ReadonlySet<string> = new Set(['active', 'reloading', 'refreshing']);

@@ -1,5 +1,5 @@
-import type { FencingActionName } from '../clients/fencer/fencer.js';
-import type { ActionTerms, CapableDevice } from './device.js';
+import type { FencingActionName } from '../../lib/clients/fencer/fencer.js';
+import type { ActionTerms, CapableDevice } from '../../lib/fencing/device.js';
 
 /**
  * A reboot by several devices that must all be used is done in two more phases: off by all, then on

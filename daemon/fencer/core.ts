@@ -1,14 +1,15 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
-import { type FencingAction, type FencingEvent, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
-import { isSameName } from '../clients/membership/registry.js';
-import { invariant } from '../host/invariant.js';
-import type { ClusterEvent } from '../host/logging/events.js';
-import type { LogLevel } from '../host/logging/log.js';
-import { earliest, type Machine, type Tick } from '../host/machine.js';
-import type { Configuration } from './configuration.js';
+import { type FencingAction, type FencingEvent, UNSEEN_BOOT } from '../../lib/clients/fencer/fencer.js';
+import { isSameName } from '../../lib/clients/membership/registry.js';
+import type { Configuration } from '../../lib/fencing/configuration.js';
+import { includesName } from '../../lib/fencing/device.js';
+import { Topology, targetText } from '../../lib/fencing/topology.js';
+import { invariant } from '../../lib/os/invariant.js';
+import type { ClusterEvent } from '../../lib/os/logging/events.js';
+import type { LogLevel } from '../../lib/os/logging/log.js';
+import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
 import { Delegate } from './delegate.js';
 import { Delivery, HEARTBEAT_INTERVAL_MS } from './delivery.js';
-import { includesName } from './device.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
@@ -17,7 +18,6 @@ import { type Outcome, OwnedOperation } from './operation.js';
 import { Peers } from './peers.js';
 import { Readiness } from './readiness.js';
 import { endEvent, endText, HUMAN } from './texts.js';
-import { Topology, targetText } from './topology.js';
 
 /**
  * The fencer's state machine. Every node keeps the pending and finished operations. Each operation has one owner,

@@ -1,4 +1,4 @@
-import type { DeviceResult } from '../clients/fencer/fencer.js';
+import type { DeviceResult } from '../../lib/clients/fencer/fencer.js';
 import type { LocalDevices, LocalOutput } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
 import type { Readiness } from './readiness.js';

@@ -4,10 +4,10 @@ import type {
   FencingEvent,
   FencingLevel,
   FencingRequest,
-} from '../clients/fencer/fencer.js';
-import type { LogEffect } from '../host/logging/log.js';
-import type { Configuration } from './configuration.js';
-import type { AgentRun, AgentTraits } from './device.js';
+} from '../../lib/clients/fencer/fencer.js';
+import type { Configuration } from '../../lib/fencing/configuration.js';
+import type { AgentRun, AgentTraits } from '../../lib/fencing/device.js';
+import type { LogEffect } from '../../lib/os/logging/log.js';
 import type { Panic } from './local.js';
 import type { Message } from './messages.js';
 import type { Describe } from './metadata.js';

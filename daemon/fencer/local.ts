@@ -1,9 +1,6 @@
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
-import type { DeviceResult, FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
-import { isSameName } from '../clients/membership/registry.js';
-import { invariant } from '../host/invariant.js';
-import type { LogLevel } from '../host/logging/log.js';
-import { earliest } from '../host/machine.js';
+import type { DeviceResult, FencingActionName, FencingDevice } from '../../lib/clients/fencer/fencer.js';
+import { isSameName } from '../../lib/clients/membership/registry.js';
 import {
   type ActionTerms,
   type AgentRun,
@@ -25,7 +22,10 @@ import {
   supports,
   UNKNOWN_AGENT,
   unfences,
-} from './device.js';
+} from '../../lib/fencing/device.js';
+import { invariant } from '../../lib/os/invariant.js';
+import type { LogLevel } from '../../lib/os/logging/log.js';
+import { earliest } from '../../lib/os/machine.js';
 import { AgentCatalog, type Describe } from './metadata.js';
 import { resultText } from './texts.js';
 

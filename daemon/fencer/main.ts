@@ -1,23 +1,23 @@
 import { judgeWatchdogTimeout, selfFencingTime, watchdogSeconds } from '../../cib/options/watchdog.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { LiveClient } from '../clients/cib/client.js';
-import { guarded } from '../clients/cib/guard.js';
-import { openLive } from '../clients/cib/live.js';
-import { concerns } from '../clients/cib/touches.js';
-import { openMembership } from '../clients/membership/open.js';
-import { untilThere } from '../clients/retry.js';
-import { systemAccounts } from '../host/accounts.js';
-import { InvariantViolation } from '../host/invariant.js';
-import type { Log } from '../host/logging/log.js';
-import { runDaemon } from '../host/processes/lifetime.js';
-import { PANIC } from '../host/processes/panic.js';
-import { nodeBootId } from '../host/processes/process.js';
-import { prepareReset } from '../host/processes/reset.js';
-import { systemClock as clock } from '../host/time/clock.js';
-import { runDirectories } from '../ipc/location.js';
-import { serve } from '../ipc/service.js';
-import { AgentRecords } from './agent-records.js';
-import { hostFenceAgents } from './agents.js';
+import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { guarded } from '../../lib/clients/cib/guard.js';
+import { openLive } from '../../lib/clients/cib/live.js';
+import { concerns } from '../../lib/clients/cib/touches.js';
+import { openMembership } from '../../lib/clients/membership/open.js';
+import { untilThere } from '../../lib/clients/retry.js';
+import { AgentRecords } from '../../lib/fencing/agent-records.js';
+import { hostFenceAgents } from '../../lib/fencing/agents.js';
+import { runDirectories } from '../../lib/ipc/location.js';
+import { serve } from '../../lib/ipc/service.js';
+import { systemAccounts } from '../../lib/os/accounts.js';
+import { InvariantViolation } from '../../lib/os/invariant.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import { runDaemon } from '../../lib/os/processes/lifetime.js';
+import { PANIC } from '../../lib/os/processes/panic.js';
+import { nodeBootId } from '../../lib/os/processes/process.js';
+import { prepareReset } from '../../lib/os/processes/reset.js';
+import { systemClock as clock } from '../../lib/os/time/clock.js';
 import { FencerDriver } from './driver.js';
 import { equivalentRequests } from './permission.js';
 
@@ -68,7 +68,7 @@ const pause = (milliseconds: number) => new Promise<void>((resolve) => clock.aft
 /** Apply the CIB's fencing configuration and its changes. Resolves when the CIB manager exits. */
 async function followCib(driver: FencerDriver, node: string, log: Log): Promise<void> {
   // It imports the scheduler, which would delay start-up.
-  const { FENCING, readConfiguration } = await import('./configuration.js');
+  const { FENCING, readConfiguration } = await import('../../lib/fencing/configuration.js');
   const sbd = watchdogSeconds(process.env['SBD_WATCHDOG_TIMEOUT']);
   const client = await connectToCib();
   const closed = new Promise<void>((resolve) => client.onClosed(resolve));

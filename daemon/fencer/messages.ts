@@ -1,5 +1,5 @@
-import type { DeviceResult, FencingAction, FencingActionName } from '../clients/fencer/fencer.js';
-import type { CapableDevice } from './device.js';
+import type { DeviceResult, FencingAction, FencingActionName } from '../../lib/clients/fencer/fencer.js';
+import type { CapableDevice } from '../../lib/fencing/device.js';
 import type { Entry } from './history.js';
 
 /** A client's fencing request. */

@@ -1,5 +1,5 @@
-import { earliest } from '../host/machine.js';
-import { type AgentTraits, UNKNOWN_AGENT } from './device.js';
+import { type AgentTraits, UNKNOWN_AGENT } from '../../lib/fencing/device.js';
+import { earliest } from '../../lib/os/machine.js';
 
 /** The first and the longest wait before unreadable metadata is read again. Agents are local, so stalls do not matter. */
 const RETRY_DELAY_MS = 10_000;

@@ -1,10 +1,13 @@
 import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import { formatInterval } from '../../cib/time/interval.js';
-import type { ExecutionStatus } from '../clients/executor/executor.js';
-import { type DeviceResult, mayBeSameBoot, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
-import { invariant } from '../host/invariant.js';
-import type { LogLevel } from '../host/logging/log.js';
-import { earliest } from '../host/machine.js';
+import type { ExecutionStatus } from '../../lib/clients/executor/executor.js';
+import { type DeviceResult, mayBeSameBoot, UNSEEN_BOOT } from '../../lib/clients/fencer/fencer.js';
+import type { CapableDevice } from '../../lib/fencing/device.js';
+import { succeeded } from '../../lib/fencing/device.js';
+import type { Levels } from '../../lib/fencing/topology.js';
+import { invariant } from '../../lib/os/invariant.js';
+import type { LogLevel } from '../../lib/os/logging/log.js';
+import { earliest } from '../../lib/os/machine.js';
 import {
   type Answer,
   countUsable,
@@ -16,12 +19,9 @@ import {
   usable,
   use,
 } from './answers.js';
-import type { CapableDevice } from './device.js';
-import { succeeded } from './device.js';
 import type { Operation, Order } from './messages.js';
 import { Plan } from './plan.js';
 import { HUMAN, statusText } from './texts.js';
-import type { Levels } from './topology.js';
 
 export interface Outcome {
   readonly isSuccess: boolean;

@@ -1,5 +1,5 @@
+import { includesName } from '../../lib/fencing/device.js';
 import { HEARTBEAT_INTERVAL_MS } from './delivery.js';
-import { includesName } from './device.js';
 import type { Message } from './messages.js';
 
 /** Intervals are counted instead of time, so that a fencer that was itself stalled does not blame its peers. */

@@ -1,7 +1,7 @@
 import type { Request } from '../../cib/operations/request.js';
-import { READING_STATES, writingState } from '../clients/cib/guard.js';
-import type { FencerRequest } from '../clients/fencer/live.js';
-import { checkRequest } from '../ipc/shape.js';
+import { READING_STATES, writingState } from '../../lib/clients/cib/guard.js';
+import type { FencerRequest } from '../../lib/clients/fencer/live.js';
+import { checkRequest } from '../../lib/ipc/shape.js';
 import { FENCER_REQUESTS } from './request.js';
 
 /**

@@ -1,6 +1,6 @@
-import type { FencingActionName } from '../clients/fencer/fencer.js';
+import type { FencingActionName } from '../../lib/clients/fencer/fencer.js';
+import type { Levels } from '../../lib/fencing/topology.js';
 import type { Phase } from './answers.js';
-import type { Levels } from './topology.js';
 
 /** The parts of an operation that the plan needs. */
 interface PlannedOperation {

@@ -1,6 +1,17 @@
-import type { FencerRequest } from '../clients/fencer/live.js';
-import { type Check, isFlag, isName, isPeriod, isText, listOf, mapOf, oneOf, optional, record } from '../ipc/shape.js';
-import { HIGHEST_LEVEL } from './topology.js';
+import type { FencerRequest } from '../../lib/clients/fencer/live.js';
+import { HIGHEST_LEVEL } from '../../lib/fencing/topology.js';
+import {
+  type Check,
+  isFlag,
+  isName,
+  isPeriod,
+  isText,
+  listOf,
+  mapOf,
+  oneOf,
+  optional,
+  record,
+} from '../../lib/ipc/shape.js';
 
 const isDelay: Check = (value) => value === -1 || isPeriod(value);
 const within =

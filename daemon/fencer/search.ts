@@ -7,7 +7,7 @@ import {
   listsStatically,
   readTargets,
   supports,
-} from './device.js';
+} from '../../lib/fencing/device.js';
 import { isEligible, type LocalDevices, type LocalOutput } from './local.js';
 
 /** How long the output of a device's `list` is cached. */

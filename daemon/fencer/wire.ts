@@ -1,6 +1,6 @@
-import { FENCING_ACTION } from '../clients/fencer/schema.js';
-import type { GroupProtocol } from '../clients/membership/messages.js';
-import { maybe } from '../ipc/schema.js';
+import { FENCING_ACTION } from '../../lib/clients/fencer/schema.js';
+import type { GroupProtocol } from '../../lib/clients/membership/messages.js';
+import { maybe } from '../../lib/ipc/schema.js';
 import type { Message } from './messages.js';
 
 const TASK = { id: 'string', target: 'string', action: 'string', timeout: 'number', delay: 'number' } as const;

@@ -1,9 +1,9 @@
 import { CibError } from '../../cib/result/error.js';
-import { PRESENCE_GROUP } from '../clients/launcher/presence.js';
-import type { Membership } from '../clients/membership/membership.js';
-import { untilThere } from '../clients/retry.js';
-import type { Log } from '../host/logging/log.js';
-import type { Clock } from '../host/time/clock.js';
+import { PRESENCE_GROUP } from '../../lib/clients/launcher/presence.js';
+import type { Membership } from '../../lib/clients/membership/membership.js';
+import { untilThere } from '../../lib/clients/retry.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 
 const RECONNECT_INTERVAL_MS = 1000;
 /** Longer than Corosync synchronises with a quorum device. */

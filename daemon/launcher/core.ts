@@ -1,12 +1,12 @@
 import { exitText } from '../../cib/cluster/history/text.js';
-import type { LauncherState } from '../clients/launcher/launcher.js';
-import { invariant } from '../host/invariant.js';
-import type { ClusterEvent } from '../host/logging/events.js';
-import type { LogEffect, LogLevel } from '../host/logging/log.js';
-import { earliest, type Machine, type Tick } from '../host/machine.js';
-import { FATAL, PANIC } from '../host/processes/panic.js';
-import type { ProcessEnd } from '../host/processes/subdaemon.js';
-import type { DaemonName } from '../ipc/location.js';
+import type { LauncherState } from '../../lib/clients/launcher/launcher.js';
+import type { DaemonName } from '../../lib/ipc/location.js';
+import { invariant } from '../../lib/os/invariant.js';
+import type { ClusterEvent } from '../../lib/os/logging/events.js';
+import type { LogEffect, LogLevel } from '../../lib/os/logging/log.js';
+import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
+import { FATAL, PANIC } from '../../lib/os/processes/panic.js';
+import type { ProcessEnd } from '../../lib/os/processes/subdaemon.js';
 import { Liveness, MOST_MISSED } from './liveness.js';
 
 /** A daemon that the launcher looks after. */

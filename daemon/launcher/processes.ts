@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { PANIC, panicRequest } from '../host/processes/panic.js';
-import { bootId, startOf } from '../host/processes/process.js';
-import { type ProcessEnd, startDaemon } from '../host/processes/subdaemon.js';
-import type { Clock } from '../host/time/clock.js';
+import { PANIC, panicRequest } from '../../lib/os/processes/panic.js';
+import { bootId, startOf } from '../../lib/os/processes/process.js';
+import { type ProcessEnd, startDaemon } from '../../lib/os/processes/subdaemon.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 
 /** A process: its id alone may be another's later. */
 interface Known {

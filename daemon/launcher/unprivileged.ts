@@ -1,22 +1,22 @@
 import { dirname, join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
-import { openAdministration } from '../clients/membership/open.js';
-import { untilThere } from '../clients/retry.js';
-import { type Account, daemonAccount } from '../host/accounts.js';
-import { isLogUnwanted, logFile, nodeDirectories } from '../host/fs/directories.js';
-import { isLab } from '../host/lab.js';
-import { EVENTS_FILE } from '../host/logging/events.js';
+import { openAdministration } from '../../lib/clients/membership/open.js';
+import { untilThere } from '../../lib/clients/retry.js';
+import { SYSTEM_RUN_DIRECTORY } from '../../lib/ipc/location.js';
+import { type Account, daemonAccount } from '../../lib/os/accounts.js';
+import { isLogUnwanted, logFile, nodeDirectories } from '../../lib/os/fs/directories.js';
+import { isLab } from '../../lib/os/lab.js';
+import { EVENTS_FILE } from '../../lib/os/logging/events.js';
 import {
   dropPrivileges,
   handOver,
   handOverDirectory,
   handOverTree,
   isReadableBy,
-} from '../host/processes/privileges.js';
-import { buildDirectory, isScript } from '../host/processes/subdaemon.js';
-import { writeAll } from '../host/stdio.js';
-import { systemClock } from '../host/time/clock.js';
-import { SYSTEM_RUN_DIRECTORY } from '../ipc/location.js';
+} from '../../lib/os/processes/privileges.js';
+import { buildDirectory, isScript } from '../../lib/os/processes/subdaemon.js';
+import { writeAll } from '../../lib/os/stdio.js';
+import { systemClock } from '../../lib/os/time/clock.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

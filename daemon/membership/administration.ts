@@ -11,8 +11,11 @@ import {
   type QuorumFlag,
   type QuorumStatus,
   type Votes,
-} from '../clients/membership/administration.js';
-import { type AdministrativeRequest, isAdministrativeCall } from '../clients/membership/embedded-administration.js';
+} from '../../lib/clients/membership/administration.js';
+import {
+  type AdministrativeRequest,
+  isAdministrativeCall,
+} from '../../lib/clients/membership/embedded-administration.js';
 import type { Configuration } from './configuration.js';
 import type { EngineEvent } from './core.js';
 import type { Process } from './groups.js';

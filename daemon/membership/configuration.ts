@@ -1,10 +1,10 @@
 /** What corosync.conf says to the embedded engine, with Corosync's names, defaults and formulas. */
 import type { CibError } from '../../cib/result/error.js';
-import { pathsOf, type Section, sectionsAt, valueIn, valuesAt } from '../corosync/document.js';
-import { invalid } from '../corosync/options.js';
+import { pathsOf, type Section, sectionsAt, valueIn, valuesAt } from '../../lib/corosync/document.js';
+import { invalid } from '../../lib/corosync/options.js';
+import { type GivenSettings, totemSettings } from '../../lib/corosync/totem-settings.js';
 import type { EngineSettings } from './core.js';
 import type { QuorumOptions } from './quorum.js';
-import { type GivenSettings, totemSettings } from './totem/settings.js';
 
 export interface ConfiguredNode {
   readonly id: number;

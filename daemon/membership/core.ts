@@ -4,8 +4,9 @@
  * When a ring begins, each member says what the others have to know of it, before anything else. Once
  * all have spoken, all know the same, at the same place in the order: there the new view begins.
  */
-import type { GroupMember } from '../clients/membership/membership.js';
-import type { Machine, Tick } from '../host/machine.js';
+import type { GroupMember } from '../../lib/clients/membership/membership.js';
+import type { TotemSettings } from '../../lib/corosync/totem-settings.js';
+import type { Machine, Tick } from '../../lib/os/machine.js';
 import { type GroupChange, Groups, type Process } from './groups.js';
 import { decodeMessage, type EngineMessage, encodeMessage } from './message.js';
 import {
@@ -22,7 +23,6 @@ import {
 import type { RingEffect, RingEvent } from './totem/events.js';
 import type { NodeId, Packet, RingId } from './totem/packet.js';
 import { Ring } from './totem/ring.js';
-import type { TotemSettings } from './totem/settings.js';
 import { Timers } from './totem/timers.js';
 
 /** What the configuration says to the engine. */

@@ -1,9 +1,9 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import type { Log } from '../host/logging/log.js';
-import { type Running, runMachine } from '../host/machine.js';
-import { type Datagrams, type Endpoint, openDatagrams } from '../host/net/datagrams.js';
-import type { Clock } from '../host/time/clock.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import { type Running, runMachine } from '../../lib/os/machine.js';
+import { type Datagrams, type Endpoint, openDatagrams } from '../../lib/os/net/datagrams.js';
+import type { Clock } from '../../lib/os/time/clock.js';
 import type { Configuration, ConfiguredNode } from './configuration.js';
 import { Engine, type EngineEffect, type EngineEvent } from './core.js';
 import type { Process } from './groups.js';

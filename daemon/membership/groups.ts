@@ -1,5 +1,5 @@
 /** Who is in which group of processes: the same at all members of a configuration, by the order of messages. */
-import type { GroupMember } from '../clients/membership/membership.js';
+import type { GroupMember } from '../../lib/clients/membership/membership.js';
 
 export interface Process extends GroupMember {
   readonly group: string;

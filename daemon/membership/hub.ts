@@ -4,8 +4,8 @@ import {
   type MembershipEvent,
   type MembershipRequest,
   type Welcome,
-} from '../clients/membership/embedded.js';
-import type { Member, MembershipView } from '../clients/membership/membership.js';
+} from '../../lib/clients/membership/embedded.js';
+import type { Member, MembershipView } from '../../lib/clients/membership/membership.js';
 import type { EngineEffect, EngineEvent } from './core.js';
 import type { GroupChange } from './groups.js';
 import { LONGEST_GROUP } from './message.js';

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { CibError, fromFileError } from '../../cib/result/error.js';
-import { type Section, valuesAt } from '../corosync/document.js';
-import { invalid } from '../corosync/options.js';
+import { type Section, valuesAt } from '../../lib/corosync/document.js';
+import { invalid } from '../../lib/corosync/options.js';
 import type { Configuration } from './configuration.js';
 import { defaultKeyFile } from './options.js';
 

@@ -1,7 +1,7 @@
 /** The network and the quorum device of a node in a copy of a cluster. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CopyStore } from '../agents/stand-ins/store.js';
+import type { CopyStore } from '../../lib/agents/stand-ins/store.js';
 import type { Configuration } from './configuration.js';
 import type { Driver } from './driver.js';
 

@@ -1,5 +1,5 @@
 /** What engines say to each other in the order of the ring: their own affairs as JSON, messages of groups as they are. */
-import type { GroupMember } from '../clients/membership/membership.js';
+import type { GroupMember } from '../../lib/clients/membership/membership.js';
 import type { Process } from './groups.js';
 import type { Voter } from './quorum.js';
 

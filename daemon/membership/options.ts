@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
-import { nodeFile } from '../host/lab.js';
-import { readDaemonOptions, type Shown } from '../host/options/daemon.js';
-import { flag, value } from '../host/options/option.js';
+import { readDaemonOptions, type Shown } from '../../lib/os/arguments/daemon.js';
+import { flag, value } from '../../lib/os/arguments/option.js';
+import { nodeFile } from '../../lib/os/lab.js';
 
 export interface CorosyncOptions {
   readonly kind: 'run' | 'test';

@@ -1,4 +1,4 @@
-import type { MapValue } from '../clients/membership/administration.js';
+import type { MapValue } from '../../lib/clients/membership/administration.js';
 import type { Configuration } from './configuration.js';
 import type { Quorum } from './quorum.js';
 

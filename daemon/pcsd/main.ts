@@ -1,19 +1,19 @@
 import { once } from 'node:events';
 import { hostname } from 'node:os';
-import { isLab } from '../host/lab.js';
-import { runDaemon, type Start } from '../host/processes/lifetime.js';
-import { writeAll } from '../host/stdio.js';
-import { systemClock } from '../host/time/clock.js';
+import { isLab } from '../../lib/os/lab.js';
+import { runDaemon, type Start } from '../../lib/os/processes/lifetime.js';
+import { writeAll } from '../../lib/os/stdio.js';
+import { systemClock } from '../../lib/os/time/clock.js';
+import { type Certificate, selfSigned } from '../../lib/pcsd/certificate.js';
+import type { Areas } from '../../lib/pcsd/exchange.js';
+import { PATHS, type PcsdHost, PORT } from '../../lib/pcsd/host.js';
+import { checkBySystem, LOGIN, runLogin } from '../../lib/pcsd/passwords.js';
+import { systemHost } from '../../lib/pcsd/system.js';
+import { versionText } from '../../lib/pcsd/version.js';
 import { AREAS } from './areas.js';
 import { PCSD_CAPABILITIES } from './capabilities.js';
-import { type Certificate, selfSigned } from './certificate.js';
-import type { Areas } from './exchange.js';
-import { PATHS, type PcsdHost, PORT } from './host.js';
 import { LOCAL_SOCKET, serveLocalUsers } from './local-socket.js';
-import { checkBySystem, LOGIN, runLogin } from './passwords.js';
 import { servePcsd } from './server.js';
-import { systemHost } from './system.js';
-import { versionText } from './version.js';
 
 /** The host's certificate, made when it is first needed. */
 async function certificateOf(host: PcsdHost): Promise<Certificate> {

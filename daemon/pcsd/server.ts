@@ -1,13 +1,13 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { Socket } from 'node:net';
-import type { User } from './access.js';
+import type { User } from '../../lib/pcsd/access.js';
+import type { Certificate } from '../../lib/pcsd/certificate.js';
+import type { Answer, Areas } from '../../lib/pcsd/exchange.js';
+import type { PcsdHost } from '../../lib/pcsd/host.js';
+import { type LogIn, loginTo } from '../../lib/pcsd/login.js';
+import type { CheckPassword } from '../../lib/pcsd/passwords.js';
 import { AREAS } from './areas.js';
-import type { Certificate } from './certificate.js';
-import type { Answer, Areas } from './exchange.js';
-import type { PcsdHost } from './host.js';
-import { type LogIn, loginTo } from './login.js';
-import type { CheckPassword } from './passwords.js';
 
 /** Bytes of a request; the largest are configurations. */
 const LARGEST = 4 * 1024 * 1024;

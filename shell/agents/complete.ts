@@ -1,11 +1,11 @@
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
-import { adviseOperations, completeIntervals, isPromotable, withUnit } from '../../daemon/agents/advise.js';
-import type { AgentMetadata } from '../../daemon/agents/metadata.js';
-import { agentName, agentText } from '../../daemon/agents/name.js';
-import { readAgent } from '../../daemon/agents/read.js';
-import { REFERENCE } from '../../tools/configuration/objects.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import { adviseOperations, completeIntervals, isPromotable, withUnit } from '../../lib/agents/advise.js';
+import type { AgentMetadata } from '../../lib/agents/metadata.js';
+import { agentName, agentText } from '../../lib/agents/name.js';
+import { readAgent } from '../../lib/agents/read.js';
+import { REFERENCE } from '../../lib/editing/objects.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Session } from '../session.js';
 
 /**

@@ -1,5 +1,5 @@
 import type { OptionList } from '../../cib/options/option.js';
-import type { AgentMetadata, Parameter } from '../../daemon/agents/metadata.js';
+import type { AgentMetadata, Parameter } from '../../lib/agents/metadata.js';
 import { byName, flag, list, maybe, object, type Shape, text } from '../answer/shape.js';
 
 /** Metadata of an agent as it is shown. */

@@ -1,5 +1,5 @@
-import { providersOf } from '../../daemon/agents/list.js';
-import { type AgentName, agentName, type Environment } from '../../daemon/agents/name.js';
+import { providersOf } from '../../lib/agents/list.js';
+import { type AgentName, agentName, type Environment } from '../../lib/agents/name.js';
 
 /** The provider meant where none is named: heartbeat if it has the agent or nobody has, then pacemaker, then any. */
 export function pickProvider(providers: readonly string[]): string {

@@ -2,12 +2,12 @@ import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
-import { execute } from '../../daemon/agents/execute.js';
-import { ocfDirectory } from '../../daemon/agents/list.js';
-import { isCopy } from '../../daemon/host/lab.js';
-import { agentOf } from '../../tools/configuration/checks/agents.js';
-import { topmost } from '../../tools/configuration/objects.js';
-import type { Ran, Runner } from '../../tools/hosts/runner.js';
+import { execute } from '../../lib/agents/execute.js';
+import { ocfDirectory } from '../../lib/agents/list.js';
+import { agentOf } from '../../lib/editing/checks/agents.js';
+import { topmost } from '../../lib/editing/objects.js';
+import type { Ran, Runner } from '../../lib/hosts/runner.js';
+import { isCopy } from '../../lib/os/lab.js';
 import type { Environment } from '../session.js';
 
 /** Operations of a primitive's agent, run by hand on one node or another. */

@@ -1,9 +1,9 @@
 import { toXmlText } from '../../cib/xml/characters.js';
 import { Element, Text } from '../../cib/xml/element.js';
-import { asData } from '../../tools/command/data.js';
-import { resultXml } from '../../tools/command/render.js';
-import { exitCode } from '../../tools/command/run.js';
-import { API_VERSION } from '../../tools/command/version.js';
+import { asData } from '../../lib/command/data.js';
+import { resultXml } from '../../lib/command/render.js';
+import { exitCode } from '../../lib/command/run.js';
+import { API_VERSION } from '../../lib/command/version.js';
 import type { Message } from '../level.js';
 
 /**

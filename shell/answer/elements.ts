@@ -1,5 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
-import { asData } from '../../tools/command/data.js';
+import { asData } from '../../lib/command/data.js';
 import { byName, either, list, maybe, named, object, type Shape, text } from './shape.js';
 
 /** XML that is, or is part of, a value: as JSON, lists by name with the attributes of each. */

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Runner } from '../../tools/hosts/runner.js';
+import type { Runner } from '../../lib/hosts/runner.js';
 import { type Action, actionsOf } from './actions.js';
 import type { Given, Script } from './model.js';
 import { resolve } from './parameters.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { isYes } from '../../tools/configuration/boolean.js';
+import { isYes } from '../../lib/editing/boolean.js';
 import { isRecord } from './model.js';
 
 /** The format that is understood, and written. */

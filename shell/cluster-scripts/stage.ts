@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, sta
 import { tmpdir } from 'node:os';
 import { join, resolve as pathOf, relative } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
-import { writeDurably } from '../../daemon/host/fs/write.js';
+import { writeDurably } from '../../lib/os/fs/write.js';
 import { type Action, type ActionKind, commandsOf, filledIn, plainSettings } from './actions.js';
 import type { Script } from './model.js';
 import { installing, settingService } from './packages.js';

@@ -1,5 +1,5 @@
 /** "Did you mean" for the arguments of any command: its grammar knows what could have stood at each word. */
-import { nearestQualified } from '../../tools/command/suggest.js';
+import { nearestQualified } from '../../lib/command/suggest.js';
 import type { Level } from '../level.js';
 import type { Session } from '../session.js';
 import { offerAfter, wordsOf } from './complete.js';

@@ -1,6 +1,6 @@
 /** What a menu says about candidates that bring no description of their own. */
-import { agentName, agentText } from '../../daemon/agents/name.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import { agentName, agentText } from '../../lib/agents/name.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Candidate } from '../grammar/expectation.js';
 
 export const OPERATIONS: readonly Candidate[] = [

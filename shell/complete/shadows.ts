@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { ClientEnvironment } from '../../daemon/clients/cib/client.js';
-import { shadowFile } from '../../daemon/clients/cib/shadow.js';
+import type { ClientEnvironment } from '../../lib/clients/cib/client.js';
+import { shadowFile } from '../../lib/clients/cib/shadow.js';
 
 const PREFIX = 'shadow.';
 

@@ -1,9 +1,9 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { type AgentMetadata, advised, type Parameter } from '../../daemon/agents/metadata.js';
-import { type AgentName, agentName } from '../../daemon/agents/name.js';
-import { readAgent } from '../../daemon/agents/read.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import { type AgentMetadata, advised, type Parameter } from '../../lib/agents/metadata.js';
+import { type AgentName, agentName } from '../../lib/agents/name.js';
+import { readAgent } from '../../lib/agents/read.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { resolveAgent } from '../agents/names.js';
 import type { Candidate } from '../grammar/expectation.js';
 import type { Word } from '../grammar/words.js';

@@ -6,9 +6,9 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
-import { writeDurably } from '../../daemon/host/fs/write.js';
-import { checkStoreFormat, STORE_FORMAT } from '../../daemon/host/versions.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { writeDurably } from '../../lib/os/fs/write.js';
+import { checkStoreFormat, STORE_FORMAT } from '../../lib/os/versions.js';
 import type { Environment } from '../session.js';
 
 /** Edits that were left without being committed. */

@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
-import { writeDurably } from '../../daemon/host/fs/write.js';
-import { STORE_FORMAT } from '../../daemon/host/versions.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { writeDurably } from '../../lib/os/fs/write.js';
+import { STORE_FORMAT } from '../../lib/os/versions.js';
 import type { Session } from '../session.js';
 import { stateFile } from './draft.js';
 

@@ -3,7 +3,7 @@ import { type Expectation, free, literal } from './expectation.js';
 import type { Reader } from './reader.js';
 
 /**
- * Options of the shell's commands. Programs have theirs from `daemon/host/options/`; here, too, a table
+ * Options of the shell's commands. Programs have theirs from `lib/os/arguments/`; here, too, a table
  * gives them, but they are read by a grammar, since a line may end anywhere: what could come next is
  * offered, and what is wrong is shown in its place.
  */

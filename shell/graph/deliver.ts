@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fromFileError } from '../../cib/result/error.js';
-import { writeDurably } from '../../daemon/host/fs/write.js';
+import { writeDurably } from '../../lib/os/fs/write.js';
 import type { Session } from '../session.js';
 import { drawImage, showGraph } from './program.js';
 

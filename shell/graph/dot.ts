@@ -1,7 +1,7 @@
 import type { Element } from '../../cib/xml/element.js';
-import { conditionText } from '../../daemon/scheduler/explain/rule.js';
-import { withTemplate } from '../../tools/configuration/workspace/template.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import { withTemplate } from '../../lib/editing/workspace/template.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { conditionText } from '../../lib/scheduler/explain/rule.js';
 
 /** Attributes of what is drawn, by kind; `*` is for all, and users may override them in a file. */
 export type Styles = Readonly<Record<string, Readonly<Record<string, string>>>>;

@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { CibError, fromFileError } from '../../cib/result/error.js';
-import { writeDurably } from '../../daemon/host/fs/write.js';
+import { writeDurably } from '../../lib/os/fs/write.js';
 import type { Environment } from '../session.js';
 
 /** Where a program is, if it is installed. */

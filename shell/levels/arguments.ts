@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { nearest } from '../../tools/command/suggest.js';
+import { nearest } from '../../lib/command/suggest.js';
 import { word } from '../grammar/argument.js';
 import { type Expectation, fromWorld } from '../grammar/expectation.js';
 

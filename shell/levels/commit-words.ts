@@ -2,9 +2,9 @@
 import type { Party } from '../../cib/merge/conflict.js';
 import type { Note } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
-import { whyMissing } from '../../daemon/clients/cib/capabilities.js';
-import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { pendingTrial } from '../../daemon/clients/cib/trial.js';
+import { whyMissing } from '../../lib/clients/cib/capabilities.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import { FILE, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { Session } from '../session.js';

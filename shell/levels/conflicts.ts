@@ -1,16 +1,16 @@
 /** Shows a merge conflict in crm syntax, and lets the user resolve it. */
 import type { Conflict, Party, Side } from '../../cib/merge/conflict.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Chooser, Question } from '../../tools/configuration/commit/conflicts.js';
-import { kindOf } from '../../tools/configuration/kinds.js';
-import { type ConfiguredObject, enclosingObject, objectKey } from '../../tools/configuration/objects.js';
+import type { Chooser, Question } from '../../lib/editing/commit/conflicts.js';
+import { kindOf } from '../../lib/editing/kinds.js';
+import { type ConfiguredObject, enclosingObject, objectKey } from '../../lib/editing/objects.js';
 import {
   type AttributedConflict,
   conflictHeadline,
   valueText,
   withAuthor,
-} from '../../tools/configuration/workspace/merge-conflict.js';
-import { Workspace } from '../../tools/configuration/workspace/workspace.js';
+} from '../../lib/editing/workspace/merge-conflict.js';
+import { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Session } from '../session.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { excerptOf } from './configure/excerpt.js';

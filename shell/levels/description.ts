@@ -1,6 +1,6 @@
 import { maskedCopy } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { ConfiguredObject } from '../../tools/configuration/objects.js';
+import type { ConfiguredObject } from '../../lib/editing/objects.js';
 import { ELEMENTS, Elements } from '../answer/elements.js';
 import { list, object, type Shape, text } from '../answer/shape.js';
 import type { ConfigurationPrinter } from '../syntax/printer.js';

@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Impact } from '../../tools/configuration/impact/impact.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import type { Impact } from '../../lib/editing/impact/impact.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
 import { exposureFinder } from './schedule.js';
@@ -30,7 +30,7 @@ export async function editNow(
 }
 
 async function write(session: Session, workspace: Workspace): Promise<boolean> {
-  const { commit } = await import('../../tools/configuration/workspace/commit.js');
+  const { commit } = await import('../../lib/editing/workspace/commit.js');
   try {
     await commit(await session.cib(), workspace);
     return true;
@@ -43,7 +43,7 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
 
 /** What the edits at hand would set going now. */
 export async function impactNow(session: Session): Promise<Impact> {
-  const { impactOfEdits } = await import('../../tools/configuration/impact/edits.js');
+  const { impactOfEdits } = await import('../../lib/editing/impact/edits.js');
   const { pendingCommit } = await import('../following.js');
   return impactOfEdits(
     await pendingCommit(session),

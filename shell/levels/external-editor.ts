@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { decodeText } from '../../cib/xml/decode.js';
-import { readWhole } from '../../daemon/host/fs/read.js';
+import { readWhole } from '../../lib/os/fs/read.js';
 import type { Session } from '../session.js';
 import type { Excerpt } from './configure/excerpt.js';
 

@@ -1,7 +1,7 @@
 import type { Element } from '../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../tools/configuration/workspace/configuration.js';
-import { dropEmptySets, ownPairs, removePairs } from '../../tools/configuration/workspace/meta.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import type { ConfigurationEditor } from '../../lib/editing/workspace/configuration.js';
+import { dropEmptySets, ownPairs, removePairs } from '../../lib/editing/workspace/meta.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Session } from '../session.js';
 
 const RESOURCES = new Set(['primitive', 'group', 'clone']);

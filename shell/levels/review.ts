@@ -1,11 +1,11 @@
 /** The shell's part in a commit: it shows findings, impact and conflicts, and asks about them. */
 import type { Party } from '../../cib/merge/conflict.js';
 import { CibError } from '../../cib/result/error.js';
-import type { CommitRequest } from '../../tools/configuration/commit/commit.js';
-import type { ConflictPolicy } from '../../tools/configuration/commit/conflicts.js';
-import type { Reviewer } from '../../tools/configuration/commit/review.js';
-import { type Impact, impactText } from '../../tools/configuration/impact/impact.js';
-import type { CheckSettings, Verdict } from '../../tools/configuration/workspace/verify.js';
+import type { CommitRequest } from '../../lib/editing/commit/commit.js';
+import type { ConflictPolicy } from '../../lib/editing/commit/conflicts.js';
+import type { Reviewer } from '../../lib/editing/commit/review.js';
+import { type Impact, impactText } from '../../lib/editing/impact/impact.js';
+import type { CheckSettings, Verdict } from '../../lib/editing/workspace/verify.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import type { CommitWords } from './commit-words.js';

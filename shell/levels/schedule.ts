@@ -1,7 +1,7 @@
 import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { CibClient } from '../../daemon/clients/cib/client.js';
-import type { ExposureFinder } from '../../tools/configuration/impact/impact.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { ExposureFinder } from '../../lib/editing/impact/impact.js';
 import type { Session } from '../session.js';
 
 /** The CIB at hand, in a schema that the scheduler works with. */
@@ -21,7 +21,7 @@ export async function stagedCib(session: Session): Promise<Element> {
 /** An edited configuration with the cluster's current status and quorum, in a schema that the scheduler works with. */
 export async function withCurrentStatus(client: CibClient, edited: Element): Promise<Element> {
   const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
-  const { replacing } = await import('../../tools/configuration/commit/review.js');
+  const { replacing } = await import('../../lib/editing/commit/review.js');
   const current = (await client.call({ operation: 'query' })).output as Element;
   const { cib } = replacing(current, edited);
   const schema = edited.get('validate-with');
@@ -31,20 +31,20 @@ export async function withCurrentStatus(client: CibClient, edited: Element): Pro
 
 /** What the scheduler makes of it now. */
 export async function scheduleNow(session: Session, run: Omit<RunOptions, 'now'> = {}): Promise<Cluster> {
-  const [cib, { schedule }] = await Promise.all([currentCib(session), import('../../daemon/scheduler/schedule.js')]);
+  const [cib, { schedule }] = await Promise.all([currentCib(session), import('../../lib/scheduler/schedule.js')]);
   return schedule(cib, { now: session.now().getTime(), ...run });
 }
 
 export const exposureFinder =
   (session: Session): ExposureFinder =>
   async (change) => {
-    const { addedExposures } = await import('../../tools/prediction/exposure.js');
-    const { votesOf } = await import('../../tools/prediction/start.js');
+    const { addedExposures } = await import('../../lib/prediction/exposure.js');
+    const { votesOf } = await import('../../lib/prediction/start.js');
     return addedExposures(change, await votesOf(session, change.after));
   };
 
 export async function warnOfOtherScheduler(session: Session, client: CibClient): Promise<void> {
-  const { schedulerWarning } = await import('../../tools/prediction/start.js');
+  const { schedulerWarning } = await import('../../lib/prediction/start.js');
   const warning = await schedulerWarning(client, session.now().getTime());
   if (warning !== undefined) session.say('warning', warning);
 }

@@ -1,8 +1,8 @@
 import { secretNamesWith } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
-import { snapshotAgents } from '../../daemon/agents/snapshot.js';
-import { glob } from '../../tools/configuration/glob.js';
-import type { PlacedDraft } from '../../tools/configuration/objects.js';
+import { snapshotAgents } from '../../lib/agents/snapshot.js';
+import { glob } from '../../lib/editing/glob.js';
+import type { PlacedDraft } from '../../lib/editing/objects.js';
 import type { Session } from '../session.js';
 
 /**
@@ -20,7 +20,7 @@ export async function secretNames(session: Session, given: readonly string[] = [
 /** On a snapshot, the passwords in a file count as the masked ones. */
 export async function maskAsInSnapshot({ env }: Session, cib: Element, drafts: readonly PlacedDraft[]): Promise<void> {
   if (!snapshotAgents(env)) return;
-  const { keepMasks } = await import('../../tools/configuration/masked-cib.js');
+  const { keepMasks } = await import('../../lib/editing/masked-cib.js');
   keepMasks(
     cib,
     drafts.map(({ element }) => element),

@@ -1,9 +1,9 @@
-import { NODE, PRIMITIVE, PROPERTY } from '../../tools/configuration/kinds.js';
-import { type ConfiguredObject, idOf, type PlacedDraft } from '../../tools/configuration/objects.js';
-import { Configuration } from '../../tools/configuration/workspace/configuration.js';
-import type { Remark } from '../../tools/configuration/workspace/remove.js';
-import { update } from '../../tools/configuration/workspace/update.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import { NODE, PRIMITIVE, PROPERTY } from '../../lib/editing/kinds.js';
+import { type ConfiguredObject, idOf, type PlacedDraft } from '../../lib/editing/objects.js';
+import { Configuration } from '../../lib/editing/workspace/configuration.js';
+import type { Remark } from '../../lib/editing/workspace/remove.js';
+import { update } from '../../lib/editing/workspace/update.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { hasMaintained, isAgentConstraint, keepMaintained, type Ownership, possibleState } from './maintained.js';
 import { settle } from './settle.js';
 

@@ -3,8 +3,8 @@
 import { isTrue } from '../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
 import type { Element } from '../../cib/xml/element.js';
-import { addTo } from '../../tools/configuration/lists.js';
-import type { Configuration } from '../../tools/configuration/workspace/configuration.js';
+import { addTo } from '../../lib/editing/lists.js';
+import type { Configuration } from '../../lib/editing/workspace/configuration.js';
 
 const CLUSTER_STATE = new Set([
   ...CLUSTER_OPTIONS.options.filter(({ generated }) => generated).map(({ name }) => name),

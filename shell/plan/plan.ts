@@ -1,9 +1,9 @@
 import { secretFields, secretsOf } from '../../cib/options/secrets.js';
 import { type Element, equal } from '../../cib/xml/element.js';
-import type { ObjectChange } from '../../tools/configuration/changes.js';
-import type { ConfiguredObject } from '../../tools/configuration/objects.js';
-import { objectKey } from '../../tools/configuration/objects.js';
-import { ownerOf } from '../../tools/configuration/workspace/hidden.js';
+import type { ObjectChange } from '../../lib/editing/changes.js';
+import type { ConfiguredObject } from '../../lib/editing/objects.js';
+import { objectKey } from '../../lib/editing/objects.js';
+import { ownerOf } from '../../lib/editing/workspace/hidden.js';
 import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
 import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
@@ -63,9 +63,7 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
   const kept = new Set(made.objects.map(objectKey));
   const isRenamePossible =
     old.objects.some((each) => !kept.has(objectKey(each))) && made.objects.some((each) => !known.has(objectKey(each)));
-  const changes = isRenamePossible
-    ? (await import('../../tools/configuration/changes.js')).changedObjects(before, after)
-    : [];
+  const changes = isRenamePossible ? (await import('../../lib/editing/changes.js')).changedObjects(before, after) : [];
   const renames = renamesAmong(changes, known, kept);
   // A reference that follows a rename is no change of its own.
   const meant = renames.size > 0 ? new Set(changes.map(objectKey)) : undefined;

@@ -1,7 +1,7 @@
 import type { Element, Node } from '../../cib/xml/element.js';
-import { ATTRIBUTE_SETS } from '../../tools/configuration/elements.js';
-import { defaultAttributesOf } from '../../tools/configuration/objects.js';
-import { areCompeting } from '../../tools/configuration/precedence.js';
+import { ATTRIBUTE_SETS } from '../../lib/editing/elements.js';
+import { defaultAttributesOf } from '../../lib/editing/objects.js';
+import { areCompeting } from '../../lib/editing/precedence.js';
 import { childrenOf, interleaved, sameOrder } from './children.js';
 
 /** Elements in which the order of the members has a meaning. */

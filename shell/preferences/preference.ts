@@ -1,7 +1,7 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
-import { type NodeDirectories, nodeDirectories } from '../../daemon/host/fs/directories.js';
+import { type NodeDirectories, nodeDirectories } from '../../lib/os/fs/directories.js';
 
 /** Something a user can set: what it is called, and what it may be. */
 export interface Preference {

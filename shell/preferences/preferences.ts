@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
-import { readValues, type Values } from '../../tools/command/sections.js';
-import { isYes } from '../../tools/configuration/boolean.js';
-import { readUserValues, systemFile, writeUserValues } from '../../tools/configuration/crm-conf.js';
+import { readValues, type Values } from '../../lib/command/sections.js';
+import { isYes } from '../../lib/editing/boolean.js';
+import { readUserValues, systemFile, writeUserValues } from '../../lib/editing/crm-conf.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
 import { PREFERENCES } from './table.js';
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { userDirectory, userFile } from '../../tools/configuration/crm-conf.js';
+import { userDirectory, userFile } from '../../lib/editing/crm-conf.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,4 +1,4 @@
-import { type NodeDirectories, nodeDirectories } from '../../daemon/host/fs/directories.js';
+import { type NodeDirectories, nodeDirectories } from '../../lib/os/fs/directories.js';
 import type { Preference } from './preference.js';
 
 /** Every option a user can set, with crmsh's names and defaults. */

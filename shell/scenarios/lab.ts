@@ -1,10 +1,10 @@
 /** `test --lab`. */
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Element } from '../../cib/xml/element.js';
-import { planCopy } from '../../tools/lab/copy/plan.js';
-import { runInLabs } from '../../tools/lab/scenarios/run.js';
-import type { TestFile } from '../../tools/prediction/scenarios/scenario.js';
-import { votesOf } from '../../tools/prediction/start.js';
+import { planCopy } from '../../lib/lab/copy/plan.js';
+import { runInLabs } from '../../lib/lab/scenarios/run.js';
+import { votesOf } from '../../lib/prediction/start.js';
+import type { TestFile } from '../../lib/scenarios/scenario.js';
 import type { Session } from '../session.js';
 import type { TestResult } from './text.js';
 

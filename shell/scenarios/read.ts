@@ -14,7 +14,7 @@ import type {
   ScenarioStep,
   Statement,
   TestFile,
-} from '../../tools/prediction/scenarios/scenario.js';
+} from '../../lib/scenarios/scenario.js';
 import { free } from '../grammar/expectation.js';
 import { located } from '../grammar/fault.js';
 import { Reader } from '../grammar/reader.js';

@@ -1,12 +1,12 @@
 /** Runs a file of failover tests for `test`, and as the condition of a commit. */
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { fencingDoubts } from '../../daemon/simulation/prediction/doubts.js';
-import type { Reviewer } from '../../tools/configuration/commit/review.js';
-import { runScenarios, type ScenarioResult } from '../../tools/prediction/scenarios/run.js';
-import type { TestFile } from '../../tools/prediction/scenarios/scenario.js';
-import { baselineAfterCommit } from '../../tools/prediction/start.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { Reviewer } from '../../lib/editing/commit/review.js';
+import { fencingDoubts } from '../../lib/prediction/engine/doubts.js';
+import { baselineAfterCommit } from '../../lib/prediction/start.js';
+import { runScenarios, type ScenarioResult } from '../../lib/scenarios/run.js';
+import type { TestFile } from '../../lib/scenarios/scenario.js';
 import { contentOf } from '../levels/configure/load.js';
 import { warnOfOtherScheduler, withCurrentStatus } from '../levels/schedule.js';
 import type { Session } from '../session.js';

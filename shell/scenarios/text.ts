@@ -1,6 +1,6 @@
 /** The results of failover tests, as text and as TAP. */
-import { assumptionsText } from '../../tools/prediction/audit-text.js';
-import type { ScenarioResult } from '../../tools/prediction/scenarios/run.js';
+import { assumptionsText } from '../../lib/prediction/audit-text.js';
+import type { ScenarioResult } from '../../lib/scenarios/run.js';
 import type { Paint } from '../syntax/paint.js';
 
 export interface TestResult extends ScenarioResult {

@@ -1,5 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
-import { ATTRIBUTE_SETS } from '../../tools/configuration/elements.js';
+import { ATTRIBUTE_SETS } from '../../lib/editing/elements.js';
 import { SET_WORDS } from './nvset.js';
 
 /** A word that no grammar has a meaning for, in the places where it is looked for here. */

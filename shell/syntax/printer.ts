@@ -2,10 +2,10 @@ import { maskedCopy, secretFields } from '../../cib/options/secrets.js';
 import { ownId } from '../../cib/references/targets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { MEMBERS } from '../../tools/configuration/elements.js';
-import { assignIds, isValidId, resolveReferences } from '../../tools/configuration/identity.js';
-import { NODE } from '../../tools/configuration/kinds.js';
-import { idsInXpath } from '../../tools/configuration/mentions.js';
+import { MEMBERS } from '../../lib/editing/elements.js';
+import { assignIds, isValidId, resolveReferences } from '../../lib/editing/identity.js';
+import { NODE } from '../../lib/editing/kinds.js';
+import { idsInXpath } from '../../lib/editing/mentions.js';
 import {
   type CompareObjects,
   type ConfiguredObject,
@@ -14,8 +14,8 @@ import {
   normalized,
   objectsOf,
   REFERENCE,
-} from '../../tools/configuration/objects.js';
-import { areCompeting, OPTION_KINDS } from '../../tools/configuration/precedence.js';
+} from '../../lib/editing/objects.js';
+import { areCompeting, OPTION_KINDS } from '../../lib/editing/precedence.js';
 import { splitWords } from '../grammar/words.js';
 import { isShowable, shownComment } from './comment.js';
 import { equivalenceKey } from './equivalence.js';

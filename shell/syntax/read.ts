@@ -10,8 +10,8 @@ import {
   OP_DEFAULTS,
   PRIMITIVE,
   RSC_DEFAULTS,
-} from '../../tools/configuration/kinds.js';
-import { type DraftObject, idOf, type PlacedDraft } from '../../tools/configuration/objects.js';
+} from '../../lib/editing/kinds.js';
+import { type DraftObject, idOf, type PlacedDraft } from '../../lib/editing/objects.js';
 import { located, SyntaxFault } from '../grammar/fault.js';
 import { Reader } from '../grammar/reader.js';
 import { type LogicalLine, logicalLines, splitWords, type Word } from '../grammar/words.js';

@@ -1,5 +1,5 @@
 /** Tab and the question mark: what may follow a line, as a menu for the editor. */
-import { printable } from '../../daemon/host/logging/printable.js';
+import { printable } from '../../lib/os/logging/printable.js';
 import { type Completion, complete } from '../complete/complete.js';
 import { described } from '../complete/descriptions.js';
 import type { Candidate } from '../grammar/expectation.js';

@@ -1,6 +1,6 @@
-import { harmless } from '../../daemon/host/logging/printable.js';
-import { progressLine } from '../../daemon/host/progress.js';
-import { isTerminal, writeAll } from '../../daemon/host/stdio.js';
+import { harmless } from '../../lib/os/logging/printable.js';
+import { progressLine } from '../../lib/os/progress.js';
+import { isTerminal, writeAll } from '../../lib/os/stdio.js';
 import type { Console } from '../session.js';
 import { isYesOrNo, yesOrNo } from './answers.js';
 import { DISPLAYS, type Display, paintFor, wantsColor } from './colors.js';

@@ -2,9 +2,9 @@
 import type { Patchset, VersionTriple } from '../../cib/patch/patchset.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';
-import { RESOURCES_AND_TEMPLATES } from '../../tools/configuration/elements.js';
-import { Configuration } from '../../tools/configuration/workspace/configuration.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import { RESOURCES_AND_TEMPLATES } from '../../lib/editing/elements.js';
+import { Configuration } from '../../lib/editing/workspace/configuration.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 
 interface Change {
   readonly author: string;

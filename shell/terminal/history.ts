@@ -1,6 +1,6 @@
 import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { maskedLine } from '../../tools/configuration/secrets.js';
+import { maskedLine } from '../../lib/editing/secrets.js';
 
 const LENGTH = 1000;
 

@@ -1,7 +1,7 @@
 /** What the prompt and the announcements above it say. */
 import type { FailedRollback, Trial } from '../../cib/document/trial.js';
 import { secondsLeft } from '../../cib/time/left.js';
-import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
+import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { Paint } from '../syntax/paint.js';
 import { placeAfter } from './editor/width.js';
 

@@ -1,8 +1,8 @@
 import { CibError } from '../../cib/result/error.js';
-import { harmless, printable } from '../../daemon/host/logging/printable.js';
-import { countChangedObjects } from '../../tools/configuration/changes.js';
-import { RESOURCES } from '../../tools/configuration/elements.js';
-import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import { countChangedObjects } from '../../lib/editing/changes.js';
+import { RESOURCES } from '../../lib/editing/elements.js';
+import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { harmless, printable } from '../../lib/os/logging/printable.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';

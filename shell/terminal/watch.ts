@@ -1,12 +1,12 @@
 /** Runs a command again whenever the cluster changes, and shows its latest output. */
 import { spawnSync } from 'node:child_process';
 import { CibError } from '../../cib/result/error.js';
-import { Changes } from '../../daemon/clients/cib/changes.js';
-import type { LiveClient } from '../../daemon/clients/cib/client.js';
-import { openCib } from '../../daemon/clients/cib/open.js';
-import { pendingTrial } from '../../daemon/clients/cib/trial.js';
-import { MAX_INPUT_BYTES } from '../../daemon/host/fs/read.js';
-import { harmless, printable } from '../../daemon/host/logging/printable.js';
+import { Changes } from '../../lib/clients/cib/changes.js';
+import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { openCib } from '../../lib/clients/cib/open.js';
+import { pendingTrial } from '../../lib/clients/cib/trial.js';
+import { MAX_INPUT_BYTES } from '../../lib/os/fs/read.js';
+import { harmless, printable } from '../../lib/os/logging/printable.js';
 import { type Console, redirected, type Session } from '../session.js';
 import { isReadOnly, targetOf } from '../target.js';
 import { Editor } from './editor/editor.js';

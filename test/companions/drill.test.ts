@@ -4,11 +4,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import { assess } from '../../tools/health/assess.js';
-import { drill } from '../../tools/health/collect/drill.js';
-import { cibOf } from '../daemon/scheduler/placed.js';
+import { assess } from '../../lib/health/assess.js';
+import { drill } from '../../lib/health/collect/drill.js';
 import { meta, pairs } from '../harness/cib.js';
 import { inNamespace } from '../harness/namespace.js';
+import { cibOf } from '../lib/scheduler/placed.js';
 
 const NOW = Date.UTC(2026, 0, 1);
 

@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import t, { type Test } from 'tap';
 import { BIN } from './site.js';
 
-const CONFIGURATION = fileURLToPath(new URL('../../../../build/examples/lab.crm', import.meta.url));
+const CONFIGURATION = fileURLToPath(new URL('../../../../examples/lab.crm', import.meta.url));
 const run = promisify(execFile);
 
 /** A lab, and what its agents leave in the folders of its nodes while something runs there. */

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import t from 'tap';
 import { BIN } from './site.js';
 
-const SCRIPT = fileURLToPath(new URL('../../../../build/examples/postgresql.sh', import.meta.url));
+const SCRIPT = fileURLToPath(new URL('../../../../examples/postgresql.sh', import.meta.url));
 const NEEDED = ['/usr/lib/ocf/resource.d/heartbeat/pgsql', '/usr/lib/postgresql', join(BIN, 'crm')];
 
 const missing = process.getuid?.() === 0 ? NEEDED.find((file) => !existsSync(file)) : 'root';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
 import { candidates } from '../../completions/candidates.js';
-import type { ValueKind } from '../../daemon/host/options/option.js';
+import type { ValueKind } from '../../lib/os/arguments/option.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-candidates-'));
 t.teardown(() => rmSync(directory, { recursive: true }));

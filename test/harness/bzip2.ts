@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { compressed } from '../../daemon/host/fs/text.js';
+import { compressed } from '../../lib/os/fs/text.js';
 
 /** Options for a test that cannot run without bzip2. */
 export const NEEDS_BZIP2 = { skip: spawnSync('bzip2', ['--help']).error !== undefined && 'bzip2 is not installed' };

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Command } from '../../tools/command/command.js';
+import type { Command } from '../../lib/command/command.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
 import { runLine } from '../../tools/pcs/run.js';
 import { cibWith, type Sections } from './cib.js';

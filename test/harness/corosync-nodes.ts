@@ -2,10 +2,10 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { openCorosync } from '../../daemon/clients/membership/corosync/corosync.js';
-import type { Membership } from '../../daemon/clients/membership/membership.js';
-import { loadNative } from '../../daemon/host/ffi/native.js';
-import { systemClock } from '../../daemon/host/time/clock.js';
+import { openCorosync } from '../../lib/clients/membership/corosync/corosync.js';
+import type { Membership } from '../../lib/clients/membership/membership.js';
+import { loadNative } from '../../lib/os/ffi/native.js';
+import { systemClock } from '../../lib/os/time/clock.js';
 import { corosyncConfiguration } from './corosync.js';
 
 const ADDRESS = '10.9.8.1';

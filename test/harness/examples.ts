@@ -18,7 +18,7 @@ const PROMPT = /^(?:\[[^\]\n]+\] )?(\$|#(?! \/)|crm\(\S+#) ((?:.*\\\n)*.*)\n/gm;
 
 const MOVE_PRIMARY = 'crm_resource --resource databases --promoted';
 /**
- * A script for a lab with `build/examples/lab.crm`. The first instance that sets its score is promoted, and the pages
+ * A script for a lab with `examples/lab.crm`. The first instance that sets its score is promoted, and the pages
  * show the case that this is node1's.
  */
 export const PROMOTE_ON_NODE1 = `[ "$(crm_resource --locate --quiet --resource website)" = node1 ] ||

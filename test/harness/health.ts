@@ -1,4 +1,4 @@
-import type { HealthFinding } from '../../tools/health/codes.js';
+import type { HealthFinding } from '../../lib/health/codes.js';
 
 /** Prints the report as JSON, whatever its exit status. */
 export const HEALTH = 'crm -o json cluster health || true';

@@ -1,4 +1,4 @@
-import { startOf } from '../../daemon/host/processes/process.js';
+import { startOf } from '../../lib/os/processes/process.js';
 
 /** The first process of a host. A host can reset itself, and its process id may then be reused within minutes. */
 export class InitProcess {

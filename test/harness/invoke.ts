@@ -1,13 +1,13 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Attributes } from '../../daemon/clients/attributes/attributes.js';
-import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { openCib } from '../../daemon/clients/cib/open.js';
-import type { Fencer } from '../../daemon/clients/fencer/fencer.js';
-import type { Command } from '../../tools/command/command.js';
-import type { Context } from '../../tools/command/context.js';
-import { localDaemons } from '../../tools/command/daemons.js';
-import { logPolicy } from '../../tools/command/log.js';
-import { type MakeContext, runCommand, type Shape, type Streams } from '../../tools/command/run.js';
+import type { Attributes } from '../../lib/clients/attributes/attributes.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import { openCib } from '../../lib/clients/cib/open.js';
+import type { Fencer } from '../../lib/clients/fencer/fencer.js';
+import type { Command } from '../../lib/command/command.js';
+import type { Context } from '../../lib/command/context.js';
+import { localDaemons } from '../../lib/command/daemons.js';
+import { logPolicy } from '../../lib/command/log.js';
+import { type MakeContext, runCommand, type Shape, type Streams } from '../../lib/command/run.js';
 
 export interface Ran {
   readonly code: number;

@@ -1,5 +1,5 @@
 /** The program that test/system/machine-code.test.ts compiles: `cases`, or `seeds FIRST COUNT`. It prints each result. */
-import { comparable, expected, findSuite, OUTPUTS, produced } from '../daemon/scheduler/cases.js';
+import { comparable, expected, findSuite, OUTPUTS, produced } from '../lib/scheduler/cases.js';
 import { Run } from '../simulator/stack/run.js';
 
 async function runCases(): Promise<void> {

@@ -1,4 +1,4 @@
-import type { PcsdHost, ServiceName } from '../../daemon/pcsd/host.js';
+import type { PcsdHost, ServiceName } from '../../lib/pcsd/host.js';
 
 export const NOW = Date.UTC(2026, 0, 1);
 const ALONE = 'Node ID: 1\nQuorate: Yes\nHighest expected: 1\n 1 1 NR n1\n';

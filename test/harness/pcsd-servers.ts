@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { selfSigned } from '../../daemon/pcsd/certificate.js';
-import { PATHS, type PcsdHost } from '../../daemon/pcsd/host.js';
 import { servePcsd } from '../../daemon/pcsd/server.js';
+import { selfSigned } from '../../lib/pcsd/certificate.js';
+import { PATHS, type PcsdHost } from '../../lib/pcsd/host.js';
 import { type FakeHost, NOW } from './pcsd-host.js';
 
 const TOKEN = 'hacluster-token';

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import type { Interruption } from '../../tools/report/incidents/incident.js';
+import type { Interruption } from '../../lib/history/incidents/incident.js';
 import { openStage, type Stage } from './incidents/stage.js';
 
 const NODES = ['node1', 'node2', 'node3'];

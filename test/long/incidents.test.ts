@@ -1,6 +1,6 @@
 /** Staged incidents in a lab: `crm history why` against what the services recorded themselves. */
 import t, { type Test } from 'tap';
-import type { Incident, Interruption } from '../../tools/report/incidents/incident.js';
+import type { Incident, Interruption } from '../../lib/history/incidents/incident.js';
 import { recordReport } from './incidents/record.js';
 import { SCENARIOS } from './incidents/scenarios.js';
 import { openStage, type Stage } from './incidents/stage.js';

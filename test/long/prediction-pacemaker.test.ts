@@ -5,7 +5,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import type { Consequence } from '../../daemon/simulation/audit.js';
+import type { Consequence } from '../../lib/prediction/audit.js';
 import { withDebianHosts } from '../harness/debian/hosts.js';
 import { debianImage } from '../harness/debian/image.js';
 import { PACKAGES } from '../harness/debian/pacemaker.js';

@@ -1,2 +1,2 @@
 /** In the long suite, this test also has three nodes, and two without a quorum device. */
-import '../integration/tools/hosts/rolling.test.js';
+import '../integration/lib/hosts/rolling.test.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { lineOf } from '../../shell/main.js';
 import { parseCommandLine } from '../../shell/options.js';
-import { cibadmin } from '../../tools/cibadmin.js';
+import { cibadmin } from '../../tools/cibadmin/main.js';
 import { crmDiff } from '../../tools/crm_diff.js';
 import { crmShadow } from '../../tools/crm_shadow.js';
 import { cibWith } from '../harness/cib.js';

@@ -6,7 +6,7 @@ import { ROOT } from '../../shell/levels/root/root.js';
 import { type LineResult, runLine } from '../../shell/run.js';
 import { type Outside, Session, type ShellOptions } from '../../shell/session.js';
 import { PLAIN } from '../../shell/syntax/paint.js';
-import { fakeCluster } from '../tools/hosts/fake.js';
+import { fakeCluster } from '../lib/hosts/fake.js';
 
 export { CIB_LEVEL, CONFIGURE, ROOT };
 

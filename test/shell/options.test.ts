@@ -1,5 +1,5 @@
 import t from 'tap';
-import { UsageError } from '../../daemon/host/options/parse.js';
+import { UsageError } from '../../lib/os/arguments/parse.js';
 import { splitWords } from '../../shell/grammar/words.js';
 import { lineOf } from '../../shell/main.js';
 import { parseCommandLine } from '../../shell/options.js';

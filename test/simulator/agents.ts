@@ -1,18 +1,18 @@
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { CibError } from '../../cib/result/error.js';
-import type { Execution, RunningOperation } from '../../daemon/agents/execute.js';
-import type { Connection } from '../../daemon/clients/connection.js';
+import { type Agents, ExecutorDriver, type SurvivingAgent } from '../../daemon/executor/driver.js';
+import { RemoteNodes, type RemoteNodesOptions } from '../../daemon/executor/remote-nodes.js';
+import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
+import type { Connection } from '../../lib/clients/connection.js';
 import {
   type AlertRun,
   type Executor,
   isRemoteNode,
   type ResourceAction,
-} from '../../daemon/clients/executor/executor.js';
-import { executorOver } from '../../daemon/clients/executor/live.js';
-import { type Agents, ExecutorDriver, type SurvivingAgent } from '../../daemon/executor/driver.js';
-import { RemoteNodes, type RemoteNodesOptions } from '../../daemon/executor/remote-nodes.js';
-import type { ProgramEnd } from '../../daemon/host/processes/program.js';
-import type { Caller, Service } from '../../daemon/ipc/service.js';
+} from '../../lib/clients/executor/executor.js';
+import { executorOver } from '../../lib/clients/executor/live.js';
+import type { Caller, Service } from '../../lib/ipc/service.js';
+import type { ProgramEnd } from '../../lib/os/processes/program.js';
 import { Host } from './host.js';
 import type { Random } from './random.js';
 

@@ -1,5 +1,5 @@
 import t from 'tap';
-import type { Member } from '../../daemon/clients/membership/membership.js';
+import type { Member } from '../../lib/clients/membership/membership.js';
 import { AttributesTwin, StatusTwin } from './attributes.js';
 import { Host } from './host.js';
 import { MembershipTwin } from './membership.js';

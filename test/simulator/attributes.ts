@@ -1,7 +1,7 @@
 import { AttributesDriver } from '../../daemon/attributes/driver.js';
 import type { Write, WrittenValue } from '../../daemon/attributes/writes.js';
-import type { AttributeValue } from '../../daemon/clients/attributes/attributes.js';
-import type { Membership } from '../../daemon/clients/membership/membership.js';
+import type { AttributeValue } from '../../lib/clients/attributes/attributes.js';
+import type { Membership } from '../../lib/clients/membership/membership.js';
 import type { Host } from './host.js';
 
 /** The status section of a CIB that all nodes see at once, as far as attributes are in it. */

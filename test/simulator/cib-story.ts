@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import type { Membership } from '../../daemon/clients/membership/membership.js';
+import type { Membership } from '../../lib/clients/membership/membership.js';
 import { Disk } from '../daemon/cib/disk.js';
 import { DISK_FAULTS, DiskHealth } from './disk-health.js';
 import { EmbeddedCluster } from './embedded.js';

@@ -1,4 +1,4 @@
-import { type TestCluster, testContract } from '../daemon/clients/membership/contract.js';
+import { type TestCluster, testContract } from '../lib/clients/membership/contract.js';
 import { EmbeddedCluster } from './embedded.js';
 import { Host } from './host.js';
 import { Network } from './network.js';

@@ -1,15 +1,15 @@
-import type { Connection } from '../../daemon/clients/connection.js';
+import { Engine, type EngineEffect, type EngineEvent, type EngineSettings } from '../../daemon/membership/core.js';
+import { Hub, type HubClient } from '../../daemon/membership/hub.js';
+import type { QuorumOptions } from '../../daemon/membership/quorum.js';
+import type { Connection } from '../../lib/clients/connection.js';
 import {
   embeddedMembership,
   type MembershipEvent,
   type MembershipRequest,
-} from '../../daemon/clients/membership/embedded.js';
-import type { Member, Membership } from '../../daemon/clients/membership/membership.js';
-import { type Running, runMachine } from '../../daemon/host/machine.js';
-import { Engine, type EngineEffect, type EngineEvent, type EngineSettings } from '../../daemon/membership/core.js';
-import { Hub, type HubClient } from '../../daemon/membership/hub.js';
-import type { QuorumOptions } from '../../daemon/membership/quorum.js';
-import { totemSettings } from '../../daemon/membership/totem/settings.js';
+} from '../../lib/clients/membership/embedded.js';
+import type { Member, Membership } from '../../lib/clients/membership/membership.js';
+import { totemSettings } from '../../lib/corosync/totem-settings.js';
+import { type Running, runMachine } from '../../lib/os/machine.js';
 import type { Host } from './host.js';
 import type { Network } from './network.js';
 

@@ -1,5 +1,5 @@
 import t from 'tap';
-import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
+import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import { FencerTwin, PowerTwin } from './fencer.js';
 import { Host } from './host.js';
 import { MembershipTwin } from './membership.js';

@@ -1,14 +1,14 @@
+import { FencerDriver, type FencerHost } from '../../daemon/fencer/driver.js';
 import type {
   DeviceResult,
   Fencer,
   FencingAction,
   FencingDevice,
   FencingLevel,
-} from '../../daemon/clients/fencer/fencer.js';
-import type { Membership } from '../../daemon/clients/membership/membership.js';
-import type { Configuration } from '../../daemon/fencer/configuration.js';
-import type { AgentRun, AgentTraits } from '../../daemon/fencer/device.js';
-import { FencerDriver, type FencerHost } from '../../daemon/fencer/driver.js';
+} from '../../lib/clients/fencer/fencer.js';
+import type { Membership } from '../../lib/clients/membership/membership.js';
+import type { Configuration } from '../../lib/fencing/configuration.js';
+import type { AgentRun, AgentTraits } from '../../lib/fencing/device.js';
 import type { Host } from './host.js';
 import type { Random } from './random.js';
 

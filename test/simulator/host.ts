@@ -1,4 +1,4 @@
-import type { Cancel, Clock } from '../../daemon/host/time/clock.js';
+import type { Cancel, Clock } from '../../lib/os/time/clock.js';
 import type { Timeline } from './timeline.js';
 
 /** The wall clock when a simulation begins. */

@@ -1,5 +1,5 @@
 import t from 'tap';
-import type { Membership } from '../../daemon/clients/membership/membership.js';
+import type { Membership } from '../../lib/clients/membership/membership.js';
 import { Disk } from '../daemon/cib/disk.js';
 import { cibWith } from '../harness/cib.js';
 import { Host } from './host.js';

@@ -1,4 +1,4 @@
-import { type TestCluster, testContract } from '../daemon/clients/membership/contract.js';
+import { type TestCluster, testContract } from '../lib/clients/membership/contract.js';
 import { Host } from './host.js';
 import { MembershipTwin } from './membership.js';
 import { Random } from './random.js';

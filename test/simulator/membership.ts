@@ -5,7 +5,7 @@ import type {
   Member,
   Membership,
   MembershipView,
-} from '../../daemon/clients/membership/membership.js';
+} from '../../lib/clients/membership/membership.js';
 import type { Host } from './host.js';
 import type { Random } from './random.js';
 import type { Timeline } from './timeline.js';

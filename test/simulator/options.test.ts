@@ -1,8 +1,8 @@
 import t from 'tap';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
 import { PRIMITIVE_META } from '../../cib/options/primitive.js';
+import { CLONE_META } from '../../lib/editing/checks/attributes.js';
 import { vocabularyOf } from '../../shell/syntax/vocabulary.js';
-import { CLONE_META } from '../../tools/configuration/checks/attributes.js';
 import { Random } from './random.js';
 import { configure } from './stack/configuration.js';
 import { drawFeatures } from './stack/features.js';

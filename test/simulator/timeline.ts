@@ -1,5 +1,5 @@
-import { Heap } from '../../daemon/host/heap.js';
-import type { Cancel } from '../../daemon/host/time/clock.js';
+import { Heap } from '../../lib/os/heap.js';
+import type { Cancel } from '../../lib/os/time/clock.js';
 
 interface Planned {
   readonly at: number;

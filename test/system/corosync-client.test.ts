@@ -1,10 +1,10 @@
 import t from 'tap';
-import { openCorosync } from '../../daemon/clients/membership/corosync/corosync.js';
-import { CS_TRY_AGAIN, loadLibraries } from '../../daemon/clients/membership/corosync/libraries.js';
-import { systemClock } from '../../daemon/host/time/clock.js';
-import { type ProcessCluster, testContract, testLosses } from '../daemon/clients/membership/contract.js';
+import { openCorosync } from '../../lib/clients/membership/corosync/corosync.js';
+import { CS_TRY_AGAIN, loadLibraries } from '../../lib/clients/membership/corosync/libraries.js';
+import { systemClock } from '../../lib/os/time/clock.js';
 import { CorosyncNodes } from '../harness/corosync-nodes.js';
 import { inNamespace } from '../harness/namespace.js';
+import { type ProcessCluster, testContract, testLosses } from '../lib/clients/membership/contract.js';
 
 if (inNamespace(['corosync'])) {
   const clusterOf = (nodes: CorosyncNodes, close: () => Promise<void>): ProcessCluster => ({

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import t from 'tap';
-import type { Command } from '../../tools/command/command.js';
+import type { Command } from '../../lib/command/command.js';
 import { TOOLS } from '../../tools/registry.js';
 import { startCorosync } from '../harness/corosync.js';
 import { invoke } from '../harness/invoke.js';

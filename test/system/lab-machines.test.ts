@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t, { type Test } from 'tap';
-import { partLinks } from '../../tools/lab/switches.js';
+import { partLinks } from '../../lib/lab/switches.js';
 import { MAIN, runCrm } from '../harness/crm.js';
 
 const NEEDED = [

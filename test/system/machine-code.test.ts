@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
-import { findSuite } from '../daemon/scheduler/cases.js';
 import { CONFORMANCE, repository } from '../harness/repository.js';
+import { findSuite } from '../lib/scheduler/cases.js';
 import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
 
 const ROOT = repository(dirname(fileURLToPath(import.meta.url)));
@@ -30,7 +30,7 @@ t.test('machine code', { timeout: 0, skip: !existsSync(BUN) && 'Bun is missing' 
 
   const suite = findSuite();
   await t.test("Pacemaker's scheduler cases", { skip: !suite && 'they are not here' }, async (t) => {
-    const known = readFileSync(join(ROOT, 'test/daemon/scheduler/known-failures.txt'), 'utf8').split('\n');
+    const known = readFileSync(join(ROOT, 'test/lib/scheduler/known-failures.txt'), 'utf8').split('\n');
     const results = suite?.names.map((name) => `${known.includes(name) ? 'failed' : 'passed'} ${name}`);
     t.same(run(outfile, 'cases'), results);
   });

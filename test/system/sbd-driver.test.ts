@@ -8,7 +8,7 @@ import { inNamespace } from '../harness/namespace.js';
 
 const SERVER = `
   import { SbdDriver } from '${new URL('../../daemon/launcher/sbd/driver.js', import.meta.url)}';
-  import { systemClock as clock } from '${new URL('../../daemon/host/time/clock.js', import.meta.url)}';
+  import { systemClock as clock } from '${new URL('../../lib/os/time/clock.js', import.meta.url)}';
   const env = { SBD_OPTS: '-n bob' };
   const world = { env, clock, node: 'alice', log() {}, post() {}, state: () => 'running', isQuorate: () => true };
   await new SbdDriver(world).serve();

@@ -7,7 +7,7 @@ t.setTimeout(600_000);
 const { sh } = await startLab(t, 3);
 
 t.test('the examples of the manual print what it shows', async (t) => {
-  t.match(await sh(`crm -w configure load update '${join(CHECKOUT, 'build/examples/lab.crm')}'`), { status: 0 });
+  t.match(await sh(`crm -w configure load update '${join(CHECKOUT, 'examples/lab.crm')}'`), { status: 0 });
   t.match(await sh(PROMOTE_ON_NODE1), { status: 0 });
   const examples = examplesOf('docs/shadow-copies.md');
   t.ok(examples.length > 15);

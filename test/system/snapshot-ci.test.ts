@@ -31,12 +31,12 @@ function inFreshRoot(script: string): { status: number | null; output: string } 
 async function followManual(t: Test): Promise<void> {
   const [save, job] = blocksOf('failover-tests', 'On a laptop and in CI');
   const { directory, sh, lab } = await startLab(t, 3);
-  t.match(await sh(`crm -w configure load update ${ROOT}/build/examples/lab.crm; crm_resource --wait`), { status: 0 });
+  t.match(await sh(`crm -w configure load update ${ROOT}/examples/lab.crm; crm_resource --wait`), { status: 0 });
   t.match(await sh(`cd $T; ${save.script}`), { status: 0, output: /^INFO: saved cluster.xml/ });
   const onNode = await sh('crm audit resources');
   await lab('down');
   const [tarball = ''] = buildPackages('tar', undefined, 'tools');
-  execFileSync('sh', ['-ec', MAKE_ROOT, tarball, directory, `${ROOT}/build/examples/lab.test`]);
+  execFileSync('sh', ['-ec', MAKE_ROOT, tarball, directory, `${ROOT}/examples/lab.test`]);
 
   const original = readFileSync(`${FRESH}/job/cluster.crm`, 'utf8');
   const check = (statement: string) => {

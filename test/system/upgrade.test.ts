@@ -1,7 +1,7 @@
 /** The commands of docs/upgrade-and-backup.md: from release 0.1.0 to this build, to a future one, and back. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { PROTOCOL_VERSIONS } from '../../daemon/host/versions.js';
+import { PROTOCOL_VERSIONS } from '../../lib/os/versions.js';
 import { buildPackage, formCluster, waitForNodes } from '../harness/debian/cluster.js';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { followManual } from '../harness/debian/manual.js';

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { cibadmin } from '../../tools/cibadmin.js';
+import { cibadmin } from '../../tools/cibadmin/main.js';
 import { CibFile } from '../harness/cib-file.js';
 
 const file = new CibFile({});

@@ -1,8 +1,8 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { cibsecret } from '../../tools/cibsecret.js';
-import { markedCommand } from '../../tools/hosts/login-shell.js';
+import { markedCommand } from '../../lib/hosts/login-shell.js';
+import { cibsecret } from '../../tools/cibsecret/main.js';
 import type { PcsContext } from '../../tools/pcs/cli/context.js';
 import { setupContext } from '../../tools/pcs/system/setup-context.js';
 import type { Sections } from '../harness/cib.js';

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { crmMon } from '../../tools/crm_mon.js';
+import { crmMon } from '../../tools/crm_mon/main.js';
 import { CibFile } from '../harness/cib-file.js';
 
 const cib = new CibFile({ nodes: '<node id="1" uname="n1"/>' });

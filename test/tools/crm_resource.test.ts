@@ -1,6 +1,6 @@
 import t from 'tap';
 import { ctime } from '../../cib/time/ctime.js';
-import { crmResource } from '../../tools/crm_resource.js';
+import { crmResource } from '../../tools/crm_resource/main.js';
 import { CibFile } from '../harness/cib-file.js';
 
 const history = (resource: string, ...operations: string[]) =>

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { setLocalZone } from '../../cib/time/local.js';
 import { parsePosixZone } from '../../cib/time/zone.js';
-import { crmSimulate } from '../../tools/crm_simulate.js';
+import { crmSimulate } from '../../tools/crm_simulate/main.js';
 import type { Sections } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';
 

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { crmTicket } from '../../tools/crm_ticket.js';
+import { crmTicket } from '../../tools/crm_ticket/main.js';
 import type { Sections } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';
 

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import t from 'tap';
-import { crmMon } from '../../tools/crm_mon.js';
-import { crmResource } from '../../tools/crm_resource.js';
-import { crmSimulate } from '../../tools/crm_simulate.js';
-import { crmTicket } from '../../tools/crm_ticket.js';
+import { crmMon } from '../../tools/crm_mon/main.js';
+import { crmResource } from '../../tools/crm_resource/main.js';
+import { crmSimulate } from '../../tools/crm_simulate/main.js';
+import { crmTicket } from '../../tools/crm_ticket/main.js';
 import { crmVerify } from '../../tools/crm_verify.js';
 import { cibWith, type Sections } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
-import { systemAccounts } from '../../daemon/host/accounts.js';
-import { serve } from '../../daemon/ipc/service.js';
+import { serve } from '../../lib/ipc/service.js';
+import { systemAccounts } from '../../lib/os/accounts.js';
 import { crmadmin } from '../../tools/crmadmin.js';
 import { CibFile } from '../harness/cib-file.js';
 

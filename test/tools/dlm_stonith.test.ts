@@ -1,5 +1,5 @@
 import t from 'tap';
-import type { Fencer, FencingAction } from '../../daemon/clients/fencer/fencer.js';
+import type { Fencer, FencingAction } from '../../lib/clients/fencer/fencer.js';
 import { dlmStonith } from '../../tools/dlm_stonith.js';
 import { CibFile } from '../harness/cib-file.js';
 

@@ -2,7 +2,7 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../cib/xml/parse.js';
-import { traitsOf } from '../../daemon/fencer/device.js';
+import { traitsOf } from '../../lib/fencing/device.js';
 import { fenceLab } from '../../tools/fence_lab.js';
 import { fenceLegacy } from '../../tools/fence_legacy.js';
 import { fenceWatchdog } from '../../tools/fence_watchdog.js';

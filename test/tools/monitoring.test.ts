@@ -2,7 +2,7 @@
 import t from 'tap';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import { crmMon } from '../../tools/crm_mon.js';
+import { crmMon } from '../../tools/crm_mon/main.js';
 import { primitive } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';
 

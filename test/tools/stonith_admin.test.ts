@@ -2,10 +2,10 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { serialize } from '../../cib/xml/serialize.js';
-import { runFenceAgent } from '../../daemon/agents/fence.js';
-import type { Fencer } from '../../daemon/clients/fencer/fencer.js';
-import { validate, validationText, validationXml } from '../../tools/fencing/validate.js';
-import { stonithAdmin } from '../../tools/stonith_admin.js';
+import { runFenceAgent } from '../../lib/agents/fence.js';
+import type { Fencer } from '../../lib/clients/fencer/fencer.js';
+import { stonithAdmin } from '../../tools/stonith_admin/main.js';
+import { validate, validationText, validationXml } from '../../tools/stonith_admin/validate.js';
 import { invoke } from '../harness/invoke.js';
 
 const run = (...args: string[]) => invoke(stonithAdmin, args, { env: { OCF_RESKEY_ip: '10.0.0.9' } });

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import type { Step } from '../../tools/report/incidents/incident.js';
+import type { Step } from '../../lib/history/incidents/incident.js';
 import { constraintViews } from '../../web/view/constraints.js';
 import { componentsOf } from '../../web/view/graph.js';
 import { rowsOf } from '../../web/view/resources.js';

@@ -3,10 +3,10 @@ import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { serializePretty } from '../../cib/xml/serialize.js';
-import type { CibClient } from '../../daemon/clients/cib/client.js';
-import type { Args } from '../../daemon/host/options/parse.js';
-import type { CommandResult } from '../command/command.js';
-import type { Context } from '../command/context.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { CommandResult } from '../../lib/command/command.js';
+import type { Context } from '../../lib/command/context.js';
+import type { Args } from '../../lib/os/arguments/parse.js';
 import { type CibCommand, COMMANDS, type CommandName } from './commands.js';
 import { type Name, SCOPES } from './options.js';
 
@@ -89,7 +89,7 @@ export class CibCall {
     if (request.operation === 'query' && !render && !paths) return { value: { xml: await client.queryText(request) } };
     const { output, upgrade } = await client.call(request);
     if (upgrade && upgrade.length > 0) {
-      const { reportUpgrade } = await import('./upgrade-report.js');
+      const { reportUpgrade } = await import('../../lib/command/upgrade-report.js');
       reportUpgrade(upgrade, this.context);
     }
     if (!output) return {};

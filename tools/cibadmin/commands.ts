@@ -1,5 +1,5 @@
 import type { CallOptions, Operation } from '../../cib/operations/request.js';
-import type { Args } from '../../daemon/host/options/parse.js';
+import type { Args } from '../../lib/os/arguments/parse.js';
 import type { Name } from './options.js';
 
 /** What a command of cibadmin needs and does. */

@@ -1,10 +1,10 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
-import type { Args } from '../../daemon/host/options/parse.js';
-import { UsageError } from '../../daemon/host/options/parse.js';
-import type { Context } from '../command/context.js';
-import { readXml } from '../command/input.js';
+import type { Context } from '../../lib/command/context.js';
+import { readXml } from '../../lib/command/input.js';
+import type { Args } from '../../lib/os/arguments/parse.js';
+import { UsageError } from '../../lib/os/arguments/parse.js';
 import type { Name } from './options.js';
 
 /**

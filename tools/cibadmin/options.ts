@@ -1,5 +1,5 @@
 import { SECTIONS } from '../../cib/document/sections.js';
-import { flag, optional, value } from '../../daemon/host/options/option.js';
+import { flag, optional, value } from '../../lib/os/arguments/option.js';
 
 const command = { group: 'commands' } as const;
 const data = { group: 'data' } as const;

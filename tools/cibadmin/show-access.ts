@@ -2,9 +2,9 @@ import { type Rendering, renderAccess } from '../../cib/acl/annotate.js';
 import { isPrivileged } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { systemAccounts } from '../../daemon/host/accounts.js';
-import { UsageError } from '../../daemon/host/options/parse.js';
-import type { Context } from '../command/context.js';
+import type { Context } from '../../lib/command/context.js';
+import { systemAccounts } from '../../lib/os/accounts.js';
+import { UsageError } from '../../lib/os/arguments/parse.js';
 import { RenderError } from './call.js';
 
 const RENDERINGS: readonly string[] = ['color', 'text', 'namespace'] satisfies Rendering[];

@@ -1,9 +1,9 @@
 /** Changes of the table as people type them: with names for hosts and ports, and perhaps wrong. */
 import { CibError } from '../../cib/result/error.js';
-import { changeOf, readOptions } from '../../daemon/director/engines/commands.js';
-import { systemNames } from '../../daemon/director/names.js';
-import { type TableChange, validateServer, validateService } from '../../daemon/director/table.js';
-import { Args } from '../../daemon/host/options/parse.js';
+import { changeOf, readOptions } from '../../lib/ipvs/commands.js';
+import { systemNames } from '../../lib/ipvs/names.js';
+import { type TableChange, validateServer, validateService } from '../../lib/ipvs/table.js';
+import { Args } from '../../lib/os/arguments/parse.js';
 
 const ENDPOINTS: ReadonlySet<string> = new Set(['tcp-service', 'udp-service', 'sctp-service', 'real-server']);
 

@@ -1,7 +1,7 @@
 /** The table as `ipvsadm --list` shows it. */
 import { Element } from '../../cib/xml/element.js';
-import { type Traffic, type TrafficTable, trafficKey } from '../../daemon/director/engines/engine.js';
-import { serverKey, serviceName, type Table, type VirtualServer } from '../../daemon/director/table.js';
+import { type Traffic, type TrafficTable, trafficKey } from '../../lib/ipvs/engine.js';
+import { serverKey, serviceName, type Table, type VirtualServer } from '../../lib/ipvs/table.js';
 
 type View = 'connections' | 'stats' | 'rate' | 'thresholds';
 

@@ -1,4 +1,4 @@
-import { processContext, processStreams } from '../command/process.js';
+import { processContext, processStreams } from '../../lib/command/process.js';
 import { NOUNS } from './nouns.js';
 import { runLine } from './run.js';
 

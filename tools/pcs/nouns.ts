@@ -24,7 +24,7 @@ export const NOUNS: NounIndex = {
   client: {
     summary: 'Authenticate non-root users to the local pcsd.',
     placeholder: '<command>',
-    load: async () => (await import('./hosts/commands.js')).CLIENT,
+    load: async () => (await import('./pcsd/commands.js')).CLIENT,
   },
   cluster: {
     summary: 'Set up, start and stop the cluster and its nodes.',
@@ -46,7 +46,7 @@ export const NOUNS: NounIndex = {
   },
   host: {
     summary: 'Authenticate to other hosts.',
-    load: async () => (await import('./hosts/commands.js')).HOST,
+    load: async () => (await import('./pcsd/commands.js')).HOST,
   },
   node: {
     summary: 'Manage node standby, maintenance and attributes.',
@@ -55,7 +55,7 @@ export const NOUNS: NounIndex = {
   },
   pcsd: {
     summary: 'Manage the pcsd daemon.',
-    load: async () => (await import('./hosts/commands.js')).PCSD,
+    load: async () => (await import('./pcsd/commands.js')).PCSD,
   },
   property: {
     summary: 'Manage cluster properties.',

@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
-import { versionText } from '../../daemon/pcsd/version.js';
-import type { MakeContext, Streams } from '../command/run.js';
-import { reportSuccess } from '../command/success.js';
+import type { MakeContext, Streams } from '../../lib/command/run.js';
+import { reportSuccess } from '../../lib/command/success.js';
+import { versionText } from '../../lib/pcsd/version.js';
 import {
   type Answer,
   isNoun,
@@ -91,7 +91,7 @@ const READING = /^(?:cib|config|describe|get|list|query|ref|relations|show|statu
 async function noteEditAttempt({ command, path }: Route, context: PcsContext): Promise<void> {
   if (!context.env['CIB_shadow'] || !command?.options?.includes('f') || context.has('dry-run')) return;
   if (path.some((word) => READING.test(word))) return;
-  (await import('../../daemon/clients/cib/shadow.js')).markEditAttempt(context.env);
+  (await import('../../lib/clients/cib/shadow.js')).markEditAttempt(context.env);
 }
 
 async function perform(

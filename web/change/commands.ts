@@ -1,8 +1,8 @@
 import { CibError } from '../../cib/result/error.js';
-import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { ON_BEHALF } from '../../daemon/pcsd/host.js';
-import { localDaemons } from '../../tools/command/daemons.js';
-import { quoteWords } from '../../tools/command/quote.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import { localDaemons } from '../../lib/command/daemons.js';
+import { quoteWords } from '../../lib/command/quote.js';
+import { ON_BEHALF } from '../../lib/pcsd/host.js';
 import { capture, type Embedder } from '../../tools/embedded.js';
 import { renewedLine } from '../../tools/pcs/cli/older-lines.js';
 import type { OptionName } from '../../tools/pcs/cli/options.js';

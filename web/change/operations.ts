@@ -1,10 +1,10 @@
 import { Element } from '../../cib/xml/element.js';
-import type { InstalledScheduler } from '../../daemon/clients/cib/capabilities.js';
-import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { writingState } from '../../daemon/clients/cib/guard.js';
-import { clearFailures, setMeta } from '../../daemon/scheduler/explain/edit.js';
-import type { Impact } from '../../tools/configuration/impact/impact.js';
-import { predict } from '../../tools/configuration/impact/predict.js';
+import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import { writingState } from '../../lib/clients/cib/guard.js';
+import type { Impact } from '../../lib/editing/impact/impact.js';
+import { predict } from '../../lib/editing/impact/predict.js';
+import { clearFailures, setMeta } from '../../lib/scheduler/explain/edit.js';
 import type { ChangeRequest, OperationName } from './request.js';
 
 /** Something that is done to the cluster, and is no change of its configuration. */

@@ -5,14 +5,14 @@
 
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { LiveClient } from '../../daemon/clients/cib/client.js';
+import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { quoteWords } from '../../lib/command/quote.js';
+import { configuredSecrets } from '../../lib/editing/crm-conf.js';
+import { editedCopy } from '../../lib/editing/impact/preview.js';
+import { readJournal, revisionOf } from '../../lib/editing/journal/past.js';
+import { undoEdits } from '../../lib/editing/journal/undo.js';
+import { maskedLine } from '../../lib/editing/secrets.js';
 import { splitWords } from '../../shell/grammar/words.js';
-import { quoteWords } from '../../tools/command/quote.js';
-import { configuredSecrets } from '../../tools/configuration/crm-conf.js';
-import { editedCopy } from '../../tools/configuration/impact/preview.js';
-import { readJournal, revisionOf } from '../../tools/configuration/journal/past.js';
-import { undoEdits } from '../../tools/configuration/journal/undo.js';
-import { maskedLine } from '../../tools/configuration/secrets.js';
 import { run, runOn } from './commands.js';
 import { checkOperation, operationOf } from './operations.js';
 import type { Draft, Previews } from './previews.js';

@@ -1,4 +1,4 @@
-import type { Effect } from '../../tools/configuration/impact/impact.js';
+import type { Effect } from '../../lib/editing/impact/impact.js';
 
 /** What somebody wants to be changed, as the page sends it. */
 export type ChangeRequest =

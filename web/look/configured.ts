@@ -1,9 +1,9 @@
 import { maskedValue } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { agentName, agentText } from '../../daemon/agents/name.js';
-import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { configuredSecrets } from '../../tools/configuration/crm-conf.js';
+import { agentName, agentText } from '../../lib/agents/name.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import { configuredSecrets } from '../../lib/editing/crm-conf.js';
 
 /** How a resource is configured, as far as a form can change it. */
 export interface Configured {

@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
-import type { PcsdHost } from '../../daemon/pcsd/host.js';
-import type { HealthFinding } from '../../tools/health/codes.js';
+import type { HealthFinding } from '../../lib/health/codes.js';
+import type { PcsdHost } from '../../lib/pcsd/host.js';
 
 /**
  * The findings of `crm cluster health`. It runs as a process, so that its scheduler runs do not block pcsd.

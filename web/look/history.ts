@@ -1,7 +1,7 @@
-import type { LiveClient } from '../../daemon/clients/cib/client.js';
-import { changedIds } from '../../tools/configuration/journal/changed-ids.js';
-import { type PastChange as JournalChange, pastChanges } from '../../tools/configuration/journal/objects.js';
-import { readJournal, revisionOf } from '../../tools/configuration/journal/past.js';
+import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { changedIds } from '../../lib/editing/journal/changed-ids.js';
+import { type PastChange as JournalChange, pastChanges } from '../../lib/editing/journal/objects.js';
+import { readJournal, revisionOf } from '../../lib/editing/journal/past.js';
 
 /** A change of the configuration, as the page lists it. */
 export interface PastChange {

@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
-import type { PcsdHost } from '../../daemon/pcsd/host.js';
-import type { Incident } from '../../tools/report/incidents/incident.js';
-import { unplannedFirst } from '../../tools/report/incidents/words.js';
+import type { Incident } from '../../lib/history/incidents/incident.js';
+import { unplannedFirst } from '../../lib/history/incidents/words.js';
+import type { PcsdHost } from '../../lib/pcsd/host.js';
 
 export interface IncidentList {
   /** Unplanned outages first, then planned changes; each newest first. */

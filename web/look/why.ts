@@ -1,9 +1,9 @@
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
-import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { explain } from '../../daemon/scheduler/explain/explain.js';
-import type { Explanation } from '../../daemon/scheduler/explain/explanation.js';
-import { schedule } from '../../daemon/scheduler/schedule.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import { explain } from '../../lib/scheduler/explain/explain.js';
+import type { Explanation } from '../../lib/scheduler/explain/explanation.js';
+import { schedule } from '../../lib/scheduler/schedule.js';
 import { pcsArguments, pcsCommand } from '../../tools/pcs/resource/why.js';
 
 /** Why a resource is where it is; what would alter that is told in commands of `pcs`. @throws CibError */

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { quoteWords } from '../../tools/command/quote.js';
+import { quoteWords } from '../../lib/command/quote.js';
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
 

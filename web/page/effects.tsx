@@ -1,4 +1,4 @@
-import type { Effect } from '../../tools/configuration/impact/impact.js';
+import type { Effect } from '../../lib/editing/impact/impact.js';
 
 /** A longer list begins with its total. */
 const MAX_UNCOUNTED = 5;

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { HealthFinding } from '../../tools/health/codes.js';
+import type { HealthFinding } from '../../lib/health/codes.js';
 import { get, post } from './request.js';
 
 const SECTIONS: Readonly<Record<string, (finding: HealthFinding) => boolean>> = {

@@ -1,5 +1,5 @@
 import { useContext, useState } from 'preact/hooks';
-import { quoteWords } from '../../tools/command/quote.js';
+import { quoteWords } from '../../lib/command/quote.js';
 import type { ClusterView, NodeView, Pair } from '../view/view.js';
 import { Changes, useCommands } from './change.js';
 import { Panel } from './panel.js';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { quoteWords } from '../../tools/command/quote.js';
+import { quoteWords } from '../../lib/command/quote.js';
 import type { Configured } from '../look/configured.js';
 import { useCommands } from './change.js';
 import { changedIn, ParameterFields, useAgent } from './parameters.js';

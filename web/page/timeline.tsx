@@ -1,5 +1,5 @@
-import type { Incident, Interruption, Step } from '../../tools/report/incidents/incident.js';
-import { downText, longestFirst, secondsText } from '../../tools/report/incidents/words.js';
+import type { Incident, Interruption, Step } from '../../lib/history/incidents/incident.js';
+import { downText, longestFirst, secondsText } from '../../lib/history/incidents/words.js';
 import { type Axis, axisOf, laneOf } from '../view/timeline.js';
 
 const MAX_RESOURCES = 6;

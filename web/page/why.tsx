@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Explanation, NodeAccount } from '../../daemon/scheduler/explain/explanation.js';
+import type { Explanation, NodeAccount } from '../../lib/scheduler/explain/explanation.js';
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
 import { get } from './request.js';

@@ -7,12 +7,12 @@ import { extname, join } from 'node:path';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
-import type { LiveClient } from '../../daemon/clients/cib/client.js';
-import { permissionsBy, type User } from '../../daemon/pcsd/access.js';
-import { answerApi } from '../../daemon/pcsd/api/api.js';
-import type { Areas } from '../../daemon/pcsd/exchange.js';
-import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../../daemon/pcsd/exchange.js';
-import { PATHS, type PcsdHost } from '../../daemon/pcsd/host.js';
+import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { permissionsBy, type User } from '../../lib/pcsd/access.js';
+import { answerApi } from '../../lib/pcsd/api/api.js';
+import type { Areas } from '../../lib/pcsd/exchange.js';
+import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../../lib/pcsd/exchange.js';
+import { PATHS, type PcsdHost } from '../../lib/pcsd/host.js';
 import { run } from '../change/commands.js';
 import { clusterStatus } from './status.js';
 

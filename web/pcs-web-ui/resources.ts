@@ -4,7 +4,7 @@ import { roleName } from '../../cib/cluster/model/role.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
 import { int } from '../../cib/number/int.js';
 import type { Element } from '../../cib/xml/element.js';
-import { agentText } from '../../tools/status/primitive.js';
+import { agentText } from '../../lib/status/primitive.js';
 
 type Status = 'running' | 'partially running' | 'disabled' | 'failed' | 'blocked';
 

@@ -4,8 +4,8 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { existingOutages, placementOf } from '../../cib/cluster/placement/services.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
-import { hasReachedThreshold } from '../../daemon/scheduler/assignment/criteria.js';
-import { agentText, flagsOf, stateText } from '../../tools/status/primitive.js';
+import { hasReachedThreshold } from '../../lib/scheduler/assignment/criteria.js';
+import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
 import type { Place, ResourceState, ResourceView } from './view.js';
 
 /**

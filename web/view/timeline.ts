@@ -1,6 +1,6 @@
 /** The geometry of an incident's timeline. */
-import type { Incident, Step } from '../../tools/report/incidents/incident.js';
-import { secondsText } from '../../tools/report/incidents/words.js';
+import type { Incident, Step } from '../../lib/history/incidents/incident.js';
+import { secondsText } from '../../lib/history/incidents/words.js';
 
 export interface Axis {
   /** Labelled with the time since the first resource went down. */

@@ -1,4 +1,4 @@
-import { invariant } from '../../host/invariant.js';
+import { invariant } from '../../../lib/os/invariant.js';
 import type { ReplicaState } from './message.js';
 
 /**

@@ -1,4 +1,4 @@
-import type { MemberKey } from '../../clients/membership/membership.js';
+import type { MemberKey } from '../../../lib/clients/membership/membership.js';
 import { Attendance } from './attendance.js';
 
 /** Which disks a change requires, and how much of the journal they have stored. */

@@ -1,4 +1,4 @@
-import type { GroupMember, MemberKey } from '../../clients/membership/membership.js';
+import type { GroupMember, MemberKey } from '../../../lib/clients/membership/membership.js';
 import type { Presence, ReplicaDocument, ReplicaMessage, ReplicaState } from './message.js';
 import type { Conditions } from './term.js';
 

@@ -1,4 +1,4 @@
-import { type GroupMember, type MemberKey, memberKey } from '../../clients/membership/membership.js';
+import { type GroupMember, type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
 import { Silence } from './silence.js';
 
 /** The CIB managers in the process group. All lists are sorted by node id, and so are the same on every member. */

@@ -1,4 +1,4 @@
-import { type GroupMember, memberKey } from '../../clients/membership/membership.js';
+import { type GroupMember, memberKey } from '../../../lib/clients/membership/membership.js';
 
 /**
  * Tracks whether this replica may be alone in its round. All members see a new process join, but a merge can be seen

@@ -1,7 +1,7 @@
 import type { Version } from '../../../cib/operations/request.js';
-import type { MemberKey } from '../../clients/membership/membership.js';
-import type { PendingConfirmation } from '../pending-confirmation.js';
-import type { Lineage } from '../store/entry.js';
+import type { MemberKey } from '../../../lib/clients/membership/membership.js';
+import type { Lineage } from '../../../lib/store/entry.js';
+import type { PendingConfirmation } from '../../../lib/store/pending-confirmation.js';
 
 /** A member's report in a round. */
 export interface ReplicaState {

@@ -1,5 +1,5 @@
-import { type GroupMember, type MemberKey, memberKey } from '../../clients/membership/membership.js';
-import { invariant } from '../../host/invariant.js';
+import { type GroupMember, type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
+import { invariant } from '../../../lib/os/invariant.js';
 import { Audit } from './audit.js';
 import { RequiredDisks } from './disks.js';
 import type { Change, Description, ReplicationEffect, ReplicationEvent } from './events.js';

@@ -1,5 +1,5 @@
-import { type MemberKey, memberKey } from '../../clients/membership/membership.js';
-import { invariant } from '../../host/invariant.js';
+import { type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
+import { invariant } from '../../../lib/os/invariant.js';
 import { chooseDocument } from './choose.js';
 import type { Change } from './events.js';
 import type { ReplicaState } from './message.js';

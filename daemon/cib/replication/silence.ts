@@ -1,4 +1,4 @@
-import { type GroupMember, type MemberKey, memberKey } from '../../clients/membership/membership.js';
+import { type GroupMember, type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
 
 /** Ticks of a second. They do not pass while this daemon is itself busy or stopped. */
 const PEER_TIMEOUT_TICKS = 10;

@@ -3,8 +3,8 @@
  * before 2.1.7. Given timestamps, DRBD's crm-fence-peer.sh keeps I/O frozen for its whole timeout of 90 s.
  */
 import type { Element } from '../../../cib/xml/element.js';
-import type { LiveClient } from '../../clients/cib/client.js';
-import { findElements } from '../../clients/cib/find.js';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
+import { findElements } from '../../../lib/clients/cib/find.js';
 
 const LEGACY_AGENTS: readonly string[] = ['drbd', 'rabbitmq-cluster'];
 

@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Notification } from '../../clients/cib/client.js';
-import { isOfDaemons } from '../../clients/cib/touches.js';
+import type { Notification } from '../../../lib/clients/cib/client.js';
+import { isOfDaemons } from '../../../lib/clients/cib/touches.js';
 
 /** States of nodes and the histories in them; their attributes have a manager of their own. */
 const STATE = /^\/cib\/status(?:$|\/node_state(?:\[[^\]]*\])?(?:$|\/lrm))/;

@@ -1,8 +1,8 @@
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
-import { READING_STATES, writingState } from '../../clients/cib/guard.js';
-import type { ControllerRequest } from '../../clients/controller/controller.js';
-import { type Check, checkRequest, isName, optional, record } from '../../ipc/shape.js';
+import { READING_STATES, writingState } from '../../../lib/clients/cib/guard.js';
+import type { ControllerRequest } from '../../../lib/clients/controller/controller.js';
+import { type Check, checkRequest, isName, optional, record } from '../../../lib/ipc/shape.js';
 
 const PLACE = { node: optional(isName), remote: optional(isName) };
 

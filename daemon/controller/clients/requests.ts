@@ -1,5 +1,5 @@
 import { CibError, type ErrorCode } from '../../../cib/result/error.js';
-import type { ControllerRequest, KnownNode, KnownNodes } from '../../clients/controller/controller.js';
+import type { ControllerRequest, KnownNode, KnownNodes } from '../../../lib/clients/controller/controller.js';
 import type { Emit } from '../effects.js';
 import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
 import type { Answer, OperationEvent } from '../operations/effects.js';

@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { FencingAction } from '../../clients/fencer/fencer.js';
-import type { NodeIdentity } from '../../clients/membership/registry.js';
-import { invariant } from '../../host/invariant.js';
-import { earliest } from '../../host/machine.js';
+import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
+import type { NodeIdentity } from '../../../lib/clients/membership/registry.js';
+import { invariant } from '../../../lib/os/invariant.js';
+import { earliest } from '../../../lib/os/machine.js';
 import type { DcReply } from '../effects.js';
 import type { Candidate } from '../election/election.js';
 import { isRivalClaim } from '../election/term.js';

@@ -1,5 +1,5 @@
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
-import { invariant } from '../../host/invariant.js';
+import { invariant } from '../../../lib/os/invariant.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import { failurePath, historyPath, remoteState } from '../operations/cib-requests.js';
 import type { GraphAction } from '../transition/graph.js';

@@ -1,9 +1,9 @@
 import { UNFENCED } from '../../../cib/cluster/attributes.js';
 import { CibError } from '../../../cib/result/error.js';
-import { isRemoteNode } from '../../clients/executor/executor.js';
-import { type FencingAction, type FencingRequest, UNSEEN_BOOT } from '../../clients/fencer/fencer.js';
-import { isSameName } from '../../clients/membership/registry.js';
-import { invariant } from '../../host/invariant.js';
+import { isRemoteNode } from '../../../lib/clients/executor/executor.js';
+import { type FencingAction, type FencingRequest, UNSEEN_BOOT } from '../../../lib/clients/fencer/fencer.js';
+import { isSameName } from '../../../lib/clients/membership/registry.js';
+import { invariant } from '../../../lib/os/invariant.js';
 import type { CompletionAction } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';

@@ -1,5 +1,5 @@
-import type { FencingAction } from '../../clients/fencer/fencer.js';
-import type { Log } from '../../host/logging/log.js';
+import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
+import type { Log } from '../../../lib/os/logging/log.js';
 import type { Emit } from '../effects.js';
 import type { FencingLedger } from '../fencing/ledger.js';
 import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';

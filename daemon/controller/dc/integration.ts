@@ -1,5 +1,5 @@
 import type { CibError } from '../../../cib/result/error.js';
-import { earliest } from '../../host/machine.js';
+import { earliest } from '../../../lib/os/machine.js';
 import { INHERITED_ACTION_TIMEOUT_MS } from '../nodes/join.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';

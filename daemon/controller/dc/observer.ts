@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { isRemoteNode } from '../../clients/executor/executor.js';
+import { isRemoteNode } from '../../../lib/clients/executor/executor.js';
 import type { TransitionExecution } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { Observation } from '../transition/observation.js';

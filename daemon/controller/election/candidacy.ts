@@ -1,5 +1,5 @@
-import type { GroupMember } from '../../clients/membership/membership.js';
-import { earliest } from '../../host/machine.js';
+import type { GroupMember } from '../../../lib/clients/membership/membership.js';
+import { earliest } from '../../../lib/os/machine.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import type { Hello } from '../protocol/messages.js';

@@ -1,5 +1,5 @@
-import type { GroupMember } from '../../clients/membership/membership.js';
-import { isSameName } from '../../clients/membership/registry.js';
+import type { GroupMember } from '../../../lib/clients/membership/membership.js';
+import { isSameName } from '../../../lib/clients/membership/registry.js';
 
 /** What a controller says of itself when the group changes. */
 export interface Candidate {

@@ -1,6 +1,6 @@
-import { type FencingAction, mayBeSameBoot } from '../../clients/fencer/fencer.js';
-import { isSameName, type NodeIdentity } from '../../clients/membership/registry.js';
-import { invariant } from '../../host/invariant.js';
+import { type FencingAction, mayBeSameBoot } from '../../../lib/clients/fencer/fencer.js';
+import { isSameName, type NodeIdentity } from '../../../lib/clients/membership/registry.js';
+import { invariant } from '../../../lib/os/invariant.js';
 import type { Candidate } from '../election/election.js';
 import { type ClusterNodes, NO_TIME, type NodeRecord } from '../nodes/nodes.js';
 

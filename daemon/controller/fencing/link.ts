@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Fencer, FencingAction, FencingRequest } from '../../clients/fencer/fencer.js';
-import type { Log } from '../../host/logging/log.js';
-import type { Clock } from '../../host/time/clock.js';
+import type { Fencer, FencingAction, FencingRequest } from '../../../lib/clients/fencer/fencer.js';
+import type { Log } from '../../../lib/os/logging/log.js';
+import type { Clock } from '../../../lib/os/time/clock.js';
 
 /** Reconnection has no limit, and a request has no timeout here, so both outlast a stall of the cluster layer. */
 const RECONNECT_INTERVAL_MS = 1000;

@@ -1,5 +1,5 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import type { Log } from '../../host/logging/log.js';
+import type { Log } from '../../../lib/os/logging/log.js';
 
 /** A node's own record that this boot was fenced. It outlives the daemons, and needs no disk. */
 export interface FencedMark {

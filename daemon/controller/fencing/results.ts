@@ -1,5 +1,5 @@
-import { type FencingAction, mayBeSameBoot } from '../../clients/fencer/fencer.js';
-import { isSameName } from '../../clients/membership/registry.js';
+import { type FencingAction, mayBeSameBoot } from '../../../lib/clients/fencer/fencer.js';
+import { isSameName } from '../../../lib/clients/membership/registry.js';
 import type { Dc } from '../dc/dc.js';
 import type { DcHost } from '../dc/host.js';
 import type { HostedResources } from '../operations/hosted.js';

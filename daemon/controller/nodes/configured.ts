@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { LiveClient } from '../../clients/cib/client.js';
-import { findElements } from '../../clients/cib/find.js';
-import { touches } from '../../clients/cib/touches.js';
-import type { Membership } from '../../clients/membership/membership.js';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
+import { findElements } from '../../../lib/clients/cib/find.js';
+import { touches } from '../../../lib/clients/cib/touches.js';
+import type { Membership } from '../../../lib/clients/membership/membership.js';
 import type { ConfiguredNodes } from '../effects.js';
 
 /** The new version in the root, and changes inside a node's attribute sets. */

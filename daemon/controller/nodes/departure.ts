@@ -1,4 +1,4 @@
-import { earliest } from '../../host/machine.js';
+import { earliest } from '../../../lib/os/machine.js';
 import type { DcHost } from '../dc/host.js';
 import type { NodeOperations } from '../operations/operations.js';
 

@@ -1,5 +1,5 @@
 import type { CibError } from '../../../cib/result/error.js';
-import type { Log } from '../../host/logging/log.js';
+import type { Log } from '../../../lib/os/logging/log.js';
 import { fencedBoot } from '../dc/records.js';
 import type { Emit } from '../effects.js';
 import type { HostedResources } from '../operations/hosted.js';

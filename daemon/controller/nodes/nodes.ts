@@ -1,7 +1,7 @@
-import type { GroupMember, Member, MembershipView } from '../../clients/membership/membership.js';
-import { NodeRegistry } from '../../clients/membership/registry.js';
-import { invariant } from '../../host/invariant.js';
-import type { LogEffect } from '../../host/logging/log.js';
+import type { GroupMember, Member, MembershipView } from '../../../lib/clients/membership/membership.js';
+import { NodeRegistry } from '../../../lib/clients/membership/registry.js';
+import { invariant } from '../../../lib/os/invariant.js';
+import type { LogEffect } from '../../../lib/os/logging/log.js';
 import type { ConfiguredNodes } from '../effects.js';
 
 /** A cluster node as this controller knows it. Times are seconds since 1970-01-01 UTC. */

@@ -1,6 +1,6 @@
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
-import { STANDBY, setStandby } from '../../clients/cib/start-state.js';
+import { STANDBY, setStandby } from '../../../lib/clients/cib/start-state.js';
 import type { ControllerHost } from '../driver.js';
 
 /** Milliseconds between attempts: the CIB manager may hear of quorum a moment after the controller. */

@@ -1,4 +1,4 @@
-import { isSameName } from '../../clients/membership/registry.js';
+import { isSameName } from '../../../lib/clients/membership/registry.js';
 import type { Emit } from '../effects.js';
 import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
 import type { MigrationObsolete } from './effects.js';

@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { ActionResult, AgentReference, ResourceAction } from '../../clients/executor/executor.js';
-import type { LogEffect } from '../../host/logging/log.js';
+import type { ActionResult, AgentReference, ResourceAction } from '../../../lib/clients/executor/executor.js';
+import type { LogEffect } from '../../../lib/os/logging/log.js';
 import type { GraphAction } from '../transition/graph.js';
 
 /** What happens to a node's resources. */

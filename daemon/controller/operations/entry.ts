@@ -3,7 +3,7 @@ import { Execution, Exit } from '../../../cib/cluster/history/operation.js';
 import { FEATURE_SET } from '../../../cib/document/empty.js';
 import { toXmlText } from '../../../cib/xml/characters.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { ActionResult, ExecutionStatus } from '../../clients/executor/executor.js';
+import type { ActionResult, ExecutionStatus } from '../../../lib/clients/executor/executor.js';
 import { NO_TERM, readKey, writeKey } from '../transition/key.js';
 import type { AgentTraits } from './traits.js';
 

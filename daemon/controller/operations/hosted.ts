@@ -1,8 +1,8 @@
 import { IN_FLIGHT } from '../../../cib/cluster/history/in-flight.js';
 import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
-import type { Member } from '../../clients/membership/membership.js';
-import type { NodeIdentity } from '../../clients/membership/registry.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
+import type { NodeIdentity } from '../../../lib/clients/membership/registry.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import { replaceHistory } from './cib-requests.js';

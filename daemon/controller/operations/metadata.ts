@@ -1,4 +1,4 @@
-import type { AgentReference } from '../../clients/executor/executor.js';
+import type { AgentReference } from '../../../lib/clients/executor/executor.js';
 import type { GraphAction } from '../transition/graph.js';
 import { readKey } from '../transition/key.js';
 import { type AgentTraits, NO_TRAITS, readTraits } from './traits.js';

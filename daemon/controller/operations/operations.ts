@@ -5,9 +5,9 @@ import {
   type AgentReference,
   REMOTE_CONNECTION_LOST,
   type ResourceAction,
-} from '../../clients/executor/executor.js';
-import { invariant } from '../../host/invariant.js';
-import type { LogLevel } from '../../host/logging/log.js';
+} from '../../../lib/clients/executor/executor.js';
+import { invariant } from '../../../lib/os/invariant.js';
+import type { LogLevel } from '../../../lib/os/logging/log.js';
 import type { GraphAction, GraphNode } from '../transition/graph.js';
 import { NO_TERM, readKey, writeKey } from '../transition/key.js';
 import type { Cancellation, OperationEffect, OperationEvent } from './effects.js';

@@ -6,7 +6,7 @@ import {
   ConnectionOutput,
   isRemoteNode,
   REMOTE_CONNECTION_LOST,
-} from '../../clients/executor/executor.js';
+} from '../../../lib/clients/executor/executor.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import type { GraphAction } from '../transition/graph.js';

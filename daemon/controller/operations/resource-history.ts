@@ -3,7 +3,7 @@ import { Exit, effectiveExit, MAY_BE_PROMOTED } from '../../../cib/cluster/histo
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { AgentReference, ResourceAction } from '../../clients/executor/executor.js';
+import type { AgentReference, ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { OperationResult } from './entry.js';
 
 /** The same entries as in the CIB. */

@@ -1,9 +1,9 @@
 import { Execution, Exit } from '../../../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../../../cib/cluster/history/text.js';
 import { formatInterval } from '../../../cib/time/interval.js';
-import type { ActionResult } from '../../clients/executor/executor.js';
-import type { ClusterEvent } from '../../host/logging/events.js';
-import type { LogEffect } from '../../host/logging/log.js';
+import type { ActionResult } from '../../../lib/clients/executor/executor.js';
+import type { ClusterEvent } from '../../../lib/os/logging/events.js';
+import type { LogEffect } from '../../../lib/os/logging/log.js';
 import { readKey } from '../transition/key.js';
 import { hasFailed } from './entry.js';
 

@@ -1,7 +1,7 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { parseAgentXml } from '../../agents/metadata-xml.js';
+import { parseAgentXml } from '../../../lib/agents/metadata-xml.js';
 
 /** What the history of a resource needs to know of its agent. */
 export interface AgentTraits {

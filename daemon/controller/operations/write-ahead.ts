@@ -1,4 +1,4 @@
-import type { ResourceAction } from '../../clients/executor/executor.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { OperationEffect } from './effects.js';
 
 type ExecutorEffect = Extract<OperationEffect, { kind: 'execute' | 'cancel' | 'forget' }>;

@@ -1,5 +1,5 @@
-import type { ControllerRequest } from '../../clients/controller/controller.js';
-import type { FencingAction } from '../../clients/fencer/fencer.js';
+import type { ControllerRequest } from '../../../lib/clients/controller/controller.js';
+import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import type { RequestResult } from '../clients/requests.js';
 import type { Candidate } from '../election/election.js';
 import type { NodeLoad } from '../nodes/load.js';

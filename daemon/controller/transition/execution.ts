@@ -1,5 +1,5 @@
-import { isRemoteNode } from '../../clients/executor/executor.js';
-import { invariant } from '../../host/invariant.js';
+import { isRemoteNode } from '../../../lib/clients/executor/executor.js';
+import { invariant } from '../../../lib/os/invariant.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
 import { Interlock } from './interlock.js';
 import { ReadyQueue } from './ready-queue.js';

@@ -4,7 +4,7 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { AgentReference } from '../../clients/executor/executor.js';
+import type { AgentReference } from '../../../lib/clients/executor/executor.js';
 
 /** A transition as the scheduler hands it over (`transition_graph`). */
 export interface TransitionGraph {

@@ -1,6 +1,6 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { Exit } from '../../../cib/cluster/history/operation.js';
-import { invariant } from '../../host/invariant.js';
+import { invariant } from '../../../lib/os/invariant.js';
 import type { GraphAction, GraphResource, Holding } from './graph.js';
 
 const ACTIVATING = new Set(['start', 'migrate_from', 'promote']);

@@ -1,4 +1,4 @@
-import type { LogEffect } from '../../host/logging/log.js';
+import type { LogEffect } from '../../../lib/os/logging/log.js';
 import type { TransitionExecution } from './execution.js';
 
 /** Reasons that are logged for one transition. */

@@ -1,4 +1,4 @@
-import { Heap } from '../../host/heap.js';
+import { Heap } from '../../../lib/os/heap.js';
 
 /**
  * Jobs whose inputs are confirmed, in graph order. Jobs that the same limits hold back share a lane, so that finding

@@ -2,7 +2,7 @@ import { Execution, Exit, effectiveExit, historyKey, intervalOf } from '../../..
 import { exitText } from '../../../cib/cluster/history/text.js';
 import { int32 } from '../../../cib/number/int.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { AttributeUpdate } from '../../clients/attributes/attributes.js';
+import type { AttributeUpdate } from '../../../lib/clients/attributes/attributes.js';
 import type { TransitionExecution } from './execution.js';
 import type { GraphAction } from './graph.js';
 import { readKey } from './key.js';

@@ -1,7 +1,7 @@
 import { type IncomingMessage, type RequestOptions, request } from 'node:http';
 import { request as requestSecurely } from 'node:https';
+import { endpoint } from '../../../lib/ipvs/table.js';
 import { type Check, patternOf } from '../configuration/check.js';
-import { endpoint } from '../table.js';
 
 /** Bytes of an answer that are searched. */
 const LONGEST = 1024 * 1024;

@@ -1,7 +1,8 @@
 /** Checks of services that hold a conversation; here are those that do it in lines of text. */
+
+import { endpoint } from '../../../lib/ipvs/table.js';
 import { type Check, patternOf } from '../configuration/check.js';
 import type { Protocol } from '../configuration/directives.js';
-import { endpoint } from '../table.js';
 import { Conversation } from './conversation.js';
 
 type Talk = (talk: Conversation, check: Check, signal: AbortSignal) => Promise<unknown>;

@@ -1,4 +1,4 @@
-import { type ProgramEnd, startProgram } from '../../host/processes/program.js';
+import { type ProgramEnd, startProgram } from '../../../lib/os/processes/program.js';
 import type { Check } from '../configuration/check.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { endpoint, type ServiceId } from '../table.js';
+import { endpoint, type ServiceId } from '../../../lib/ipvs/table.js';
 import type { CheckType, Protocol } from './directives.js';
 
 /** How it is found out whether a server works: plain data, equal for equal questions, which are asked once. */

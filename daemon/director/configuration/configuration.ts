@@ -3,8 +3,8 @@
  * has nothing left to decide about it.
  */
 import { CibError } from '../../../cib/result/error.js';
-import { portOf } from '../engines/commands.js';
-import type { Names } from '../names.js';
+import { portOf } from '../../../lib/ipvs/commands.js';
+import type { Names } from '../../../lib/ipvs/names.js';
 import {
   isWholeMask,
   type RealServer,
@@ -12,7 +12,7 @@ import {
   serviceKey,
   type VirtualServer,
   validateService,
-} from '../table.js';
+} from '../../../lib/ipvs/table.js';
 import type { Check } from './check.js';
 import { checkOf, patternOf } from './check.js';
 import { type Given, GLOBAL, OUTDATED, type Phase, SERVICE_PORTS, SHARED, VIRTUAL } from './directives.js';

@@ -1,6 +1,6 @@
 /** The directives of ldirectord.cf: where each may stand, and what its value means. */
 import { CibError } from '../../../cib/result/error.js';
-import { SCHEDULERS } from '../table.js';
+import { SCHEDULERS } from '../../../lib/ipvs/table.js';
 
 const CHECK_TYPES = ['negotiate', 'connect', 'ping', 'external', 'external-perl', 'on', 'off'] as const;
 export type CheckType = (typeof CHECK_TYPES)[number];

@@ -2,9 +2,15 @@
 
 import { isIP } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
-import { portOf } from '../engines/commands.js';
-import type { Names } from '../names.js';
-import { canonical, type Forwarding, type RealServer, type ServiceId, validateServer } from '../table.js';
+import { portOf } from '../../../lib/ipvs/commands.js';
+import type { Names } from '../../../lib/ipvs/names.js';
+import {
+  canonical,
+  type Forwarding,
+  type RealServer,
+  type ServiceId,
+  validateServer,
+} from '../../../lib/ipvs/table.js';
 import type { Line } from './lines.js';
 
 const HOST = String.raw`\[[^\]\s]+\]|[\w.+-]+?`;

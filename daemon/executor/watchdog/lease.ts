@@ -1,6 +1,6 @@
 import { Exit } from '../../../cib/cluster/history/operation.js';
-import type { Execution } from '../../agents/execute.js';
-import type { ResourceAction } from '../../clients/executor/executor.js';
+import type { Execution } from '../../../lib/agents/execute.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 
 /**
  * With a tick and sbd's own 4 s, this fits into the margin of `selfFencingTime`. A cluster node answers a renewal from

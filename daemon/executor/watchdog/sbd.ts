@@ -1,10 +1,10 @@
-import { CHANGED, cibReply, pingReply } from '../../clients/sbd/messages.js';
-import { cibOf } from '../../clients/sbd/minimal-cib.js';
-import type { Log } from '../../host/logging/log.js';
-import { isSbdWatcher } from '../../host/processes/panic.js';
-import type { Clock } from '../../host/time/clock.js';
-import type { Packet } from '../../ipc/libqb/packet.js';
-import { type QbClient, type QbService, serveLibqb } from '../../ipc/libqb/server.js';
+import { CHANGED, cibReply, pingReply } from '../../../lib/clients/sbd/messages.js';
+import { cibOf } from '../../../lib/clients/sbd/minimal-cib.js';
+import type { Packet } from '../../../lib/ipc/libqb/packet.js';
+import { type QbClient, type QbService, serveLibqb } from '../../../lib/ipc/libqb/server.js';
+import type { Log } from '../../../lib/os/logging/log.js';
+import { isSbdWatcher } from '../../../lib/os/processes/panic.js';
+import type { Clock } from '../../../lib/os/time/clock.js';
 
 /** Answers sbd's Pacemaker watcher on a remote node. If this process hangs or dies, sbd resets the host. */
 export class SbdService {

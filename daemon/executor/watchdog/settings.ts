@@ -1,5 +1,5 @@
 import { watchdogSeconds } from '../../../cib/options/watchdog.js';
-import { hasSbdDisks, sbdOption } from '../../clients/sbd/settings.js';
+import { hasSbdDisks, sbdOption } from '../../../lib/clients/sbd/settings.js';
 
 export interface DisklessSbd {
   /** The watchdog timeout. */

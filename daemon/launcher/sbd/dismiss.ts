@@ -4,12 +4,12 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CibError } from '../../../cib/result/error.js';
-import { pingReply } from '../../clients/sbd/messages.js';
-import { findSbd } from '../../host/processes/panic.js';
-import { startOf } from '../../host/processes/process.js';
-import { isActive, type ProgramRunner, servicesBy } from '../../host/processes/services.js';
-import { systemClock as clock } from '../../host/time/clock.js';
-import { type QbService, serveLibqb } from '../../ipc/libqb/server.js';
+import { pingReply } from '../../../lib/clients/sbd/messages.js';
+import { type QbService, serveLibqb } from '../../../lib/ipc/libqb/server.js';
+import { findSbd } from '../../../lib/os/processes/panic.js';
+import { startOf } from '../../../lib/os/processes/process.js';
+import { isActive, type ProgramRunner, servicesBy } from '../../../lib/os/processes/services.js';
+import { systemClock as clock } from '../../../lib/os/time/clock.js';
 
 const SERVICE = 'pacemaker';
 /** By default, the watcher pings every second. */

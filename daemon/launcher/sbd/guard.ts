@@ -1,5 +1,5 @@
-import { invariant } from '../../host/invariant.js';
-import type { Machine, Tick } from '../../host/machine.js';
+import { invariant } from '../../../lib/os/invariant.js';
+import type { Machine, Tick } from '../../../lib/os/machine.js';
 
 /** sbd restarts a failed watcher about every 6 s. */
 export const WATCHER_TIMEOUT_MS = 30_000;

@@ -1,8 +1,8 @@
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { watchdogSeconds } from '../../../cib/options/watchdog.js';
-import type { LauncherStatus } from '../../clients/launcher/launcher.js';
-import { isLab } from '../../host/lab.js';
-import { findSbd } from '../../host/processes/panic.js';
+import type { LauncherStatus } from '../../../lib/clients/launcher/launcher.js';
+import { isLab } from '../../../lib/os/lab.js';
+import { findSbd } from '../../../lib/os/processes/panic.js';
 import type { SbdDriver, SbdWorld } from './driver.js';
 
 /** Loads the driver only on a host with sbd: it brings along libqb and the code that reads a CIB. */

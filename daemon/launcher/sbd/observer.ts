@@ -3,9 +3,9 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { LiveClient } from '../../clients/cib/client.js';
-import { type Standing, standingIn, UNKNOWN } from '../../clients/sbd/minimal-cib.js';
-import type { Clock } from '../../host/time/clock.js';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
+import { type Standing, standingIn, UNKNOWN } from '../../../lib/clients/sbd/minimal-cib.js';
+import type { Clock } from '../../../lib/os/time/clock.js';
 
 /** Milliseconds between two readings of a CIB that keeps changing: at least, and at most. */
 const [PAUSE, LONGEST_PAUSE] = [100, 1000];

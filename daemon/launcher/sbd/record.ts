@@ -2,7 +2,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { selfFencingNodes, UNWATCHED_ATTRIBUTE, unwatchedNodes } from '../../../cib/options/self-fencing.js';
-import { removeNodeAttribute, setNodeAttribute } from '../../clients/cib/start-state.js';
+import { removeNodeAttribute, setNodeAttribute } from '../../../lib/clients/cib/start-state.js';
 import type { Verdict } from './guard.js';
 
 /**

@@ -1,5 +1,5 @@
+import type { TotemSettings } from '../../../lib/corosync/totem-settings.js';
 import type { NodeId, Packet, RingId } from './packet.js';
-import type { TotemSettings } from './settings.js';
 
 /** Who runs the protocol. */
 export interface Processor {

@@ -3,8 +3,9 @@
  * and what is missing is asked for by it. A new ring has an ordering of its own, so a recovery that
  * fails leaves the old one as it was.
  */
+
+import type { TotemSettings } from '../../../lib/corosync/totem-settings.js';
 import type { Multicast, NodeId, RingId, Token } from './packet.js';
-import type { TotemSettings } from './settings.js';
 
 /** Sequence numbers that may be missing at the slowest processor before nobody may send more. */
 const RECEIVE_WINDOW = 1024;

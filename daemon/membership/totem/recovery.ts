@@ -2,9 +2,10 @@
  * The Recovery state: those who come from the same old ring exchange its packets, as messages of the
  * new ring, until each has all that any of them has.
  */
+
+import type { TotemSettings } from '../../../lib/corosync/totem-settings.js';
 import { Ordering, type Source, type Visit } from './ordering.js';
 import { type CommitToken, type Multicast, type NodeId, sameRing, type Token } from './packet.js';
-import type { TotemSettings } from './settings.js';
 
 const NOTHING = Buffer.alloc(0);
 

@@ -6,7 +6,9 @@
  * order, and configurations. Members of a configuration that come from the same one before it have
  * been given the same messages before it.
  */
-import type { Machine, Tick } from '../../host/machine.js';
+
+import type { TotemSettings } from '../../../lib/corosync/totem-settings.js';
+import type { Machine, Tick } from '../../../lib/os/machine.js';
 import { Consensus } from './consensus.js';
 import type { Processor, RingEffect, RingEvent } from './events.js';
 import { Ordering } from './ordering.js';
@@ -26,7 +28,6 @@ import {
 } from './packet.js';
 import { Recovery } from './recovery.js';
 import { Sender } from './sender.js';
-import type { TotemSettings } from './settings.js';
 import { isStale, type State } from './state.js';
 import { Stream } from './stream.js';
 import { Timers } from './timers.js';

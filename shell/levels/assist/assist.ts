@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { agentText } from '../../../daemon/agents/name.js';
-import { agentOf } from '../../../tools/configuration/checks/agents.js';
-import type { Configuration } from '../../../tools/configuration/workspace/configuration.js';
-import { create } from '../../../tools/configuration/workspace/put.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { agentText } from '../../../lib/agents/name.js';
+import { agentOf } from '../../../lib/editing/checks/agents.js';
+import type { Configuration } from '../../../lib/editing/workspace/configuration.js';
+import { create } from '../../../lib/editing/workspace/put.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { plainWords } from '../../grammar/words.js';

@@ -1,18 +1,18 @@
 import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { forced } from '../../../daemon/clients/cib/forced.js';
-import { Review, replacing } from '../../../tools/configuration/commit/review.js';
-import { Branch } from '../../../tools/configuration/shadow/branch.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { forced } from '../../../lib/clients/cib/forced.js';
+import { Review, replacing } from '../../../lib/editing/commit/review.js';
+import { Branch } from '../../../lib/editing/shadow/branch.js';
 import {
   type Committed,
   commitByMerge,
   commitByReplace,
   overwrittenBy,
   rebaseShadow,
-} from '../../../tools/configuration/shadow/commit.js';
-import type { Shadow } from '../../../tools/configuration/shadow/store.js';
-import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+} from '../../../lib/editing/shadow/commit.js';
+import type { Shadow } from '../../../lib/editing/shadow/store.js';
+import { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';

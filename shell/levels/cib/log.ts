@@ -1,11 +1,11 @@
 import { noticeTime } from '../../../cib/document/notices.js';
 import { type FailedRollback, failureText, type Trial, trialText } from '../../../cib/document/trial.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { LiveClient } from '../../../daemon/clients/cib/client.js';
-import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
-import { failedRollbacks } from '../../../tools/configuration/journal/dropped.js';
-import type { PastChange } from '../../../tools/configuration/journal/objects.js';
-import { readJournal, revisionOf } from '../../../tools/configuration/journal/past.js';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
+import { pendingTrial } from '../../../lib/clients/cib/trial.js';
+import { failedRollbacks } from '../../../lib/editing/journal/dropped.js';
+import type { PastChange } from '../../../lib/editing/journal/objects.js';
+import { readJournal, revisionOf } from '../../../lib/editing/journal/past.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { free, fromWorld } from '../../grammar/expectation.js';
@@ -122,7 +122,7 @@ const SELECTION: Grammar<Selection> = {
 
 /** Oldest first. @throws CibError if the object is neither configured nor in the history */
 async function selected(session: Session, client: LiveClient, { id, count }: Selection): Promise<LoggedChange[]> {
-  const { pastChanges } = await import('../../../tools/configuration/journal/objects.js');
+  const { pastChanges } = await import('../../../lib/editing/journal/objects.js');
   const range = { configuration: true, ...(id === undefined && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
   const isConfigured = journal.cib.some((element) => element.id === id || element.get('uname') === id);

@@ -1,8 +1,8 @@
 import { accessSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
-import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { shadowFile } from '../../../daemon/clients/cib/shadow.js';
-import type { Shadow } from '../../../tools/configuration/shadow/store.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { shadowFile } from '../../../lib/clients/cib/shadow.js';
+import type { Shadow } from '../../../lib/editing/shadow/store.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
 import { runTool } from '../../tool.js';
@@ -38,7 +38,7 @@ export async function withCluster<T>(session: Session, use: (client: CibClient) 
 export async function readShadow(session: Session, name = session.env['CIB_shadow']): Promise<Shadow> {
   if (!name) throw new CibError('EINVAL', 'no shadow copy is in use: name one (`cib list` shows them)');
   mustExist(checkName(name), session);
-  const { ShadowStore } = await import('../../../tools/configuration/shadow/store.js');
+  const { ShadowStore } = await import('../../../lib/editing/shadow/store.js');
   return new ShadowStore(name, session.env).read();
 }
 

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { ShadowStore } from '../../../tools/configuration/shadow/store.js';
+import { ShadowStore } from '../../../lib/editing/shadow/store.js';
 import { choice, many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, FILE, free } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
@@ -91,7 +91,7 @@ export const IMPORT = command({
     const [{ parseDocument }, { serializePretty }, { readText }] = await Promise.all([
       import('../../../cib/xml/parse.js'),
       import('../../../cib/xml/serialize.js'),
-      import('../../../daemon/host/fs/text.js'),
+      import('../../../lib/os/fs/text.js'),
     ]);
     const text = await contentOf(file, readText);
     const cib = inFile(file, () => parseDocument(text));

@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { changedObjects } from '../../../tools/configuration/changes.js';
-import { revisionIn } from '../../../tools/configuration/journal/past.js';
-import { Branch } from '../../../tools/configuration/shadow/branch.js';
-import { ShadowStore } from '../../../tools/configuration/shadow/store.js';
-import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { changedObjects } from '../../../lib/editing/changes.js';
+import { revisionIn } from '../../../lib/editing/journal/past.js';
+import { Branch } from '../../../lib/editing/shadow/branch.js';
+import { ShadowStore } from '../../../lib/editing/shadow/store.js';
+import { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { shadowNames } from '../../complete/shadows.js';
 import { nothing, optional, word } from '../../grammar/argument.js';

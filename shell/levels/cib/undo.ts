@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { printable } from '../../../daemon/host/logging/printable.js';
+import { printable } from '../../../lib/os/logging/printable.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Candidate, Expectation } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -13,7 +13,7 @@ const OFFERED_CHANGES = 20;
 
 /** The latest changes, oldest first, each with its time and author. */
 async function latestChanges(session: Session): Promise<Candidate[]> {
-  const { readJournal, revisionOf } = await import('../../../tools/configuration/journal/past.js');
+  const { readJournal, revisionOf } = await import('../../../lib/editing/journal/past.js');
   const { entries } = await readJournal(await journalOf(session), { configuration: true, last: OFFERED_CHANGES });
   return entries.map(({ to, time, user, client }) => ({
     text: revisionOf(to),
@@ -26,8 +26,8 @@ const REVISION: Expectation = { title: '<revision>', find: ({ session }) => late
 /** Show all that an undo reverts. @returns the number of changes: Pacemaker's archive can hold several as one */
 async function preview(session: Session, revision: string, isShown: boolean): Promise<number> {
   const [{ readJournal }, { undoable, undoEdits }, { planOf, planText }] = await Promise.all([
-    import('../../../tools/configuration/journal/past.js'),
-    import('../../../tools/configuration/journal/undo.js'),
+    import('../../../lib/editing/journal/past.js'),
+    import('../../../lib/editing/journal/undo.js'),
     import('../../plan/plan.js'),
   ]);
   const journal = await readJournal(await journalOf(session));
@@ -88,7 +88,7 @@ export const UNDO = command({
   async run({ revision: given, ...words }, session) {
     const revision = given ?? (await lastRevision(session));
     if (given !== undefined) await confirmCombined(session, given, words.force);
-    const { undoChange } = await import('../../../tools/configuration/journal/undo.js');
+    const { undoChange } = await import('../../../lib/editing/journal/undo.js');
     const client = await journalOf(session);
     await checkCommitWords(session, client, words);
     await undoChange(client, revision, await commitRequest(session, `cib undo ${revision}`, words));

@@ -5,8 +5,8 @@ import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import { shadowFile } from '../../../daemon/clients/cib/shadow.js';
-import { readText } from '../../../daemon/host/fs/text.js';
+import { shadowFile } from '../../../lib/clients/cib/shadow.js';
+import { readText } from '../../../lib/os/fs/text.js';
 import type { Session } from '../../session.js';
 import { runTool } from '../../tool.js';
 

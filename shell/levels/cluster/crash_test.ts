@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
-import { isLab } from '../../../daemon/host/lab.js';
-import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
-import { longestStallMs } from '../../../tools/hosts/corosync/timing.js';
-import { clusterNodes } from '../../../tools/hosts/members.js';
+import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
+import { clusterNodes } from '../../../lib/hosts/members.js';
+import { isLab } from '../../../lib/os/lab.js';
+import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
 import { made } from '../../grammar/argument.js';
 import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { nodeDirectories } from '../../../daemon/host/fs/directories.js';
-import { isStopped, servicesBy } from '../../../daemon/host/processes/services.js';
+import { nodeDirectories } from '../../../lib/os/fs/directories.js';
+import { isStopped, servicesBy } from '../../../lib/os/processes/services.js';
 import { word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -17,7 +17,7 @@ export const DOWNGRADE = command({
   async run({ input: version, dryRun }, session) {
     if (!dryRun && !isStopped(await servicesBy(await session.runner()).state(undefined, 'pacemaker')))
       throw new CibError('EBUSY', "The cluster is running on this node: run 'crm cluster stop --all' first");
-    const { downgradeStoredCib, ORIGINAL_FILE } = await import('../../../tools/setup/migration/downgrade.js');
+    const { downgradeStoredCib, ORIGINAL_FILE } = await import('../../../lib/setup/migration/downgrade.js');
     const { cib: directory } = nodeDirectories(session.env);
     for (const warning of await downgradeStoredCib(directory, version, dryRun)) session.say('warning', warning);
     return remarks(

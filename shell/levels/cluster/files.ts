@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type Comparison, compareFile } from '../../../tools/hosts/compare.js';
-import { pushFile } from '../../../tools/hosts/copy.js';
-import { configurationFile } from '../../../tools/hosts/corosync/file.js';
-import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
-import { clusterNodes, otherNodes } from '../../../tools/hosts/members.js';
+import { type Comparison, compareFile } from '../../../lib/hosts/compare.js';
+import { pushFile } from '../../../lib/hosts/copy.js';
+import { configurationFile } from '../../../lib/hosts/corosync/file.js';
+import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
+import { clusterNodes, otherNodes } from '../../../lib/hosts/members.js';
 import { flag, list, number, object, type Shape, text } from '../../answer/shape.js';
 import { many, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, FILE, free } from '../../grammar/expectation.js';

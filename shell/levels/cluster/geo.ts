@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { initArbitrator, initGeo, joinGeo, parseClusters } from '../../../tools/setup/bootstrap/geo.js';
+import { initArbitrator, initGeo, joinGeo, parseClusters } from '../../../lib/setup/bootstrap/geo.js';
 import { made } from '../../grammar/argument.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { CODES, type HealthFinding } from '../../../tools/health/codes.js';
+import { CODES, type HealthFinding } from '../../../lib/health/codes.js';
 import { flag, list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { oneOf as oneWordOf } from '../../grammar/expectation.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
@@ -31,7 +31,7 @@ export const HEALTH = command({
         `the health of ${component} is not checked here: omit the name to check the cluster`,
       );
     }
-    const { healthReport, ownFacts } = await import('../../../tools/health/report.js');
+    const { healthReport, ownFacts } = await import('../../../lib/health/report.js');
     if (options.facts !== undefined) {
       session.console.out(`${JSON.stringify(await ownFacts(session, options.facts, options.drill))}\n`);
       return {};
@@ -39,7 +39,7 @@ export const HEALTH = command({
     const progress = (node: string): void => {
       if (session.canAsk) session.say('info', `Checking ${node}`);
     };
-    const sbd = component === undefined ? undefined : await import('../../../tools/health/sbd.js');
+    const sbd = component === undefined ? undefined : await import('../../../lib/health/sbd.js');
     if (sbd && options.fix)
       throw new CibError('EINVAL', '--fix does not change SBD: run the fixes that the check prints');
     const sbdSetup = sbd && !options.cibOnly ? await sbd.checkSbdSetup(session, options.local) : [];

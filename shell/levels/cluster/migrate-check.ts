@@ -2,13 +2,13 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { type Commands, installedPacemaker } from '../../../daemon/clients/pacemaker/commands.js';
-import { pacemakerScheduler } from '../../../daemon/clients/pacemaker/scheduler.js';
-import type { Setup } from '../../../tools/hosts/setup.js';
-import { checkMigration, type MigrationCheck } from '../../../tools/migration-check/check.js';
-import { clusterSource, reportSource, type Source } from '../../../tools/migration-check/sources.js';
-import { checkLines } from '../../../tools/migration-check/text.js';
-import { recordIn } from '../../../tools/setup/migration/record.js';
+import { type Commands, installedPacemaker } from '../../../lib/clients/pacemaker/commands.js';
+import { pacemakerScheduler } from '../../../lib/clients/pacemaker/scheduler.js';
+import type { Setup } from '../../../lib/hosts/setup.js';
+import { checkMigration, type MigrationCheck } from '../../../lib/migration-check/check.js';
+import { clusterSource, reportSource, type Source } from '../../../lib/migration-check/sources.js';
+import { checkLines } from '../../../lib/migration-check/text.js';
+import { recordIn } from '../../../lib/setup/migration/record.js';
 import { throwIfInterrupted } from '../../interruption.js';
 import type { Session } from '../../session.js';
 

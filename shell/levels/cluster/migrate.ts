@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
-import { commandFolder, installPrefix } from '../../../daemon/host/processes/subdaemon.js';
-import type { MigrationCheck } from '../../../tools/migration-check/check.js';
-import { FINDING_CODES } from '../../../tools/migration-check/findings.js';
-import { checkLines } from '../../../tools/migration-check/text.js';
-import { migrate } from '../../../tools/setup/migration/migrate.js';
-import { standing } from '../../../tools/setup/migration/status.js';
+import type { MigrationCheck } from '../../../lib/migration-check/check.js';
+import { FINDING_CODES } from '../../../lib/migration-check/findings.js';
+import { checkLines } from '../../../lib/migration-check/text.js';
+import { commandFolder, installPrefix } from '../../../lib/os/processes/subdaemon.js';
+import { migrate } from '../../../lib/setup/migration/migrate.js';
+import { standing } from '../../../lib/setup/migration/status.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { FILE } from '../../grammar/expectation.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { clusterNodes } from '../../../tools/hosts/members.js';
+import { clusterNodes } from '../../../lib/hosts/members.js';
 import { flags, type Grammar } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { isLab } from '../../../daemon/host/lab.js';
+import { isLab } from '../../../lib/os/lab.js';
 import { free } from '../../grammar/expectation.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
@@ -61,7 +61,7 @@ ${optionsHelp(OPTIONS)}`,
       throw new CibError('ENOTSUP', 'Patching works on the live cluster, not on a shadow copy or a CIB file');
     if (isLab(env) && !env['METRONOME_LAB'])
       throw new CibError('ENOTSUP', 'METRONOME_DIR is set without METRONOME_LAB, so the nodes cannot be reached');
-    const { patchCluster, patchStatus } = await import('../../../tools/patch/patch.js');
+    const { patchCluster, patchStatus } = await import('../../../lib/patching/patch.js');
     const setup = await setupFor(session, { ...options, yes: options.yes || status, inLab: true });
     if (status) return remarks(...(await patchStatus(setup)));
     const patch = abort

@@ -1,11 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Device } from '../../../tools/hosts/corosync/device.js';
-import { parseAddress } from '../../../tools/hosts/runner.js';
-import { checkRunning } from '../../../tools/setup/bootstrap/cluster.js';
-import { INIT_STAGES, type InitRequest, type InitStage, init } from '../../../tools/setup/bootstrap/init.js';
-import { JOIN_STAGES, join } from '../../../tools/setup/bootstrap/join.js';
-import { type DeviceRequest, dropDevice } from '../../../tools/setup/bootstrap/qdevice.js';
-import { removeFromCluster } from '../../../tools/setup/bootstrap/remove.js';
+import type { Device } from '../../../lib/hosts/corosync/device.js';
+import { parseAddress } from '../../../lib/hosts/runner.js';
+import { checkRunning } from '../../../lib/setup/bootstrap/cluster.js';
+import { INIT_STAGES, type InitRequest, type InitStage, init } from '../../../lib/setup/bootstrap/init.js';
+import { JOIN_STAGES, join } from '../../../lib/setup/bootstrap/join.js';
+import { type DeviceRequest, dropDevice } from '../../../lib/setup/bootstrap/qdevice.js';
+import { removeFromCluster } from '../../../lib/setup/bootstrap/remove.js';
 import { made } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
-import { valuesAt } from '../../../daemon/corosync/document.js';
-import { COMPONENTS } from '../../../daemon/corosync/stack.js';
-import { type ServiceState, servicesBy } from '../../../daemon/host/processes/services.js';
-import { configurationFile, readConfiguration } from '../../../tools/hosts/corosync/file.js';
+import { valuesAt } from '../../../lib/corosync/document.js';
+import { COMPONENTS } from '../../../lib/corosync/stack.js';
+import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
+import { type ServiceState, servicesBy } from '../../../lib/os/processes/services.js';
 import { byName, maybe, object, text } from '../../answer/shape.js';
 import { nothing, optional, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';

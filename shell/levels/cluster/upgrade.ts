@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
-import { installPrefix } from '../../../daemon/host/processes/subdaemon.js';
-import { upgradeStatus } from '../../../tools/setup/upgrade/status.js';
-import { upgrade } from '../../../tools/setup/upgrade/upgrade.js';
+import { installPrefix } from '../../../lib/os/processes/subdaemon.js';
+import { upgradeStatus } from '../../../lib/setup/upgrade/status.js';
+import { upgrade } from '../../../lib/setup/upgrade/upgrade.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';

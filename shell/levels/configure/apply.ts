@@ -1,8 +1,8 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Reviewer } from '../../../tools/configuration/commit/review.js';
-import { type Impact, impactText } from '../../../tools/configuration/impact/impact.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import type { Reviewer } from '../../../lib/editing/commit/review.js';
+import { type Impact, impactText } from '../../../lib/editing/impact/impact.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { flag, list, maybe, object } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE, literal } from '../../grammar/expectation.js';
@@ -121,7 +121,7 @@ async function planned(
   changes: PlannedChange[],
   test: Reviewer['test'],
 ): Promise<Result> {
-  const { verifyChange } = await import('../../../tools/configuration/workspace/verify.js');
+  const { verifyChange } = await import('../../../lib/editing/workspace/verify.js');
   const [client, settings] = [await session.cib(), await checkSettings(session)];
   const { errors, findings, accepted } = await verifyChange(workspace, client, settings, session.now());
   const messages: Message[] = [...errors.map((text) => ({ level: 'error', text }) as const), ...findings];
@@ -138,7 +138,7 @@ async function committed(
   changes: PlannedChange[],
   test: Reviewer['test'],
 ): Promise<Result> {
-  const { commitReviewed } = await import('../../../tools/configuration/commit/commit.js');
+  const { commitReviewed } = await import('../../../lib/editing/commit/commit.js');
   const isShadow = session.env['CIB_shadow'] !== undefined;
   const reviewer = { ...(await reviewerFor(session, { force: session.options.force, isShadow })), test };
   try {

@@ -1,8 +1,8 @@
 import { maskedValue } from '../../../cib/options/secrets.js';
-import { type Blamed, blame } from '../../../tools/configuration/journal/blame.js';
-import { readJournal } from '../../../tools/configuration/journal/past.js';
-import { noSuchObject } from '../../../tools/configuration/objects.js';
-import { Configuration } from '../../../tools/configuration/workspace/configuration.js';
+import { type Blamed, blame } from '../../../lib/editing/journal/blame.js';
+import { readJournal } from '../../../lib/editing/journal/past.js';
+import { noSuchObject } from '../../../lib/editing/objects.js';
+import { Configuration } from '../../../lib/editing/workspace/configuration.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';

@@ -23,7 +23,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
     session.say('info', 'try changing something first');
     return true;
   }
-  const { commitReviewed } = await import('../../../tools/configuration/commit/commit.js');
+  const { commitReviewed } = await import('../../../lib/editing/commit/commit.js');
   const { adopt } = await import('../../following.js');
   let version: Version | undefined;
   try {
@@ -57,7 +57,7 @@ async function forgetDraft(session: Session): Promise<void> {
 
 async function tell(session: Session, error: CibError): Promise<void> {
   if (error instanceof Declined) return;
-  const { Conflicting } = await import('../../../tools/configuration/workspace/merge-conflict.js');
+  const { Conflicting } = await import('../../../lib/editing/workspace/merge-conflict.js');
   if (!(error instanceof Conflicting)) {
     report(session, error);
     return;

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
+import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';

@@ -1,5 +1,5 @@
-import { NODE } from '../../../tools/configuration/kinds.js';
-import { topmost } from '../../../tools/configuration/objects.js';
+import { NODE } from '../../../lib/editing/kinds.js';
+import { topmost } from '../../../lib/editing/objects.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { CibError } from '../../../cib/result/error.js';
-import { MAX_INPUT_BYTES, tooLarge } from '../../../daemon/host/fs/read.js';
+import { MAX_INPUT_BYTES, tooLarge } from '../../../lib/os/fs/read.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

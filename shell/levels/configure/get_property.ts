@@ -1,7 +1,7 @@
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
-import { isYes } from '../../../tools/configuration/boolean.js';
-import { optionOf } from '../../../tools/configuration/checks/agents.js';
+import { isYes } from '../../../lib/editing/boolean.js';
+import { optionOf } from '../../../lib/editing/checks/agents.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';

@@ -1,12 +1,12 @@
 /** Checks the objects that a line has just staged, so that a mistake is reported there and not only by `commit`. */
-import { check } from '../../../tools/configuration/checks/check.js';
-import { type CheckFinding, error, withHint } from '../../../tools/configuration/checks/finding.js';
-import { retiredOptions } from '../../../tools/configuration/checks/retired.js';
-import { checkTypos } from '../../../tools/configuration/checks/typos.js';
-import { impossibleValues } from '../../../tools/configuration/checks/values.js';
-import { NODE } from '../../../tools/configuration/kinds.js';
-import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { check } from '../../../lib/editing/checks/check.js';
+import { type CheckFinding, error, withHint } from '../../../lib/editing/checks/finding.js';
+import { retiredOptions } from '../../../lib/editing/checks/retired.js';
+import { checkTypos } from '../../../lib/editing/checks/typos.js';
+import { impossibleValues } from '../../../lib/editing/checks/values.js';
+import { NODE } from '../../../lib/editing/kinds.js';
+import type { ConfiguredObject } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { Session } from '../../session.js';
 import { checkSettings } from '../review.js';
 

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { positionOf } from '../../../cib/xml/element.js';
-import { constraintsOn } from '../../../tools/configuration/workspace/constraints.js';
-import { isOnlyMember } from '../../../tools/configuration/workspace/remove.js';
+import { constraintsOn } from '../../../lib/editing/workspace/constraints.js';
+import { isOnlyMember } from '../../../lib/editing/workspace/remove.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromWorld } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { makeId } from '../../../tools/configuration/identity.js';
-import { noSuchObject } from '../../../tools/configuration/objects.js';
+import { makeId } from '../../../lib/editing/identity.js';
+import { noSuchObject } from '../../../lib/editing/objects.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { type Monitor, newMonitor, readMonitor } from '../../syntax/monitor.js';

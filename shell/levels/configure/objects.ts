@@ -1,11 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Version, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { MASTER, PROPERTY } from '../../../tools/configuration/kinds.js';
-import type { DraftObject } from '../../../tools/configuration/objects.js';
-import { isOptions } from '../../../tools/configuration/precedence.js';
-import type { ConfigurationEditor } from '../../../tools/configuration/workspace/configuration.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { MASTER, PROPERTY } from '../../../lib/editing/kinds.js';
+import type { DraftObject } from '../../../lib/editing/objects.js';
+import { isOptions } from '../../../lib/editing/precedence.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { type Grammar, optional } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
 import { Reader } from '../../grammar/reader.js';
@@ -95,9 +95,9 @@ const asClone = (words: readonly string[]): string =>
 async function putDraft(typed: DraftObject, session: Session): Promise<undefined> {
   const workspace = await session.workspace();
   const [{ create }, { modernized }, { overridesOfSet }] = await Promise.all([
-    import('../../../tools/configuration/workspace/put.js'),
-    import('../../../tools/configuration/workspace/modern.js'),
-    import('../../../tools/configuration/settings/overrides.js'),
+    import('../../../lib/editing/workspace/put.js'),
+    import('../../../lib/editing/workspace/modern.js'),
+    import('../../../lib/editing/settings/overrides.js'),
   ]);
   const drafts = modernized(typed, workspace.cib.get('validate-with'), (text) => {
     if (!session.options.regression) session.say('warning', text);

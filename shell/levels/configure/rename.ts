@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { isValidId } from '../../../tools/configuration/identity.js';
+import { isValidId } from '../../../lib/editing/identity.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { free, fromWorld } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -13,9 +13,9 @@ export const RENAME = command({
   async run({ from, to }, session) {
     if (!isValidId(to)) throw new CibError('EINVAL', `${to}: invalid object id`, { object: to });
     const workspace = await session.workspace();
-    const { rename } = await import('../../../tools/configuration/workspace/rename.js');
+    const { rename } = await import('../../../lib/editing/workspace/rename.js');
     workspace.editInPlace((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));
-    const { SECRET } = await import('../../../daemon/agents/secrets.js');
+    const { SECRET } = await import('../../../lib/agents/secrets.js');
     const parameters = workspace.findResource(to)?.element.elements('instance_attributes') ?? [];
     for (const pair of parameters.flatMap((set) => set.elements('nvpair'))) {
       if (pair.get('value') !== SECRET) continue;

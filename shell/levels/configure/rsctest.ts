@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { RESOURCES } from '../../../tools/configuration/elements.js';
-import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { RESOURCES } from '../../../lib/editing/elements.js';
+import { isPromotable } from '../../../lib/editing/workspace/meta.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { canTry, tryOperation } from '../../agents/trial.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';

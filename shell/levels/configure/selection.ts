@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { glob } from '../../../tools/configuration/glob.js';
-import { NODE, OBJECT_KINDS, TAG } from '../../../tools/configuration/kinds.js';
-import { type ConfiguredObject, noSuchObject } from '../../../tools/configuration/objects.js';
-import { resourcesOf } from '../../../tools/configuration/workspace/constraints.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { glob } from '../../../lib/editing/glob.js';
+import { NODE, OBJECT_KINDS, TAG } from '../../../lib/editing/kinds.js';
+import { type ConfiguredObject, noSuchObject } from '../../../lib/editing/objects.js';
+import { resourcesOf } from '../../../lib/editing/workspace/constraints.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 

@@ -1,7 +1,7 @@
 import { HIDDEN, hasMaskedPart } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { sameInterval } from '../../../tools/configuration/interval.js';
+import { sameInterval } from '../../../lib/editing/interval.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { type Candidate, type Expectation, free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

@@ -1,6 +1,6 @@
-import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
-import { objectKey } from '../../../tools/configuration/objects.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import type { ConfiguredObject } from '../../../lib/editing/objects.js';
+import { objectKey } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { type Paint, PLAIN } from '../../syntax/paint.js';

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import type { ToolRun } from '../../../tools/hosts/context.js';
+import type { ToolRun } from '../../../lib/hosts/context.js';
 import { Elements } from '../../answer/elements.js';
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { readStoredCib } from '../../../daemon/cib/store/stored.js';
-import { nodeDirectories } from '../../../daemon/host/fs/directories.js';
-import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { nodeDirectories } from '../../../lib/os/fs/directories.js';
+import { readStoredCib } from '../../../lib/store/stored.js';
 import type { Session } from '../../session.js';
 
 /**

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { dirname } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { agentFile, ocfDirectory } from '../../../daemon/agents/list.js';
-import { agentText } from '../../../daemon/agents/name.js';
-import { isCopy } from '../../../daemon/host/lab.js';
-import { agentOf, metadataOf, parametersOf } from '../../../tools/configuration/checks/agents.js';
-import { withTemplate } from '../../../tools/configuration/workspace/template.js';
+import { agentFile, ocfDirectory } from '../../../lib/agents/list.js';
+import { agentText } from '../../../lib/agents/name.js';
+import { agentOf, metadataOf, parametersOf } from '../../../lib/editing/checks/agents.js';
+import { withTemplate } from '../../../lib/editing/workspace/template.js';
+import { isCopy } from '../../../lib/os/lab.js';
 import { word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';

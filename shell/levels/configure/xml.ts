@@ -1,7 +1,7 @@
 import { maskedCopy } from '../../../cib/options/secrets.js';
 import { Element } from '../../../cib/xml/element.js';
-import { normalized, objectKey, objectsOf, topmost } from '../../../tools/configuration/objects.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { normalized, objectKey, objectsOf, topmost } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { xmlLines } from '../../syntax/xml_text.js';
 import { selectShown } from './selection.js';
 

@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { pathsOf, type Section, setAt, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
-import { configurationFile, configurationText, readConfiguration } from '../../../tools/hosts/corosync/file.js';
-import { addNode, removeNode } from '../../../tools/hosts/corosync/nodes.js';
-import { checkChange } from '../../../tools/hosts/corosync/validate.js';
+import { pathsOf, type Section, setAt, valuesAt, writeDocument } from '../../../lib/corosync/document.js';
+import { configurationFile, configurationText, readConfiguration } from '../../../lib/hosts/corosync/file.js';
+import { addNode, removeNode } from '../../../lib/hosts/corosync/nodes.js';
+import { checkChange } from '../../../lib/hosts/corosync/validate.js';
 import { ELEMENTS, Elements } from '../../answer/elements.js';
 import { LINES, list, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
@@ -96,7 +96,7 @@ const EDIT = command({
   skill: 'administrator',
   async run(_, session) {
     const { editText } = await import('../../terminal/edit.js');
-    const { parseDocument } = await import('../../../daemon/corosync/document.js');
+    const { parseDocument } = await import('../../../lib/corosync/document.js');
     const before = configurationText(session.env);
     const after = await editText(session, before, 'corosync.conf', (text) => void parseDocument(text));
     if (after === undefined) return { failed: true };

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { readConfiguration } from '../../../tools/hosts/corosync/file.js';
+import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import {
   type Addresses,
   addLink,
@@ -8,8 +8,8 @@ import {
   linksOf,
   removeLink,
   updateLink,
-} from '../../../tools/hosts/corosync/links.js';
-import { hasLink } from '../../../tools/hosts/steps/links.js';
+} from '../../../lib/hosts/corosync/links.js';
+import { hasLink } from '../../../lib/hosts/steps/links.js';
 import { byName, number as integer, list, object, text } from '../../answer/shape.js';
 import { type Grammar, many, nothing, sequence, word } from '../../grammar/argument.js';
 import { free, fromWorld } from '../../grammar/expectation.js';

@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
-import { parseDocument, writeDocument } from '../../../daemon/corosync/document.js';
-import { configurationFile, readConfiguration } from '../../../tools/hosts/corosync/file.js';
-import { runOperation, type Step } from '../../../tools/hosts/driver.js';
-import { otherNodes } from '../../../tools/hosts/members.js';
-import { viewsOf } from '../../../tools/hosts/quorum.js';
-import { checkEditedFile, lossByLoading, reloadSteps } from '../../../tools/hosts/steps/configuration.js';
+import { parseDocument, writeDocument } from '../../../lib/corosync/document.js';
+import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
+import { runOperation, type Step } from '../../../lib/hosts/driver.js';
+import { otherNodes } from '../../../lib/hosts/members.js';
+import { viewsOf } from '../../../lib/hosts/quorum.js';
+import { checkEditedFile, lossByLoading, reloadSteps } from '../../../lib/hosts/steps/configuration.js';
 import { many, nothing } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';

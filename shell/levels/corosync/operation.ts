@@ -2,12 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
-import { parseLeniently, type Section, writeDocument } from '../../../daemon/corosync/document.js';
-import { isLab } from '../../../daemon/host/lab.js';
-import { quorumOption, votesIn } from '../../../daemon/protection/votes.js';
-import { configurationFile, configurationText, writeConfiguration } from '../../../tools/hosts/corosync/file.js';
-import { rejectionOf } from '../../../tools/hosts/corosync/validate.js';
-import type { Setup } from '../../../tools/hosts/setup.js';
+import { parseLeniently, type Section, writeDocument } from '../../../lib/corosync/document.js';
+import { quorumOption, votesIn } from '../../../lib/corosync/votes.js';
+import { configurationFile, configurationText, writeConfiguration } from '../../../lib/hosts/corosync/file.js';
+import { rejectionOf } from '../../../lib/hosts/corosync/validate.js';
+import type { Setup } from '../../../lib/hosts/setup.js';
+import { isLab } from '../../../lib/os/lab.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Session } from '../../session.js';
 import { setupFor } from '../cluster/manner.js';
@@ -43,6 +43,6 @@ export async function saveLocalFile(session: Session, root: Section, before?: st
   writeConfiguration(root, env);
   const votesOf = (file: Section): string => JSON.stringify([votesIn(file), quorumOption(file, 'device.sync_timeout')]);
   if (current === undefined || votesOf(parseLeniently(current)) === votesOf(root)) return;
-  const { warnOfEdit } = await import('../../../tools/hosts/protection/edited.js');
+  const { warnOfEdit } = await import('../../../lib/hosts/protection/edited.js');
   await warnOfEdit(await engineFor(session, false), current, writeDocument(root));
 }

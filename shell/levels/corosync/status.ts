@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
-import { valuesAt } from '../../../daemon/corosync/document.js';
-import { hasDevice } from '../../../daemon/corosync/stack.js';
-import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
-import { nodesOf } from '../../../tools/configuration/workspace/nodes.js';
-import { readConfiguration } from '../../../tools/hosts/corosync/file.js';
-import type { Host } from '../../../tools/hosts/runner.js';
+import { valuesAt } from '../../../lib/corosync/document.js';
+import { hasDevice } from '../../../lib/corosync/stack.js';
+import { nodesOf } from '../../../lib/editing/workspace/nodes.js';
+import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
+import type { Host } from '../../../lib/hosts/runner.js';
+import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
 import { text } from '../../answer/shape.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';

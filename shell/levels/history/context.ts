@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ownName } from '../../../daemon/host/accounts.js';
-import { nodeDirectories } from '../../../daemon/host/fs/directories.js';
-import type { ReportContext } from '../../../tools/report/context.js';
+import type { ReportContext } from '../../../lib/history/context.js';
+import { ownName } from '../../../lib/os/accounts.js';
+import { nodeDirectories } from '../../../lib/os/fs/directories.js';
 import type { Session } from '../../session.js';
 
 /** What reports need to know of this session. */

@@ -1,4 +1,4 @@
-import { storyLine, type ToldEvent } from '../../../tools/report/history/story.js';
+import { storyLine, type ToldEvent } from '../../../lib/history/timeline/story.js';
 import { anything, byName, either, LINES, list, maybe, object, text } from '../../answer/shape.js';
 import { many, nothing, word } from '../../grammar/argument.js';
 import { type CommandResult, command, type Message } from '../../level.js';

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Explorer } from '../../../tools/report/history/explorer.js';
-import { CAUSE_KINDS, CHANGES } from '../../../tools/report/incidents/incident.js';
-import { incidentsText, interruptionText } from '../../../tools/report/incidents/text.js';
-import { parseMoment } from '../../../tools/report/moment.js';
+import { CAUSE_KINDS, CHANGES } from '../../../lib/history/incidents/incident.js';
+import { incidentsText, interruptionText } from '../../../lib/history/incidents/text.js';
+import { parseMoment } from '../../../lib/history/moment.js';
+import type { Explorer } from '../../../lib/history/timeline/explorer.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -86,8 +86,8 @@ const INCIDENT = object({
 
 async function analyse({ report }: Explorer, session: Session) {
   const [{ readEvidence }, { Analysis }] = await Promise.all([
-    import('../../../tools/report/incidents/read/report.js'),
-    import('../../../tools/report/incidents/analysis.js'),
+    import('../../../lib/history/incidents/read/report.js'),
+    import('../../../lib/history/incidents/analysis.js'),
   ]);
   const { evidence, clocks } = await readEvidence(report);
   const missing = evidence.nodesWithoutLog.join(', ');

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
-import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { readText } from '../../../daemon/host/fs/text.js';
-import { LIVE } from '../../../tools/report/history/report.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { LIVE } from '../../../lib/history/timeline/report.js';
+import { readText } from '../../../lib/os/fs/text.js';
 import { Elements } from '../../answer/elements.js';
 import { either, LINES } from '../../answer/shape.js';
 import { STATUS_OUTPUT } from '../../answer/tools.js';
@@ -68,7 +68,7 @@ async function onCib<T>(
     const file = join(directory, 'cib.xml');
     writeFileSync(file, text);
     const { CIB_shadow: _, ...env } = session.env;
-    const { openCib } = await import('../../../daemon/clients/cib/open.js');
+    const { openCib } = await import('../../../lib/clients/cib/open.js');
     const client = await openCib({ ...env, CIB_file: file }, 'crm', undefined, { unchecked: true });
     try {
       return await act(async () => client);

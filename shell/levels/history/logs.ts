@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
-import { numberOf } from '../../../tools/report/history/explorer.js';
-import { LIVE } from '../../../tools/report/history/report.js';
-import { clockText, dateText } from '../../../tools/report/history/time.js';
-import { parseMoment } from '../../../tools/report/moment.js';
+import { parseMoment } from '../../../lib/history/moment.js';
+import { numberOf } from '../../../lib/history/timeline/explorer.js';
+import { LIVE } from '../../../lib/history/timeline/report.js';
+import { clockText, dateText } from '../../../lib/history/timeline/time.js';
 import { flag, LINES, list, maybe, number, object, text } from '../../answer/shape.js';
 import { choice, flags, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE, free } from '../../grammar/expectation.js';

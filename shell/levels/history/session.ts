@@ -1,14 +1,14 @@
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { writeDurably } from '../../../daemon/host/fs/write.js';
 import {
   deleteSession,
   existing,
   loadSession,
   saveSession,
   sessionNames,
-} from '../../../tools/report/history/sessions.js';
+} from '../../../lib/history/timeline/sessions.js';
+import { writeDurably } from '../../../lib/os/fs/write.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { found } from '../../grammar/expectation.js';

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
-import type { ReportOptions } from '../../../tools/report/collect/request.js';
-import { Explorer } from '../../../tools/report/history/explorer.js';
-import type { LiveReportOptions } from '../../../tools/report/history/live.js';
-import { LIVE } from '../../../tools/report/history/report.js';
-import { existing, loadSession } from '../../../tools/report/history/sessions.js';
+import type { ReportOptions } from '../../../lib/history/report/request.js';
+import { Explorer } from '../../../lib/history/timeline/explorer.js';
+import type { LiveReportOptions } from '../../../lib/history/timeline/live.js';
+import { LIVE } from '../../../lib/history/timeline/report.js';
+import { existing, loadSession } from '../../../lib/history/timeline/sessions.js';
 import { Reader } from '../../grammar/reader.js';
 import { plainWords } from '../../grammar/words.js';
 import type { Session } from '../../session.js';
@@ -36,7 +36,7 @@ const opened = (session: Session, source: string): Promise<Explorer> | Explorer 
 
 async function openLive(session: Session, request: Partial<LiveReportOptions> = {}): Promise<Explorer> {
   const [live, context, cache] = await Promise.all([
-    import('../../../tools/report/history/live.js'),
+    import('../../../lib/history/timeline/live.js'),
     reportContext(session),
     historyCache(session),
   ]);
@@ -88,7 +88,7 @@ export async function renew(session: Session, request: Partial<LiveReportOptions
 export async function currentExplorer(session: Session): Promise<Explorer> {
   const explorer = await explorerOf(session);
   if (!explorer.live) return explorer;
-  const { isCurrent } = await import('../../../tools/report/history/live.js');
+  const { isCurrent } = await import('../../../lib/history/timeline/live.js');
   return (await isCurrent(explorer, await reportContext(session))) ? explorer : renew(session, { anew: true });
 }
 

@@ -1,11 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
-import { readText } from '../../../daemon/host/fs/text.js';
-import { ShadowStore } from '../../../tools/configuration/shadow/store.js';
-import { type Explorer, numberOf } from '../../../tools/report/history/explorer.js';
-import { attributesOf, shortName, type Transition } from '../../../tools/report/history/scan.js';
-import { storyLine } from '../../../tools/report/history/story.js';
-import { clockText, dateText } from '../../../tools/report/history/time.js';
+import { ShadowStore } from '../../../lib/editing/shadow/store.js';
+import { type Explorer, numberOf } from '../../../lib/history/timeline/explorer.js';
+import { attributesOf, shortName, type Transition } from '../../../lib/history/timeline/scan.js';
+import { storyLine } from '../../../lib/history/timeline/story.js';
+import { clockText, dateText } from '../../../lib/history/timeline/time.js';
+import { readText } from '../../../lib/os/fs/text.js';
 import { Elements } from '../../answer/elements.js';
 import { byName, either, LINES, list, maybe, number, object, text } from '../../answer/shape.js';
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
@@ -247,7 +247,7 @@ async function show(session: Session, explorer: Explorer, transition: Transition
 /** Show what was decided as a graph, in a window. */
 async function showDot(session: Session, { path }: Transition): Promise<undefined> {
   const [{ transitionGraph }, { deliverGraph }] = await Promise.all([
-    import('../../../tools/report/history/drawing.js'),
+    import('../../../lib/history/timeline/drawing.js'),
     import('../../graph/deliver.js'),
   ]);
   const graph = await transitionGraph(session, path);
@@ -276,7 +276,7 @@ export const GRAPH = command({
     const [{ configurationGraph }, { deliverGraph }, { Workspace }] = await Promise.all([
       import('../../graph/dot.js'),
       import('../../graph/deliver.js'),
-      import('../../../tools/configuration/workspace/workspace.js'),
+      import('../../../lib/editing/workspace/workspace.js'),
     ]);
     await deliverGraph(session, configurationGraph(new Workspace(parseDocument(await readText(path)))), {
       file,

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { connectFencer } from '../../../daemon/clients/fencer/live.js';
+import { connectFencer } from '../../../lib/clients/fencer/live.js';
 import { optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';

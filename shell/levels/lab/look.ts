@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import type { LabNodeStatus } from '../../../tools/lab/lab.js';
+import type { LabNodeStatus } from '../../../lib/lab/lab.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';

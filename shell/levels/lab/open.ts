@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { ownAccount } from '../../../daemon/host/accounts.js';
-import { Lab } from '../../../tools/lab/lab.js';
-import { CLIENT } from '../../../tools/lab/layout.js';
-import { runningLabs } from '../../../tools/lab/processes.js';
+import { Lab } from '../../../lib/lab/lab.js';
+import { CLIENT } from '../../../lib/lab/layout.js';
+import { runningLabs } from '../../../lib/lab/processes.js';
+import { ownAccount } from '../../../lib/os/accounts.js';
 import { word } from '../../grammar/argument.js';
 import { found } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';

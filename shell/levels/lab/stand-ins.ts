@@ -3,9 +3,9 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { StandInRecord } from '../../../daemon/agents/stand-ins/model.js';
-import type { CopyStore } from '../../../daemon/agents/stand-ins/store.js';
-import { openLive } from '../../../daemon/clients/cib/live.js';
+import type { StandInRecord } from '../../../lib/agents/stand-ins/model.js';
+import type { CopyStore } from '../../../lib/agents/stand-ins/store.js';
+import { openLive } from '../../../lib/clients/cib/live.js';
 import {
   addFaults,
   crash,
@@ -13,8 +13,8 @@ import {
   primitivesNamed,
   removeFaults,
   resourcesNamed,
-} from '../../../tools/lab/copy/faults.js';
-import type { Lab } from '../../../tools/lab/lab.js';
+} from '../../../lib/lab/copy/faults.js';
+import type { Lab } from '../../../lib/lab/lab.js';
 import { list, object, text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { CLIENT, type LabKind, MAX_NODES } from '../../../tools/lab/layout.js';
+import { CLIENT, type LabKind, MAX_NODES } from '../../../lib/lab/layout.js';
 import { made, nothing } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';

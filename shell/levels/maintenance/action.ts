@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { type AgentName, agentName, agentText } from '../../../daemon/agents/name.js';
-import { readAgent } from '../../../daemon/agents/read.js';
-import { runAgent } from '../../../daemon/agents/run.js';
-import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
+import { type AgentName, agentName, agentText } from '../../../lib/agents/name.js';
+import { readAgent } from '../../../lib/agents/read.js';
+import { runAgent } from '../../../lib/agents/run.js';
+import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { agentParameters, canTry, type TrialState, timeoutOf, tryOperation } from '../../agents/trial.js';
 import type { CommandResult, Message } from '../../level.js';
 import { failure } from '../../result.js';

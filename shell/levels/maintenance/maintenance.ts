@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { isYes } from '../../../tools/configuration/boolean.js';
-import { overridesOf } from '../../../tools/configuration/settings/overrides.js';
-import { ownPairs } from '../../../tools/configuration/workspace/meta.js';
-import { withTemplate } from '../../../tools/configuration/workspace/template.js';
+import { isYes } from '../../../lib/editing/boolean.js';
+import { overridesOf } from '../../../lib/editing/settings/overrides.js';
+import { ownPairs } from '../../../lib/editing/workspace/meta.js';
+import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { choice, optional, sequence } from '../../grammar/argument.js';
@@ -19,7 +19,7 @@ import type { ActionRun } from './action.js';
 
 async function switchAll(session: Session, value: string): Promise<boolean> {
   const [{ create }, { readObject }, { plainWords }] = await Promise.all([
-    import('../../../tools/configuration/workspace/put.js'),
+    import('../../../lib/editing/workspace/put.js'),
     import('../../syntax/read.js'),
     import('../../grammar/words.js'),
   ]);
@@ -80,7 +80,7 @@ function isMaintained(resource: Element): boolean {
 async function checkRunsHere(session: Session, id: string): Promise<void> {
   const client = await session.cib();
   if (client.backend !== 'live' || session.options.force) return;
-  const { activeResources, currentState } = await import('../../../tools/configuration/state.js');
+  const { activeResources, currentState } = await import('../../../lib/editing/state.js');
   const here = await nodeName(session);
   if (
     activeResources((await currentState(client, session.now())).cluster)

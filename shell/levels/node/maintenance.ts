@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { overridesIn } from '../../../tools/configuration/settings/overrides.js';
-import { setAttribute } from '../../../tools/configuration/workspace/meta.js';
-import { nodeNamed, remoteNodesIn } from '../../../tools/configuration/workspace/nodes.js';
+import { overridesIn } from '../../../lib/editing/settings/overrides.js';
+import { setAttribute } from '../../../lib/editing/workspace/meta.js';
+import { nodeNamed, remoteNodesIn } from '../../../lib/editing/workspace/nodes.js';
 import { optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { succeeded } from '../../result.js';

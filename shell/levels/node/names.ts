@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
-import { localDaemons } from '../../../tools/command/daemons.js';
+import { localDaemons } from '../../../lib/command/daemons.js';
 import type { Session } from '../../session.js';
 
 /** The cluster's name for a node, by default the local one. An unknown name is returned as it is. */

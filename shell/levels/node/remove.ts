@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { requireCapability } from '../../../daemon/clients/cib/capabilities.js';
-import { deleteNode } from '../../../tools/configuration/workspace/change.js';
-import { nodeNamed, nodesOf } from '../../../tools/configuration/workspace/nodes.js';
-import { askFencer, forgetMember } from '../../../tools/hosts/controller.js';
+import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
+import { deleteNode } from '../../../lib/editing/workspace/change.js';
+import { nodeNamed, nodesOf } from '../../../lib/editing/workspace/nodes.js';
+import { askFencer, forgetMember } from '../../../lib/hosts/controller.js';
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks, succeeded, unconfirmed } from '../../result.js';
@@ -25,7 +25,7 @@ export const DELETE = command({
     const cib = await wholeCib(session);
     if (!nodesOf(cib).some((each) => each.get('uname') === name))
       throw new CibError('ENXIO', `node ${name} not found in the CIB`, { object: name });
-    const { onlineNodes } = await import('../../../tools/nodes/online.js');
+    const { onlineNodes } = await import('../../../lib/status/online-nodes.js');
     const isOnline = onlineNodes(cib, session.now().getTime()).has(name);
     if (isOnline && !session.options.force) {
       throw new CibError('EBUSY', `node ${name} is still active`);
@@ -35,7 +35,7 @@ export const DELETE = command({
     if (isOnline && client.backend === 'live') {
       // A running node would rejoin at once.
       const { setupFor } = await import('../cluster/manner.js');
-      const { removeFromCluster } = await import('../../../tools/setup/bootstrap/remove.js');
+      const { removeFromCluster } = await import('../../../lib/setup/bootstrap/remove.js');
       await removeFromCluster(await setupFor(session, { quiet: false, yes: true }), [name], true);
       await session.disconnect();
       return remarks(`node ${name} deleted`);
@@ -110,7 +110,7 @@ export const FENCE = command({
     if ((await session.cib()).backend !== 'live') {
       throw new CibError('ENOTCONN', 'fencing needs a running cluster on this node');
     }
-    const { currentState } = await import('../../../tools/configuration/state.js');
+    const { currentState } = await import('../../../lib/editing/state.js');
     const { cluster } = await currentState(await session.cib(), session.now());
     // A request that cannot be carried out would leave the node unclean, and fence it whenever fencing is set up.
     if (!cluster.haveFencing) return failure('fence command requires fence device configured and running');

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../tools/configuration/workspace/nodes.js';
+import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
 import { byName, flag, list, object, text } from '../../answer/shape.js';
 import { many, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -63,7 +63,10 @@ export const SHOW = command({
   examples: ['show', 'show alpha'],
   grammar: optional(node),
   async run(name, session) {
-    const [cib, { onlineNodes }] = await Promise.all([wholeCib(session), import('../../../tools/nodes/online.js')]);
+    const [cib, { onlineNodes }] = await Promise.all([
+      wholeCib(session),
+      import('../../../lib/status/online-nodes.js'),
+    ]);
     const online = onlineNodes(cib, session.now().getTime());
     const nodes = nodesNamed(cib, name === undefined ? [] : [name]);
     return { value: nodes.map((element) => shown(element, online)) };

@@ -1,9 +1,9 @@
 import { Element } from '../../../cib/xml/element.js';
-import { isYes } from '../../../tools/configuration/boolean.js';
-import { plainPairs } from '../../../tools/configuration/settings/assign.js';
-import { overridesOf } from '../../../tools/configuration/settings/overrides.js';
-import { setAttribute } from '../../../tools/configuration/workspace/meta.js';
-import { nodeNamed, nodeNamesIn, nodesOf, spelledAsIn } from '../../../tools/configuration/workspace/nodes.js';
+import { isYes } from '../../../lib/editing/boolean.js';
+import { plainPairs } from '../../../lib/editing/settings/assign.js';
+import { overridesOf } from '../../../lib/editing/settings/overrides.js';
+import { setAttribute } from '../../../lib/editing/workspace/meta.js';
+import { nodeNamed, nodeNamesIn, nodesOf, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
 import { many, word } from '../../grammar/argument.js';
 import { found, fromWorld } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
@@ -25,7 +25,7 @@ async function change(
   const all = words.includes('--all');
   const named = words.filter((text) => text !== '--all');
   if (all && named.length > 0) return failure(`node.${verb}: Should either use --all or specific node(s)`);
-  const { changeCib } = await import('../../../tools/configuration/workspace/change.js');
+  const { changeCib } = await import('../../../lib/editing/workspace/change.js');
   const client = await session.cib();
   const current = (await client.call({ operation: 'query' })).output as Element;
   const known = nodeNamesIn(current);

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { providers, providersOf, standards, types } from '../../../daemon/agents/list.js';
-import { agentName, agentText } from '../../../daemon/agents/name.js';
+import { providers, providersOf, standards, types } from '../../../lib/agents/list.js';
+import { agentName, agentText } from '../../../lib/agents/name.js';
 import { AGENT_OUTPUT, type AgentDescription, agentDescription, describeAgent } from '../../agents/describe.js';
 import { resolveAgent } from '../../agents/names.js';
 import { list, object, text } from '../../answer/shape.js';
@@ -116,7 +116,7 @@ async function describe(
   // An older way to name it: type, class, provider.
   const agent = standard === undefined ? resolveAgent(first, session.env) : agentName(standard, provider, first);
   if (!agent) throw new CibError('EINVAL', 'Expected [<class>:[<provider>:]]<type>');
-  const { readAgent } = await import('../../../daemon/agents/read.js');
+  const { readAgent } = await import('../../../lib/agents/read.js');
   try {
     return describeAgent(agentText(agent), await readAgent(agent, session.env), await commonOf(agent.standard));
   } catch (error) {
@@ -144,8 +144,8 @@ const VALIDATE = command({
     const agent = resolveAgent(text, session.env);
     if (agent?.standard !== 'ocf') throw new CibError('EINVAL', 'Only OCF agents are supported by this command');
     const [{ readAgent }, { runAgent }] = await Promise.all([
-      import('../../../daemon/agents/read.js'),
-      import('../../../daemon/agents/run.js'),
+      import('../../../lib/agents/read.js'),
+      import('../../../lib/agents/run.js'),
     ]);
     const { actions } = await readAgent(agent, session.env);
     if (!actions.some(({ name }) => name === 'validate-all')) {

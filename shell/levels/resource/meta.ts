@@ -1,10 +1,10 @@
 import { releaseHolds } from '../../../cib/merge/holds.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { RESOURCES_AND_TEMPLATES } from '../../../tools/configuration/elements.js';
-import { glob } from '../../../tools/configuration/glob.js';
-import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
-import { holderOf, holdsEndedBy } from '../../../tools/configuration/settings/assign.js';
-import { overridesOf } from '../../../tools/configuration/settings/overrides.js';
+import { RESOURCES_AND_TEMPLATES } from '../../../lib/editing/elements.js';
+import { glob } from '../../../lib/editing/glob.js';
+import type { ConfiguredObject } from '../../../lib/editing/objects.js';
+import { holderOf, holdsEndedBy } from '../../../lib/editing/settings/assign.js';
+import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import {
   clearCloned,
   dropEmptySets,
@@ -13,8 +13,8 @@ import {
   ownPairs,
   removePairs,
   setAttribute,
-} from '../../../tools/configuration/workspace/meta.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+} from '../../../lib/editing/workspace/meta.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { Session } from '../../session.js';
 import { editNow } from '../edits.js';
 

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
-import { forced } from '../../../daemon/clients/cib/forced.js';
-import type { Relocated, Relocation } from '../../../tools/resources/locations/relocate.js';
-import { banLines } from '../../../tools/resources/locations/text.js';
+import { forced } from '../../../lib/clients/cib/forced.js';
+import type { Relocated, Relocation } from '../../../lib/editing/locations/relocate.js';
+import { banLines } from '../../../lib/editing/locations/text.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
@@ -82,7 +82,7 @@ async function constrain(
 }
 
 async function relocateNow(session: Session, relocation: Relocation): Promise<Relocated> {
-  const { relocate } = await import('../../../tools/resources/locations/relocate.js');
+  const { relocate } = await import('../../../lib/editing/locations/relocate.js');
   const client = await session.cib();
   return relocate(relocation.force ? forced(client) : client, relocation, session.now());
 }

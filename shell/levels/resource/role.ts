@@ -1,4 +1,4 @@
-import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
+import { isPromotable } from '../../../lib/editing/workspace/meta.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';

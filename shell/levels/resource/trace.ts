@@ -1,17 +1,17 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { assignIds } from '../../../tools/configuration/identity.js';
-import { isInterval, sameInterval } from '../../../tools/configuration/interval.js';
-import type { ConfigurationEditor } from '../../../tools/configuration/workspace/configuration.js';
-import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
+import { assignIds } from '../../../lib/editing/identity.js';
+import { isInterval, sameInterval } from '../../../lib/editing/interval.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import { isPromotable } from '../../../lib/editing/workspace/meta.js';
 import {
   dropTemplateCopies,
   overrideKey,
   ownOperations,
   templateOperations,
-} from '../../../tools/configuration/workspace/operations.js';
-import { withTemplate } from '../../../tools/configuration/workspace/template.js';
-import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+} from '../../../lib/editing/workspace/operations.js';
+import { withTemplate } from '../../../lib/editing/workspace/template.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

@@ -1,5 +1,5 @@
-import type { Explanation } from '../../../daemon/scheduler/explain/explanation.js';
-import { explanationText } from '../../../daemon/scheduler/explain/text.js';
+import type { Explanation } from '../../../lib/scheduler/explain/explanation.js';
+import { explanationText } from '../../../lib/scheduler/explain/text.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { optional, sequence } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -77,13 +77,13 @@ export const WHY = command({
   examples: ['why web', 'why web beta'],
   grammar: sequence({ id: resource, name: optional(node) }),
   async run({ id, name }, session) {
-    const { explain } = await import('../../../daemon/scheduler/explain/explain.js');
-    const { schedule } = await import('../../../daemon/scheduler/schedule.js');
-    const { asIfStarted } = await import('../../../tools/prediction/start.js');
+    const { explain } = await import('../../../lib/scheduler/explain/explain.js');
+    const { schedule } = await import('../../../lib/scheduler/schedule.js');
+    const { asIfStarted } = await import('../../../lib/prediction/start.js');
     const { cib, note } = await asIfStarted(session, await currentCib(session));
     if (note) session.say('info', note);
     const cluster = schedule(cib, { now: session.now().getTime(), explain: true });
-    const { withIgnoredFailures } = await import('../../../tools/resources/why/ignored.js');
+    const { withIgnoredFailures } = await import('../../../lib/health/ignored-failures.js');
     return { value: await withIgnoredFailures(session, cluster, explain(cluster, id, name)) };
   },
   output: EXPLANATION,

@@ -1,4 +1,4 @@
-import type { Consequence } from '../../../daemon/simulation/audit.js';
+import type { Consequence } from '../../../lib/prediction/audit.js';
 import { either, flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { flags } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -61,11 +61,11 @@ export const AUDIT = command({
   ),
   async run(given, session) {
     const { audit, auditSize, existingFaults, harmsOnlyPinned, isHarmful } = await import(
-      '../../../daemon/simulation/audit.js'
+      '../../../lib/prediction/audit.js'
     );
-    const { auditDetails, auditSummary } = await import('../../../tools/prediction/audit-text.js');
-    const { fencingDoubts } = await import('../../../daemon/simulation/prediction/doubts.js');
-    const { timedBaseline } = await import('../../../tools/health/timed-baseline.js');
+    const { auditDetails, auditSummary } = await import('../../../lib/prediction/audit-text.js');
+    const { fencingDoubts } = await import('../../../lib/prediction/engine/doubts.js');
+    const { timedBaseline } = await import('../../../lib/health/timed-baseline.js');
     const { start, timing } = await timedBaseline(session, await stagedCib(session));
     await warnOfOtherScheduler(session, await session.cib());
     const isText = session.options.format === 'text';

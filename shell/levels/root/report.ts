@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Collected } from '../../../tools/report/collect/report.js';
-import type { GatherOptions } from '../../../tools/report/collect/request.js';
+import type { Collected } from '../../../lib/history/report/report.js';
+import type { GatherOptions } from '../../../lib/history/report/request.js';
 import { list, number, object, text } from '../../answer/shape.js';
 import { optionsHelp } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
@@ -38,7 +38,7 @@ ${optionsHelp(REPORT_OPTIONS)}`,
   async run(given, session): Promise<CommandResult<Collected> | undefined> {
     const { options, words } = given;
     const [{ collectReport, decodeOptions, gatherForOther }, { reportContext }] = await Promise.all([
-      import('../../../tools/report/collect/report.js'),
+      import('../../../lib/history/report/report.js'),
       import('../history/context.js'),
     ]);
     const context = await reportContext(session);
@@ -51,7 +51,7 @@ ${optionsHelp(REPORT_OPTIONS)}`,
     }
     if (words.length > 1) throw new CibError('EINVAL', `expected one report name, got ${words.length}`);
     const value = await collectReport(context, await reportOptions(session, given));
-    const { momentText } = await import('../../../tools/report/moment.js');
+    const { momentText } = await import('../../../lib/history/moment.js');
     return {
       value,
       ...remarks(

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
-import { CRITICAL } from '../../../tools/report/collect/analysis.js';
-import { DEFAULT_RULES } from '../../../tools/report/collect/mask.js';
-import type { ReportOptions } from '../../../tools/report/collect/request.js';
-import { parseMoment } from '../../../tools/report/moment.js';
+import { parseMoment } from '../../../lib/history/moment.js';
+import { CRITICAL } from '../../../lib/history/report/analysis.js';
+import { DEFAULT_RULES } from '../../../lib/history/report/mask.js';
+import type { ReportOptions } from '../../../lib/history/report/request.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { type GivenOptions, type OptionTable, withOptions } from '../../grammar/options.js';

@@ -13,9 +13,9 @@ export const SNAPSHOT = command({
   grammar: sequence({ file: word(FILE), given: flags('configured') }),
   output: maybe(text('The snapshot, if the file is -')),
   async run({ file, given }, session) {
-    const { takeSnapshot } = await import('../../../tools/prediction/snapshot.js');
+    const { takeSnapshot } = await import('../../../lib/prediction/snapshot.js');
     const { serializePretty } = await import('../../../cib/xml/serialize.js');
-    const { writeDurably } = await import('../../../daemon/host/fs/write.js');
+    const { writeDurably } = await import('../../../lib/os/fs/write.js');
     const source = session.env['CIB_file'];
     if (source && resolve(source) === resolve(file))
       throw new CibError('EINVAL', `${file} is the CIB in use, and would lose its passwords: name another file`);

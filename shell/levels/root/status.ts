@@ -5,12 +5,12 @@ import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/
 import { UNWATCHED_PATH, unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { secondsLeft } from '../../../cib/time/left.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { readCompatibility } from '../../../daemon/clients/cib/compatibility.js';
-import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
-import { heuristicsWarnings, mayFenceNothing } from '../../../tools/configuration/checks/heuristics.js';
-import { droppedChanges, failedRollbacks, visibleElements } from '../../../tools/configuration/journal/dropped.js';
-import { queryBlocks } from '../../../tools/status/blocks.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { readCompatibility } from '../../../lib/clients/cib/compatibility.js';
+import { pendingTrial } from '../../../lib/clients/cib/trial.js';
+import { heuristicsWarnings, mayFenceNothing } from '../../../lib/editing/checks/heuristics.js';
+import { droppedChanges, failedRollbacks, visibleElements } from '../../../lib/editing/journal/dropped.js';
+import { queryBlocks } from '../../../lib/status/blocks.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';

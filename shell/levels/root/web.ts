@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { CibError } from '../../../cib/result/error.js';
-import { commandFor } from '../../../daemon/host/processes/subdaemon.js';
+import { commandFor } from '../../../lib/os/processes/subdaemon.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { whenLeft } from '../../interruption.js';
 import { command } from '../../level.js';

@@ -1,22 +1,22 @@
 import { msgwaitFor, watchdogForQdevice } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import { type SbdReport, setupIn, startDelayIn, type Timeouts } from '../../../daemon/clients/sbd/node.js';
+import { type SbdReport, setupIn, startDelayIn, type Timeouts } from '../../../lib/clients/sbd/node.js';
 import {
   crashdumpSeconds,
   crashdumpSettings,
   devicesOf,
   effectiveLines,
   settingOf,
-} from '../../../daemon/clients/sbd/sysconfig.js';
-import { parseLeniently } from '../../../daemon/corosync/document.js';
-import { isActive } from '../../../daemon/host/processes/services.js';
-import { deviceSyncSeconds } from '../../../tools/hosts/corosync/timing.js';
-import { nodesWhere } from '../../../tools/hosts/fanout.js';
-import { sameTimeouts } from '../../../tools/hosts/sbd/disks.js';
-import { must, type Setup } from '../../../tools/hosts/setup.js';
-import { DEBUG_FRACTION } from '../../../tools/protection/rules/timeouts.js';
-import { startDelay } from '../../../tools/setup/bootstrap/sbd.js';
-import type { SbdRecord } from '../../../tools/setup/sbd/change.js';
+} from '../../../lib/clients/sbd/sysconfig.js';
+import { parseLeniently } from '../../../lib/corosync/document.js';
+import { deviceSyncSeconds } from '../../../lib/hosts/corosync/timing.js';
+import { nodesWhere } from '../../../lib/hosts/fanout.js';
+import { sameTimeouts } from '../../../lib/hosts/sbd/disks.js';
+import { must, type Setup } from '../../../lib/hosts/setup.js';
+import { isActive } from '../../../lib/os/processes/services.js';
+import { DEBUG_FRACTION } from '../../../lib/protection/rules/timeouts.js';
+import { startDelay } from '../../../lib/setup/bootstrap/sbd.js';
+import type { SbdRecord } from '../../../lib/setup/sbd/change.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { assignments } from '../../grammar/expectation.js';

@@ -1,12 +1,12 @@
 import { msgwaitFor } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { DEFAULTS, type SbdReport, setupIn } from '../../../daemon/clients/sbd/node.js';
-import { crashdumpSeconds, devicesOf } from '../../../daemon/clients/sbd/sysconfig.js';
-import { checkDiskList, usesDisk } from '../../../tools/hosts/sbd/disks.js';
-import { fencingDisks } from '../../../tools/hosts/steps/cib.js';
-import { disksToInitialize, keptHeaders } from '../../../tools/setup/bootstrap/sbd.js';
-import type { SbdRecord } from '../../../tools/setup/sbd/change.js';
+import { DEFAULTS, type SbdReport, setupIn } from '../../../lib/clients/sbd/node.js';
+import { crashdumpSeconds, devicesOf } from '../../../lib/clients/sbd/sysconfig.js';
+import { checkDiskList, usesDisk } from '../../../lib/hosts/sbd/disks.js';
+import { fencingDisks } from '../../../lib/hosts/steps/cib.js';
+import { disksToInitialize, keptHeaders } from '../../../lib/setup/bootstrap/sbd.js';
+import type { SbdRecord } from '../../../lib/setup/sbd/change.js';
 import { choice, many, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { crashdumpSeconds, crashdumpSettings, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
+import { crashdumpSeconds, crashdumpSettings, settingOf } from '../../../lib/clients/sbd/sysconfig.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { applyChange, requireSbd, sbdState, withForce } from './state.js';

@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { SbdReport } from '../../../daemon/clients/sbd/node.js';
-import { devicesOf, readSettings, type Settings } from '../../../daemon/clients/sbd/sysconfig.js';
-import { type Services, servicesBy } from '../../../daemon/host/processes/services.js';
-import { clusterNodes } from '../../../tools/hosts/members.js';
-import type { Runner } from '../../../tools/hosts/runner.js';
-import { changeSbd, type SbdOperation } from '../../../tools/setup/sbd/change.js';
+import type { SbdReport } from '../../../lib/clients/sbd/node.js';
+import { devicesOf, readSettings, type Settings } from '../../../lib/clients/sbd/sysconfig.js';
+import { clusterNodes } from '../../../lib/hosts/members.js';
+import type { Runner } from '../../../lib/hosts/runner.js';
+import { type Services, servicesBy } from '../../../lib/os/processes/services.js';
+import { changeSbd, type SbdOperation } from '../../../lib/setup/sbd/change.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { CommandResult } from '../../level.js';
 import { remarks } from '../../result.js';

@@ -1,4 +1,4 @@
-import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
+import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';

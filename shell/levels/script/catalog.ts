@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { readMetadata } from '../../../daemon/agents/read.js';
+import { readMetadata } from '../../../lib/agents/read.js';
 import { resolveAgent } from '../../agents/names.js';
 import { Catalog } from '../../cluster-scripts/catalog.js';
 import { WIZARDS } from '../../cluster-scripts/wizards.js';

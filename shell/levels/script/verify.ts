@@ -66,10 +66,10 @@ export async function verified(session: Session, script: Script, given: Given): 
 /** Configure it, and leave it uncommitted. */
 async function tryOut(session: Session, actions: readonly Action[]): Promise<void> {
   const [{ Workspace }, { readText }, { create }, { verifyChange }] = await Promise.all([
-    import('../../../tools/configuration/workspace/workspace.js'),
+    import('../../../lib/editing/workspace/workspace.js'),
     import('../../syntax/read.js'),
-    import('../../../tools/configuration/workspace/put.js'),
-    import('../../../tools/configuration/workspace/verify.js'),
+    import('../../../lib/editing/workspace/put.js'),
+    import('../../../lib/editing/workspace/verify.js'),
   ]);
   const workspace = await Workspace.open(await session.cib());
   const drafts = readText(actions.map(commandsOf).join(''), await session.readingOf(workspace));

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
-import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { writeDurably } from '../../../lib/os/fs/write.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { choice, flags, many, optional, sequence, word } from '../../grammar/argument.js';
 import { found, fromWorld } from '../../grammar/expectation.js';
@@ -196,7 +196,7 @@ const APPLY = command({
     const [workspace, { readText }, { update }] = await Promise.all([
       session.workspace(),
       import('../../syntax/read.js'),
-      import('../../../tools/configuration/workspace/update.js'),
+      import('../../../lib/editing/workspace/update.js'),
     ]);
     const question = 'This operation will erase all changes. Do you want to proceed?';
     if (method === 'replace' && workspace.isChanged && session.canAsk && !(await session.ask(question))) {

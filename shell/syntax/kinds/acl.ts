@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
-import { ACL_GROUP, ACL_TARGET, type ObjectKind, ROLE, USER } from '../../../tools/configuration/kinds.js';
-import { addTo } from '../../../tools/configuration/lists.js';
+import { ACL_GROUP, ACL_TARGET, type ObjectKind, ROLE, USER } from '../../../lib/editing/kinds.js';
+import { addTo } from '../../../lib/editing/lists.js';
 import { type Expectation, free, fromWorld, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { expandShortcut, isShortcut, shortcutOf } from '../acl_shortcut.js';

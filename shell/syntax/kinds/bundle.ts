@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
-import { BUNDLE } from '../../../tools/configuration/kinds.js';
-import { REFERENCE } from '../../../tools/configuration/objects.js';
+import { BUNDLE } from '../../../lib/editing/kinds.js';
+import { REFERENCE } from '../../../lib/editing/objects.js';
 import { free, fromWorld } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';

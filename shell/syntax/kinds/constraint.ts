@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
-import { isYes } from '../../../tools/configuration/boolean.js';
-import { COLOCATION, ORDER, TICKET } from '../../../tools/configuration/kinds.js';
+import { isYes } from '../../../lib/editing/boolean.js';
+import { COLOCATION, ORDER, TICKET } from '../../../lib/editing/kinds.js';
 import { assignments, type Expectation, free, fromWorld, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';

@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
-import { CLONE, GROUP, MASTER } from '../../../tools/configuration/kinds.js';
-import { REFERENCE } from '../../../tools/configuration/objects.js';
+import { CLONE, GROUP, MASTER } from '../../../lib/editing/kinds.js';
+import { REFERENCE } from '../../../lib/editing/objects.js';
 import { except, free, fromWorld } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { readArguments } from '../arguments.js';

@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { FENCING_TOPOLOGY } from '../../../tools/configuration/kinds.js';
+import { FENCING_TOPOLOGY } from '../../../lib/editing/kinds.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import type { ObjectSyntax } from '../kind.js';
 

@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { NODE } from '../../../tools/configuration/kinds.js';
+import { NODE } from '../../../lib/editing/kinds.js';
 import { free, fromWorld } from '../../grammar/expectation.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax } from '../kind.js';

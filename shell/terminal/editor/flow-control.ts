@@ -1,4 +1,4 @@
-import { loadLibc } from '../../../daemon/host/ffi/libc.js';
+import { loadLibc } from '../../../lib/os/ffi/libc.js';
 
 /** Wraps a switch to raw mode. */
 export type KeepFlowControl = (makeRaw: () => void) => void;

@@ -2,9 +2,9 @@
 import t from 'tap';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { missedGoal } from '../../../tools/configuration/live/goals.js';
-import { servingParts } from '../../../tools/exporter/roles.js';
-import { servicesOf } from '../../../tools/patch/services.js';
+import { missedGoal } from '../../../lib/editing/live/goals.js';
+import { servicesOf } from '../../../lib/patching/services.js';
+import { servingParts } from '../../../tools/crm_exporter/roles.js';
 import { viewOf } from '../../../web/view/cluster.js';
 import { problemsOf } from '../../../web/view/problems.js';
 import { cibWith, meta, primitive } from '../../harness/cib.js';

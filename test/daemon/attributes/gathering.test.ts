@@ -1,7 +1,7 @@
 import t from 'tap';
 import { Gathering } from '../../../daemon/attributes/gathering.js';
 import type { Contribution } from '../../../daemon/attributes/messages.js';
-import { memberKey } from '../../../daemon/clients/membership/membership.js';
+import { memberKey } from '../../../lib/clients/membership/membership.js';
 
 t.test('a new member that is left alone during its first synchronisation finishes it by itself', async (t) => {
   const [self, other] = [

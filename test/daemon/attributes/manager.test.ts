@@ -9,9 +9,9 @@ import { AttributesDriver } from '../../../daemon/attributes/driver.js';
 import { KnownNodes } from '../../../daemon/attributes/nodes.js';
 import { writeRequest } from '../../../daemon/attributes/status.js';
 import { Writes } from '../../../daemon/attributes/writes.js';
-import type { AttributeUpdate } from '../../../daemon/clients/attributes/attributes.js';
-import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
-import { systemClock } from '../../../daemon/host/time/clock.js';
+import type { AttributeUpdate } from '../../../lib/clients/attributes/attributes.js';
+import { aloneMembership } from '../../../lib/clients/membership/alone.js';
+import { systemClock } from '../../../lib/os/time/clock.js';
 
 const CIB =
   '<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9"><configuration><crm_config/>' +

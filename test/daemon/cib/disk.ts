@@ -1,4 +1,4 @@
-import type { AppendFile, Files } from '../../../daemon/host/fs/files.js';
+import type { AppendFile, Files } from '../../../lib/os/fs/files.js';
 
 /** Numbers in [0, 1), the same for the same seed. */
 export function randomFrom(seed: number): () => number {

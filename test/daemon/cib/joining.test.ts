@@ -1,6 +1,6 @@
 import t from 'tap';
 import { clusterOrdering } from '../../../daemon/cib/cluster.js';
-import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
+import { aloneMembership } from '../../../lib/clients/membership/alone.js';
 
 t.test('a daemon that cannot join the others does not go on as if it had', async (t) => {
   const membership = { ...aloneMembership({ id: 1, name: 'node1' }, 1), join: () => Promise.reject(new Error('busy')) };

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { openLive } from '../../../daemon/clients/cib/live.js';
+import { openLive } from '../../../lib/clients/cib/live.js';
 import { built } from '../../harness/crm.js';
 
 /** A daemon in a process of its own, with everything under one directory. */

@@ -3,7 +3,7 @@ import { diskDigest } from '../../../cib/digest/digest.js';
 import type { Version } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { changePayload, encodeSegmentHeader, RecordEncoder, signature } from '../../../daemon/cib/store/record.js';
+import { changePayload, encodeSegmentHeader, RecordEncoder, signature } from '../../../lib/store/record.js';
 import type { Disk } from './disk.js';
 import {
   begin,

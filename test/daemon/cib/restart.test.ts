@@ -1,7 +1,7 @@
 /** All CIB managers stop cleanly and start again while the cluster layer keeps running, and so keeps quorum. */
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { Membership } from '../../../daemon/clients/membership/membership.js';
+import type { Membership } from '../../../lib/clients/membership/membership.js';
 import { Host } from '../../simulator/host.js';
 import { MembershipTwin } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';

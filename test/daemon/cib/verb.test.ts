@@ -1,5 +1,5 @@
 import t from 'tap';
-import { verbOf } from '../../../daemon/cib/store/entry.js';
+import { verbOf } from '../../../lib/store/entry.js';
 
 t.test('a log names the subcommand of a change, and no argument that may be a secret', async (t) => {
   for (const [line, verb] of [

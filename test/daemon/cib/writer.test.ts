@@ -1,7 +1,7 @@
 import t from 'tap';
 import type { Event } from '../../../daemon/cib/effects.js';
 import { Writer } from '../../../daemon/cib/writer.js';
-import type { Files } from '../../../daemon/host/fs/files.js';
+import type { Files } from '../../../lib/os/fs/files.js';
 import { Disk } from './disk.js';
 import { DIRECTORY, randomFrom, Scheduler } from './simulation.js';
 

@@ -1,14 +1,14 @@
 import t from 'tap';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import { Controller } from '../../../daemon/controller/core.js';
 import type { ControllerEffect, ControllerEvent, Ticket } from '../../../daemon/controller/effects.js';
 import type { Candidate } from '../../../daemon/controller/election/election.js';
 import { ControllerOptions } from '../../../daemon/controller/options.js';
 import type { ControllerMessage } from '../../../daemon/controller/protocol/messages.js';
 import { readGraph } from '../../../daemon/controller/transition/graph.js';
-import type { Tick } from '../../../daemon/host/machine.js';
+import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
+import type { Tick } from '../../../lib/os/machine.js';
 
 const MEMBERS = [1, 2, 3, 4, 5].map((id) => ({ id, name: `node${id}` }));
 

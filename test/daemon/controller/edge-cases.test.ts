@@ -1,7 +1,7 @@
 /** Situations for which Pacemaker's controller has needed a fix, by its change log. */
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { ControllerRequest } from '../../../daemon/clients/controller/controller.js';
+import type { ControllerRequest } from '../../../lib/clients/controller/controller.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { device, monitor, prefers, Scene, service } from './scene.js';
 

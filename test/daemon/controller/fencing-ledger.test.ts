@@ -1,8 +1,8 @@
 import t from 'tap';
-import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Candidate } from '../../../daemon/controller/election/election.js';
 import { FencingLedger } from '../../../daemon/controller/fencing/ledger.js';
 import { ClusterNodes, type NodeRecord } from '../../../daemon/controller/nodes/nodes.js';
+import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 
 t.test("a fencer's late report counts until its target joins", async (t) => {
   const nodes = new ClusterNodes([{ id: 1, name: 'node1' }], () => 100);

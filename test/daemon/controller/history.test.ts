@@ -1,7 +1,7 @@
 /** How operations are run and recorded, where a mistake makes the scheduler restart or duplicate a resource. */
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import { meta, pairs } from '../../harness/cib.js';
 import { device, monitor, Scene, service } from './scene.js';
 

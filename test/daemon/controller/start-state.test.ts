@@ -1,8 +1,8 @@
 import t from 'tap';
 import { CibError } from '../../../cib/result/error.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import type { LiveClient } from '../../../daemon/clients/cib/client.js';
 import { enterStartState } from '../../../daemon/controller/nodes/start-state.js';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { cibWith, pairs } from '../../harness/cib.js';
 import { SimulatedCluster } from '../../simulator/cluster.js';
 import { Host } from '../../simulator/host.js';

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { patternOf } from '../../../daemon/director/configuration/check.js';
 import { type Configuration, readConfiguration } from '../../../daemon/director/configuration/configuration.js';
-import { writeTable } from '../../../daemon/director/engines/commands.js';
+import { writeTable } from '../../../lib/ipvs/commands.js';
 
 const names = {
   address: async (host: string, family: 4 | 6) =>

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { readConfiguration } from '../../../daemon/director/configuration/configuration.js';
 import { Director, type DirectorEffect, type DirectorEvent } from '../../../daemon/director/core.js';
-import { changeTable, serverKey, type Table } from '../../../daemon/director/table.js';
+import { changeTable, serverKey, type Table } from '../../../lib/ipvs/table.js';
 import { Random } from '../../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../../simulator/seeds.js';
 

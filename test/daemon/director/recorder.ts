@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { readCommand, writeTable } from '../../../daemon/director/engines/commands.js';
-import { changeTable, type Table } from '../../../daemon/director/table.js';
-import { ipvsadm } from '../../../tools/ipvsadm.js';
+import { readCommand, writeTable } from '../../../lib/ipvs/commands.js';
+import { changeTable, type Table } from '../../../lib/ipvs/table.js';
+import { ipvsadm } from '../../../tools/ipvsadm/main.js';
 
 /** In the place of `ipvsadm` and the kernel behind it: holds a table, and notes who asked for what. */
 export class Recorder {

@@ -1,8 +1,8 @@
 import t from 'tap';
 import type { CibError } from '../../../cib/result/error.js';
-import { readCommand } from '../../../daemon/director/engines/commands.js';
-import { changeTable, type Table, type TableChange } from '../../../daemon/director/table.js';
 import { TableWriter } from '../../../daemon/director/writer.js';
+import { readCommand } from '../../../lib/ipvs/commands.js';
+import { changeTable, type Table, type TableChange } from '../../../lib/ipvs/table.js';
 
 t.test(
   'changes of a service go together, a failure stays with its service, and what is read is not stale',

@@ -1,7 +1,7 @@
 import t from 'tap';
-import type { ActionResult, ResourceAction } from '../../../daemon/clients/executor/executor.js';
 import { type CoreEvent, ExecutorCore } from '../../../daemon/executor/core.js';
-import { runMachine } from '../../../daemon/host/machine.js';
+import type { ActionResult, ResourceAction } from '../../../lib/clients/executor/executor.js';
+import { runMachine } from '../../../lib/os/machine.js';
 import { Host } from '../../simulator/host.js';
 import { Random } from '../../simulator/random.js';
 import { Timeline } from '../../simulator/timeline.js';

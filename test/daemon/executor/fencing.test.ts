@@ -1,9 +1,9 @@
 import t from 'tap';
 import { CibError } from '../../../cib/result/error.js';
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
-import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import { FenceDevices } from '../../../daemon/executor/fencing.js';
 import type { FencerDriver } from '../../../daemon/fencer/driver.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
+import { fencerOver } from '../../../lib/clients/fencer/live.js';
 import { Random } from '../../simulator/random.js';
 import { connect, Process } from '../../simulator/stack/process.js';
 import { Fencers } from '../fencer/fencers.js';

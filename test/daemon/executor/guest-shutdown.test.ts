@@ -1,8 +1,8 @@
 import t from 'tap';
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
-import type { RemoteExecutor } from '../../../daemon/clients/executor/remote.js';
 import { RemoteNodes } from '../../../daemon/executor/remote-nodes.js';
-import { systemClock } from '../../../daemon/host/time/clock.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
+import type { RemoteExecutor } from '../../../lib/clients/executor/remote.js';
+import { systemClock } from '../../../lib/os/time/clock.js';
 
 const actionOn = (resource: string, action: string, parameters = {}) =>
   ({ resource, action, parameters, timeout: 60_000 }) as ResourceAction;

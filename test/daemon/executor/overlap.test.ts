@@ -1,6 +1,6 @@
 import t from 'tap';
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
 import { ExecutorCore } from '../../../daemon/executor/core.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 
 const actionOf = (resource: string, action: string): ResourceAction => ({
   ...{ resource, action, agent: { standard: 'ocf', provider: 'heartbeat', type: 'Filesystem' } },

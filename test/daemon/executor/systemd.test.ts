@@ -3,11 +3,11 @@ import { createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
 import { SystemdUnits } from '../../../daemon/executor/systemd.js';
-import { connectSystemBus } from '../../../daemon/host/dbus/bus.js';
-import { type BusMessage, type BusValue, readMessage, writeMessage } from '../../../daemon/host/dbus/message.js';
-import { systemClock } from '../../../daemon/host/time/clock.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
+import { connectSystemBus } from '../../../lib/os/dbus/bus.js';
+import { type BusMessage, type BusValue, readMessage, writeMessage } from '../../../lib/os/dbus/message.js';
+import { systemClock } from '../../../lib/os/time/clock.js';
 
 const SYSTEMD = 'org.freedesktop.systemd1';
 

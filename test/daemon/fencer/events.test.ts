@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
-import type { FencingEvent } from '../../../daemon/clients/fencer/fencer.js';
-import { connectFencer } from '../../../daemon/clients/fencer/live.js';
-import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
 import { FencerDriver } from '../../../daemon/fencer/driver.js';
-import { systemAccounts } from '../../../daemon/host/accounts.js';
-import { systemClock as clock } from '../../../daemon/host/time/clock.js';
-import { serve } from '../../../daemon/ipc/service.js';
+import type { FencingEvent } from '../../../lib/clients/fencer/fencer.js';
+import { connectFencer } from '../../../lib/clients/fencer/live.js';
+import { aloneMembership } from '../../../lib/clients/membership/alone.js';
+import { serve } from '../../../lib/ipc/service.js';
+import { systemAccounts } from '../../../lib/os/accounts.js';
+import { systemClock as clock } from '../../../lib/os/time/clock.js';
 
 t.test('who listens hears of all fencing, though it has never asked for any', async (t) => {
   // A socket's path must be short.

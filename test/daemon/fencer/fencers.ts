@@ -1,11 +1,11 @@
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { FencingAction, FencingRequest } from '../../../daemon/clients/fencer/fencer.js';
-import { PRESENCE_GROUP } from '../../../daemon/clients/launcher/presence.js';
-import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
-import type { GroupListener, Membership } from '../../../daemon/clients/membership/membership.js';
-import { readConfiguration } from '../../../daemon/fencer/configuration.js';
-import type { AgentRun, AgentTraits } from '../../../daemon/fencer/device.js';
 import { FencerDriver } from '../../../daemon/fencer/driver.js';
+import type { FencingAction, FencingRequest } from '../../../lib/clients/fencer/fencer.js';
+import { PRESENCE_GROUP } from '../../../lib/clients/launcher/presence.js';
+import { aloneMembership } from '../../../lib/clients/membership/alone.js';
+import type { GroupListener, Membership } from '../../../lib/clients/membership/membership.js';
+import { readConfiguration } from '../../../lib/fencing/configuration.js';
+import type { AgentRun, AgentTraits } from '../../../lib/fencing/device.js';
 import { Host } from '../../simulator/host.js';
 import { Timeline } from '../../simulator/timeline.js';
 

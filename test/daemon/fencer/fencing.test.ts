@@ -1,7 +1,7 @@
 import t from 'tap';
-import type { FencingLevel, FencingRequest } from '../../../daemon/clients/fencer/fencer.js';
-import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
 import { FencerDriver } from '../../../daemon/fencer/driver.js';
+import type { FencingLevel, FencingRequest } from '../../../lib/clients/fencer/fencer.js';
+import { aloneMembership } from '../../../lib/clients/membership/alone.js';
 import { Host } from '../../simulator/host.js';
 import { Timeline } from '../../simulator/timeline.js';
 

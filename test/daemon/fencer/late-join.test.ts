@@ -4,7 +4,7 @@ import { FencerCore } from '../../../daemon/fencer/core.js';
 import type { FencerEvent } from '../../../daemon/fencer/events.js';
 import { pendingAction } from '../../../daemon/fencer/history.js';
 import type { Message, Operation } from '../../../daemon/fencer/messages.js';
-import type { Tick } from '../../../daemon/host/machine.js';
+import type { Tick } from '../../../lib/os/machine.js';
 
 const OPERATION: Operation = {
   id: 'x',

@@ -1,6 +1,6 @@
 /** Situations in which fencers are known to go wrong; many are from Pacemaker's ChangeLog. */
 import t from 'tap';
-import type { FencingAction, FencingRequest } from '../../../daemon/clients/fencer/fencer.js';
+import type { FencingAction, FencingRequest } from '../../../lib/clients/fencer/fencer.js';
 import { Fencers, type Setup, TRAITS } from './fencers.js';
 
 interface Scenario extends Setup {

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { FencerCore } from '../../../daemon/fencer/core.js';
 import type { FencerEvent } from '../../../daemon/fencer/events.js';
-import type { Tick } from '../../../daemon/host/machine.js';
+import type { Tick } from '../../../lib/os/machine.js';
 
 const group = (nodes: string[], joined: string[], left: string[]): FencerEvent => ({
   kind: 'group',

@@ -1,5 +1,5 @@
 /** What the engines promise, checked by what they told, without a look inside. */
-import type { GroupMember } from '../../../daemon/clients/membership/membership.js';
+import type { GroupMember } from '../../../lib/clients/membership/membership.js';
 import type { Chapter, Run, Story } from './story.js';
 
 /** Milliseconds after the last fault until all are together. */

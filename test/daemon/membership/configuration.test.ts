@@ -1,8 +1,8 @@
 import t from 'tap';
 import type { CibError } from '../../../cib/result/error.js';
-import { parseDocument } from '../../../daemon/corosync/document.js';
-import { checkOptions } from '../../../daemon/corosync/options.js';
 import { readConfiguration, withResolvedNames } from '../../../daemon/membership/configuration.js';
+import { parseDocument } from '../../../lib/corosync/document.js';
+import { checkOptions } from '../../../lib/corosync/options.js';
 
 const HOST = { name: 'two.example.org', addresses: ['192.0.2.2'] };
 

@@ -1,8 +1,8 @@
 import { readdirSync, statSync } from 'node:fs';
 import t from 'tap';
-import { parseDocument } from '../../../daemon/corosync/document.js';
 import type { Configuration } from '../../../daemon/membership/configuration.js';
 import { readKey } from '../../../daemon/membership/key.js';
+import { parseDocument } from '../../../lib/corosync/document.js';
 
 const nodesAt = (...addresses: readonly string[]): Configuration =>
   ({ nodes: addresses.map((address) => ({ address })) }) as unknown as Configuration;

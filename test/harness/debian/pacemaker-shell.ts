@@ -54,9 +54,7 @@ const STAGES: Record<string, Stage> = {
     await removeResources(hosts, 'queue');
   },
   async 'the examples of shadow-copies.md print what the page shows'(t, hosts) {
-    const group = readFileSync(join(ROOT, 'build/examples/lab.crm'), 'utf8').match(
-      /^primitive address .*^group .*?$/ms,
-    );
+    const group = readFileSync(join(ROOT, 'examples/lab.crm'), 'utf8').match(/^primitive address .*^group .*?$/ms);
     await hosts.run('node1', 'mcrm configure load update -', adapted(group?.[0] ?? ''));
     for (const { command, output: expected } of examplesOf('docs/shadow-copies.md')) {
       const { status, output } = await hosts.attempt('node1', `crm_resource --wait; ${adapted(command)}`);

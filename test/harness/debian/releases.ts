@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PROTOCOL_VERSIONS } from '../../../daemon/host/versions.js';
+import { PROTOCOL_VERSIONS } from '../../../lib/os/versions.js';
 import { cachedDirectory } from './cache.js';
 import { buildPackage, ROOT } from './cluster.js';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { repository } from '../../harness/repository.js';
-import { clusterOf, DATABASE, POWER, service } from '../../shell/scenarios/cluster.js';
+import { clusterOf, DATABASE, POWER, service } from '../../lib/scenarios/cluster.js';
 
 t.test('a test file of d352b256 still passes', async (t) => {
   const constraints = [

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import t from 'tap';
 import { ATTRIBUTES_REQUESTS } from '../../../daemon/attributes/request.js';
 import { FENCER_REQUESTS } from '../../../daemon/fencer/request.js';
-import { PROTOCOL_VERSIONS } from '../../../daemon/host/versions.js';
-import { checkRequest } from '../../../daemon/ipc/shape.js';
-import { GroupBus } from '../../daemon/clients/membership/bus.js';
+import { checkRequest } from '../../../lib/ipc/shape.js';
+import { PROTOCOL_VERSIONS } from '../../../lib/os/versions.js';
+import { GroupBus } from '../../lib/clients/membership/bus.js';
 import { currentSchemas, PROTOCOLS, type Recording, recordingFile, replay } from './recording.js';
 
 const read = (version: number): Recording => JSON.parse(readFileSync(recordingFile(version), 'utf8'));

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { PROTOCOL_VERSIONS } from '../../../daemon/host/versions.js';
+import { PROTOCOL_VERSIONS } from '../../../lib/os/versions.js';
 import { currentSchemas, type Recorded, type Recording, recordingFile, replay } from './recording.js';
 
 const WORKLOAD = `crm configure primitive power stonith:fence_lab

@@ -5,10 +5,10 @@ import type { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { ATTRIBUTES_PROTOCOL } from '../../../daemon/attributes/wire.js';
 import { CIB_PROTOCOL } from '../../../daemon/cib/wire.js';
-import { RequestReader } from '../../../daemon/clients/cib/protocol.js';
-import type { GroupProtocol } from '../../../daemon/clients/membership/messages.js';
 import { CONTROLLER_PROTOCOL } from '../../../daemon/controller/protocol/wire.js';
 import { FENCER_PROTOCOL } from '../../../daemon/fencer/wire.js';
+import { RequestReader } from '../../../lib/clients/cib/protocol.js';
+import type { GroupProtocol } from '../../../lib/clients/membership/messages.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
 import { repository } from '../../harness/repository.js';
 

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
 import type { Element } from '../../../cib/xml/element.js';
-import { recordIn, resumed } from '../../../tools/patch/record.js';
+import { recordIn, resumed } from '../../../lib/patching/record.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
 import { runCrm } from '../../harness/crm.js';
 import { CHECKOUT } from '../../harness/examples.js';

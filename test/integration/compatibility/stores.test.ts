@@ -8,16 +8,16 @@ import { chmodSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { encodeSegmentHeader } from '../../../daemon/cib/store/record.js';
-import { recover } from '../../../daemon/cib/store/recovery.js';
-import { readStoredCib } from '../../../daemon/cib/store/stored.js';
-import { changedHosts, parseKnownHosts } from '../../../daemon/clients/pcsd/known-hosts.js';
-import { systemFiles } from '../../../daemon/host/fs/files.js';
-import { STORE_FORMAT } from '../../../daemon/host/versions.js';
-import { parseTokens } from '../../../daemon/pcsd/access.js';
+import { changedHosts, parseKnownHosts } from '../../../lib/clients/pcsd/known-hosts.js';
+import { tellStory } from '../../../lib/history/timeline/story.js';
+import { LabLayout } from '../../../lib/lab/layout.js';
+import { systemFiles } from '../../../lib/os/fs/files.js';
+import { STORE_FORMAT } from '../../../lib/os/versions.js';
+import { parseTokens } from '../../../lib/pcsd/access.js';
+import { encodeSegmentHeader } from '../../../lib/store/record.js';
+import { recover } from '../../../lib/store/recovery.js';
+import { readStoredCib } from '../../../lib/store/stored.js';
 import { checkDraftFormat, dropDraft, findDraft } from '../../../shell/drafts/draft.js';
-import { LabLayout } from '../../../tools/lab/layout.js';
-import { tellStory } from '../../../tools/report/history/story.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
 import { repository } from '../../harness/repository.js';
 

@@ -1,7 +1,7 @@
 /** Preloaded into the processes of a lab by record.ts: appends what the daemons receive to the file in $WIRETAP. */
 import { appendFileSync } from 'node:fs';
-import { MessageGroup } from '../../../daemon/clients/membership/messages.js';
-import { FRAME, FrameReader } from '../../../daemon/ipc/frame.js';
+import { MessageGroup } from '../../../lib/clients/membership/messages.js';
+import { FRAME, FrameReader } from '../../../lib/ipc/frame.js';
 
 function record(channel: string, data: Buffer): void {
   const { WIRETAP: file = '', METRONOME_NODE: node } = process.env;

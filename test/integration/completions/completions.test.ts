@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import t from 'tap';
 import { generatedFiles } from '../../../completions/main.js';
-import { allOptions } from '../../../tools/command/help.js';
+import { allOptions } from '../../../lib/command/help.js';
 import { TOOLS } from '../../../tools/registry.js';
 
 t.test('names that others chose are quoted, and never run', async (t) => {

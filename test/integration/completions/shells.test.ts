@@ -4,7 +4,7 @@ import { CRM_COMPLETION } from '../../../completions/bash.js';
 import { CRM_FISH_COMPLETION } from '../../../completions/fish.js';
 import { pcsCompletion, pcsFishCompletion, pcsZshCompletion } from '../../../completions/pcs.js';
 import { CRM_ZSH_COMPLETION } from '../../../completions/zsh.js';
-import { shellLine } from '../../../daemon/host/processes/shell-line.js';
+import { shellLine } from '../../../lib/os/processes/shell-line.js';
 import { cibWith, primitive } from '../../harness/cib.js';
 import { CRM } from '../../harness/crm.js';
 

@@ -1,6 +1,6 @@
 /** Preloaded into every Node.js process of a test run: logs the commands that succeed, one JSON line each. */
 import { appendFileSync } from 'node:fs';
-import { onSuccess } from '../../../tools/command/success.js';
+import { onSuccess } from '../../../lib/command/success.js';
 
 export type Success = readonly [path: readonly string[], given: readonly string[]];
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import t from 'tap';
-import { startOf } from '../../../daemon/host/processes/process.js';
-import { processesOf } from '../../../tools/lab/processes.js';
+import { processesOf } from '../../../lib/lab/processes.js';
+import { startOf } from '../../../lib/os/processes/process.js';
 import { startLab } from '../../harness/lab-shell.js';
 
 t.test("all daemons of a node ignore Pacemaker's debugging signals", async (t) => {

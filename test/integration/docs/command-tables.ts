@@ -1,6 +1,7 @@
 /** Checks command lines against the command tables, without running them. */
 import assert from 'node:assert';
-import { parseArgs } from '../../../daemon/host/options/parse.js';
+import { allOptions } from '../../../lib/command/help.js';
+import { parseArgs } from '../../../lib/os/arguments/parse.js';
 import { Reader } from '../../../shell/grammar/reader.js';
 import { splitWords } from '../../../shell/grammar/words.js';
 import { isLevel, type Level } from '../../../shell/level.js';
@@ -8,7 +9,6 @@ import { ROOT } from '../../../shell/levels/root/root.js';
 import { findEntry } from '../../../shell/lookup.js';
 import { parseCommandLine } from '../../../shell/options.js';
 import type { Session } from '../../../shell/session.js';
-import { allOptions } from '../../../tools/command/help.js';
 import { isNoun, type Noun, type PcsCommand } from '../../../tools/pcs/cli/command.js';
 import { spelled } from '../../../tools/pcs/cli/options.js';
 import { NOUNS } from '../../../tools/pcs/nouns.js';

@@ -44,9 +44,9 @@ export function shellCommands(page: string): Example[] {
 export async function startTutorialLab(t: Test) {
   const { directory, env, lab, sh } = await startLab(t, 3);
   // Under root, the alert agent runs as hacluster, which may have no access to the checkout
-  cpSync(join(CHECKOUT, 'build', 'examples'), join(directory, 'build', 'examples'), { recursive: true });
+  cpSync(join(CHECKOUT, 'examples'), join(directory, 'examples'), { recursive: true });
   chmodSync(directory, 0o755);
-  t.match(await sh('crm -w configure load update build/examples/lab.crm'), { status: 0 });
+  t.match(await sh('crm -w configure load update examples/lab.crm'), { status: 0 });
   t.match(await sh(PROMOTE_ON_NODE1), { status: 0 });
   return { directory, env, lab, sh };
 }

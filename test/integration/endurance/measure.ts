@@ -1,5 +1,5 @@
 /** `measure.js quick|year`: runs all workloads, and prints the live heap after the warm-up and at the end. */
-import { writeAll } from '../../../daemon/host/stdio.js';
+import { writeAll } from '../../../lib/os/stdio.js';
 import { Cluster } from './cluster.js';
 import { liveHeap } from './live-heap.js';
 import { type Round, WORKLOADS, type Workload } from './workloads.js';

@@ -1,10 +1,10 @@
 /** What daemons do all year. Each round uses new names, so that whatever is kept by name shows as growth. */
 import assert from 'node:assert/strict';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
-import { type Running, runMachine } from '../../../daemon/host/machine.js';
-import type { Caller, Service } from '../../../daemon/ipc/service.js';
 import { Launcher, type LauncherEvent } from '../../../daemon/launcher/core.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
+import type { Caller, Service } from '../../../lib/ipc/service.js';
+import { type Running, runMachine } from '../../../lib/os/machine.js';
 import { Reality, simulatedExecutor } from '../../simulator/agents.js';
 import { EmbeddedCluster } from '../../simulator/embedded.js';
 import { Host } from '../../simulator/host.js';

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import t from 'tap';
-import { parseArgs, UsageError } from '../../../daemon/host/options/parse.js';
+import { allOptions } from '../../../lib/command/help.js';
+import { parseArgs, UsageError } from '../../../lib/os/arguments/parse.js';
 import { crmReport, reportWords } from '../../../shell/crm_report.js';
-import { allOptions } from '../../../tools/command/help.js';
 import { MAIN } from '../../harness/crm.js';
 import { SMALL } from '../../shell/harness.js';
 

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import t from 'tap';
 import { SECRET_NAMES } from '../../../cib/options/secrets.js';
-import { readText } from '../../../daemon/host/fs/text.js';
+import { readText } from '../../../lib/os/fs/text.js';
 import { openHistory } from '../../../shell/terminal/history.js';
 import { startLab } from '../../harness/lab-shell.js';
 

@@ -5,9 +5,9 @@ import t, { type Test } from 'tap';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import type { LiveClient, Notification } from '../../../daemon/clients/cib/client.js';
-import { openLive } from '../../../daemon/clients/cib/live.js';
-import { CibMirror, type MirroredCib } from '../../../tools/exporter/mirror.js';
+import type { LiveClient, Notification } from '../../../lib/clients/cib/client.js';
+import { openLive } from '../../../lib/clients/cib/live.js';
+import { CibMirror, type MirroredCib } from '../../../tools/crm_exporter/mirror.js';
 import { cibWith } from '../../harness/cib.js';
 import { startDaemon } from '../merge/run/daemon.js';
 

@@ -9,7 +9,7 @@ import { repository } from '../../harness/repository.js';
 
 const ROOT = repository(dirname(fileURLToPath(import.meta.url)));
 const BIN = join(ROOT, 'dist', 'bin');
-const EXAMPLE = join(ROOT, 'build', 'examples', 'lab.xml');
+const EXAMPLE = join(ROOT, 'examples', 'lab.xml');
 const skip = !existsSync(join(ROOT, 'dist', 'metronome')) && 'the executable is not built';
 const NAMES = skip ? [] : readdirSync(BIN);
 const DAEMON = /^(?:corosync|pacemaker-.*|pcsd)$/;

@@ -1,7 +1,7 @@
 /** pcs commands that run programs or call pcsd. The programs only log their arguments, and the hosts are simulated. */
 import t from 'tap';
-import { selfSigned } from '../../../daemon/pcsd/certificate.js';
-import { PATHS } from '../../../daemon/pcsd/host.js';
+import { selfSigned } from '../../../lib/pcsd/certificate.js';
+import { PATHS } from '../../../lib/pcsd/host.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 import { serveHosts } from '../../harness/pcsd-servers.js';
 import { COROSYNC } from '../../shell/levels/commands/fixtures.js';

@@ -2,8 +2,8 @@
 import t from 'tap';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { LiveClient } from '../../../daemon/clients/cib/client.js';
-import type { Answer, Exchange } from '../../../daemon/pcsd/exchange.js';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
+import type { Answer, Exchange } from '../../../lib/pcsd/exchange.js';
 import { type Door, pcsWebUi } from '../../../web/pcs-web-ui/areas.js';
 import { clusterStatus } from '../../../web/pcs-web-ui/status.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';

@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { readText } from '../../../daemon/host/fs/text.js';
-import { tar } from '../../../tools/report/collect/files.js';
+import { tar } from '../../../lib/history/report/files.js';
+import { readText } from '../../../lib/os/fs/text.js';
 import { repository } from '../../harness/repository.js';
 import type { Stage } from './stage.js';
 
 const EVIDENCE = /(?:^description\.txt|\/(?:events\.jsonl|cib\.xml|corosync\.conf)|\.bz2)$/;
 
-/** Keeps the evidence of a run for `test/tools/report/incidents/`. Inputs are unpacked, so that they compress together. */
+/** Keeps the evidence of a run for `test/lib/history/incidents/`. Inputs are unpacked, so that they compress together. */
 export async function recordReport(stage: Stage): Promise<void> {
   const directory = join(stage.directory, 'report');
   await stage.run(`crm report -f 1H -d ${directory}`);

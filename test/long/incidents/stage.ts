@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Test } from 'tap';
-import { processesOf } from '../../../tools/lab/processes.js';
+import { processesOf } from '../../../lib/lab/processes.js';
 import { startLab } from '../../harness/lab-shell.js';
 import { repository } from '../../harness/repository.js';
 

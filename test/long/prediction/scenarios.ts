@@ -1,11 +1,11 @@
 /** Random scenarios of all events. The prediction only says which events are possible next. */
 import { cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
+import { hostsOf } from '../../../lib/health/survey.js';
+import { advance, type Branch } from '../../../lib/scenarios/branches.js';
+import { StepFailure } from '../../../lib/scenarios/progress.js';
+import type { ScenarioEvent, ScenarioStep } from '../../../lib/scenarios/scenario.js';
 import { readTestFile } from '../../../shell/scenarios/read.js';
-import { hostsOf } from '../../../tools/health/survey.js';
-import { advance, type Branch } from '../../../tools/prediction/scenarios/branches.js';
-import { StepFailure } from '../../../tools/prediction/scenarios/progress.js';
-import type { ScenarioEvent, ScenarioStep } from '../../../tools/prediction/scenarios/scenario.js';
 import type { Random } from '../../simulator/random.js';
 
 export type EventStep = ScenarioStep & { readonly event: ScenarioEvent };

@@ -1,5 +1,6 @@
 import t from 'tap';
 import { Element } from '../../../cib/xml/element.js';
+import { resultXml } from '../../../lib/command/render.js';
 import { ELEMENTS, Elements } from '../../../shell/answer/elements.js';
 import { outline } from '../../../shell/answer/outline.js';
 import { documentSchema } from '../../../shell/answer/schema.js';
@@ -17,7 +18,6 @@ import {
   text,
 } from '../../../shell/answer/shape.js';
 import { resultOf } from '../../../shell/answer/xml.js';
-import { resultXml } from '../../../tools/command/render.js';
 
 const TREE: Shape = named('tree', () => object({ leaf: flag(), trees: maybe(list('tree', TREE)) }));
 

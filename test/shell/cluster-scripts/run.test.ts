@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t from 'tap';
-import { type FakeCluster, fakeCluster } from '../../tools/hosts/fake.js';
+import { type FakeCluster, fakeCluster } from '../../lib/hosts/fake.js';
 import { type Bench, bench } from '../harness.js';
 
 /** A cluster of the host and two others, scripts in the user's directory; programs print what they are. */

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { checkOperations, checkParameters } from '../../../daemon/agents/check.js';
-import { parseMetadata } from '../../../daemon/agents/parse-metadata.js';
+import { checkOperations, checkParameters } from '../../../lib/agents/check.js';
+import { parseMetadata } from '../../../lib/agents/parse-metadata.js';
 import { complete } from '../../../shell/complete/complete.js';
 import { clusterBench, installAgent } from './cluster.js';
 
@@ -52,7 +52,7 @@ t.test('what an agent says is kept until it changes', async (t) => {
   const directory = t.testdir();
   const file = installAgent(directory);
   const asked = () => readFileSync(join(directory, 'asked'), 'utf8').split('\n').length - 1;
-  const { readMetadata } = await import('../../../daemon/agents/read.js');
+  const { readMetadata } = await import('../../../lib/agents/read.js');
   const agent = { standard: 'ocf', provider: 'heartbeat', type: 'Thing' };
   const world = { ...env, HOME: directory, OCF_ROOT: join(directory, 'ocf') };
   const first = await readMetadata(agent, world);

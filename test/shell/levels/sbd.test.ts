@@ -1,5 +1,5 @@
 import t from 'tap';
-import { install, type Program } from '../../tools/hosts/fake.js';
+import { install, type Program } from '../../lib/hosts/fake.js';
 import type { BenchOptions } from '../harness.js';
 import { CIB, CONF, nodes } from './cluster/nodes.js';
 

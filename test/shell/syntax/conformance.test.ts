@@ -1,15 +1,15 @@
 import t from 'tap';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { normalized, objectsOf } from '../../../lib/editing/objects.js';
+import { update } from '../../../lib/editing/workspace/update.js';
+import { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { draftsOfXml } from '../../../shell/levels/configure/excerpt.js';
 import { xmlOf } from '../../../shell/levels/configure/xml.js';
 import { showAll } from '../../../shell/syntax/printer.js';
 import { readText } from '../../../shell/syntax/read.js';
 import { readingFor } from '../../../shell/syntax/reading.js';
 import { sameMeaning } from '../../../shell/syntax/sameness.js';
-import { normalized, objectsOf } from '../../../tools/configuration/objects.js';
-import { update } from '../../../tools/configuration/workspace/update.js';
-import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { conformanceCibs } from '../../cib/conformance.js';
 
 const samples = conformanceCibs();

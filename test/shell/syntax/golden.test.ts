@@ -1,13 +1,13 @@
 import t from 'tap';
 import { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { assignIds } from '../../../lib/editing/identity.js';
+import { OBJECT_KINDS } from '../../../lib/editing/kinds.js';
 import { splitWords } from '../../../shell/grammar/words.js';
 import type { ParseContext } from '../../../shell/syntax/kind.js';
 import { ConfigurationPrinter } from '../../../shell/syntax/printer.js';
 import { readObject } from '../../../shell/syntax/read.js';
 import { vocabularyOf } from '../../../shell/syntax/vocabulary.js';
-import { assignIds } from '../../../tools/configuration/identity.js';
-import { OBJECT_KINDS } from '../../../tools/configuration/kinds.js';
 
 const reading = (schema = 'pacemaker-3.9'): ParseContext => ({
   vocabulary: vocabularyOf(schema),

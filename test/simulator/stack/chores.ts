@@ -1,8 +1,8 @@
 /** Changes that an operator makes on a settled cluster, and waits for. None of them justifies further fencing. */
 
 import type { Request } from '../../../cib/operations/request.js';
-import { fencerOver } from '../../../daemon/clients/fencer/live.js';
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { fencerOver } from '../../../lib/clients/fencer/live.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import { meta } from '../../harness/cib.js';
 import { CONNECTION, REMOTE } from './configuration.js';
 import type { Machine } from './machine.js';

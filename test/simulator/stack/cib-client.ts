@@ -1,8 +1,8 @@
 import type { Request, Version } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { Driver } from '../../../daemon/cib/driver.js';
-import type { LiveClient, Notification } from '../../../daemon/clients/cib/client.js';
-import { HEADER_SIZE } from '../../../daemon/ipc/frame.js';
+import type { LiveClient, Notification } from '../../../lib/clients/cib/client.js';
+import { HEADER_SIZE } from '../../../lib/ipc/frame.js';
 import type { Socket } from './process.js';
 
 interface Answer {

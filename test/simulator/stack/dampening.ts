@@ -1,6 +1,6 @@
 import type { Write } from '../../../daemon/attributes/writes.js';
-import { attributesOver } from '../../../daemon/clients/attributes/live.js';
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { attributesOver } from '../../../lib/clients/attributes/live.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import type { Site } from './site.js';
 
 const NAME = 'pingd';

@@ -1,5 +1,5 @@
-import { setNodeAttribute } from '../../../daemon/clients/cib/start-state.js';
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { setNodeAttribute } from '../../../lib/clients/cib/start-state.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import { DISK_FAULTS, type DiskFault, DiskHealth } from '../disk-health.js';
 import type { Site } from './site.js';
 

@@ -1,6 +1,6 @@
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
-import { fencerOver } from '../../../daemon/clients/fencer/live.js';
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
+import { fencerOver } from '../../../lib/clients/fencer/live.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import type { Fault } from '../agents.js';
 import { GUEST } from './configuration.js';
 import { featureFaults } from './feature-faults.js';

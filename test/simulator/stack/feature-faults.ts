@@ -1,4 +1,4 @@
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import { GUEST, REMOTE } from './configuration.js';
 import type { Faults } from './faults.js';
 import { move, replaceExtra, targetRole, ticket } from './operator.js';

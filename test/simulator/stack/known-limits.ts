@@ -1,6 +1,6 @@
 /** Recognises the violations that docs/limits.md documents, each only in the circumstances that it names. */
 import type { Request } from '../../../cib/operations/request.js';
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { Site } from './site.js';
 
 /** Words of docs/limits.md. */

@@ -1,4 +1,4 @@
-import type { Membership } from '../../../daemon/clients/membership/membership.js';
+import type { Membership } from '../../../lib/clients/membership/membership.js';
 
 /**
  * The fields that the messages of controllers and fencers have gained since protocol 1, except `isIdle`: a DC of this

@@ -1,8 +1,8 @@
 /** What operators do to a running cluster. */
 import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { attributesOver } from '../../../daemon/clients/attributes/live.js';
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { attributesOver } from '../../../lib/clients/attributes/live.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import { meta, pairs } from '../../harness/cib.js';
 import { service, TICKET } from './configuration.js';
 import type { Features } from './features.js';

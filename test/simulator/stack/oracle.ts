@@ -1,9 +1,9 @@
 import type { Request } from '../../../cib/operations/request.js';
-import type { Execution } from '../../../daemon/agents/execute.js';
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
-import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
-import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { readKey } from '../../../daemon/controller/transition/key.js';
+import type { Execution } from '../../../lib/agents/execute.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
+import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import { NO_DISK } from '../agents.js';
 import { REMOTE } from './configuration.js';
 import { FencingRules } from './fencing-rules.js';

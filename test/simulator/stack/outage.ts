@@ -1,5 +1,5 @@
-import { fencerOver } from '../../../daemon/clients/fencer/live.js';
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { fencerOver } from '../../../lib/clients/fencer/live.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import { GUEST, REMOTE } from './configuration.js';
 import type { Faults } from './faults.js';
 import { DAEMONS } from './machine.js';

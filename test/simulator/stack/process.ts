@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Connection } from '../../../daemon/clients/connection.js';
-import type { Caller, Service } from '../../../daemon/ipc/service.js';
+import type { Connection } from '../../../lib/clients/connection.js';
+import type { Caller, Service } from '../../../lib/ipc/service.js';
 import { Host } from '../host.js';
 import { Lane } from '../network.js';
 import type { Random } from '../random.js';

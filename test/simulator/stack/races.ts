@@ -1,4 +1,4 @@
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import type { Faults } from './faults.js';
 import { DAEMONS } from './machine.js';
 import { move, parameter, refresh, standby, targetRole } from './operator.js';

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
-import { executorOver, type RemoteGreeting } from '../../../daemon/clients/executor/live.js';
-import type { RemoteExecutor } from '../../../daemon/clients/executor/remote.js';
 import { RemoteService } from '../../../daemon/executor/remote.js';
+import { executorOver, type RemoteGreeting } from '../../../lib/clients/executor/live.js';
+import type { RemoteExecutor } from '../../../lib/clients/executor/remote.js';
 import { executorDriver } from '../agents.js';
 import { connect, Process } from './process.js';
 import type { Site } from './site.js';

@@ -1,4 +1,4 @@
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { InstanceRules } from './instances.js';
 import type { Site } from './site.js';
 import { stallOf } from './timings.js';

@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
-import { fencerOver } from '../../../daemon/clients/fencer/live.js';
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { fencerOver } from '../../../lib/clients/fencer/live.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import { Random } from '../random.js';
 import { choresOf } from './chores.js';
 import { Faults } from './faults.js';

@@ -1,4 +1,4 @@
-import { attributesOver } from '../../../daemon/clients/attributes/live.js';
+import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import type { Site } from './site.js';
 
 /** Of remote and guest nodes. */

@@ -1,7 +1,7 @@
 import type { Request } from '../../../cib/operations/request.js';
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
-import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
-import type { Member } from '../../../daemon/clients/membership/membership.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
+import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { type Fault, Reality } from '../agents.js';
 import { PowerTwin } from '../fencer.js';

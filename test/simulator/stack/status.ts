@@ -2,10 +2,10 @@
 import { blockWarnings } from '../../../cib/cluster/blocks.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { fencerOver } from '../../../daemon/clients/fencer/live.js';
-import { reduceHistory } from '../../../tools/status/fencing.js';
-import { statusText } from '../../../tools/status/text/status.js';
-import { ALL, type Section } from '../../../tools/status/view.js';
+import { fencerOver } from '../../../lib/clients/fencer/live.js';
+import { reduceHistory } from '../../../lib/status/fencing.js';
+import { statusText } from '../../../lib/status/text/status.js';
+import { ALL, type Section } from '../../../lib/status/view.js';
 import type { Site } from './site.js';
 
 const SECTIONS = new Set<Section>(['nodes', 'resources', 'failures', 'fencing-failed', 'fencing-pending', 'tickets']);

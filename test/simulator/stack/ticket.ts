@@ -1,4 +1,4 @@
-import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { FencingRules } from './fencing-rules.js';
 import type { Site } from './site.js';
 

@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import t from 'tap';
 import { runCheck } from '../../../daemon/director/checks/run.js';
 import type { Check } from '../../../daemon/director/configuration/check.js';
-import { selfSigned } from '../../../daemon/pcsd/certificate.js';
+import { selfSigned } from '../../../lib/pcsd/certificate.js';
 import { BIN } from '../../companions/site.js';
 import { inNamespace } from '../../harness/namespace.js';
 

@@ -1,9 +1,9 @@
 import t from 'tap';
-import { openNftables } from '../../../daemon/director/engines/open.js';
-import { changesBetween, type Table } from '../../../daemon/director/table.js';
-import { inOrder, tables } from '../../daemon/director/tables.js';
+import { openNftables } from '../../../lib/ipvs/open.js';
+import { changesBetween, type Table } from '../../../lib/ipvs/table.js';
 import { inNamespace } from '../../harness/namespace.js';
 import { fc } from '../../harness/property.js';
+import { inOrder, tables } from '../../lib/ipvs/tables.js';
 
 if (inNamespace(['nft'])) {
   t.test('the packet filter holds the table that it was given, from whatever it held before', async (t) => {

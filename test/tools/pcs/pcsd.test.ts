@@ -8,9 +8,9 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import t from 'tap';
 import { AREAS } from '../../../daemon/pcsd/areas.js';
-import { selfSigned } from '../../../daemon/pcsd/certificate.js';
-import type { LogIn } from '../../../daemon/pcsd/login.js';
 import { answering } from '../../../daemon/pcsd/server.js';
+import { selfSigned } from '../../../lib/pcsd/certificate.js';
+import type { LogIn } from '../../../lib/pcsd/login.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 

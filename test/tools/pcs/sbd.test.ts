@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { pack } from '../../../daemon/host/fs/packing.js';
-import { tar } from '../../../tools/report/collect/files.js';
+import { tar } from '../../../lib/history/report/files.js';
+import { pack } from '../../../lib/os/fs/packing.js';
 import { NEEDS_BZIP2 } from '../../harness/bzip2.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';

@@ -1,6 +1,6 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';

@@ -1,4 +1,4 @@
-import { type AgentName, agentText } from '../../../daemon/agents/name.js';
+import { type AgentName, agentText } from '../../../lib/agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { enumerated } from '../output/messages.js';

@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { snapshotAgents } from '../../../daemon/agents/snapshot.js';
-import { ON_BEHALF } from '../../../daemon/pcsd/host.js';
+import { snapshotAgents } from '../../../lib/agents/snapshot.js';
+import { ON_BEHALF } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { valueIn, valuesIn } from '../editing/nvset.js';
 import { deprecatedOption, missingOptions } from '../output/messages.js';

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { readWhole } from '../../../daemon/host/fs/read.js';
-import { writeDurably } from '../../../daemon/host/fs/write.js';
-import { isLab } from '../../../daemon/host/lab.js';
-import { PATHS } from '../../../daemon/pcsd/host.js';
+import { readWhole } from '../../../lib/os/fs/read.js';
+import { writeDurably } from '../../../lib/os/fs/write.js';
+import { isLab } from '../../../lib/os/lab.js';
+import { PATHS } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { reasonOf } from '../corosync/file.js';

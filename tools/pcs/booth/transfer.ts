@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { isFileName } from '../../../daemon/pcsd/files.js';
+import { isFileName } from '../../../lib/pcsd/files.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { demand } from '../hosts/client.js';
-import { sendFiles } from '../hosts/files.js';
+import { demand } from '../pcsd/client.js';
+import { sendFiles } from '../pcsd/files.js';
 import { installedName } from './configure.js';
 import { type BoothFiles, boothFiles, boothText, read, readBooth, write } from './files.js';
 

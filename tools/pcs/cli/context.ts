@@ -2,16 +2,16 @@ import { existsSync } from 'node:fs';
 import { emptyCib } from '../../../cib/document/empty.js';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { forced } from '../../../daemon/clients/cib/forced.js';
-import { writeDurably } from '../../../daemon/host/fs/write.js';
-import type { Context } from '../../command/context.js';
-import { newCycles } from '../../configuration/checks/cycles.js';
-import { newHeuristicsWarnings } from '../../configuration/checks/heuristics.js';
-import type { RemovalPolicy } from '../../configuration/commit/removal.js';
-import { watchingTrials } from '../../configuration/trial/watch.js';
-import { commit } from '../../configuration/workspace/commit.js';
-import { Workspace } from '../../configuration/workspace/workspace.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { forced } from '../../../lib/clients/cib/forced.js';
+import type { Context } from '../../../lib/command/context.js';
+import { newCycles } from '../../../lib/editing/checks/cycles.js';
+import { newHeuristicsWarnings } from '../../../lib/editing/checks/heuristics.js';
+import type { RemovalPolicy } from '../../../lib/editing/commit/removal.js';
+import { watchingTrials } from '../../../lib/editing/trial/watch.js';
+import { commit } from '../../../lib/editing/workspace/commit.js';
+import { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { writeDurably } from '../../../lib/os/fs/write.js';
 import { type Report, Reports } from '../output/reports.js';
 import { Refused } from './errors.js';
 import type { OptionName } from './options.js';
@@ -87,7 +87,7 @@ export class PcsContext {
   cib(): Promise<CibClient> {
     this.client ??= this.isLive
       ? this.world.cib().then((client) => watchingTrials(client, this.world.now, (text) => this.reports.warning(text)))
-      : import('../../../daemon/clients/cib/open.js').then(({ openCib }) => openCib(this.env, 'pcs', this.world.log));
+      : import('../../../lib/clients/cib/open.js').then(({ openCib }) => openCib(this.env, 'pcs', this.world.log));
     return this.has('force') ? this.client.then(forced) : this.client;
   }
 
@@ -106,7 +106,7 @@ export class PcsContext {
     try {
       const client = await this.cib();
       if (removal)
-        await (await import('../../configuration/commit/commit.js')).commitInOrder(client, workspace, removal);
+        await (await import('../../../lib/editing/commit/commit.js')).commitInOrder(client, workspace, removal);
       else await commit(client, workspace);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;

@@ -1,7 +1,7 @@
 import { emptyCib } from '../../../cib/document/empty.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { impactText } from '../../configuration/impact/impact.js';
-import { preview } from '../../configuration/impact/preview.js';
+import { impactText } from '../../../lib/editing/impact/impact.js';
+import { preview } from '../../../lib/editing/impact/preview.js';
 import type { Answer, PcsCommand } from './command.js';
 import type { PcsContext } from './context.js';
 

@@ -13,6 +13,6 @@ const ACTS_LIVE = [
 /** Warn before such a command if `CIB_shadow` or `CIB_file` is set. With `-f`, it is refused or skips those steps. */
 export async function announceLiveCommand(path: readonly string[], context: PcsContext): Promise<void> {
   if (!context.isLive || !ACTS_LIVE.some((pattern) => pattern.test(path.join(' ')))) return;
-  const notice = await (await import('../../command/live-notice.js')).liveNotice(context.env, 'pcs');
+  const notice = await (await import('../../../lib/command/live-notice.js')).liveNotice(context.env, 'pcs');
   if (notice !== undefined) context.reports.warning(notice);
 }

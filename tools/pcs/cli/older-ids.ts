@@ -2,7 +2,7 @@
 
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Configuration } from '../../configuration/workspace/configuration.js';
+import type { Configuration } from '../../../lib/editing/workspace/configuration.js';
 import type { PcsContext } from './context.js';
 
 const GENERATED_ID = /^([^=]+)-(clone|master)$/;

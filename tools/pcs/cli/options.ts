@@ -1,4 +1,4 @@
-import { flag, type OptionTable, optional, value } from '../../../daemon/host/options/option.js';
+import { flag, type OptionTable, optional, value } from '../../../lib/os/arguments/option.js';
 
 /**
  * Options of `pcs`, by the names of pcs 0.12. All are known everywhere, so that they may stand anywhere

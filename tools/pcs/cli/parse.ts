@@ -1,4 +1,4 @@
-import type { OptionSpec } from '../../../daemon/host/options/option.js';
+import type { OptionSpec } from '../../../lib/os/arguments/option.js';
 import { listed } from '../output/text.js';
 import { CommandLineError } from './errors.js';
 import { OPTIONS, type OptionName, spelled } from './options.js';

@@ -1,4 +1,4 @@
-import { repeated } from '../../configuration/lists.js';
+import { repeated } from '../../../lib/editing/lists.js';
 import { listed, plural } from '../output/text.js';
 import { CommandLineError } from './errors.js';
 

@@ -1,8 +1,8 @@
 import type { Noun, PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { authMembers } from '../hosts/auth.js';
-import { onThisHost } from '../hosts/local.js';
-import { useCertificate } from '../hosts/pcsd.js';
+import { authMembers } from '../pcsd/auth.js';
+import { onThisHost } from '../pcsd/local.js';
+import { useCertificate } from '../pcsd/pcsd.js';
 import { summary } from '../status/cluster.js';
 import { editCib, pushCib, showCib, upgradeCib, verify } from './cib.js';
 import { addLink, removeLinks, updateLink } from './links.js';

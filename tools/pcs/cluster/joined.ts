@@ -1,6 +1,6 @@
 /** Whether a node that was started has joined the running cluster. Until its links are up, it is its own DC. */
-import { onEach } from '../../hosts/fanout.js';
-import type { QuorumView } from '../../hosts/votes.js';
+import { onEach } from '../../../lib/hosts/fanout.js';
+import type { QuorumView } from '../../../lib/hosts/votes.js';
 
 export interface NodeQueries {
   /** What pcsd answers to `pacemaker_node_status`. */

@@ -1,6 +1,6 @@
-import { addSection, parseDocument, type Section, setValue } from '../../../daemon/corosync/document.js';
-import { ensured, insertNode } from '../../hosts/corosync/edit.js';
-import { updateTwoNode } from '../../hosts/corosync/voters.js';
+import { addSection, parseDocument, type Section, setValue } from '../../../lib/corosync/document.js';
+import { ensured, insertNode } from '../../../lib/hosts/corosync/edit.js';
+import { updateTwoNode } from '../../../lib/hosts/corosync/voters.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pair, pairs } from '../cli/words.js';
 import { prune, setOptions, setQuorumOptions } from '../corosync/edit.js';

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { PATHS } from '../../../daemon/pcsd/host.js';
+import { PATHS } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
-import { demand } from '../hosts/client.js';
-import { sendFiles } from '../hosts/files.js';
-import { knownAddress } from '../hosts/known.js';
+import { demand } from '../pcsd/client.js';
+import { sendFiles } from '../pcsd/files.js';
+import { knownAddress } from '../pcsd/known.js';
 import { placeOf } from '../system/settings.js';
 
 /** Hosts that become remote or guest nodes, or stop being that. */

@@ -1,10 +1,10 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { settingOf, withSettings } from '../../../daemon/clients/sbd/sysconfig.js';
-import { type Section, setValue, valueIn } from '../../../daemon/corosync/document.js';
-import { ensured } from '../../hosts/corosync/edit.js';
-import type { Step } from '../../hosts/driver.js';
-import type { HostEngine } from '../../hosts/hosts.js';
-import { withNodeName } from '../../hosts/sbd/nodes.js';
+import { settingOf, withSettings } from '../../../lib/clients/sbd/sysconfig.js';
+import { type Section, setValue, valueIn } from '../../../lib/corosync/document.js';
+import { ensured } from '../../../lib/hosts/corosync/edit.js';
+import type { Step } from '../../../lib/hosts/driver.js';
+import type { HostEngine } from '../../../lib/hosts/hosts.js';
+import { withNodeName } from '../../../lib/hosts/sbd/nodes.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { setOptions } from '../corosync/edit.js';

@@ -5,8 +5,8 @@
 
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { knownHostsFile } from '../../../daemon/clients/pcsd/known-hosts-file.js';
-import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { knownHostsFile } from '../../../lib/clients/pcsd/known-hosts-file.js';
+import { writeDurably } from '../../../lib/os/fs/write.js';
 import type { PcsContext } from '../cli/context.js';
 
 const recordFile = (context: PcsContext): string => join(dirname(knownHostsFile(context)), 'unfinished-setup');

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import type { Section } from '../../../daemon/corosync/document.js';
+import type { Section } from '../../../lib/corosync/document.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

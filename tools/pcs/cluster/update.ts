@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import type { Section } from '../../../daemon/corosync/document.js';
-import { ensured } from '../../hosts/corosync/edit.js';
+import type { Section } from '../../../lib/corosync/document.js';
+import { ensured } from '../../../lib/hosts/corosync/edit.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';

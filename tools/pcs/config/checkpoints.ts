@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { diffArrays } from 'diff';
 import { backupName } from '../../../cib/store/disk.js';
-import { PATHS } from '../../../daemon/pcsd/host.js';
+import { PATHS } from '../../../lib/pcsd/host.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

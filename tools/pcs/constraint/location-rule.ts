@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

@@ -6,9 +6,9 @@ import {
   sectionsIn,
   setValue,
   valuesIn,
-} from '../../../daemon/corosync/document.js';
-import { deleteDevice, ensured, replaceDevice, setValues } from '../../hosts/corosync/edit.js';
-import { updateTwoNode, updateVotes } from '../../hosts/corosync/voters.js';
+} from '../../../lib/corosync/document.js';
+import { deleteDevice, ensured, replaceDevice, setValues } from '../../../lib/hosts/corosync/edit.js';
+import { updateTwoNode, updateVotes } from '../../../lib/hosts/corosync/voters.js';
 import { byCharacters } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
 import { deviceModel } from './facts.js';

@@ -1,5 +1,5 @@
-import { type Section, sectionsAt, sectionsIn, valueIn, valuesIn } from '../../../daemon/corosync/document.js';
-import { quorumOption } from '../../../daemon/protection/votes.js';
+import { type Section, sectionsAt, sectionsIn, valueIn, valuesIn } from '../../../lib/corosync/document.js';
+import { quorumOption } from '../../../lib/corosync/votes.js';
 import type { Options } from '../validation/checks.js';
 import { LINK_NAMES, NAMES } from './options.js';
 

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
-import { parseDocument, type Section, valuesIn } from '../../../daemon/corosync/document.js';
-import { readWhole } from '../../../daemon/host/fs/read.js';
-import { writeDurably } from '../../../daemon/host/fs/write.js';
-import { Baseline } from '../../hosts/baseline.js';
-import { configurationFile } from '../../hosts/corosync/file.js';
+import { parseDocument, type Section, valuesIn } from '../../../lib/corosync/document.js';
+import { Baseline } from '../../../lib/hosts/baseline.js';
+import { configurationFile } from '../../../lib/hosts/corosync/file.js';
+import { readWhole } from '../../../lib/os/fs/read.js';
+import { writeDurably } from '../../../lib/os/fs/write.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { setting } from '../system/settings.js';

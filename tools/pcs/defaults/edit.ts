@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { overridesOfSet } from '../../configuration/settings/overrides.js';
+import { overridesOfSet } from '../../../lib/editing/settings/overrides.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement } from '../editing/elements.js';
 import { cleaned, freeId, setValue, shortLabel } from '../editing/nvset.js';

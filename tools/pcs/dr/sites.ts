@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { parseDocument } from '../../../daemon/corosync/document.js';
-import { PATHS } from '../../../daemon/pcsd/host.js';
+import { parseDocument } from '../../../lib/corosync/document.js';
+import { PATHS } from '../../../lib/pcsd/host.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { askHosts, demand } from '../hosts/client.js';
-import { sendFiles } from '../hosts/files.js';
 import { indented } from '../output/text.js';
+import { askHosts, demand } from '../pcsd/client.js';
+import { sendFiles } from '../pcsd/files.js';
 import { placeOf } from '../system/settings.js';
 
 /** Two clusters, of which one takes over when the site of the other is lost: each knows the nodes of both. */

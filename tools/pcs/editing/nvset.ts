@@ -1,8 +1,8 @@
 import { TARGET_ROLE } from '../../../cib/merge/holds.js';
 import { Element } from '../../../cib/xml/element.js';
-import { addPair, assign, type Maker } from '../../configuration/settings/assign.js';
-import { nameOfPair } from '../../configuration/settings/precedence.js';
-import type { Configuration, ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import { addPair, assign, type Maker } from '../../../lib/editing/settings/assign.js';
+import { nameOfPair } from '../../../lib/editing/settings/precedence.js';
+import type { Configuration, ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { byCharacters } from '../output/text.js';
 
 /** Sets of names and values, and the ids that pcs gives to what it makes. */

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { overridesIn } from '../../configuration/settings/overrides.js';
+import { overridesIn } from '../../../lib/editing/settings/overrides.js';
 import type { PcsContext } from '../cli/context.js';
 import type { SetName } from './nvset.js';
 

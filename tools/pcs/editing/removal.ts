@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { addTo } from '../../configuration/lists.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import { isConstraint } from '../../configuration/workspace/constraints.js';
-import { type Deletion, deleteWithDependants, referrersIn } from '../../configuration/workspace/dependants.js';
+import { addTo } from '../../../lib/editing/lists.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import { isConstraint } from '../../../lib/editing/workspace/constraints.js';
+import { type Deletion, deleteWithDependants, referrersIn } from '../../../lib/editing/workspace/dependants.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, indented, listed, plural } from '../output/text.js';
 import { finderIn, notOfType, notThere, RESOURCES, typeName } from './elements.js';

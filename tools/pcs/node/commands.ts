@@ -3,7 +3,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { warnOfOverrides } from '../editing/overrides.js';
-import { onThisHost } from '../hosts/local.js';
+import { onThisHost } from '../pcsd/local.js';
 import { runTool } from '../system/tool.js';
 import { attribute, utilization } from './attributes.js';
 import { missingNode, setAttributes } from './edit.js';

@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { Refused } from '../cli/errors.js';
 import { type SetName, setValues } from '../editing/nvset.js';
 import { nodeNames } from './names.js';

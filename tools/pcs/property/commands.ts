@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { watchdogProblems } from '../../configuration/checks/watchdog.js';
+import { watchdogProblems } from '../../../lib/editing/checks/watchdog.js';
 import { type ParameterData, parameterLines } from '../agents/describe.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { otherNameOf } from '../../configuration/checks/aliases.js';
-import { isPlainSet } from '../../configuration/settings/precedence.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
+import { isPlainSet } from '../../../lib/editing/settings/precedence.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { setValue, shortLabel } from '../editing/nvset.js';
 
 /** The set of cluster options that counts before others. */

@@ -1,6 +1,6 @@
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
-import { onThisHost } from '../hosts/local.js';
+import { onThisHost } from '../pcsd/local.js';
 import { destroy, kill, service, setup, status } from './qnetd.js';
 
 /** Certificates that pcsd of older nodes hands over on standard input, in base64. @param field what the route calls it */

@@ -1,6 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { NODE_PATHS } from '../../../daemon/clients/node/access.js';
+import { NODE_PATHS } from '../../../lib/clients/node/access.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

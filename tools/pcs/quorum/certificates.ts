@@ -1,16 +1,16 @@
 import { X509Certificate } from 'node:crypto';
 import { hostname } from 'node:os';
-import { accessTo, PATHS } from '../../../daemon/pcsd/host.js';
-import type { Step } from '../../hosts/driver.js';
-import { certificateStep } from '../../hosts/steps/certificates.js';
+import type { Step } from '../../../lib/hosts/driver.js';
+import { certificateStep } from '../../../lib/hosts/steps/certificates.js';
+import { accessTo, PATHS } from '../../../lib/pcsd/host.js';
 import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { demand } from '../hosts/client.js';
-import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
-import { checkKnown } from '../hosts/known.js';
-import { localHost } from '../hosts/local.js';
-import { reporting } from '../hosts/steps.js';
+import { demand } from '../pcsd/client.js';
+import { changeHosts, type PcsdEngine } from '../pcsd/engine.js';
+import { checkKnown } from '../pcsd/known.js';
+import { localHost } from '../pcsd/local.js';
+import { reporting } from '../pcsd/steps.js';
 
 /** A cluster and its quorum device know each other by certificates, which the device signs. */
 

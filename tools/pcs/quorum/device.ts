@@ -1,6 +1,6 @@
-import type { Section } from '../../../daemon/corosync/document.js';
-import { ifReachable } from '../../hosts/fanout.js';
-import { deviceSteps, hasDeviceAnywhere, missingDeviceVote } from '../../hosts/steps/device.js';
+import type { Section } from '../../../lib/corosync/document.js';
+import { ifReachable } from '../../../lib/hosts/fanout.js';
+import { deviceSteps, hasDeviceAnywhere, missingDeviceVote } from '../../../lib/hosts/steps/device.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -10,9 +10,9 @@ import { deviceModel, deviceOf, membersOf, optionOf } from '../corosync/facts.js
 import { layout, readCorosync } from '../corosync/file.js';
 import { checkCharacters, checkGroup, checkText, DEVICE, deviceNet, HEURISTICS } from '../corosync/options.js';
 import { knownNodes, readyNodes, saveCorosync } from '../corosync/save.js';
-import { changeHosts, pcsdEngine } from '../hosts/engine.js';
-import { checkKnown } from '../hosts/known.js';
 import { emptyValue, wrongValue } from '../output/messages.js';
+import { changeHosts, pcsdEngine } from '../pcsd/engine.js';
+import { checkKnown } from '../pcsd/known.js';
 import { runTool } from '../system/tool.js';
 import { deletionStep, exchangeStep, hasOwnCertificates } from './certificates.js';
 import { checkSkipped } from './skipped.js';

@@ -1,5 +1,5 @@
-import { votersIn } from '../../../daemon/protection/votes.js';
-import { checkQuorumSection } from '../../hosts/corosync/voters.js';
+import { votersIn } from '../../../lib/corosync/votes.js';
+import { checkQuorumSection } from '../../../lib/hosts/corosync/voters.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

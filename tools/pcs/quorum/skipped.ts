@@ -1,11 +1,11 @@
-import type { Section } from '../../../daemon/corosync/document.js';
-import { afterAllJoined, hasQuorum, totalVotes, votesIn } from '../../../daemon/protection/votes.js';
-import { deviceSyncSeconds } from '../../hosts/corosync/timing.js';
-import { nodesWhere } from '../../hosts/fanout.js';
-import { viewsOf } from '../../hosts/quorum.js';
+import type { Section } from '../../../lib/corosync/document.js';
+import { afterAllJoined, hasQuorum, totalVotes, votesIn } from '../../../lib/corosync/votes.js';
+import { deviceSyncSeconds } from '../../../lib/hosts/corosync/timing.js';
+import { nodesWhere } from '../../../lib/hosts/fanout.js';
+import { viewsOf } from '../../../lib/hosts/quorum.js';
 import { readCorosync } from '../corosync/file.js';
-import type { PcsdEngine } from '../hosts/engine.js';
 import { listed } from '../output/text.js';
+import type { PcsdEngine } from '../pcsd/engine.js';
 
 /**
  * Nodes that --skip-offline leaves out keep the old votes, so a change of the votes could give quorum to both sides.

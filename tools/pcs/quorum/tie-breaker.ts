@@ -1,10 +1,10 @@
-import type { Section } from '../../../daemon/corosync/document.js';
-import { hasDevice } from '../../../daemon/corosync/stack.js';
-import { quorumOption } from '../../../daemon/protection/votes.js';
-import { totalVotes } from '../../hosts/corosync/voters.js';
-import { ifReachable, nodesWhere } from '../../hosts/fanout.js';
-import type { HostEngine } from '../../hosts/hosts.js';
-import { viewsOf } from '../../hosts/quorum.js';
+import type { Section } from '../../../lib/corosync/document.js';
+import { hasDevice } from '../../../lib/corosync/stack.js';
+import { quorumOption } from '../../../lib/corosync/votes.js';
+import { totalVotes } from '../../../lib/hosts/corosync/voters.js';
+import { ifReachable, nodesWhere } from '../../../lib/hosts/fanout.js';
+import type { HostEngine } from '../../../lib/hosts/hosts.js';
+import { viewsOf } from '../../../lib/hosts/quorum.js';
 import { setQuorumOptions } from '../corosync/edit.js';
 
 export const allowsTie = (root: Section): boolean => totalVotes(root) % 2 === 0 && !hasDevice(root);

@@ -1,5 +1,5 @@
-import { forced } from '../../../daemon/clients/cib/forced.js';
-import { commit } from '../../configuration/workspace/commit.js';
+import { forced } from '../../../lib/clients/cib/forced.js';
+import { commit } from '../../../lib/editing/workspace/commit.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { CONTAINERS, RESOURCES } from '../../configuration/elements.js';
+import { CONTAINERS, RESOURCES } from '../../../lib/editing/elements.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { type Finder, finderIn, notOfType, notThere } from '../editing/elements.js';

@@ -1,6 +1,6 @@
 import { Element, positionOf } from '../../../cib/xml/element.js';
-import { CONTAINERS, RESOURCES } from '../../configuration/elements.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import { CONTAINERS, RESOURCES } from '../../../lib/editing/elements.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { checkContent } from '../editing/containers.js';
 import { aType, findElement, notOfType, notThere, typeName } from '../editing/elements.js';
 import { idProblems } from '../output/messages.js';

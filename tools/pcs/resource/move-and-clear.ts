@@ -4,20 +4,20 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { withSignalCleanup } from '../../../daemon/host/before-signal.js';
-import { predict } from '../../configuration/impact/predict.js';
-import { foresee } from '../../configuration/live/foresee.js';
+import { predict } from '../../../lib/editing/impact/predict.js';
+import { foresee } from '../../../lib/editing/live/foresee.js';
 import {
   isSamePlacement,
   type MoveGoal,
   missedGoal,
   placementOf,
   servingNodes,
-} from '../../configuration/live/goals.js';
-import { currentState, instancesNamed, unmanagedPart } from '../../configuration/state.js';
-import { commit } from '../../configuration/workspace/commit.js';
-import type { State } from '../../resources/locations/plan.js';
-import { type Relocation, relocate, relocateCopy } from '../../resources/locations/relocate.js';
+} from '../../../lib/editing/live/goals.js';
+import type { State } from '../../../lib/editing/locations/plan.js';
+import { type Relocation, relocate, relocateCopy } from '../../../lib/editing/locations/relocate.js';
+import { currentState, instancesNamed, unmanagedPart } from '../../../lib/editing/state.js';
+import { commit } from '../../../lib/editing/workspace/commit.js';
+import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { reportGoals, settle, waitSeconds } from '../cli/wait.js';

@@ -3,7 +3,7 @@ import { Refused } from '../cli/errors.js';
 
 /** Rethrows a failure to plan a move, ban or clear in pcs's words. */
 export async function refuseRelocation(error: unknown, action: string, id: string): Promise<never> {
-  const { NodeRequired } = await import('../../resources/locations/plan.js');
+  const { NodeRequired } = await import('../../../lib/editing/locations/plan.js');
   if (!(error instanceof CibError)) throw error;
   if (!(error instanceof NodeRequired)) {
     throw new Refused([`cannot ${action} resource '${id}'`, error.message, ...error.details].join('\n'));

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Placement } from '../../configuration/live/goals.js';
-import { isPromotable } from '../../configuration/workspace/meta.js';
-import { banLines, lifetimeLines } from '../../resources/locations/text.js';
+import type { Placement } from '../../../lib/editing/live/goals.js';
+import { banLines, lifetimeLines } from '../../../lib/editing/locations/text.js';
+import { isPromotable } from '../../../lib/editing/workspace/meta.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -82,7 +82,7 @@ const BAN_WORDING = { creating: 'Warning: Creating location constraint', removed
 
 /** @returns where the resource was @throws Refused if it cannot be done */
 async function carryOut(context: PcsContext, action: Action, { id, node, lifetime }: Target): Promise<Placement> {
-  const { relocate } = await import('../../resources/locations/relocate.js');
+  const { relocate } = await import('../../../lib/editing/locations/relocate.js');
   const relocation = {
     action,
     id,

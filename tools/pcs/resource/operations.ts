@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { type Agent, isStonith } from '../agents/agent.js';
 import { Refused } from '../cli/errors.js';
 import { cleaned, freeId, newSet } from '../editing/nvset.js';

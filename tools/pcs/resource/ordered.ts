@@ -1,6 +1,6 @@
 /** pcs's part in stopping running resources before they are removed. */
 import type { Element } from '../../../cib/xml/element.js';
-import type { RemovalPolicy } from '../../configuration/commit/removal.js';
+import type { RemovalPolicy } from '../../../lib/editing/commit/removal.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { listed, plural } from '../output/text.js';
@@ -17,9 +17,9 @@ export async function pushInOrder<T>(context: PcsContext, push: (on: PcsContext)
   const client = await context.cib();
   if (client.backend !== 'live') return push(context);
   const [{ editedCopy }, { needsStop }, { commitInOrder }] = await Promise.all([
-    import('../../configuration/impact/preview.js'),
-    import('../../configuration/commit/removal.js'),
-    import('../../configuration/commit/commit.js'),
+    import('../../../lib/editing/impact/preview.js'),
+    import('../../../lib/editing/commit/removal.js'),
+    import('../../../lib/editing/commit/commit.js'),
   ]);
   const base = (await client.call({ operation: 'query' })).output as Element;
   let result: T | undefined;

@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
-import { withSignalCleanup } from '../../../daemon/host/before-signal.js';
-import type { Workspace } from '../../configuration/workspace/workspace.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { Noun } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';

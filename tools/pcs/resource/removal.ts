@@ -80,7 +80,7 @@ export async function checkStopped(context: PcsContext, ids: readonly string[], 
     );
     return;
   }
-  const { activeResources, currentState, unmanagedPart } = await import('../../configuration/state.js');
+  const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/state.js');
   const { cluster } = await currentState(await context.cib(), context.world.now());
   const active = activeResources(cluster);
   const running = ids.filter((id) => active.has(id) && (!stopsFirst || unmanagedPart(cluster, id) !== undefined));

@@ -1,4 +1,4 @@
-import type { Workspace } from '../../configuration/workspace/workspace.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import type { OptionName } from '../cli/options.js';
@@ -68,7 +68,7 @@ async function carefully(ids: readonly string[], context: PcsContext): Promise<v
 
 /** Other resources that would be stopped or demoted, or with --strict, touched in any way. */
 async function affected(context: PcsContext, workspace: Workspace, ids: readonly string[]): Promise<string[]> {
-  const { impactOfEdits } = await import('../../configuration/impact/edits.js');
+  const { impactOfEdits } = await import('../../../lib/editing/impact/edits.js');
   const { effects } = await impactOfEdits(workspace, await context.cib(), context.world.now().getTime());
   const own = new Set(
     findResources(workspace.cib, ids).flatMap((resource) => [...resource.walk()].map(({ id }) => id)),

@@ -1,8 +1,8 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { addTo } from '../../configuration/lists.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import type { Workspace } from '../../configuration/workspace/workspace.js';
+import { addTo } from '../../../lib/editing/lists.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';

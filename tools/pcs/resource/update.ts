@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { isStonith, readAgent } from '../agents/agent.js';
 import { checkChangedParameters } from '../agents/parameters.js';
 import type { PcsContext } from '../cli/context.js';

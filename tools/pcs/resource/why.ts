@@ -1,4 +1,4 @@
-import type { Correction } from '../../../daemon/scheduler/explain/correction.js';
+import type { Correction } from '../../../lib/scheduler/explain/correction.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 
@@ -52,16 +52,16 @@ export const why: PcsCommand = {
     if (id === undefined || more.length > 0) throw new CommandLineError();
     const [{ upgradeConfigured }, { schedule }, { explain }, { explanationText }] = await Promise.all([
       import('../../../cib/upgrade/configured.js'),
-      import('../../../daemon/scheduler/schedule.js'),
-      import('../../../daemon/scheduler/explain/explain.js'),
-      import('../../../daemon/scheduler/explain/text.js'),
+      import('../../../lib/scheduler/schedule.js'),
+      import('../../../lib/scheduler/explain/explain.js'),
+      import('../../../lib/scheduler/explain/text.js'),
     ]);
     const { output } = await (await context.cib()).call({ operation: 'query' });
     if (!output) throw new CommandLineError();
     const { root } = await upgradeConfigured(output);
     const cluster = schedule(root, { now: context.world.now().getTime(), explain: true });
     const [{ withIgnoredFailures }, { setupContext }] = await Promise.all([
-      import('../../resources/why/ignored.js'),
+      import('../../../lib/health/ignored-failures.js'),
       import('../system/setup-context.js'),
     ]);
     const explanation = explain(cluster, id, node, { commandOf: pcsCommand });

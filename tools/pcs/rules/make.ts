@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { hasSchema } from '../validation/schema.js';
 import type { Assignment, Combined, Condition } from './parse.js';

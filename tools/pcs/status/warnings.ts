@@ -5,7 +5,7 @@ import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { blocksIn } from '../../status/blocks.js';
+import { blocksIn } from '../../../lib/status/blocks.js';
 import { listed } from '../output/text.js';
 
 /** What `pcs status` warns of. */

@@ -2,8 +2,8 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { UNFENCING_TASK } from '../../../daemon/scheduler/actions/fence.js';
-import { Interruption } from '../../hosts/interruption.js';
+import { Interruption } from '../../../lib/hosts/interruption.js';
+import { UNFENCING_TASK } from '../../../lib/scheduler/actions/fence.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { byKeyword } from '../cli/words.js';
@@ -12,8 +12,8 @@ import { readCorosync } from '../corosync/file.js';
 import { isRunning, nodeNames } from '../corosync/save.js';
 import { findElement, searchProblem } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
-import { askApi, demand } from '../hosts/client.js';
 import { listed, plural } from '../output/text.js';
+import { askApi, demand } from '../pcsd/client.js';
 import { type NodeAttribute, withAttributes } from './transient-attributes.js';
 
 /**

@@ -1,7 +1,7 @@
 import { judgeWatchdogTimeout, watchdogSeconds } from '../../../cib/options/watchdog.js';
-import { DEFAULTS } from '../../../daemon/clients/sbd/node.js';
-import { devicesOf, readSettings, settingOf } from '../../../daemon/clients/sbd/sysconfig.js';
-import { servicesBy } from '../../../daemon/host/processes/services.js';
+import { DEFAULTS } from '../../../lib/clients/sbd/node.js';
+import { devicesOf, readSettings, settingOf } from '../../../lib/clients/sbd/sysconfig.js';
+import { servicesBy } from '../../../lib/os/processes/services.js';
 import type { PcsContext } from '../cli/context.js';
 import { secondsIn } from '../validation/values.js';
 import { localRunner } from './services.js';

@@ -1,9 +1,9 @@
 import { hostname } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
-import { isLab } from '../../../daemon/host/lab.js';
-import { daemonsOfNode, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
-import type { Runner } from '../../hosts/runner.js';
-import { sshRunner } from '../../hosts/ssh.js';
+import type { Runner } from '../../../lib/hosts/runner.js';
+import { sshRunner } from '../../../lib/hosts/ssh.js';
+import { isLab } from '../../../lib/os/lab.js';
+import { daemonsOfNode, type Services, servicesBy } from '../../../lib/os/processes/services.js';
 import type { PcsContext } from '../cli/context.js';
 
 /** Programs and files of this host; others are asked through their pcsd. */
@@ -32,6 +32,6 @@ export function localServices(context: PcsContext): Services {
 type Connect = (env: PcsContext['env']) => Promise<{ close(): void }>;
 
 const DAEMONS: Readonly<Record<string, Connect>> = {
-  corosync: async (env) => (await import('../../../daemon/clients/membership/open.js')).openAdministration(env, 'pcs'),
-  pacemaker: async (env) => (await import('../../../daemon/clients/launcher/launcher.js')).connectLauncher(env, 'pcs'),
+  corosync: async (env) => (await import('../../../lib/clients/membership/open.js')).openAdministration(env, 'pcs'),
+  pacemaker: async (env) => (await import('../../../lib/clients/launcher/launcher.js')).connectLauncher(env, 'pcs'),
 };

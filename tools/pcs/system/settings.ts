@@ -1,5 +1,5 @@
-import { nodeFile } from '../../../daemon/host/lab.js';
-import type { Context } from '../../command/context.js';
+import type { Context } from '../../../lib/command/context.js';
+import { nodeFile } from '../../../lib/os/lab.js';
 
 /**
  * Paths that pcs has built in and that its tests replace: `PCS_SETTINGS_crm_resource_exec=/path` names the

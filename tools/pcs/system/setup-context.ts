@@ -1,9 +1,9 @@
 import { hostname } from 'node:os';
-import { configuredLogins } from '../../configuration/crm-conf.js';
-import type { SetupContext } from '../../hosts/context.js';
-import { askForCoordinator } from '../../hosts/controller.js';
-import { sshRunner } from '../../hosts/ssh.js';
-import { insideLab } from '../../lab/reach.js';
+import { configuredLogins } from '../../../lib/editing/crm-conf.js';
+import type { SetupContext } from '../../../lib/hosts/context.js';
+import { askForCoordinator } from '../../../lib/hosts/controller.js';
+import { sshRunner } from '../../../lib/hosts/ssh.js';
+import { insideLab } from '../../../lib/lab/reach.js';
 import type { PcsContext } from '../cli/context.js';
 import { runTool } from './tool.js';
 

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
-import { withheld } from '../../../daemon/host/lab.js';
+import type { ToolRun } from '../../../lib/hosts/context.js';
+import { withheld } from '../../../lib/os/lab.js';
 import type { Embedder, ToolAnswer } from '../../embedded.js';
-import type { ToolRun } from '../../hosts/context.js';
 import type { PcsContext } from '../cli/context.js';
 import { setting } from './settings.js';
 
@@ -46,7 +46,7 @@ const embedder = (context: PcsContext, input?: string): Embedder => ({
 async function outside(program: string, args: readonly string[], env: PcsContext['env']): Promise<ToolRun> {
   const problem = withheld(env, program);
   if (problem !== undefined) return { status: 127, output: '', complaints: problem };
-  const { startProgram } = await import('../../../daemon/host/processes/program.js');
+  const { startProgram } = await import('../../../lib/os/processes/program.js');
   const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS }).ended;
   if (end.kind === 'refused') throw new CibError('ENOENT', `${program}: ${end.code}`);
   return { status: end.kind === 'exited' ? end.status : 1, output: end.stdout, complaints: end.stderr };

@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { repeated } from '../../configuration/lists.js';
-import { isConstraint, resourcesOf } from '../../configuration/workspace/constraints.js';
+import { repeated } from '../../../lib/editing/lists.js';
+import { isConstraint, resourcesOf } from '../../../lib/editing/workspace/constraints.js';
 import { findElement, finderIn, RESOURCES, searchProblem } from '../editing/elements.js';
 import { idProblems, taken } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';

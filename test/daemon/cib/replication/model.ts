@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import type { ReplicationEffect, ReplicationEvent } from '../../../../daemon/cib/replication/events.js';
 import type { ReplicaMessage } from '../../../../daemon/cib/replication/message.js';
 import { Replication } from '../../../../daemon/cib/replication/replication.js';
-import type { GroupMember } from '../../../../daemon/clients/membership/membership.js';
+import type { GroupMember } from '../../../../lib/clients/membership/membership.js';
 
 interface Document {
   readonly changes: readonly string[];

@@ -5,7 +5,7 @@ import type { Version } from '../../../../cib/operations/request.js';
 import type { ReplicationEffect, ReplicationEvent } from '../../../../daemon/cib/replication/events.js';
 import type { ReplicaMessage } from '../../../../daemon/cib/replication/message.js';
 import { Replication } from '../../../../daemon/cib/replication/replication.js';
-import type { Group, Member, Membership, MembershipView } from '../../../../daemon/clients/membership/membership.js';
+import type { Group, Member, Membership, MembershipView } from '../../../../lib/clients/membership/membership.js';
 import { Host } from '../../../simulator/host.js';
 import { MembershipTwin } from '../../../simulator/membership.js';
 import { Random } from '../../../simulator/random.js';

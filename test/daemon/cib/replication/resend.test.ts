@@ -2,7 +2,7 @@
 import t from 'tap';
 import type { ReplicationEvent } from '../../../../daemon/cib/replication/events.js';
 import { Replication } from '../../../../daemon/cib/replication/replication.js';
-import type { GroupMember } from '../../../../daemon/clients/membership/membership.js';
+import type { GroupMember } from '../../../../lib/clients/membership/membership.js';
 
 const ONE = { node: 1, pid: 101 };
 const TWO = { node: 2, pid: 102 };

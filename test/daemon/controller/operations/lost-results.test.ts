@@ -1,5 +1,4 @@
 import t from 'tap';
-import type { ActionResult, ResourceAction } from '../../../../daemon/clients/executor/executor.js';
 import type { ControllerEffect } from '../../../../daemon/controller/effects.js';
 import { Join } from '../../../../daemon/controller/nodes/join.js';
 import type { NodeRecord } from '../../../../daemon/controller/nodes/nodes.js';
@@ -7,6 +6,7 @@ import { HostedResources } from '../../../../daemon/controller/operations/hosted
 import { ControllerOptions } from '../../../../daemon/controller/options.js';
 import type { GraphAction } from '../../../../daemon/controller/transition/graph.js';
 import { writeKey } from '../../../../daemon/controller/transition/key.js';
+import type { ActionResult, ResourceAction } from '../../../../lib/clients/executor/executor.js';
 
 const TERM = '00000001-0000-0000-0000-000000000000';
 const KEY = writeKey({ action: 7, transition: 1, expected: 0, term: TERM });

@@ -1,10 +1,10 @@
 import t from 'tap';
 import { MIGRATION_SOURCE } from '../../../../cib/cluster/history/order.js';
-import type { ResourceAction } from '../../../../daemon/clients/executor/executor.js';
 import type { OperationResult } from '../../../../daemon/controller/operations/entry.js';
 import { NodeHistory, type NodeKind } from '../../../../daemon/controller/operations/node-history.js';
 import type { GraphAction } from '../../../../daemon/controller/transition/graph.js';
 import { NO_TERM } from '../../../../daemon/controller/transition/key.js';
+import type { ResourceAction } from '../../../../lib/clients/executor/executor.js';
 
 /** @returns the migration source that the pending entry of an action writes; undefined leaves the CIB's value */
 function sourceWritten(kind: NodeKind, action: string): string | undefined {

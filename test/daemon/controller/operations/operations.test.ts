@@ -11,8 +11,8 @@ import { recordLost } from '../../../../daemon/controller/operations/lost.js';
 import { NodeOperations } from '../../../../daemon/controller/operations/operations.js';
 import { TransitionExecution } from '../../../../daemon/controller/transition/execution.js';
 import { type GraphAction, readGraph } from '../../../../daemon/controller/transition/graph.js';
-import { graphXml } from '../../../../daemon/scheduler/graph/graph-xml.js';
-import { schedule } from '../../../../daemon/scheduler/schedule.js';
+import { graphXml } from '../../../../lib/scheduler/graph/graph-xml.js';
+import { schedule } from '../../../../lib/scheduler/schedule.js';
 import { cibWith } from '../../../harness/cib.js';
 
 const NOW = 1_700_000_000;

@@ -1,8 +1,8 @@
 import t from 'tap';
 import { unpack } from '../../../../cib/cluster/unpack.js';
-import type { ControllerClient } from '../../../../daemon/clients/controller/controller.js';
-import { Cleaner, type Rememberers } from '../../../../tools/resources/history/cleaner.js';
-import { Report } from '../../../../tools/resources/report.js';
+import type { ControllerClient } from '../../../../lib/clients/controller/controller.js';
+import { Cleaner, type Rememberers } from '../../../../tools/crm_resource/history/cleaner.js';
+import { Report } from '../../../../tools/crm_resource/report.js';
 import { meta } from '../../../harness/cib.js';
 import { DEAF } from '../../../simulator/agents.js';
 import { device, monitor, prefers, Scene, service } from '../scene.js';

@@ -2,7 +2,7 @@ import t from 'tap';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { cibOf, standingIn } from '../../../../daemon/clients/sbd/minimal-cib.js';
+import { cibOf, standingIn } from '../../../../lib/clients/sbd/minimal-cib.js';
 
 const NOW = 1_800_000_000_000;
 

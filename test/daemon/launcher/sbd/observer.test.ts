@@ -1,9 +1,9 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
-import type { Reply } from '../../../../daemon/clients/cib/client.js';
-import { cibOf, type Standing, UNKNOWN } from '../../../../daemon/clients/sbd/minimal-cib.js';
 import { type ObservedCib, Observer } from '../../../../daemon/launcher/sbd/observer.js';
+import type { Reply } from '../../../../lib/clients/cib/client.js';
+import { cibOf, type Standing, UNKNOWN } from '../../../../lib/clients/sbd/minimal-cib.js';
 
 const WELL: Standing = { hasCoordinator: true, quorate: true, state: 'online' };
 const says = (standing: Standing) => async () => ({ output: cibOf(standing, 'alice') }) as Reply;

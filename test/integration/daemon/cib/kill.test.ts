@@ -5,7 +5,7 @@ import t from 'tap';
 import { diskDigest } from '../../../../cib/digest/digest.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import type { LiveClient } from '../../../../daemon/clients/cib/client.js';
+import type { LiveClient } from '../../../../lib/clients/cib/client.js';
 import { DaemonProcess } from '../../../daemon/cib/process.js';
 import { Counter, randomFrom, START, valuesIn } from '../../../daemon/cib/simulation.js';
 import { scaled } from '../../../harness/scale.js';

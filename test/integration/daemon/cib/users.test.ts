@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import t from 'tap';
-import { openLive } from '../../../../daemon/clients/cib/live.js';
-import { systemAccounts } from '../../../../daemon/host/accounts.js';
-import { encodeFrame, FRAME } from '../../../../daemon/ipc/frame.js';
+import { openLive } from '../../../../lib/clients/cib/live.js';
+import { encodeFrame, FRAME } from '../../../../lib/ipc/frame.js';
+import { systemAccounts } from '../../../../lib/os/accounts.js';
 import { DaemonProcess } from '../../../daemon/cib/process.js';
 
 /** Uid of nobody in particular, who is in a group only if started in it. */

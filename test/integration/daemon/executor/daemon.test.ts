@@ -3,19 +3,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
-import { SecretStore } from '../../../../daemon/agents/secrets.js';
-import type { ActionResult, ResourceAction } from '../../../../daemon/clients/executor/executor.js';
-import { connectExecutor } from '../../../../daemon/clients/executor/live.js';
 import { agentEnvironment, hostAgents } from '../../../../daemon/executor/agents.js';
 import { ExecutorDriver } from '../../../../daemon/executor/driver.js';
 import { FenceDevices } from '../../../../daemon/executor/fencing.js';
 import { ActionJournal } from '../../../../daemon/executor/journal.js';
 import { RemoteNodes } from '../../../../daemon/executor/remote-nodes.js';
 import { SystemdUnits } from '../../../../daemon/executor/systemd.js';
-import { systemAccounts } from '../../../../daemon/host/accounts.js';
-import { BusError } from '../../../../daemon/host/dbus/bus.js';
-import { systemClock } from '../../../../daemon/host/time/clock.js';
-import { serve } from '../../../../daemon/ipc/service.js';
+import { SecretStore } from '../../../../lib/agents/secrets.js';
+import type { ActionResult, ResourceAction } from '../../../../lib/clients/executor/executor.js';
+import { connectExecutor } from '../../../../lib/clients/executor/live.js';
+import { serve } from '../../../../lib/ipc/service.js';
+import { systemAccounts } from '../../../../lib/os/accounts.js';
+import { BusError } from '../../../../lib/os/dbus/bus.js';
+import { systemClock } from '../../../../lib/os/time/clock.js';
 
 /** An agent that keeps its state in a file, and tells what it was given. */
 const AGENT = `#!/bin/sh

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import t from 'tap';
-import { alreadyEnded } from '../../../../daemon/agents/execute.js';
-import type { ExecutorEvent } from '../../../../daemon/clients/executor/live.js';
 import { ExecutorDriver, type SurvivingAgent } from '../../../../daemon/executor/driver.js';
 import { ActionJournal } from '../../../../daemon/executor/journal.js';
-import { systemClock } from '../../../../daemon/host/time/clock.js';
-import type { Caller } from '../../../../daemon/ipc/service.js';
+import { alreadyEnded } from '../../../../lib/agents/execute.js';
+import type { ExecutorEvent } from '../../../../lib/clients/executor/live.js';
+import type { Caller } from '../../../../lib/ipc/service.js';
+import { systemClock } from '../../../../lib/os/time/clock.js';
 
 const START = {
   ...{ resource: 'r', agent: { standard: 'ocf', provider: 'test', type: 'Mount' }, action: 'start' },

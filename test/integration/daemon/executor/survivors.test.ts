@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import type { ActionResult } from '../../../../daemon/clients/executor/executor.js';
-import { connectExecutor } from '../../../../daemon/clients/executor/live.js';
-import { startOf } from '../../../../daemon/host/processes/process.js';
+import type { ActionResult } from '../../../../lib/clients/executor/executor.js';
+import { connectExecutor } from '../../../../lib/clients/executor/live.js';
+import { startOf } from '../../../../lib/os/processes/process.js';
 import { built, MAIN } from '../../../harness/crm.js';
 import { eventually } from '../../../harness/eventually.js';
 

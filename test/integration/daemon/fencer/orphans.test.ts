@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
-import { connectFencer } from '../../../../daemon/clients/fencer/live.js';
-import { startOf } from '../../../../daemon/host/processes/process.js';
+import { connectFencer } from '../../../../lib/clients/fencer/live.js';
+import { startOf } from '../../../../lib/os/processes/process.js';
 import { built } from '../../../harness/crm.js';
 import { eventually } from '../../../harness/eventually.js';
 

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
-import { ping } from '../../../../daemon/clients/ping.js';
 import { SUBDAEMONS } from '../../../../daemon/launcher/core.js';
-import { killPrograms, processesOf, runsProgram } from '../../../../tools/lab/processes.js';
+import { ping } from '../../../../lib/clients/ping.js';
+import { killPrograms, processesOf, runsProgram } from '../../../../lib/lab/processes.js';
 import { runCrm } from '../../../harness/crm.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-launcher-'));

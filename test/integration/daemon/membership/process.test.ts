@@ -1,5 +1,5 @@
 import t from 'tap';
-import { type ProcessCluster, testContract, testLosses } from '../../../daemon/clients/membership/contract.js';
+import { type ProcessCluster, testContract, testLosses } from '../../../lib/clients/membership/contract.js';
 import { Processes } from './processes.js';
 
 const clusterOf = (processes: Processes, close: () => Promise<void>): ProcessCluster => ({

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { connectDaemon } from '../../../../daemon/clients/connection.js';
-import { embeddedMembership } from '../../../../daemon/clients/membership/embedded.js';
-import type { Membership } from '../../../../daemon/clients/membership/membership.js';
+import { connectDaemon } from '../../../../lib/clients/connection.js';
+import { embeddedMembership } from '../../../../lib/clients/membership/embedded.js';
+import type { Membership } from '../../../../lib/clients/membership/membership.js';
 
 const COROSYNC = [process.execPath, fileURLToPath(new URL('../../../../main.js', import.meta.url)), 'corosync'];
 /** Milliseconds to wait for what must come; only a machine that is very busy needs them. */

@@ -4,11 +4,11 @@ import { on, once } from 'node:events';
 import { request } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
 import t from 'tap';
-import { type Attempts, failed, waitOf } from '../../../../daemon/pcsd/attempts.js';
-import { selfSigned } from '../../../../daemon/pcsd/certificate.js';
-import { PATHS, type PcsdHost } from '../../../../daemon/pcsd/host.js';
-import { ROUTES } from '../../../../daemon/pcsd/routes/table.js';
 import { MAX_CONNECTIONS_PER_ADDRESS, servePcsd } from '../../../../daemon/pcsd/server.js';
+import { type Attempts, failed, waitOf } from '../../../../lib/pcsd/attempts.js';
+import { selfSigned } from '../../../../lib/pcsd/certificate.js';
+import { PATHS, type PcsdHost } from '../../../../lib/pcsd/host.js';
+import { ROUTES } from '../../../../lib/pcsd/routes/table.js';
 import { FakeHost, NOW } from '../../../harness/pcsd-host.js';
 
 const TOKENS = JSON.stringify([

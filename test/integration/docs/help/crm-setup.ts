@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { DaemonProcess } from '../../../daemon/cib/process.js';
+import { install } from '../../../lib/hosts/fake.js';
 import { CONF } from '../../../shell/levels/cluster/nodes.js';
 import { COROSYNC } from '../../../shell/levels/commands/fixtures.js';
-import { install } from '../../../tools/hosts/fake.js';
 import { CIB, HOSTS, put, type Site } from './site.js';
 
 /** These examples are only parsed. Other tests run their commands on real processes or hosts. */

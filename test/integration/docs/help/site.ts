@@ -2,10 +2,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cibWith, pairs } from '../../../harness/cib.js';
+import { contentOf, fakeCluster, install, type Program } from '../../../lib/hosts/fake.js';
+import { Votequorum } from '../../../lib/hosts/votequorum.js';
 import { bench } from '../../../shell/harness.js';
 import { CONF } from '../../../shell/levels/cluster/nodes.js';
-import { contentOf, fakeCluster, install, type Program } from '../../../tools/hosts/fake.js';
-import { Votequorum } from '../../../tools/hosts/votequorum.js';
 
 export function put(directory: string, files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) {

@@ -1,10 +1,10 @@
 /** Runs the examples in the help of the tools. Those of one tool run in order, on one CIB file. */
 import t from 'tap';
-import { parseArgs } from '../../../../daemon/host/options/parse.js';
-import { shellLine } from '../../../../daemon/host/processes/shell-line.js';
+import { allOptions } from '../../../../lib/command/help.js';
+import { parseArgs } from '../../../../lib/os/arguments/parse.js';
+import { shellLine } from '../../../../lib/os/processes/shell-line.js';
 import { crmReport, reportWords } from '../../../../shell/crm_report.js';
 import { splitWords } from '../../../../shell/grammar/words.js';
-import { allOptions } from '../../../../tools/command/help.js';
 import { TOOLS } from '../../../../tools/registry.js';
 import { NEEDS_BZIP2 } from '../../../harness/bzip2.js';
 import { runCommandLine } from '../../../harness/command-line.js';

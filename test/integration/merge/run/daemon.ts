@@ -5,7 +5,7 @@ import { Driver } from '../../../../daemon/cib/driver.js';
 import { loadMerge } from '../../../../daemon/cib/rollback.js';
 import { serve } from '../../../../daemon/cib/server.js';
 import { LIMITS } from '../../../../daemon/cib/settings.js';
-import { socketPaths } from '../../../../daemon/ipc/location.js';
+import { socketPaths } from '../../../../lib/ipc/location.js';
 import { Disk } from '../../../daemon/cib/disk.js';
 
 export const START_MS = 1_700_000_000_000;

@@ -1,8 +1,8 @@
 /** What a CIB means, by its XML and by the scheduler. Shares no code with the editor. */
 import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
 import type { Element } from '../../../../cib/xml/element.js';
-import { actionAttributes } from '../../../../daemon/scheduler/graph/attributes.js';
-import { schedule } from '../../../../daemon/scheduler/schedule.js';
+import { actionAttributes } from '../../../../lib/scheduler/graph/attributes.js';
+import { schedule } from '../../../../lib/scheduler/schedule.js';
 
 const RESOURCES = ['primitive', 'group', 'clone', 'master', 'bundle'];
 const OPTION_SECTIONS = ['crm_config', 'rsc_defaults', 'op_defaults'];

@@ -6,8 +6,8 @@ import t from 'tap';
 import { REFUSALS_ATTRIBUTE, refusalsValue, WAIT_ATTRIBUTE, waitValue } from '../../../../cib/document/blocks.js';
 import { updateNotices } from '../../../../cib/document/notices.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { openCib } from '../../../../daemon/clients/cib/open.js';
-import { queryBlocks } from '../../../../tools/status/blocks.js';
+import { openCib } from '../../../../lib/clients/cib/open.js';
+import { queryBlocks } from '../../../../lib/status/blocks.js';
 import { DaemonProcess } from '../../../daemon/cib/process.js';
 import { MAIN } from '../../../harness/crm.js';
 

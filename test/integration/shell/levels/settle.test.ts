@@ -6,7 +6,7 @@ import { CibError } from '../../../../cib/result/error.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { serialize } from '../../../../cib/xml/serialize.js';
-import type { CibClient } from '../../../../daemon/clients/cib/client.js';
+import type { CibClient } from '../../../../lib/clients/cib/client.js';
 import { interruptible } from '../../../../shell/interruption.js';
 import { DaemonProcess } from '../../../daemon/cib/process.js';
 import { bench } from '../../../shell/harness.js';

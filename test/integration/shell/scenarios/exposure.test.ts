@@ -2,12 +2,12 @@
 import t from 'tap';
 import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { schedule } from '../../../../daemon/scheduler/schedule.js';
-import { audit } from '../../../../daemon/simulation/audit.js';
-import { addedExposures } from '../../../../tools/prediction/exposure.js';
-import { baselineOf } from '../../../daemon/simulation/baseline.js';
+import { audit } from '../../../../lib/prediction/audit.js';
+import { addedExposures } from '../../../../lib/prediction/exposure.js';
+import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { baselineOf } from '../../../lib/prediction/baseline.js';
+import { clusterOf } from '../../../lib/scenarios/cluster.js';
 import { drawLayout } from '../../../long/prediction/layouts.js';
-import { clusterOf } from '../../../shell/scenarios/cluster.js';
 import { Random } from '../../../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../../../simulator/seeds.js';
 

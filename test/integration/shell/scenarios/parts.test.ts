@@ -2,11 +2,11 @@
 import t from 'tap';
 import { primitivesOf } from '../../../../cib/cluster/model/relations.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { audit } from '../../../../daemon/simulation/audit.js';
-import { failureByParts } from '../../../../daemon/simulation/prediction/parts.js';
-import { baselineOf } from '../../../daemon/simulation/baseline.js';
+import { audit } from '../../../../lib/prediction/audit.js';
+import { failureByParts } from '../../../../lib/prediction/engine/parts.js';
+import { baselineOf } from '../../../lib/prediction/baseline.js';
+import { clusterOf, POWER, service } from '../../../lib/scenarios/cluster.js';
 import { drawLayout } from '../../../long/prediction/layouts.js';
-import { clusterOf, POWER, service } from '../../../shell/scenarios/cluster.js';
 import { Random } from '../../../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../../../simulator/seeds.js';
 

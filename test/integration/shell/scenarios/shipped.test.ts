@@ -3,14 +3,14 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
+import { adviceOn } from '../../../../lib/editing/checks/advice.js';
 import { logicalLines } from '../../../../shell/grammar/words.js';
-import { adviceOn } from '../../../../tools/configuration/checks/advice.js';
 import { NOUNS } from '../../../../tools/pcs/nouns.js';
 import { runLine } from '../../../../tools/pcs/run.js';
 import { blocksOf } from '../../../harness/debian/manual.js';
 import { CHECKOUT, readPage } from '../../../harness/examples.js';
 import { inWorld } from '../../../harness/invoke.js';
-import { clusterOf, POWER } from '../../../shell/scenarios/cluster.js';
+import { clusterOf, POWER } from '../../../lib/scenarios/cluster.js';
 
 const statementsOf = (page: string): string =>
   [...readPage(`docs/recipes/${page}.md`).matchAll(/^crm configure <<END\n(.*?)^commit/gms)]
@@ -60,7 +60,7 @@ const RECIPES: Readonly<Record<string, Shipped>> = {
 };
 
 const FILES: [string, Shipped][] = [
-  ['build/examples/lab.test', { crm: readPage('build/examples/lab.crm') }],
+  ['examples/lab.test', { crm: readPage('examples/lab.crm') }],
   ...Object.entries(RECIPES).map(([name, recipe]): [string, Shipped] => [`docs/recipes/${name}.test`, recipe]),
 ];
 

@@ -2,7 +2,7 @@
 import { execFile, execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
-import { killPrograms, processesOf, runsProgram, signalNode } from '../../../../tools/lab/processes.js';
+import { killPrograms, processesOf, runsProgram, signalNode } from '../../../../lib/lab/processes.js';
 import { CRM } from '../../../harness/crm.js';
 import type { TrueCause } from './oracle.js';
 import { NODES } from './services.js';

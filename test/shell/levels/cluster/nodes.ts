@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { contentOf, type FakeCluster, fakeCluster, install, type Program } from '../../../tools/hosts/fake.js';
-import { Votequorum } from '../../../tools/hosts/votequorum.js';
+import { contentOf, type FakeCluster, fakeCluster, install, type Program } from '../../../lib/hosts/fake.js';
+import { Votequorum } from '../../../lib/hosts/votequorum.js';
 import { type Bench, type BenchOptions, bench } from '../../harness.js';
 
 /** Three nodes: the one at hand is called `host`. */

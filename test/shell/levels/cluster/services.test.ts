@@ -1,5 +1,5 @@
 import t from 'tap';
-import { install } from '../../../tools/hosts/fake.js';
+import { install } from '../../../lib/hosts/fake.js';
 import { CONF, nodes, willing } from './nodes.js';
 
 t.test('start, stop, enable, disable: on this node unless told otherwise', async (t) => {

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import t from 'tap';
-import { parseDocument, valuesAt } from '../../../../daemon/corosync/document.js';
-import { type FakeNode, install, LOCK, type Program } from '../../../tools/hosts/fake.js';
+import { parseDocument, valuesAt } from '../../../../lib/corosync/document.js';
+import { type FakeNode, install, LOCK, type Program } from '../../../lib/hosts/fake.js';
 import { CONF, nodes, willing } from './nodes.js';
 
 const written = (conf: string, path: string): string[] => valuesAt(parseDocument(readFileSync(conf, 'utf8')), path);

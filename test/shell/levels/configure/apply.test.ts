@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import t from 'tap';
 import { diff } from '../../../../cib/patch/diff.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
+import { Workspace } from '../../../../lib/editing/workspace/workspace.js';
 import { declare } from '../../../../shell/plan/declare.js';
 import { showAll } from '../../../../shell/syntax/printer.js';
 import { readText } from '../../../../shell/syntax/read.js';
 import { readingFor } from '../../../../shell/syntax/reading.js';
-import { Workspace } from '../../../../tools/configuration/workspace/workspace.js';
 import { conformanceCibs } from '../../../cib/conformance.js';
 import { bench } from '../../harness.js';
 

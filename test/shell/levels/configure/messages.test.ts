@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { parseDocument, valuesAt } from '../../../../daemon/corosync/document.js';
+import { parseDocument, valuesAt } from '../../../../lib/corosync/document.js';
 import { complete } from '../../../../shell/complete/complete.js';
 import { routeOf } from '../../../../shell/terminal/route.js';
 import { bench } from '../../harness.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import t from 'tap';
 import { serialize } from '../../../../cib/xml/serialize.js';
-import { Configuration } from '../../../../tools/configuration/workspace/configuration.js';
+import { Configuration } from '../../../../lib/editing/workspace/configuration.js';
 import { fc } from '../../../harness/property.js';
 import { scaled } from '../../../harness/scale.js';
 import { bench, CONFIGURE } from '../../harness.js';

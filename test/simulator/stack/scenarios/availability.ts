@@ -1,9 +1,9 @@
 /** Cases in which a safeguard or a wait could keep a service down that Pacemaker restores. */
 import assert from 'node:assert/strict';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { fencerOver } from '../../../../daemon/clients/fencer/live.js';
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
-import { blocksIn } from '../../../../tools/status/blocks.js';
+import { fencerOver } from '../../../../lib/clients/fencer/live.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
+import { blocksIn } from '../../../../lib/status/blocks.js';
 import { EPOCH_MS } from '../../host.js';
 import { makeAnonymous, moveByHand, rebootRemoteInMaintenance, removeRemoteNode } from '../chores.js';
 import { CONTAINER, GUEST, REMOTE } from '../configuration.js';

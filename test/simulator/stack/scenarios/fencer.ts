@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { UNWATCHED_ATTRIBUTE } from '../../../../cib/options/self-fencing.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { fencerOver } from '../../../../daemon/clients/fencer/live.js';
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
-import { readConfiguration } from '../../../../daemon/fencer/configuration.js';
+import { fencerOver } from '../../../../lib/clients/fencer/live.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
+import { readConfiguration } from '../../../../lib/fencing/configuration.js';
 import { SBD_WATCHDOG_TIMEOUT_MS } from '../configuration.js';
 import type { Machine } from '../machine.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { fencerOver } from '../../../../daemon/clients/fencer/live.js';
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import { fencerOver } from '../../../../lib/clients/fencer/live.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { pairs } from '../../../harness/cib.js';
 import { REMOTE } from '../configuration.js';
 import { merge, refresh, targetRole } from '../operator.js';

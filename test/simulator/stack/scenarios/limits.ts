@@ -1,7 +1,7 @@
 /** The limits that the cluster shares with Pacemaker; docs/limits.md lists them. */
 
 import assert from 'node:assert/strict';
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { REMOTE } from '../configuration.js';
 import { KNOWN_LIMITS } from '../known-limits.js';
 import { move, remove, standby, targetRole } from '../operator.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { cloneMeta } from '../chores.js';
 import { CONTAINER, GUEST, REMOTE } from '../configuration.js';
 import { cleanUp, move, parameter, refresh, remove, standby, targetRole } from '../operator.js';

@@ -1,6 +1,6 @@
 /** An action outlives the controller that requested it. */
 import assert from 'node:assert/strict';
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { REMOTE } from '../configuration.js';
 import { PLAIN } from '../features.js';
 import { parameter } from '../operator.js';

@@ -1,7 +1,7 @@
 /** With a long token, the loss of one node must not count against the others. */
 
 import assert from 'node:assert/strict';
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { metaAttributes, targetRole } from '../operator.js';
 import { LAB_TIMINGS } from '../timings.js';
 import { after, place, rolesOf, type Scenario } from './steps.js';

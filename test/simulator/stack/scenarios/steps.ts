@@ -1,4 +1,4 @@
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
 import type { Features } from '../features.js';
 import type { Machine } from '../machine.js';
 import { move } from '../operator.js';

@@ -1,5 +1,5 @@
 /** Changes in the status section that must start a transition. */
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { ticket } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import type { Scenario } from './steps.js';

@@ -68,7 +68,7 @@ function secretsIn(data: ResourcesData, read: Read): Map<string, Secrets> {
 
 /** Reads secrets of this host. One that cannot be read is reported, and shown by its name only. */
 async function reader({ env, reports }: PcsContext): Promise<Read> {
-  const { SecretStore } = await import('../../../../daemon/agents/secrets.js');
+  const { SecretStore } = await import('../../../../lib/agents/secrets.js');
   const store = SecretStore.of(env);
   return (resource, name) => {
     const value = store.check(resource, name) === 'good' ? store.get(resource, name) : undefined;

@@ -1,9 +1,9 @@
 /** What a session in `configure` sees and commits while others change the cluster. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
-import type { LiveClient } from '../../../../../daemon/clients/cib/client.js';
+import type { LiveClient } from '../../../../../lib/clients/cib/client.js';
 import { type BenchOptions, bench } from '../../../../shell/harness.js';
-import { startSite } from '../../../tools/configuration/shadow/site.js';
+import { startSite } from '../../../lib/editing/shadow/site.js';
 
 const { home, env, crm, copy, refused, show } = await startSite(t);
 

@@ -4,7 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Element } from '../../../../../cib/xml/element.js';
-import { openLive } from '../../../../../daemon/clients/cib/live.js';
+import { openLive } from '../../../../../lib/clients/cib/live.js';
 import { DaemonProcess } from '../../../../daemon/cib/process.js';
 import { CRM } from '../../../../harness/crm.js';
 import { CONFIGURE, ctrl, ENTER, type Person, PROMPT, SIZES, scene } from './person.js';

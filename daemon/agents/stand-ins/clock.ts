@@ -1,9 +1,0 @@
-import { type Clock, systemClock } from '../../host/time/clock.js';
-import type { Environment } from '../name.js';
-import { CopyStore } from './store.js';
-
-/** The system's clock or, in a copy, one that a scenario can set. */
-export function nodeClock(env: Environment): Clock {
-  const store = CopyStore.of(env);
-  return store ? { ...systemClock, now: () => systemClock.now() + store.conditions.clockOffsetMs } : systemClock;
-}

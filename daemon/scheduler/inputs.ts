@@ -1,0 +1,95 @@
+import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { int } from '../../cib/number/int.js';
+import { bzip2To } from '../../lib/os/fs/bzip2.js';
+import { type Files, systemFiles } from '../../lib/os/fs/files.js';
+import { withTimeouts } from '../../lib/os/fs/timeouts.js';
+import { systemClock } from '../../lib/os/time/clock.js';
+
+/** Why an input is kept: those that something is wrong with are kept longer. */
+export type Series = 'pe-error' | 'pe-warn' | 'pe-input';
+
+/** The option that says how many are kept, and how many if it is not set; -1 is all. */
+const LIMITS: Readonly<Record<Series, readonly [option: string, otherwise: number]>> = {
+  'pe-error': ['pe-error-series-max', -1],
+  'pe-warn': ['pe-warn-series-max', 5000],
+  'pe-input': ['pe-input-series-max', 4000],
+};
+
+/** A transition waits this long for the number of its input. */
+const READ_TIMEOUT_MS = 2000;
+/** Characters of inputs that may wait for the disk. Further ones are not saved. */
+const MAX_BACKLOG = 64 * 1024 * 1024;
+
+/**
+ * The CIBs that were decided on, to be replayed (`crm_simulate -x`): numbered files of each series,
+ * where the oldest is replaced once there are enough. `SERIES.last` has the next number.
+ */
+export class SavedInputs {
+  private readonly next = new Map<Series, number>();
+  /** One after the other, so that a number is never that of two. */
+  private saving: Promise<void> = Promise.resolve();
+  private backlog = 0;
+
+  constructor(
+    private readonly directory: string,
+    private readonly files: Pick<Files, 'read'> = withTimeouts(systemFiles(), systemClock, READ_TIMEOUT_MS),
+  ) {}
+
+  /**
+   * Save a CIB, later.
+   * @param failed told if it could not be saved
+   * @returns where it will be; undefined if none of this series are kept, or the disk hangs
+   */
+  async save(
+    series: Series,
+    text: string,
+    options: ReadonlyMap<string, string>,
+    failed: (error: Error) => void,
+  ): Promise<string | undefined> {
+    const [option, otherwise] = LIMITS[series];
+    const limit = Math.max(-1, int(options.get(option), otherwise));
+    if (limit === 0) return undefined;
+    const number = this.next.get(series) ?? (await this.read(series));
+    if (number === undefined || this.backlog > MAX_BACKLOG) {
+      failed(new Error(`the disk under ${this.directory} does not respond`));
+      return undefined;
+    }
+    const following = limit > 0 && number + 1 >= limit ? 0 : number + 1;
+    this.next.set(series, following);
+    const path = join(this.directory, `${series}-${number}.bz2`);
+    this.backlog += text.length;
+    this.saving = this.saving
+      .then(() => this.write(series, path, text, following))
+      .catch(failed)
+      .finally(() => {
+        this.backlog -= text.length;
+      });
+    return path;
+  }
+
+  /** @returns undefined if the disk hangs */
+  private async read(series: Series): Promise<number | undefined> {
+    try {
+      return Math.max(0, int(String(await this.files.read(join(this.directory, `${series}.last`))), 0));
+    } catch (error) {
+      return (error as NodeJS.ErrnoException).code === 'ETIMEDOUT' ? undefined : 0;
+    }
+  }
+
+  private async write(series: Series, path: string, text: string, following: number): Promise<void> {
+    await mkdir(this.directory, { recursive: true, mode: 0o750 });
+    await bzip2To(`${path}.new`, text);
+    await rename(`${path}.new`, path);
+    // The directory is hacluster's: nothing that is in it is written through.
+    const last = join(this.directory, `${series}.last`);
+    await rm(`${last}.new`, { force: true });
+    await writeFile(`${last}.new`, String(following), { flag: 'wx' });
+    await rename(`${last}.new`, last);
+  }
+
+  /** Settles when all that was to be saved is. */
+  async finish(): Promise<void> {
+    await this.saving;
+  }
+}

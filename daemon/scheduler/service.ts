@@ -1,0 +1,70 @@
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { md5 } from '../../cib/digest/md5.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import { parsePlain } from '../../cib/xml/plain.js';
+import { serialize } from '../../cib/xml/serialize.js';
+import type { SchedulingReply, SchedulingRequest } from '../../lib/clients/scheduler/scheduler.js';
+import type { Service } from '../../lib/ipc/service.js';
+import type { Log } from '../../lib/os/logging/log.js';
+import { graphXml } from '../../lib/scheduler/graph/graph-xml.js';
+import { changeLog } from '../../lib/scheduler/graph/summary.js';
+import { schedule } from '../../lib/scheduler/schedule.js';
+import type { SavedInputs, Series } from './inputs.js';
+
+const DEPTH = 256;
+
+/** The scheduler as a daemon: decides on the CIBs that it is given, and saves them. */
+export class SchedulerService implements Service {
+  /** The last input, and where it is saved. */
+  private last: { readonly digest: string; readonly file: string | undefined } | undefined;
+  /** Those of the last input. Each is logged when it appears, not with every transition. */
+  private deprecations: ReadonlySet<string> = new Set();
+
+  constructor(
+    private readonly inputs: SavedInputs,
+    private readonly log: Log,
+  ) {}
+
+  async request(body: unknown): Promise<SchedulingReply> {
+    const { cib, now, transition } = body as SchedulingRequest;
+    const root = await upgraded(parsePlain(cib, DEPTH) ?? parseXml(cib));
+    const cluster = schedule(root, { now, noCounts: true, safeguards: true });
+    const graph = serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }, transition));
+    return { graph, inputFile: await this.tell(cluster, cib, transition) };
+  }
+
+  /** Log what was decided, and save what it was decided on. */
+  private async tell(cluster: Cluster, text: string, transition: number): Promise<string | undefined> {
+    const deprecations = new Set<string>();
+    for (const { level, text: line, legacy, finding } of cluster.log) {
+      if (!this.deprecations.has(line) && !deprecations.has(line)) this.log(level, line);
+      if (legacy || finding?.isDeprecation) deprecations.add(line);
+    }
+    this.deprecations = deprecations;
+    for (const line of changeLog(cluster.changes)) this.log('notice', `Actions: ${line}`);
+    const has = (level: 'error' | 'warning'): boolean => cluster.findings.some((finding) => finding.level === level);
+    const series: Series = has('error') ? 'pe-error' : has('warning') ? 'pe-warn' : 'pe-input';
+    const digest = md5().update(text).digest('hex');
+    if (this.last?.digest !== digest) {
+      const failed = ({ message }: Error) =>
+        this.log('warning', `Could not save the input of the scheduler: ${message}`);
+      this.last = { digest, file: await this.inputs.save(series, text, cluster.options.text, failed) };
+    }
+    const { file } = this.last;
+    const kind = { 'pe-error': ' (with errors)', 'pe-warn': ' (with warnings)', 'pe-input': '' }[series];
+    const where = file === undefined ? '' : `, saving inputs in ${file}`;
+    const level = { 'pe-error': 'error', 'pe-warn': 'warning', 'pe-input': 'notice' } as const;
+    this.log(level[series], `Calculated transition ${transition}${kind}${where}`);
+    return file;
+  }
+}
+
+/** The scheduler reads the newest schema only. */
+async function upgraded(root: Element): Promise<Element> {
+  const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
+  const { root: result } = await upgradeConfigured(root, { forOurDaemons: true });
+  if (!result.child('configuration')) throw new CibError('schema_validation', 'the CIB has no configuration');
+  return result;
+}

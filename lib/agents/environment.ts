@@ -1,0 +1,27 @@
+import type { ProgramOptions } from '../os/processes/program.js';
+import type { Environment } from './name.js';
+
+const DEFAULT_OPEN_FILES = 1024;
+
+/**
+ * What agents inherit from Pacemaker's daemons. Our runtime raises its own limit of open files at start-up, which
+ * breaks services that use select(2) or close every possible descriptor.
+ */
+export function agentLimits(env: Environment): ProgramOptions['limits'] {
+  const given = Number(env['METRONOME_AGENT_NOFILE']);
+  return { umask: 0o026, openFiles: Number.isSafeInteger(given) && given > 0 ? given : DEFAULT_OPEN_FILES };
+}
+
+/** The part of their environment that resource, fence and alert agents share. @param daemon that runs them */
+export function daemonEnvironment(env: Environment, daemon: string): Environment {
+  // With these, agents would report readiness to systemd for us, and our commands would take the daemon's name.
+  const { NOTIFY_SOCKET: _, METRONOME_ARGV0: __, ...rest } = env;
+  return {
+    ...rest,
+    LC_ALL: 'C',
+    OCF_OUTPUT_FORMAT: 'text',
+    // The library of fence-agents drops its own short timeouts when the fencer is the caller.
+    PCMK_service: daemon,
+    ...(daemon !== 'pacemaker-remoted' && { PCMK_cluster_type: 'corosync', HA_cluster_type: 'corosync' }),
+  };
+}

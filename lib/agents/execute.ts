@@ -1,0 +1,213 @@
+import { statSync } from 'node:fs';
+import { constants } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fromSystemError } from '../../cib/result/error.js';
+import type { AgentReference, ExecutionStatus } from '../clients/executor/executor.js';
+import { type ProgramEnd, startProgram } from '../os/processes/program.js';
+import { agentLimits } from './environment.js';
+import { agentFile, ocfDirectory, unitFile } from './list.js';
+import type { Environment } from './name.js';
+import { CopyStore } from './stand-ins/store.js';
+
+/** What came of an operation of an agent. */
+export interface Execution {
+  readonly status: ExecutionStatus;
+  /** As OCF counts. */
+  readonly exit: number;
+  readonly reason?: string | undefined;
+  readonly stdout?: string;
+  readonly stderr?: string;
+}
+
+export interface Operation {
+  readonly action: string;
+  /** Of agents that take parameters. */
+  readonly parameters: Iterable<readonly [name: string, value: string]>;
+  readonly instance: string;
+  readonly timeoutMs: number;
+  /** If it takes too long, kill the agent itself, but not what it has started. */
+  readonly spareGroup?: boolean | undefined;
+  readonly onSpawn?: ((pid: number) => void) | undefined;
+}
+
+/** An operation that is under way. */
+export interface RunningOperation {
+  readonly pid?: number | undefined;
+  readonly ended: Promise<Execution>;
+  /** End it early. */
+  kill(): void;
+}
+
+const ERROR = 1;
+const UNIMPLEMENTED = 3;
+const DENIED = 4;
+const NOT_INSTALLED = 5;
+const REASON = 'ocf-exit-reason:';
+
+/** What is over before it began. */
+export const alreadyEnded = (execution: Execution): RunningOperation => ({
+  ended: Promise.resolve(execution),
+  kill: () => {},
+});
+
+/** An operation whose execution threw. It fails alone: the daemon goes on. */
+export const failureOf = (error: unknown): Execution => ({
+  status: 'error',
+  exit: ERROR,
+  reason: error instanceof Error ? error.message : String(error),
+});
+
+/** Run an operation of an agent on this host, as the cluster would. */
+export const execute = (agent: AgentReference, operation: Operation, env: Environment): Promise<Execution> =>
+  startOperation(agent, operation, env).ended;
+
+/** Begin an operation of an agent that is a program: of an OCF agent, or an init script. */
+export function startOperation(agent: AgentReference, operation: Operation, env: Environment): RunningOperation {
+  const store = CopyStore.of(env);
+  if (store) {
+    const node = env['METRONOME_NODE'] ?? store.members[0] ?? '';
+    const { action, instance: resource } = operation;
+    const run = { store, node, agent, resource, action, parameters: Object.fromEntries(operation.parameters) };
+    return { ended: import('./stand-ins/resource.js').then(({ runStandIn }) => runStandIn(run)), kill: () => {} };
+  }
+  const standard = standardOf(agent, env);
+  const kind = standard.toLowerCase();
+  if (kind !== 'ocf' && kind !== 'lsb') {
+    const reason = `Manual execution of the ${standard} standard is unsupported`;
+    return alreadyEnded({ status: 'error', exit: UNIMPLEMENTED, reason });
+  }
+  const action = kind === 'lsb' && operation.action === 'monitor' ? 'status' : operation.action;
+  const { file, problem } = locate(kind, agent, env);
+  if (problem !== undefined) return alreadyEnded(refused(file, problem));
+  const program = startProgram(file, [action], {
+    env: kind === 'ocf' ? { ...env, ...ocfVariables(agent, operation, env) } : env,
+    timeout: operation.timeoutMs,
+    limits: agentLimits(env),
+    alone: operation.spareGroup,
+    onSpawn: operation.onSpawn,
+  });
+  const ended = program.ended.then((end) => {
+    const execution = executionOf(file, end);
+    if (execution.status !== 'done') return execution;
+    const exit = kind === 'lsb' ? lsbExit(action, execution.exit) : ocfExit(execution.exit);
+    return { ...execution, exit, reason: kind === 'ocf' ? reasonIn(execution.stderr) : undefined };
+  });
+  return {
+    get pid() {
+      return program.pid;
+    },
+    ended,
+    kill: program.kill,
+  };
+}
+
+/** The result of every operation of an OCF agent or init script that is not installed; otherwise undefined. */
+export function missingAgentResult(agent: AgentReference, env: Environment): Execution | undefined {
+  const { file, problem } = locate(standardOf(agent, env).toLowerCase(), agent, env);
+  return problem !== undefined && MISSING.has(problem) ? refused(file, problem) : undefined;
+}
+
+function locate(kind: string, agent: AgentReference, env: Environment): { file: string; problem?: string | undefined } {
+  const known = agentFile({ standard: kind, type: agent.type, provider: agent.provider ?? '' }, env);
+  if (known !== undefined) return { file: known };
+  const file = kind === 'lsb' ? join('/etc/init.d', agent.type) : agent.type;
+  return { file, problem: kind === 'ocf' ? ocfProblemOf(agent, env) : problemOf(file) };
+}
+
+const standardOf = ({ standard, type }: AgentReference, env: Environment): string =>
+  standard.toLowerCase() === 'service' ? serviceClass(type, env) : standard;
+
+/** What a `service` is on this host. One that is missing is a missing init script: not installed. */
+export const serviceClass = (type: string, env: Environment): 'lsb' | 'systemd' =>
+  agentFile({ standard: 'lsb', type }, env) === undefined && unitFile(type) !== undefined ? 'systemd' : 'lsb';
+
+function problemOf(file: string): string | undefined {
+  try {
+    statSync(file);
+    return undefined;
+  } catch (error) {
+    return fromSystemError(error).code;
+  }
+}
+
+/** An agent that cannot be looked up, as on a failing disk, is not known to be missing. */
+function ocfProblemOf({ provider = '', type }: AgentReference, env: Environment): string {
+  const problem = problemOf(join(ocfDirectory(env), provider, type));
+  return problem === undefined || MISSING.has(problem) ? 'ENOENT' : problem;
+}
+
+/** Only these mean that the agent is missing, which bans the resource from the node and passes a probe as stopped. */
+const MISSING: ReadonlySet<string> = new Set(['ENOENT', 'EISDIR', 'ENOTDIR', 'EINVAL', 'ENOEXEC', 'ENAMETOOLONG']);
+
+function refused(file: string, code: string): Execution {
+  const text = fromSystemError({ code }).rc.description;
+  const reason = `${file}: ${text}`;
+  if (code === 'EACCES' || code === 'EPERM') return { status: 'error', exit: DENIED, reason };
+  if (!MISSING.has(code)) return { status: 'error', exit: ERROR, reason };
+  return { status: 'notInstalled', exit: NOT_INSTALLED, reason };
+}
+
+function ocfVariables(
+  agent: AgentReference,
+  { parameters, instance }: Operation,
+  env: Environment,
+): Record<string, string> {
+  const variables: Record<string, string> = {};
+  for (const [name, value] of parameters) variables[name === 'OCF_CHECK_LEVEL' ? name : `OCF_RESKEY_${name}`] = value;
+  return {
+    ...variables,
+    OCF_RA_VERSION_MAJOR: '1',
+    OCF_RA_VERSION_MINOR: '1',
+    OCF_ROOT: dirname(ocfDirectory(env)),
+    OCF_EXIT_REASON_PREFIX: REASON,
+    OCF_RESOURCE_INSTANCE: instance,
+    OCF_RESOURCE_TYPE: agent.type,
+    OCF_RESOURCE_PROVIDER: agent.provider ?? '',
+  };
+}
+
+function executionOf(file: string, { stdout, stderr, ...end }: ProgramEnd): Execution {
+  const said = { ...(stdout === '' ? {} : { stdout }), ...(stderr === '' ? {} : { stderr }) };
+  if (end.kind === 'exited') return { status: 'done', exit: end.status, ...said };
+  if (end.kind === 'refused') return refused(file, end.code);
+  if (end.kind === 'timeout') {
+    const reason = 'Resource agent did not exit within specified timeout';
+    return { status: 'timeout', exit: ERROR, reason, ...said };
+  }
+  const name = SIGNALS[end.signal] ?? `signal ${constants.signals[end.signal] ?? end.signal}`;
+  return { status: 'error', exit: ERROR, reason: `Resource agent interrupted by ${name} signal`, ...said };
+}
+
+/** Signals by the C library's words for them. */
+const SIGNALS: Readonly<Partial<Record<NodeJS.Signals, string>>> = {
+  SIGHUP: 'Hangup',
+  SIGINT: 'Interrupt',
+  SIGQUIT: 'Quit',
+  SIGILL: 'Illegal instruction',
+  SIGABRT: 'Aborted',
+  SIGBUS: 'Bus error',
+  SIGFPE: 'Floating point exception',
+  SIGKILL: 'Killed',
+  SIGSEGV: 'Segmentation fault',
+  SIGPIPE: 'Broken pipe',
+  SIGALRM: 'Alarm clock',
+  SIGTERM: 'Terminated',
+};
+
+/** The reason that an OCF agent gave last. */
+function reasonIn(stderr = ''): string | undefined {
+  const at = stderr.lastIndexOf(REASON);
+  const reason = at < 0 ? '' : (stderr.slice(at + REASON.length).split('\n')[0] ?? '');
+  return reason === '' ? undefined : reason;
+}
+
+const ocfExit = (exit: number): number => (exit <= 9 || exit === 190 || exit === 191 ? exit : ERROR);
+
+/** What LSB says of the status of a service has codes of its own. */
+const LSB_STATUS: readonly number[] = [0, 7, 7, 7];
+
+function lsbExit(action: string, exit: number): number {
+  if (action !== 'status') return exit <= 7 ? exit : ERROR;
+  if (exit === 150) return NOT_INSTALLED;
+  return exit === 151 ? DENIED : (LSB_STATUS[exit] ?? ERROR);
+}

@@ -1,0 +1,54 @@
+import { dirname } from 'node:path';
+import { CibError } from '../../cib/result/error.js';
+import { isCopy } from '../os/lab.js';
+import { endText, startProgram } from '../os/processes/program.js';
+import { execute } from './execute.js';
+import { agentFile, ocfDirectory } from './list.js';
+import { type AgentName, agentText, type Environment } from './name.js';
+
+export interface AgentRun {
+  /** Exit status of the agent; OCF's codes if it is an OCF agent. */
+  readonly status: number;
+  /** Lines it printed on either stream, in order. */
+  readonly lines: readonly string[];
+}
+
+/**
+ * Run an operation of an agent on this host.
+ * @param parameters of the resource
+ * @param timeoutMs milliseconds it may take
+ * @throws CibError `ENOENT` if there is no such agent, `ENOTSUP` if we cannot run agents of its class,
+ * `ETIME` if it takes too long
+ */
+export async function runAgent(
+  agent: AgentName,
+  action: string,
+  parameters: Iterable<readonly [string, string]>,
+  env: Environment,
+  { instance = agent.type, timeoutMs = 60_000 } = {},
+): Promise<AgentRun> {
+  const name = agentText(agent);
+  if (agent.standard !== 'ocf' && agent.standard !== 'lsb') {
+    throw new CibError('ENOTSUP', `${name}: agents of this class cannot be executed directly`);
+  }
+  if (isCopy(env)) {
+    const { exit, reason } = await execute(agent, { action, parameters, instance, timeoutMs }, env);
+    return { status: exit, lines: reason === undefined ? [] : [reason] };
+  }
+  const file = agentFile(agent, env);
+  if (file === undefined) throw new CibError('ENOENT', `${name}: no such agent`);
+  const surroundings: Record<string, string | undefined> = {
+    ...env,
+    OCF_ROOT: dirname(ocfDirectory(env)),
+    OCF_RA_VERSION_MAJOR: '1',
+    OCF_RA_VERSION_MINOR: '1',
+    OCF_RESOURCE_INSTANCE: instance,
+    OCF_RESOURCE_TYPE: agent.type,
+    OCF_RESOURCE_PROVIDER: agent.provider,
+  };
+  for (const [key, value] of parameters) surroundings[`OCF_RESKEY_${key}`] = value;
+  const end = await startProgram(file, [action], { env: surroundings, timeout: timeoutMs, mergesOutput: true }).ended;
+  if (end.kind !== 'exited')
+    throw new CibError(end.kind === 'timeout' ? 'ETIME' : 'EIO', `${name}: ${action} ${endText(end)}`);
+  return { status: end.status, lines: end.stdout.split('\n').filter(Boolean) };
+}

@@ -1,0 +1,49 @@
+/** While `CIB_file` names a snapshot, and in a lab's copy of a cluster, saved agents replace those of this host. */
+import { readFileSync, statSync } from 'node:fs';
+import { SNAPSHOT_ELEMENT, type Snapshot, snapshotIn } from '../../cib/document/snapshot.js';
+import { inFile } from '../../cib/result/error.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import { MAX_INPUT_BYTES } from '../os/fs/read.js';
+import type { Environment } from './name.js';
+import { CopyStore } from './stand-ins/store.js';
+
+/** Edits of a file do not change its agents. */
+let latest: { readonly file: string; readonly agents: Snapshot['agents'] | undefined } | undefined;
+
+/** @returns undefined if no snapshot is in use */
+export function snapshotAgents(env: Environment): Snapshot['agents'] | undefined {
+  const copy = CopyStore.of(env);
+  if (copy) {
+    if (latest?.file !== copy.directory) latest = { file: copy.directory, agents: copy.agents };
+    return latest.agents;
+  }
+  const file = env['CIB_file'];
+  if (!file) return undefined;
+  if (latest?.file !== file) {
+    const content = contentOf(file);
+    const snapshot = content?.includes(`<${SNAPSHOT_ELEMENT} `)
+      ? inFile(file, () => snapshotIn(parseXml(new TextDecoder().decode(content))))
+      : undefined;
+    latest = { file, agents: snapshot?.agents };
+  }
+  return latest.agents;
+}
+
+function contentOf(file: string): Buffer | undefined {
+  try {
+    const stat = statSync(file);
+    // A pipe can be read only once.
+    return stat.isFile() && stat.size <= MAX_INPUT_BYTES ? readFileSync(file) : undefined;
+  } catch {
+    // The CIB client reports that.
+    return undefined;
+  }
+}
+
+/** What follows a prefix in the agents' names, sorted. */
+export function snapshotNames(env: Environment, prefix: string): string[] | undefined {
+  const agents = snapshotAgents(env);
+  return (
+    agents && [...agents.keys()].flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : [])).sort()
+  );
+}

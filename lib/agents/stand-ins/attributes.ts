@@ -1,0 +1,78 @@
+/** The node attributes that stand-ins maintain: promotion scores, and those of ocf:pacemaker:ping and attribute. */
+import { parseScore } from '../../../cib/number/score.js';
+import { isTrue } from '../../../cib/options/boolean.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Attributes } from '../../clients/attributes/attributes.js';
+import { connectAttributes } from '../../clients/attributes/live.js';
+import type { AgentReference } from '../../clients/executor/executor.js';
+import { systemClock } from '../../os/time/clock.js';
+import type { StandInRun } from './resource.js';
+
+const DEFAULT_SCORES = { started: 5, promoted: 10 };
+
+interface Change {
+  readonly name: string;
+  readonly value: string | undefined;
+  /** A current score of at least this much is kept. */
+  readonly unlessAtLeast?: number;
+}
+
+/** The attribute that an agent maintains, if any. @param given its parameter `name` */
+export function maintainedAttribute(
+  { provider, type }: Omit<AgentReference, 'standard'>,
+  resource: string,
+  given: string | undefined,
+): string | undefined {
+  if (provider !== 'pacemaker') return undefined;
+  if (type === 'attribute') return given || `opa-${resource}`;
+  return type === 'ping' || type === 'pingd' ? given || 'pingd' : undefined;
+}
+
+function agentAttribute({ store, node, agent, resource, action, parameters }: StandInRun): Change | undefined {
+  const isUp = action === 'start' || action === 'migrate_from';
+  const name = maintainedAttribute(agent, resource, parameters['name']);
+  if (name === undefined || !(isUp || action === 'stop' || action === 'migrate_to')) return undefined;
+  if (agent.type === 'attribute') {
+    const value = isUp ? parameters['active_value'] || '1' : parameters['inactive_value'] || '0';
+    return { name, value };
+  }
+  const score = (parameters['host_list']?.match(/\S+/g)?.length ?? 1) * (Number(parameters['multiplier']) || 1);
+  return { name, value: isUp ? (store.conditions.attributes[node]?.[name] ?? String(score)) : undefined };
+}
+
+function promotionScore({ store, resource, action, parameters }: StandInRun): Change | undefined {
+  if (!isTrue(parameters['CRM_meta_promotable']) && !parameters['CRM_meta_promoted_max']) return undefined;
+  const name = `master-${resource}`;
+  const { [name]: scores = DEFAULT_SCORES } = store.cluster.scores;
+  if (scores === null) return undefined;
+  if (action === 'start') return { name, value: String(scores.started), unlessAtLeast: 1 };
+  return action === 'promote' ? { name, value: String(scores.promoted), unlessAtLeast: scores.promoted } : undefined;
+}
+
+async function currentScore(client: Attributes, name: string, node: string): Promise<number> {
+  try {
+    return parseScore((await client.query(name, node))[0]?.value ?? '0') ?? 0;
+  } catch (error) {
+    if (error instanceof CibError && error.code === 'ENXIO') return 0;
+    throw error;
+  }
+}
+
+/** After a successful action. */
+export async function publishAttributes(run: StandInRun): Promise<void> {
+  const changes = [agentAttribute(run), promotionScore(run)].filter((change) => change !== undefined);
+  if (changes.length === 0) return;
+  const { store, parameters } = run;
+  const host = parameters['CRM_meta_container_attribute_target'] === 'host' ? store.hostOf(run.node) : undefined;
+  const node = host ?? run.node;
+  const client = await connectAttributes({ METRONOME_DIR: store.nodeDirectory(run.node) }, 'stand-in');
+  try {
+    for (const { name, value, unlessAtLeast } of changes) {
+      if (unlessAtLeast !== undefined && (await currentScore(client, name, node)) >= unlessAtLeast) continue;
+      await client.update([{ name, value, node, remote: !store.members.includes(node) }], 'local');
+      store.record({ kind: 'attribute', node, name, value }, systemClock.now());
+    }
+  } finally {
+    client.close();
+  }
+}

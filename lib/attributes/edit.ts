@@ -1,0 +1,158 @@
+import type { CallOptions } from '../../cib/operations/request.js';
+import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../clients/cib/client.js';
+import { findElements } from '../clients/cib/find.js';
+import { setForModify, withoutScheduled } from '../editing/settings/assign.js';
+import { findReadable, overridesIn, overridesOf } from '../editing/settings/overrides.js';
+import { definitionsOf } from '../editing/settings/precedence.js';
+import {
+  type AttributeLocation,
+  attributesPath,
+  configuredOwnerPath,
+  defaultSetId,
+  newAttribute,
+  type Selection,
+  sectionOf,
+  setElement,
+} from './place.js';
+
+/** Where a change of attributes tells what it did. */
+export interface Log {
+  /** For people: left out of XML, and with --quiet. */
+  note(line: string): void;
+  error(line: string): void;
+}
+
+/**
+ * Pairs of a place, in document order.
+ * @throws CibError `ENXIO` if there are none
+ */
+export async function findAttributes(
+  client: CibClient,
+  place: AttributeLocation,
+  selection: Selection,
+): Promise<Element[]> {
+  const found = await findElements(client, attributesPath(place, selection));
+  if (found.length === 0) throw new CibError('ENXIO');
+  return found;
+}
+
+/**
+ * Set an attribute, or create it with the elements around it. A value `NAME++` or `NAME+=N` adds to the score there.
+ * @throws CibError `ENOTUNIQ` if several match, and those of the request
+ */
+export async function updateAttribute(
+  client: CibClient,
+  place: AttributeLocation,
+  pair: Selection & { readonly value: string },
+  log: Log,
+): Promise<void> {
+  const { name = '', value } = pair;
+  const kind = setElement(place);
+  const matches = await findElements(client, attributesPath(place, pair));
+  const owner = pair.id === undefined && place.setId === undefined ? await readOwner(client, place) : undefined;
+  const found = withoutScheduled(owner, matches);
+  if (found.length > 1) {
+    noteMatches(found, pair, log);
+    throw new CibError('ENOTUNIQ');
+  }
+  const chosen = owner && setForModify(owner, kind, name, defaultSetId(place));
+  const input = found[0] ? nvpair({ ...pair, id: found[0].id }, pair.value) : newAttribute(place, pair, chosen);
+  try {
+    const section = sectionOf(place);
+    await client.call({ operation: 'modify', section, input, options: { scoreUpdate: true, ...optionsFor(place) } });
+  } catch (error) {
+    if (error instanceof CibError) {
+      // A set that was found by its attribute is not named.
+      const set = found[0] ? place.setId : (place.setId ?? setIdOf(input));
+      const where = `section=${found[0] ? place.section : sectionOf(place)}, set=${set ?? '<null>'}`;
+      log.error(`Error setting ${pair.name}=${pair.value} (${where}): ${error.rc.description}`);
+    }
+    throw error;
+  }
+  if (!owner || value.startsWith(`${name}+`) || value.startsWith('value+')) return;
+  // The change adds no override, so most commands need no further query.
+  const hasRivals = definitionsOf(owner, kind, name).some((each) => each.pair.id !== found[0]?.id);
+  const changed = (hasRivals && (await readOwner(client, place))) || owner.cloneShallow();
+  for (const text of await overridesIn(client, { owner: changed, kind, name, value })) log.error(`warning: ${text}`);
+}
+
+/** Of several matches of a name, the one that an update would write, if there is one. Warns of rules that override it. */
+export async function preferUnconditional(
+  client: CibClient,
+  place: AttributeLocation,
+  matches: Element[],
+  log: Log,
+): Promise<Element[]> {
+  const owner = matches.length > 1 ? await readOwner(client, place) : undefined;
+  const [pair, ...others] = withoutScheduled(owner, matches);
+  if (!owner || !pair || others.length > 0) return matches;
+  const setting = { owner, kind: setElement(place), name: pair.get('name') ?? '', value: pair.get('value') };
+  for (const text of overridesOf(setting)) log.error(`warning: ${text}`);
+  return [pair];
+}
+
+/** The node or section, inside its configuration if it has references to that. */
+async function readOwner(client: CibClient, place: AttributeLocation): Promise<Element | undefined> {
+  const path = configuredOwnerPath(place);
+  const [owner] = path === undefined ? [] : await findReadable(client, path);
+  if (!owner?.some((each) => each.has('id-ref'))) return owner;
+  const [configuration] = await findReadable(client, '/cib/configuration');
+  return (owner.name === 'node' ? configuration?.child('nodes') : configuration)?.child(owner.name, owner.id);
+}
+
+/**
+ * Delete an attribute. Of several matches, those under a rule stay. If that leaves several, they are listed and
+ * nothing is deleted, which is no error.
+ * @throws CibError `ENXIO` if there is none, and those of the request
+ */
+export async function deleteAttribute(
+  client: CibClient,
+  place: AttributeLocation,
+  selection: Selection,
+  log: Log,
+): Promise<void> {
+  let { id } = selection;
+  if (id === undefined) {
+    const matches = await findAttributes(client, place, selection);
+    const found = matches.length > 1 ? withoutScheduled(await readOwner(client, place), matches) : matches;
+    if (found.length > 1) return noteMatches(found, selection, log);
+    id = found[0]?.id;
+  }
+  await client.call({
+    operation: 'delete',
+    section: sectionOf(place),
+    input: nvpair({ ...selection, id }),
+    options: optionsFor(place),
+  });
+  const what = `${place.section} ${place.nodeId === undefined ? 'option' : 'attribute'}`;
+  const set = place.setId === undefined ? '' : ` set=${place.setId}`;
+  const name = selection.name === undefined ? '' : ` name=${selection.name}`;
+  // The id is told only if it had to be looked up.
+  log.note(`Deleted ${what}: id=${selection.id === undefined ? id : '(null)'}${set}${name}`);
+}
+
+/** Node attributes need no quorum: agents retry such writes until they time out, some from outside their own action. */
+const optionsFor = ({ section }: AttributeLocation): CallOptions =>
+  section === 'nodes' ? { withoutQuorum: true } : {};
+
+function noteMatches(found: readonly Element[], { name }: Selection, log: Log): void {
+  if (name === undefined) return;
+  log.note(`Multiple attributes match name=${name}`);
+  for (const pair of found) log.note(`  Value: ${pair.get('value') ?? '(null)'} \t(id=${pair.id ?? '<none>'})`);
+}
+
+function nvpair({ id, name }: Selection, value?: string): Element {
+  const element = new Element('nvpair');
+  for (const [attribute, content] of Object.entries({ id, name, value })) {
+    if (content !== undefined) element.set(attribute, content);
+  }
+  return element;
+}
+
+/** Id of the set that directly holds the pair. */
+function setIdOf(input: Element): string | undefined {
+  for (const element of input.walk()) if (element.child('nvpair')) return element.id;
+  return undefined;
+}

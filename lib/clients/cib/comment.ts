@@ -1,0 +1,16 @@
+import { isChange } from '../../../cib/operations/table.js';
+import { writeAll } from '../../os/stdio.js';
+import { whyMissing } from './capabilities.js';
+import type { CibClient } from './client.js';
+import { noting, withCall } from './forced.js';
+
+/** The same connection, with `CIB_comment` on each change, or a warning if the cluster cannot record it. */
+export function commenting(client: CibClient, comment: string, program: string): CibClient {
+  const reason = whyMissing(client, 'comments');
+  if (reason === undefined) return noting(client, () => ({ comment }));
+  return withCall(client, (request) => {
+    if (isChange(request.operation) && !request.options?.dryRun)
+      writeAll(2, `${program}: CIB_comment is ignored: ${reason}\n`);
+    return client.call(request);
+  });
+}

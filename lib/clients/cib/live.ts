@@ -1,0 +1,223 @@
+import type { Request } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { encodeFrame, FRAME, type FrameKind, FrameReader } from '../../ipc/frame.js';
+import { helloId } from '../../ipc/handshake.js';
+import { socketPaths } from '../../ipc/location.js';
+import { readError } from '../../ipc/message.js';
+import { nextSerial } from '../../os/serial.js';
+import type { Stream } from '../daemon-stream.js';
+import { connectToDaemon } from '../listener.js';
+import { oursOrPacemakers } from '../pacemaker/fallback.js';
+import type {
+  ClientEnvironment,
+  HistoryRange,
+  Interest,
+  JournalEntry,
+  LiveClient,
+  Notification,
+  Reply,
+} from './client.js';
+import { getVersion, LONGEST_COMMAND, PROTOCOL, readEntries, writeHello, writeRequest } from './protocol.js';
+import { continueIfUnstored } from './unstored.js';
+
+/** The daemon bounds what it sends by splitting texts into chunks; events are patchsets, whole. */
+const MAX_FRAME = 0x7fff_ffff;
+
+/** Nested elements that the quick parser goes down to. */
+const DEPTH = 256;
+
+export interface About {
+  /** Command line, for the daemon's journal; that of this process if absent. */
+  readonly command?: string | undefined;
+  readonly node?: string | undefined;
+}
+
+/**
+ * Connect to the CIB daemon. `program` names the tool in logs and in `update-client`.
+ * @throws CibError `ENOTCONN` if no daemon listens, `EACCES` if it does not accept this user
+ */
+export async function openLive(env: ClientEnvironment, program: string, about: About = {}): Promise<LiveClient> {
+  return oursOrPacemakers(env, openOurs(env, program, about), async (commands) => {
+    const { PacemakerCib } = await import('../pacemaker/cib.js');
+    return new PacemakerCib(commands);
+  });
+}
+
+async function openOurs(env: ClientEnvironment, program: string, about: About): Promise<LiveClient> {
+  const { stream, path } = await connectToDaemon(socketPaths('cib', env));
+  const client = new Connection(stream, path);
+  client.introduce(env, program, about);
+  return client;
+}
+
+const notConnected = (): CibError => new CibError('ENOTCONN');
+
+/** A request that waits for its reply. */
+interface Waiting {
+  readonly chunks: Buffer[];
+  done(body: Buffer, chunks: readonly Buffer[]): void;
+  failed(error: CibError): void;
+}
+
+class Connection implements LiveClient {
+  readonly backend = 'live';
+  private readonly waiting = new Map<number, Waiting>();
+  private readonly listeners = new Set<(change: Notification) => void>();
+  private parsePatch: ((text: string) => Element) | undefined;
+  private nextId = 1;
+  private readonly ends: (() => void)[] = [];
+  private closed = false;
+  /** Why it was closed. */
+  private why = notConnected();
+
+  constructor(
+    private readonly stream: Stream,
+    readonly location: string,
+  ) {
+    const reader = new FrameReader(MAX_FRAME, (kind, id, body) => this.receive(kind, id, body));
+    const receive = (chunk: Buffer) => {
+      try {
+        reader.push(chunk);
+      } catch {
+        stream.destroy();
+      }
+    };
+    stream.listen(receive, () => this.lost());
+    // A client with nothing outstanding must not keep its process alive.
+    stream.unref();
+  }
+
+  /** Requests may follow at once: the kernel tells the daemon who this is, and a refusal answers the first of them. */
+  introduce({ CIB_user }: ClientEnvironment, program: string, about: About): void {
+    const command = [program, ...process.argv.slice(2)].join(' ').slice(0, LONGEST_COMMAND);
+    const hello = { protocol: PROTOCOL, program, command, ...(CIB_user && { user: CIB_user }), ...about };
+    this.stream.write(encodeFrame(FRAME.hello, helloId(), writeHello(hello)));
+  }
+
+  async call(request: Request): Promise<Reply> {
+    return this.exchange(FRAME.request, writeRequest(request)).then(async ({ body, chunks }) => {
+      const version = getVersion(body);
+      return chunks.length === 0 ? { version } : { version, output: await parse(textOf(chunks)) };
+    }, continueIfUnstored);
+  }
+
+  async queryText(request: Request): Promise<string> {
+    const reply = await this.exchange(FRAME.request, writeRequest(request)).catch(continueIfUnstored);
+    return 'chunks' in reply ? textOf(reply.chunks) : '';
+  }
+
+  async subscribe(listener: (change: Notification) => void, interest?: Interest): Promise<() => void> {
+    this.parsePatch ??= (await import('../../../cib/xml/parse.js')).parseXml;
+    const isNew = !this.listeners.has(listener);
+    const unsubscribe = (): void => {
+      this.listeners.delete(listener);
+      if (this.listeners.size === 0 && this.waiting.size === 0) this.stream.unref();
+    };
+    this.listeners.add(listener);
+    await this.exchange(FRAME.subscribe, interest ? JSON.stringify(interest) : '').catch((error: unknown) => {
+      if (isNew) unsubscribe();
+      throw error;
+    });
+    this.stream.ref();
+    return unsubscribe;
+  }
+
+  async history(range: HistoryRange): Promise<readonly JournalEntry[]> {
+    return readEntries(textOf((await this.exchange(FRAME.history, JSON.stringify(range))).chunks));
+  }
+
+  async close(): Promise<void> {
+    this.closed = true;
+    this.stream.end();
+  }
+
+  private exchange(kind: FrameKind, body: string): Promise<{ body: Buffer; chunks: readonly Buffer[] }> {
+    return new Promise((resolve, reject) => {
+      if (this.closed) {
+        reject(this.why);
+        return;
+      }
+      const id = this.nextId;
+      this.nextId = nextSerial(id);
+      this.waiting.set(id, {
+        chunks: [],
+        done: (end, chunks) => resolve({ body: Buffer.from(end), chunks }),
+        failed: reject,
+      });
+      this.stream.ref();
+      this.stream.write(encodeFrame(kind, id, body));
+    });
+  }
+
+  private receive(kind: number, id: number, body: Buffer): void {
+    switch (kind) {
+      case FRAME.chunk:
+        this.waiting.get(id)?.chunks.push(Buffer.from(body));
+        return;
+      case FRAME.done:
+        this.settle(id, (request) => request.done(body, request.chunks));
+        return;
+      case FRAME.failed: {
+        const error = readError(body.toString());
+        // Without an id it is about the connection.
+        if (id === 0) this.lost(error);
+        else this.settle(id, (request) => request.failed(error));
+        return;
+      }
+      case FRAME.event:
+        this.notify(body.toString());
+    }
+  }
+
+  private settle(id: number, how: (request: Waiting) => void): void {
+    const request = this.waiting.get(id);
+    if (!request) return;
+    this.waiting.delete(id);
+    if (this.waiting.size === 0 && this.listeners.size === 0) this.stream.unref();
+    how(request);
+  }
+
+  /** Without delay, so that no later reply overtakes it. */
+  private notify(body: string): void {
+    if (!this.parsePatch) return;
+    const end = body.indexOf('\n');
+    let change: Notification;
+    try {
+      change = { ...JSON.parse(body.slice(0, end)), patch: this.parsePatch(body.slice(end + 1)) };
+    } catch {
+      // A subscriber must not miss a change silently
+      this.lost(new CibError('EPROTO', 'malformed notification from the CIB daemon'));
+      return;
+    }
+    for (const listener of this.listeners) listener(change);
+  }
+
+  onClosed(listener: () => void): void {
+    this.ends.push(listener);
+  }
+
+  private lost(error = this.why): void {
+    const wasOpen = !this.closed;
+    this.closed = true;
+    this.why = error;
+    const lost = [...this.waiting.values()];
+    this.waiting.clear();
+    for (const request of lost) request.failed(error);
+    this.stream.destroy();
+    if (wasOpen) for (const listener of this.ends) listener();
+  }
+}
+
+/** The parser of the whole language is loaded where it is needed: hardly ever. */
+async function parse(text: string): Promise<Element> {
+  const { parsePlain } = await import('../../../cib/xml/plain.js');
+  const plain = parsePlain(text, DEPTH);
+  if (plain) return plain;
+  const { parseXml } = await import('../../../cib/xml/parse.js');
+  return parseXml(text);
+}
+
+function textOf(chunks: readonly Buffer[]): string {
+  return chunks.length === 1 ? (chunks[0] as Buffer).toString() : Buffer.concat(chunks).toString();
+}

@@ -1,0 +1,283 @@
+import { LONGEST_RENAMES } from '../../../cib/merge/recorded.js';
+import type { CallOptions, Note, Operation, Origin, Request, Version } from '../../../cib/operations/request.js';
+import { isPrivileged } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+import { printable } from '../../os/logging/printable.js';
+import type { HistoryRange, Interest, JournalEntry } from './client.js';
+
+/** Release 0.1.0 requires this value in a hello. Versions are negotiated by `lib/ipc/handshake.ts`. */
+export const PROTOCOL = 1;
+
+/** What this daemon can do beyond protocol 1, by name. */
+export const FEATURES: readonly string[] = ['confirm', 'history', 'subscribe', 'transaction', 'trial'];
+
+/** First message of a client: what it says of itself, which nobody needs to believe. */
+export interface Hello {
+  readonly protocol: number;
+  /** Name of the tool, for logs and `update-client`. */
+  readonly program: string;
+  /** Command line, for the journal. */
+  readonly command?: string | undefined;
+  readonly node?: string | undefined;
+  /** User to act as: heeded of privileged clients only. */
+  readonly user?: string | undefined;
+}
+
+/** The daemon's answer to a Hello. */
+export interface Welcome {
+  readonly protocol: number;
+  readonly features: readonly string[];
+  /** Pacemaker's feature set that CIBs of this daemon carry. */
+  readonly featureSet: string;
+  /** Whom requests run as. */
+  readonly user: string;
+}
+
+const OPERATIONS: ReadonlySet<string> = new Set<Operation>([
+  ...(['query', 'create', 'modify', 'replace', 'delete', 'erase', 'bump', 'upgrade'] as const),
+  ...(['patch', 'sync', 'transaction', 'confirm', 'trial', 'noop', 'ping'] as const),
+]);
+const OPTIONS: readonly (keyof CallOptions)[] = [
+  ...(['multiple', 'canCreate', 'noChildren', 'addressOnly', 'dryRun', 'scoreUpdate', 'noModificationTime'] as const),
+  'withoutQuorum',
+];
+
+/** A request's header as it is sent: JSON, then a newline and the input as XML. */
+interface Header {
+  readonly operation: Operation;
+  readonly section?: string | undefined;
+  readonly xpath?: string | undefined;
+  readonly schema?: string | undefined;
+  readonly options?: CallOptions | undefined;
+  readonly confirmWithin?: number | undefined;
+  readonly note?: Note | undefined;
+  /** Of a transaction; each carries its input as a text. */
+  readonly requests?: readonly (Header & { readonly input?: string | undefined })[] | undefined;
+}
+
+function headerOf({ operation, section, xpath, schema, options, confirmWithin, note, requests }: Request): Header {
+  return {
+    operation,
+    section,
+    xpath,
+    schema,
+    options,
+    confirmWithin,
+    note,
+    requests: requests?.map((item) => ({ ...headerOf(item), input: item.input && serialize(item.input) })),
+  };
+}
+
+/** Body of a request. */
+export function writeRequest(request: Request): string {
+  return `${JSON.stringify(headerOf(request))}\n${request.input ? serialize(request.input) : ''}`;
+}
+
+/** Characters of a header that is kept. */
+const LONGEST_KNOWN = 500;
+
+/**
+ * Reads the bodies of one client's requests. What a client says is not trusted: names and types are
+ * checked here, the XML by the parser.
+ */
+export class RequestReader {
+  /** A header with its newline, and what it says: many clients ask for the same again and again. */
+  private known: { readonly line: string; readonly request: Request } | undefined;
+
+  constructor(
+    /** Parses the input. */
+    private readonly parse: (text: string) => Element,
+    /** For whom the requests are. */
+    private readonly origin: Origin,
+  ) {}
+
+  /** @throws CibError `EPROTO` for a malformed header, and what `parse` throws */
+  read(body: string): Request {
+    if (this.known && body.startsWith(this.known.line)) return this.with(this.known.request, body, this.known.line);
+    const end = body.indexOf('\n');
+    if (end < 0) throw malformed('no header');
+    const line = body.slice(0, end + 1);
+    const header = parseJson(line);
+    const request = { ...readHeader(header, undefined, this.parse, 0), origin: withNote(this.origin, header) };
+    // A copy: engines let a part of a text hold on to the whole.
+    if (end < LONGEST_KNOWN) this.known = { line: Buffer.from(line).toString(), request };
+    return this.with(request, body, line);
+  }
+
+  private with(request: Request, body: string, { length }: string): Request {
+    return body.length > length ? { ...request, input: this.parse(body.slice(length)) } : request;
+  }
+}
+
+/** Characters of a change's comment. */
+const LONGEST_COMMENT = 500;
+
+/** `crm configure` and `configure commit` make `crm configure commit`. */
+function continued(command: string, subcommand: string): string {
+  const [words, more] = [command.split(' '), subcommand.split(' ')];
+  return [...words, ...more.slice(words.at(-1) === more[0] ? 1 : 0)].join(' ');
+}
+
+function withNote(origin: Origin, header: unknown): Origin {
+  const note = isRecord(header) ? header['note'] : undefined;
+  if (note === undefined) return origin;
+  if (!isRecord(note)) throw malformed('note');
+  if ((optionalString(note, 'comment')?.length ?? 0) > LONGEST_COMMENT) {
+    throw new CibError('EINVAL', `a comment must not exceed ${LONGEST_COMMENT} characters`);
+  }
+  const comment = told(note, 'comment', LONGEST_COMMENT)?.trim();
+  const shadow = told(note, 'shadow', LONGEST_NAME);
+  const subcommand = told(note, 'subcommand', LONGEST_NAME);
+  // A rollback follows this record with all rights, so it must not come from a user whom ACLs may restrict.
+  const renames = isPrivileged(origin.user) ? optionalString(note, 'renames') : undefined;
+  return {
+    ...origin,
+    ...(renames && renames.length <= LONGEST_RENAMES && { renames }),
+    ...(comment && { comment }),
+    ...(shadow && { shadow }),
+    ...(subcommand && { command: continued(origin.command ?? origin.client, subcommand) }),
+  };
+}
+
+/** Milliseconds that a change may wait to be confirmed: others cannot make such a change meanwhile. */
+const LONGEST_TRIAL = 24 * 60 * 60 * 1000;
+
+function readHeader(
+  header: unknown,
+  input: string | undefined,
+  parse: (text: string) => Element,
+  depth: number,
+): Request {
+  if (!isRecord(header)) throw malformed('header is not an object');
+  const { operation } = header;
+  if (typeof operation !== 'string' || !OPERATIONS.has(operation)) throw malformed(`unknown operation '${operation}'`);
+  const request: { -readonly [K in keyof Request]: Request[K] } = { operation: operation as Operation };
+  const section = optionalString(header, 'section');
+  const xpath = optionalString(header, 'xpath');
+  const schema = optionalString(header, 'schema');
+  if (section !== undefined) request.section = section;
+  if (xpath !== undefined) request.xpath = xpath;
+  if (schema !== undefined) request.schema = schema;
+  if (header['options'] !== undefined) request.options = readOptions(header['options']);
+  const { confirmWithin } = header;
+  if (confirmWithin !== undefined) {
+    if (typeof confirmWithin !== 'number' || !(confirmWithin > 0)) throw malformed('confirmWithin');
+    if (confirmWithin > LONGEST_TRIAL) throw new CibError('EINVAL', 'the confirmation timeout must not exceed one day');
+    request.confirmWithin = confirmWithin;
+  }
+  if (input !== undefined) request.input = parse(input);
+  if (header['requests'] !== undefined) {
+    if (depth > 0 || !Array.isArray(header['requests'])) throw malformed('requests');
+    request.requests = header['requests'].map((item: unknown) =>
+      readHeader(item, isRecord(item) ? optionalString(item, 'input') : undefined, parse, depth + 1),
+    );
+  }
+  return request;
+}
+
+function readOptions(given: unknown): CallOptions {
+  if (!isRecord(given)) throw malformed('options');
+  const options: Partial<Record<keyof CallOptions, boolean>> = {};
+  for (const name of OPTIONS) if (given[name] === true) options[name] = true;
+  return options;
+}
+
+export function writeHello(hello: Hello): string {
+  return JSON.stringify(hello);
+}
+
+/** @throws CibError `EPROTO` */
+export function readHello(body: string): Hello {
+  const hello = parseJson(body);
+  if (!isRecord(hello) || typeof hello['protocol'] !== 'number') throw malformed('hello');
+  return {
+    protocol: hello['protocol'],
+    program: told(hello, 'program', LONGEST_NAME) ?? '',
+    command: told(hello, 'command', LONGEST_COMMAND),
+    node: told(hello, 'node', LONGEST_NAME),
+    user: told(hello, 'user', LONGEST_NAME),
+  };
+}
+
+/** Characters of names, and of a command line, that are noted. */
+const LONGEST_NAME = 256;
+export const LONGEST_COMMAND = 1000;
+
+function told(hello: Record<string, unknown>, name: string, longest: number): string | undefined {
+  const text = optionalString(hello, name);
+  return text === undefined ? undefined : printable(text, longest);
+}
+
+/** @throws CibError `EPROTO` */
+export function readRange(body: string): HistoryRange {
+  const range = parseJson(body);
+  if (!isRecord(range)) throw malformed('range');
+  const { last } = range;
+  const since = optionalString(range, 'since');
+  return {
+    ...(typeof last === 'number' && { last }),
+    ...(range['configuration'] === true && { configuration: true }),
+    ...(range['dropped'] === true && { dropped: true }),
+    ...(since !== undefined && { since }),
+  };
+}
+
+/** Names that a subscriber may give. */
+const LONGEST_INTEREST = 100;
+
+/** What a subscriber names: nothing stands for all. */
+export function readInterest(body: string): Interest | undefined {
+  if (body === '') return undefined;
+  const interest = parseJson(body);
+  const isList = (value: unknown): value is string[] =>
+    Array.isArray(value) && value.length <= LONGEST_INTEREST && value.every((item) => typeof item === 'string');
+  if (!isRecord(interest)) throw malformed('interest');
+  const { parts, options = [] } = interest;
+  if ((parts !== undefined && !isList(parts)) || !isList(options)) throw malformed('interest');
+  const flags = { skipsRoutine: interest['skipsRoutine'] === true, replaces: interest['replaces'] === true };
+  return { ...(parts && { parts }), options, ...flags };
+}
+
+export const writeEntry = (entry: JournalEntry): string => `${JSON.stringify(entry)}\n`;
+
+export const readEntries = (text: string): JournalEntry[] =>
+  text === ''
+    ? []
+    : text
+        .trimEnd()
+        .split('\n')
+        .map((line) => JSON.parse(line) as JournalEntry);
+
+export const VERSION_SIZE = 12;
+
+export function putVersion(into: Buffer, at: number, { adminEpoch, epoch, numUpdates }: Version): void {
+  into.writeUInt32LE(adminEpoch >>> 0, at);
+  into.writeUInt32LE(epoch >>> 0, at + 4);
+  into.writeUInt32LE(numUpdates >>> 0, at + 8);
+}
+
+export function getVersion(from: Buffer): Version {
+  return { adminEpoch: from.readUInt32LE(0), epoch: from.readUInt32LE(4), numUpdates: from.readUInt32LE(8) };
+}
+
+const malformed = (what: string): CibError => new CibError('EPROTO', `malformed message: ${what}`);
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+function optionalString(from: Record<string, unknown>, name: string): string | undefined {
+  const value = from[name];
+  if (value === undefined || value === null) return undefined;
+  if (typeof value !== 'string') throw malformed(name);
+  return value;
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw malformed('not JSON');
+  }
+}

@@ -1,0 +1,160 @@
+import { CibError } from '../../cib/result/error.js';
+import { encodeData, encodeFrame, FRAME, FrameError, FrameReader } from '../ipc/frame.js';
+import { FrameGatherer } from '../ipc/gather.js';
+import { helloId } from '../ipc/handshake.js';
+import { type DaemonName, type LocationEnvironment, socketPaths } from '../ipc/location.js';
+import { readError } from '../ipc/message.js';
+import { nextSerial } from '../os/serial.js';
+import type { Stream } from './daemon-stream.js';
+import { connectToDaemon } from './listener.js';
+
+/** Daemons split nothing: a reply is as large as it is. */
+const MAX_FRAME = 0x7fff_ffff;
+
+/** A connection to a daemon that speaks JSON (`lib/ipc/service.ts`). */
+export interface Connection {
+  /** @throws CibError the daemon's, or `ENOTCONN` if it ends meanwhile */
+  request<Reply>(body: object): Promise<Reply>;
+  /** What the daemon tells unasked. While one listens, the process stays alive. */
+  onEvent(listener: (event: unknown) => void): void;
+  /** Send bytes on a channel that client and daemon have agreed on. */
+  send(channel: number, data: Buffer): void;
+  /** Bytes from the daemon; valid only until the listener returns. */
+  onData(listener: (channel: number, data: Buffer) => void): void;
+  /** The daemon has ended. */
+  onClosed(listener: () => void): void;
+  close(): void;
+}
+
+interface Waiting {
+  done(reply: unknown): void;
+  failed(error: CibError): void;
+}
+
+/**
+ * Connect to a daemon of this host.
+ * @param program what the client calls itself, for the daemon's log
+ * @throws CibError `ENOTCONN` if it does not run, `EACCES` if it does not serve this user
+ */
+export async function connectDaemon(name: DaemonName, env: LocationEnvironment, program: string): Promise<Connection> {
+  const { stream } = await connectToDaemon(socketPaths(name, env));
+  return connectionOver(stream, program);
+}
+
+/** Speak with a daemon over a connection that is there. */
+export const connectionOver = (stream: Stream, program: string): Connection => new StreamConnection(stream, program);
+
+class StreamConnection implements Connection {
+  private readonly waiting = new Map<number, Waiting>();
+  private readonly events: ((event: unknown) => void)[] = [];
+  private readonly ends: (() => void)[] = [];
+  private received: (channel: number, data: Buffer) => void = () => {};
+  private readonly output = new FrameGatherer((bytes) => this.stream.write(bytes));
+  private nextId = 1;
+  /** Why nothing can be asked any more. */
+  private closed: CibError | undefined;
+
+  constructor(
+    private readonly stream: Stream,
+    program: string,
+  ) {
+    const reader = new FrameReader(MAX_FRAME, (kind, id, body) => this.receive(kind, id, body));
+    stream.listen(
+      (chunk) => {
+        try {
+          reader.push(chunk);
+        } catch (error) {
+          if (!(error instanceof FrameError)) throw error;
+          this.lost(new CibError('EPROTO', error.message));
+          stream.destroy();
+        }
+      },
+      () => this.lost(new CibError('ENOTCONN')),
+    );
+    stream.write(encodeFrame(FRAME.hello, helloId(), program));
+    // A client with nothing outstanding must not keep its process alive.
+    stream.unref();
+  }
+
+  request<Reply>(body: object): Promise<Reply> {
+    return new Promise<Reply>((resolve, reject) => {
+      if (this.closed) {
+        reject(this.closed);
+        return;
+      }
+      const id = this.nextId;
+      this.nextId = nextSerial(id);
+      this.waiting.set(id, { done: (reply) => resolve(reply as Reply), failed: reject });
+      this.stream.ref();
+      this.output.add(encodeFrame(FRAME.request, id, JSON.stringify(body)));
+    });
+  }
+
+  onEvent(listener: (event: unknown) => void): void {
+    this.events.push(listener);
+    this.stream.ref();
+  }
+
+  send(channel: number, data: Buffer): void {
+    if (this.closed) return;
+    this.output.flush();
+    this.stream.write(encodeData(channel, data));
+  }
+
+  onData(listener: (channel: number, data: Buffer) => void): void {
+    this.received = listener;
+  }
+
+  onClosed(listener: () => void): void {
+    this.ends.push(listener);
+  }
+
+  close(): void {
+    this.closed ??= new CibError('ENOTCONN');
+    this.output.flush();
+    this.stream.end();
+    // A daemon that hangs never closes its end.
+    if (this.waiting.size > 0) this.stream.unref();
+  }
+
+  private receive(kind: number, id: number, body: Buffer): void {
+    if (kind === FRAME.data) {
+      this.received(id, body);
+      return;
+    }
+    if (kind !== FRAME.done && kind !== FRAME.failed && kind !== FRAME.event) return;
+    const text = body.toString();
+    const value = parsed(text, kind !== FRAME.done);
+    if (kind === FRAME.done) this.settle(id)?.done(value);
+    else if (kind === FRAME.event) for (const listener of this.events) listener(value);
+    // Without an id it is about the connection.
+    else if (id === 0) this.lost(readError(text));
+    else this.settle(id)?.failed(readError(text));
+  }
+
+  private settle(id: number): Waiting | undefined {
+    const item = this.waiting.get(id);
+    this.waiting.delete(id);
+    if (this.waiting.size === 0 && this.events.length === 0) this.stream.unref();
+    return item;
+  }
+
+  private lost(error: CibError): void {
+    if (this.closed) return;
+    this.closed = error;
+    for (const item of this.waiting.values()) item.failed(error);
+    this.waiting.clear();
+    for (const listener of this.ends) listener();
+  }
+}
+
+/** @throws FrameError */
+function parsed(text: string, mustBeObject: boolean): unknown {
+  try {
+    const value: unknown = JSON.parse(text);
+    if (!mustBeObject || (typeof value === 'object' && value !== null)) return value;
+  } catch {
+    // Reported below
+  }
+  throw new FrameError('malformed message from the daemon');
+}

@@ -1,0 +1,161 @@
+import { connect, type Socket } from 'node:net';
+import { CibError } from '../../../cib/result/error.js';
+import { encodeFrame, FRAME } from '../../ipc/frame.js';
+import { type DaemonName, type LocationEnvironment, socketPaths } from '../../ipc/location.js';
+import { secure } from '../../ipc/remote/secure-stream.js';
+import type { SocketConnection } from '../../os/net/socket-listener.js';
+import { type Connection, connectionOver } from '../connection.js';
+import type { Stream } from '../daemon-stream.js';
+import { connectToDaemon } from '../listener.js';
+import type { Executor } from './executor.js';
+import { executorOver, type RemoteEvent, type RemoteGreeting } from './live.js';
+
+export const REMOTE_PORT = 3121;
+/** Where the cluster's key is, on all nodes. */
+export const KEY_FILE = '/etc/pacemaker/authkey';
+
+export interface RemoteNode {
+  /** What the cluster calls it; as its host if absent. */
+  readonly name?: string;
+  /** Name or address. */
+  readonly host: string;
+  readonly port: number;
+  /** Content of the cluster's key file, which the node must have, too. */
+  readonly key: Buffer;
+}
+
+/** The executor of a node without the cluster stack (`pacemaker-remoted`). */
+export interface RemoteExecutor extends Executor, RemoteGreeting {
+  /** Settles if the node still answers. @throws CibError */
+  ping(): Promise<void>;
+  /** The node wants to stop: it does so when this connection is closed. */
+  onShutdown(listener: () => void): void;
+}
+
+/**
+ * Connect to a remote node. As long as the connection lasts, commands that agents run there reach the
+ * daemons of this node.
+ * @param program what the client calls itself
+ * @throws CibError `ENOTCONN` if it cannot be reached, `EACCES` if it has another key
+ */
+export async function connectRemoteExecutor(
+  node: RemoteNode,
+  env: LocationEnvironment,
+  program: string,
+): Promise<RemoteExecutor> {
+  const socket = await reach(node);
+  const connection = await attach(socket, node, env, program);
+  const ping = async () => {
+    await connection.request({ kind: 'agent', resource: '' });
+  };
+  const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' }).catch((error: unknown) => {
+    // Release 0.1.0 does not know the request, so a migration has to be trusted.
+    if (error instanceof CibError && error.code === 'EINVAL') return { isResumed: false, isHandover: true };
+    connection.close();
+    throw error;
+  });
+  return {
+    ...greeting,
+    ...executorOver(connection),
+    ping,
+    // A node that hangs never completes an orderly close: open requests must fail, and relayed clients be dropped.
+    close: () => socket.destroy(),
+    onShutdown(listener) {
+      connection.onEvent((event) => {
+        if ((event as RemoteEvent).kind !== 'shutdown') return;
+        // The acknowledgement. A lost connection is reported by `onClosed`.
+        ping().catch(() => {});
+        listener();
+      });
+    },
+  };
+}
+
+/** The connection below it. @throws CibError */
+export async function connectRemote(node: RemoteNode, env: LocationEnvironment, program: string): Promise<Connection> {
+  return attach(await reach(node), node, env, program);
+}
+
+async function attach(
+  socket: SocketConnection,
+  node: RemoteNode,
+  env: LocationEnvironment,
+  program: string,
+): Promise<Connection> {
+  const connection = connectionOver(streamOver(socket), program);
+  relay(connection, node.name ?? node.host, env);
+  // From now on, clients there are connected to this node.
+  await connection.request({ kind: 'agent', resource: '' });
+  return connection;
+}
+
+async function reach({ host, port, key }: RemoteNode): Promise<SocketConnection> {
+  const socket = await new Promise<Socket>((resolve, reject) => {
+    const connecting = connect(port, host, () => resolve(connecting));
+    connecting.once('error', (error) =>
+      reject(new CibError('ENOTCONN', `cannot reach ${host}:${port}: ${error.message}`)),
+    );
+  });
+  try {
+    return await secure(socket, key, 'initiator');
+  } catch (error) {
+    throw new CibError(
+      'EACCES',
+      `cannot establish a secure connection to ${host}:${port}: ${(error as Error).message}`,
+    );
+  }
+}
+
+/** A daemon that has connections does not end by itself: there is nothing to keep alive. */
+const streamOver = (connection: SocketConnection): Stream => ({
+  listen(data, closed) {
+    connection.onData(data);
+    connection.onClose(closed);
+  },
+  write: (data) => connection.send(data),
+  end: () => connection.end(),
+  destroy: () => connection.destroy(),
+  ref: () => {},
+  unref: () => {},
+});
+
+/** Pass on what clients on the remote node say to daemons of this one, and the answers. No bytes: it is over. */
+function relay(connection: Connection, node: string, env: LocationEnvironment): void {
+  const channels = new Map<number, Stream>();
+  const early = new Map<number, Buffer[]>();
+  const open = async (channel: number, daemon: DaemonName) => {
+    early.set(channel, []);
+    const over = () => {
+      if (channels.delete(channel)) connection.send(channel, Buffer.alloc(0));
+    };
+    try {
+      const { stream } = await connectToDaemon(socketPaths(daemon, env));
+      channels.set(channel, stream);
+      stream.listen((data) => connection.send(channel, data), over);
+      // The CIB is the same from everywhere.
+      if (daemon !== 'cib') stream.write(encodeFrame(FRAME.relayed, 0, node));
+      for (const data of early.get(channel) ?? []) pass(channel, data);
+    } catch {
+      connection.send(channel, Buffer.alloc(0));
+    }
+    early.delete(channel);
+  };
+  const pass = (channel: number, data: Buffer) => {
+    const stream = channels.get(channel);
+    if (!stream) early.get(channel)?.push(Buffer.from(data));
+    else if (data.length > 0) stream.write(Buffer.from(data));
+    else {
+      channels.delete(channel);
+      stream.end();
+    }
+  };
+  connection.onEvent((received) => {
+    const event = received as RemoteEvent;
+    if (event.kind === 'open') void open(event.channel, event.daemon);
+  });
+  connection.onData(pass);
+  connection.onClosed(() => {
+    for (const stream of channels.values()) stream.end();
+    channels.clear();
+  });
+}

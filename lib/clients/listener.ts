@@ -1,0 +1,51 @@
+import { lstatSync, realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { CibError } from '../../cib/result/error.js';
+import { daemonAccount } from '../os/accounts.js';
+import { connectTo, type Stream } from './daemon-stream.js';
+
+/**
+ * Connect to the first of some sockets on which a daemon of root, hacluster or this user listens. Nothing
+ * is said to anybody else's: a client tells secrets, and would act on what it is told.
+ * @throws CibError `ENOTCONN` if no daemon listens, `EACCES` if the one that may be there is not to be talked to
+ */
+export async function connectToDaemon(paths: readonly string[]): Promise<{ stream: Stream; path: string }> {
+  let refused: CibError | undefined;
+  for (const path of paths) {
+    const place = resolved(path);
+    if (place === undefined) continue;
+    const foreign = foreignPart(place);
+    if (foreign !== undefined) {
+      refused ??= new CibError('EACCES', `not connecting to ${path}: ${foreign}`, { file: path });
+      continue;
+    }
+    const stream = await connectTo(place);
+    if (typeof stream !== 'string') return { stream, path };
+    if (stream === 'EACCES') refused ??= new CibError('EACCES', undefined, { file: path });
+  }
+  throw refused ?? new CibError('ENOTCONN');
+}
+
+function resolved(path: string): string | undefined {
+  try {
+    return realpathSync.native(path);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * What lets others decide who listens at a path without links: a socket that is theirs, or a
+ * directory above it in which they could put another. As nobody else can change a path of which this
+ * finds nothing, it stays true until the connection is made.
+ */
+export function foreignPart(path: string): string | undefined {
+  const trusted = new Set([0, process.geteuid?.(), lstatSync('/').uid]);
+  for (let at = path; ; at = dirname(at)) {
+    const { uid, mode } = lstatSync(at);
+    if (!trusted.has(uid) && uid !== daemonAccount()?.uid) return `${at} belongs to another user (uid ${uid})`;
+    // Where a sticky bit is, only the owner of an entry can replace it.
+    if (at !== path && (mode & 0o022) !== 0 && (mode & 0o1000) === 0) return `${at} is writable by other users`;
+    if (at === dirname(at)) return undefined;
+  }
+}

@@ -1,0 +1,215 @@
+import { findMismatch, maybe, type Schema } from '../../ipc/schema.js';
+import type { Log } from '../../os/logging/log.js';
+import { commonVersion, PROTOCOL_VERSIONS, UNVERSIONED } from '../../os/versions.js';
+import { type AbsenceCounts, Absences, type Split } from './absences.js';
+import { agreeOnVersion, type Offer, speaks } from './agreement.js';
+import { type Group, type GroupListener, type GroupMember, type Membership, memberKey } from './membership.js';
+
+/** The messages that daemons of one kind exchange. */
+export interface GroupProtocol<Message> {
+  readonly group: string;
+  readonly schema: Schema<Message>;
+  /** JSON by default. */
+  encode?(message: Message): Buffer;
+  decode?(bytes: Buffer): unknown;
+}
+
+export interface Agreement {
+  readonly version: number;
+  readonly members: readonly (GroupMember & Offer)[];
+}
+
+export interface MessageListener<Message> extends Pick<GroupListener, 'changed'> {
+  /** @param version the sender's `version` at the time; it decides what the message does, on every member */
+  received(message: Message, from: GroupMember, version: number): void;
+  /** Whether a message can be dropped undecoded, because it is addressed to another member. */
+  skips?(body: Buffer): boolean;
+  /** The versions of all current members are known. Members that do not speak the agreed one have to leave. */
+  agreed?(agreement: Agreement): void;
+  /** An `echo` of this member has been delivered. */
+  echoed?(): void;
+}
+
+/** What a header without a message can say. */
+interface Notice {
+  /** In a greeting: the members that the sender has just seen return. */
+  readonly returned?: AbsenceCounts | undefined;
+  /** All members go through this merge now. */
+  readonly split?: Split | undefined;
+}
+
+/** The first line of every message, in every version. Release 0.1.0 ignores it as a message of an unknown kind. */
+interface Header extends Offer, Notice {
+  readonly kind: 'protocol';
+  readonly version: number;
+}
+
+interface KnownHeader {
+  readonly line: string;
+  readonly header: Header | undefined;
+  readonly isCompatible: boolean;
+}
+
+const HEADER: Schema<Header> = {
+  $kinds: {
+    protocol: {
+      min: 'number',
+      max: 'number',
+      since: 'number',
+      version: 'number',
+      returned: maybe({ $values: 'number' }),
+      split: maybe({ seenBy: 'number', returned: { $values: 'number' } }),
+    },
+  },
+};
+const NEWLINE = 0x0a;
+/** Per membership, so that a broken peer cannot fill the log. */
+const MAX_LOGGED_DROPS = 10;
+
+function readHeader(line: string): Header | undefined {
+  try {
+    const header = JSON.parse(line);
+    return findMismatch(header, HEADER) === undefined ? header : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A member of a process group. It negotiates the protocol version, and delivers only messages that fit the schema. */
+export class MessageGroup<Message> {
+  /** The version to send in: the agreed one, or the lowest of this build while a member's versions are unknown. */
+  version: number;
+  private group: Group | undefined;
+  /** The group may report its members before it can be sent to. */
+  private readonly early: Buffer[] = [];
+  private members: readonly GroupMember[] = [];
+  private readonly offers = new Map<string, Offer>();
+  /** The last header of each member, which hardly ever changes. */
+  private readonly headers = new Map<string, KnownHeader>();
+  private readonly absences = new Absences();
+  private node = 0;
+  private drops = 0;
+  private log: Log = () => {};
+
+  constructor(
+    private readonly protocol: GroupProtocol<Message>,
+    private readonly offer: Offer = { ...PROTOCOL_VERSIONS, since: Math.floor(performance.timeOrigin) },
+  ) {
+    this.version = offer.min;
+  }
+
+  async join(membership: Membership, log: Log, listener: MessageListener<Message>): Promise<void> {
+    this.log = log;
+    this.node = membership.self.id;
+    this.group = await membership.join(this.protocol.group, {
+      changed: (members, joined, left) => {
+        this.members = members;
+        this.drops = 0;
+        this.headers.clear();
+        for (const member of left) this.offers.delete(memberKey(member));
+        this.negotiate(listener);
+        const returned = this.absences.change(joined, left);
+        // A header alone announces this member's versions
+        if (joined.length > 0) this.transmit(Buffer.alloc(0), { returned });
+        listener.changed(members, joined, left);
+      },
+      received: (data, from) => this.receive(data, from, listener),
+    });
+    for (const data of this.early.splice(0)) this.group.send(data);
+  }
+
+  send(message: Message): void {
+    this.transmit(this.protocol.encode?.(message) ?? Buffer.from(JSON.stringify(message)));
+  }
+
+  /** Tests whether the cluster layer delivers. The message is a split without members, which every release ignores. */
+  echo(): void {
+    this.transmit(Buffer.alloc(0), { split: { seenBy: this.node, returned: {} } });
+  }
+
+  /** Bytes that wait to be sent. */
+  get backlog(): number {
+    return this.group?.backlog ?? 0;
+  }
+
+  leave(): void {
+    this.group?.leave();
+  }
+
+  private transmit(body: Buffer, notice?: Notice): void {
+    const header: Header = { kind: 'protocol', ...this.offer, version: this.version, ...notice };
+    const data = Buffer.concat([Buffer.from(`${JSON.stringify(header)}\n`), body]);
+    if (this.group) this.group.send(data);
+    else this.early.push(data);
+  }
+
+  private negotiate(listener: MessageListener<Message>): void {
+    const members = this.members.flatMap((member) => {
+      const offer = this.offers.get(memberKey(member));
+      return offer ? [{ ...offer, ...member }] : [];
+    });
+    this.version = this.offer.min;
+    if (members.length === 0 || members.length < this.members.length) return;
+    const version = agreeOnVersion(members);
+    if (speaks(this.offer, version)) this.version = version;
+    listener.agreed?.({ version, members });
+  }
+
+  private receive(data: Buffer, from: GroupMember, listener: MessageListener<Message>): void {
+    const bodyStart = data.indexOf(NEWLINE) + 1;
+    const sender = memberKey(from);
+    const line = data.toString('utf8', 0, bodyStart);
+    const { header, isCompatible } = this.headerOf(sender, line);
+    if (!this.offers.has(sender)) {
+      this.offers.set(sender, header ?? { ...UNVERSIONED, since: 0 });
+      this.negotiate(listener);
+    }
+    if (header && bodyStart === data.length) {
+      this.takeNotice(header, from, listener);
+      return;
+    }
+    let message: Message;
+    try {
+      if (!header || !isCompatible) throw new Error('incompatible protocol');
+      const body = data.subarray(bodyStart);
+      if (listener.skips?.(body)) return;
+      message = this.decode(body);
+    } catch (error) {
+      if (this.drops++ < MAX_LOGGED_DROPS)
+        this.log('error', `Ignoring a message from node ${from.node}: ${(error as Error).message}`);
+      return;
+    }
+    listener.received(message, from, header.version);
+  }
+
+  private headerOf(sender: string, line: string): KnownHeader {
+    let known = this.headers.get(sender);
+    if (known?.line === line) return known;
+    const header = readHeader(line);
+    known = { line, header, isCompatible: header !== undefined && commonVersion([header, this.offer]) !== undefined };
+    this.headers.set(sender, known);
+    return known;
+  }
+
+  private takeNotice({ returned = {}, split }: Notice, from: GroupMember, listener: MessageListener<Message>): void {
+    const self = this.members.find(({ node }) => node === this.node);
+    if (!self) return;
+    if (split && Object.keys(split.returned).length === 0) {
+      if (from.node === this.node) listener.echoed?.();
+    } else if (split) {
+      const others = this.absences.replay(split, this.members, self);
+      if (others.length > 0) listener.changed(this.members, others, others);
+    } else if (this.absences.greeted(from, returned?.[memberKey(self)])) {
+      this.log('warning', `Node ${from.node} was in another partition, unnoticed here; resynchronising`);
+      this.transmit(Buffer.alloc(0), { split: { seenBy: from.node, returned } });
+    }
+  }
+
+  private decode(body: Buffer): Message {
+    const { decode = (bytes) => JSON.parse(bytes.toString()), schema } = this.protocol;
+    const message = decode(body);
+    const path = findMismatch(message, schema);
+    if (path !== undefined) throw new Error(`invalid or unknown message${path}`);
+    return message as Message;
+  }
+}

@@ -1,0 +1,26 @@
+/** The caller's `known-hosts` file, which `pcs host auth` writes. */
+import { existsSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { isLab, nodeFile } from '../../os/lab.js';
+import { type KnownHosts, parseKnownHosts } from './known-hosts.js';
+
+interface Caller {
+  readonly env: Readonly<Record<string, string | undefined>>;
+}
+
+export const KNOWN_HOSTS_PATH: string = '/var/lib/pcsd/known-hosts';
+
+/** root shares pcsd's file; other users have their own. */
+export function knownHostsFile({ env }: Caller): string {
+  const given = env['PCS_SETTINGS_pcsd_known_hosts_location'];
+  if (given !== undefined) return given;
+  return process.getuid?.() === 0 || isLab(env)
+    ? nodeFile(env, KNOWN_HOSTS_PATH)
+    : join(env['HOME'] ?? homedir(), '.pcs', 'known-hosts');
+}
+
+export function readKnownHosts(caller: Caller): KnownHosts {
+  const path = knownHostsFile(caller);
+  return parseKnownHosts(existsSync(path) ? readFileSync(path, 'utf8') : undefined);
+}

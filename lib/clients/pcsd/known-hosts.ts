@@ -1,0 +1,55 @@
+import { checkStoreFormat } from '../../os/versions.js';
+
+/** `known-hosts`: whose pcsd this host may speak to, with the tokens for it. */
+export interface KnownHost {
+  readonly dest_list: readonly { readonly addr: string; readonly port: number }[];
+  readonly token: string;
+  /** Of the accepted certificates. Absent for hosts that another pcs or an older release has authenticated. */
+  readonly fingerprints?: readonly string[] | undefined;
+}
+
+export interface KnownHosts {
+  readonly format_version: number;
+  /** Higher where it is newer. */
+  readonly data_version: number;
+  readonly known_hosts: Readonly<Record<string, KnownHost>>;
+}
+
+const EMPTY: KnownHosts = { format_version: 1, data_version: 0, known_hosts: {} };
+
+/** @returns no hosts if the text is damaged */
+export function parseKnownHosts(text: string | undefined): KnownHosts {
+  try {
+    const found = JSON.parse(text ?? '') as Partial<KnownHosts>;
+    return { ...EMPTY, ...found, known_hosts: { ...found.known_hosts } };
+  } catch {
+    return EMPTY;
+  }
+}
+
+export const isKnownHost = (value: unknown): value is KnownHost => {
+  const { dest_list: list, token, fingerprints = [] } = (value ?? {}) as Partial<KnownHost>;
+  return (
+    typeof token === 'string' &&
+    Array.isArray(fingerprints) &&
+    Array.isArray(list) &&
+    list.every(({ addr, port }) => typeof addr === 'string' && Number.isInteger(Number(port)))
+  );
+};
+
+/** The file after a change, one version on. */
+export function changedHosts(
+  before: KnownHosts,
+  added: Readonly<Record<string, KnownHost>>,
+  removed: readonly string[],
+): KnownHosts {
+  checkStoreFormat(before.format_version, 'known-hosts', EMPTY.format_version);
+  const kept = Object.entries(before.known_hosts).filter(([name]) => !removed.includes(name));
+  return {
+    ...before,
+    data_version: before.data_version + 1,
+    known_hosts: { ...Object.fromEntries(kept), ...added },
+  };
+}
+
+export const knownHostsText = (hosts: KnownHosts): string => `${JSON.stringify(hosts, null, 2)}\n`;

@@ -1,0 +1,91 @@
+/** SBD on one node. crm runs this over SSH, and pcsd on its own host. */
+import { watchdogSeconds, withMargin } from '../../../cib/options/watchdog.js';
+import type { NodeAccess, NodeUnit } from '../node/access.js';
+import type { NodeSbd, SbdDisk, SbdSetup } from './description.js';
+import { sbdOption } from './settings.js';
+import { devicesOf, readSettings, type Settings, settingOf } from './sysconfig.js';
+
+/** The timeouts that `sbd create` writes by default, in seconds, and in the order of its options `-1` to `-4`. */
+export const DEFAULTS = { watchdog: 5, allocate: 2, loop: 1, msgwait: 10 };
+export type Timeouts = Readonly<typeof DEFAULTS>;
+export const TIMEOUT_NAMES = Object.keys(DEFAULTS) as (keyof Timeouts)[];
+export type Header = SbdDisk & Timeouts;
+
+export interface SbdReport extends NodeSbd {
+  /** Of the settings file. */
+  readonly text: string;
+  readonly headers: readonly Header[];
+  /** The node's pcsd reports no headers, and `running` is taken from the file. */
+  readonly isPartial?: boolean;
+}
+
+const PID_FILE = '/run/sbd.pid';
+/** sbd erases its arguments and environment, so they are saved before the settings change. */
+const STARTED_FILE = '/run/sbd-started.json';
+/** After an edit by another tool, pacemakerd still has the former settings: its unit reads the same file. */
+const FORMER_SETTINGS = `[ "$1" -nt ${PID_FILE} ] && tr '\\0' '\\n' < /proc/$(pidof -s pacemakerd)/environ | grep ^SBD_`;
+const SYSTEMD_START_SECONDS = 90;
+
+export function setupIn(text: string, headers: readonly SbdDisk[] = []): SbdSetup {
+  const env = { SBD_OPTS: settingOf({ text }, 'SBD_OPTS') ?? '' };
+  const disks = [...devicesOf({ text }), ...(env.SBD_OPTS.match(/(?<=(?:^|\s)-d\s*)\/\S+/g) ?? [])];
+  const own = watchdogSeconds(sbdOption(env, '1') ?? settingOf({ text }, 'SBD_WATCHDOG_TIMEOUT'));
+  const [header] = disks.flatMap((disk) => headers.filter(({ path }) => path === disk));
+  const debugLevel = env.SBD_OPTS.match(/(?<=(?:^|\s)-[czDPRTWZv]*)Z/g)?.length ?? 0;
+  return { name: sbdOption(env, 'n'), disks, watchdog: header?.watchdog ?? own ?? DEFAULTS.watchdog, debugLevel };
+}
+
+async function readHeader(host: NodeAccess, path: string): Promise<Header[]> {
+  // sbd opens any path for writing, which would arm a watchdog.
+  const text = ((await host.isPresent(path, 'disk')) && (await host.run('sbd', '-d', path, 'dump'))) || '';
+  const field = (name: string): string | undefined => new RegExp(`${name}\\)?\\s*:\\s*(\\S+)`).exec(text)?.[1];
+  const timeouts = Object.fromEntries(TIMEOUT_NAMES.map((name) => [name, Number(field(name))])) as Timeouts;
+  return Object.values(timeouts).some(Number.isNaN) ? [] : [{ path, uuid: field('UUID'), ...timeouts }];
+}
+
+export const settingsOn = (host: NodeAccess): Promise<Settings> =>
+  readSettings({ read: (_, path) => host.read(path) }, undefined);
+
+async function savedSetup(host: NodeAccess): Promise<SbdSetup | undefined> {
+  const saved = JSON.parse(String((await host.read(STARTED_FILE)) ?? 'null'));
+  return saved && saved.pid === Number(await host.read(PID_FILE)) ? saved.setup : undefined;
+}
+
+/** @param more further disks whose headers to read */
+export async function readSbd(
+  host: NodeAccess,
+  more: readonly string[] = [],
+  unit: NodeUnit = 'sbd',
+): Promise<SbdReport> {
+  const { running, enabled } = await host.state(unit);
+  const { text, path } = await settingsOn(host);
+  const saved = running ? await savedSetup(host) : undefined;
+  const former = (running && !saved && (await host.run('sh', '-c', FORMER_SETTINGS, 'sbd-settings', path))) || text;
+  const used = running || enabled ? [setupIn(text), saved ?? setupIn(former)].flatMap(({ disks }) => disks) : [];
+  const headers = (await Promise.all([...new Set([...used, ...more])].map((disk) => readHeader(host, disk)))).flat();
+  const configured = enabled ? setupIn(text, headers) : undefined;
+  return { text, headers, configured, running: running ? (saved ?? setupIn(former, headers)) : undefined };
+}
+
+export const startDelayIn = (text: string): number => Number(settingOf({ text }, 'SBD_DELAY_START')) || 0;
+
+export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
+  const { running: setup } = await readSbd(host);
+  if (setup) await host.write(STARTED_FILE, JSON.stringify({ pid: Number(await host.read(PID_FILE)), setup }));
+  const seconds = withMargin(startDelayIn(text));
+  if (seconds > SYSTEMD_START_SECONDS) await dropIn(host, '/etc', 'sbd_delay_start', `TimeoutSec=${seconds}`);
+  const { exists, path } = await settingsOn(host);
+  await host.write(exists || (await host.isPresent('/etc/sysconfig', 'directory')) ? path : '/etc/default/sbd', text);
+}
+
+/** The delay is for a fenced node that boots, so a start by command skips it until the next boot. */
+export async function skipStartDelay(host: NodeAccess): Promise<void> {
+  if (startDelayIn((await settingsOn(host)).text) > 1)
+    await dropIn(host, '/run', 'sbd_delay_start_disabled', 'UnsetEnvironment=SBD_DELAY_START');
+}
+
+/** The files have the names that crmsh uses. */
+async function dropIn(host: NodeAccess, root: string, name: string, line: string): Promise<void> {
+  await host.write(`${root}/systemd/system/sbd.service.d/${name}.conf`, `[Service]\n${line}\n`);
+  await host.run('systemctl', 'daemon-reload');
+}

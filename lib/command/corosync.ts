@@ -1,0 +1,41 @@
+import { CibError } from '../../cib/result/error.js';
+import type { Administration } from '../clients/membership/administration.js';
+import type { CommandResult } from './command.js';
+import type { Context } from './context.js';
+
+/**
+ * Ask the membership engine of this host something, and let go of it. That it cannot be reached, or
+ * refuses, is the outcome.
+ */
+export async function withEngine<Value>(
+  { env, program }: Context,
+  ask: (engine: Administration) => Promise<CommandResult<Value>>,
+): Promise<CommandResult<Value>> {
+  let engine: Administration | undefined;
+  try {
+    const { openAdministration } = await import('../clients/membership/open.js');
+    engine = await openAdministration(env, program);
+    return await ask(engine);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    return { exit: 1, errors: [engine ? error.message : `Cannot reach Corosync: ${error.message}`] };
+  } finally {
+    engine?.close();
+  }
+}
+
+/** A number of an option, such as a node's id. */
+export const checkNumber = (text: string, option: string): string | undefined =>
+  /^\d{1,10}$/.test(text) ? undefined : `${option}: invalid number '${text}'`;
+
+/** Names of the configured nodes, by id; one without a name is missing. */
+export async function nodeNames(engine: Administration): Promise<ReadonlyMap<number, string>> {
+  const names = new Map<number, string>();
+  for (const key of await engine.keys('nodelist.node.')) {
+    const [, place] = /^(nodelist\.node\.\d+)\.nodeid$/.exec(key) ?? [];
+    if (place === undefined) continue;
+    const [id, name] = [await engine.get(key), await engine.get(`${place}.name`)];
+    if (id && name) names.set(Number(id.value), name.value);
+  }
+  return names;
+}

@@ -1,0 +1,20 @@
+import type { Attributes } from '../clients/attributes/attributes.js';
+import type { ClientEnvironment } from '../clients/cib/client.js';
+import type { ControllerClient } from '../clients/controller/controller.js';
+import type { Fencer } from '../clients/fencer/fencer.js';
+
+/** The daemons of this host, for tools. @throws CibError `ENOTCONN` if one does not run */
+export interface Daemons {
+  attributes(): Promise<Attributes>;
+  controller(): Promise<ControllerClient>;
+  /** @param tag follows the program's name in the log and the fencing history */
+  fencer(tag?: string): Promise<Fencer>;
+}
+
+/** Each loads its client only when it is asked for. */
+export const localDaemons = (env: ClientEnvironment, program: string): Daemons => ({
+  attributes: async () => (await import('../clients/attributes/live.js')).connectAttributes(env, program),
+  controller: async () => (await import('../clients/controller/controller.js')).connectController(env, program),
+  fencer: async (tag) =>
+    (await import('../clients/fencer/live.js')).connectFencer(env, tag ? `${program}.${tag}` : program),
+});

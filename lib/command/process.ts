@@ -1,0 +1,72 @@
+import { closeSync, constants, readFileSync } from 'node:fs';
+import { fromSystemError } from '../../cib/result/error.js';
+import type { CibClient } from '../clients/cib/client.js';
+import { openUnlessPlanted } from '../os/fs/link.js';
+import { progressLine } from '../os/progress.js';
+import { isTerminal, writeAll } from '../os/stdio.js';
+import { useSystemZone } from '../os/time/zone.js';
+import type { Context } from './context.js';
+import { localDaemons } from './daemons.js';
+import { type LogPolicy, logPolicy } from './log.js';
+import type { MakeContext, Streams } from './run.js';
+import { modeOfOutput } from './write.js';
+
+useSystemZone();
+
+const OVERWRITE = constants.O_WRONLY | constants.O_CREAT | constants.O_TRUNC;
+
+let output = 1;
+
+export const processStreams: Streams = {
+  stdout: (text) => writeAll(output, text),
+  stderr: (text) => writeAll(2, text),
+  redirect(file, format) {
+    try {
+      const fd = openUnlessPlanted(file, OVERWRITE, modeOfOutput(format));
+      if (output !== 1) closeSync(output);
+      output = fd;
+    } catch (error) {
+      throw fromSystemError(error);
+    }
+  },
+};
+
+function caller(): readonly string[] {
+  try {
+    return readFileSync(`/proc/${process.ppid}/cmdline`, 'utf8').split('\0');
+  } catch {
+    return [];
+  }
+}
+
+/** The context of a command that runs as this process. */
+export const processContext: MakeContext = (shape): Context => {
+  let client: Promise<CibClient> | undefined;
+  let policy: LogPolicy | undefined;
+  const log: Context['log'] = (level, source, text) => {
+    policy ??= logPolicy(process.env, shape.program, shape.verbosity, shape.logs);
+    if (policy.shows(level, source)) processStreams.stderr(policy.line(level, source, text));
+  };
+  return {
+    ...shape,
+    ...localDaemons(process.env, shape.program),
+    env: process.env,
+    ...(process.argv0.endsWith(`/${shape.program}`) && { invoked: process.argv0 }),
+    // Asked only by who cares: making process.stdout costs more than most tools' whole work.
+    get terminal() {
+      return (shape.format === 'text' || shape.format === 'console') && output === 1 && isTerminal(1);
+    },
+    get progress() {
+      return isTerminal(2) ? progressLine() : undefined;
+    },
+    now: () => new Date(),
+    caller,
+    // Loaded when needed: most commands read nothing.
+    stdin: async () => (await import('../os/fs/text.js')).readText('-'),
+    write: (text) => processStreams.stdout(text),
+    warn: (text) => processStreams.stderr(text),
+    log,
+    cib: () =>
+      (client ??= import('../clients/cib/open.js').then(({ openCib }) => openCib(process.env, shape.program, log))),
+  };
+};

@@ -1,0 +1,164 @@
+import { EXIT, type ExitCode, type ExitName } from '../../cib/result/codes.js';
+import { CibError } from '../../cib/result/error.js';
+import { forced } from '../clients/cib/forced.js';
+import { type Args, OptionError, parseArgs, UsageError } from '../os/arguments/parse.js';
+import type { Command, CommandResult, Format } from './command.js';
+import type { Context, LogLevel } from './context.js';
+import { allOptions, helpText } from './help.js';
+import { renderText, renderXml } from './render.js';
+import { reportSuccess } from './success.js';
+import { suggest } from './suggest.js';
+import { PRODUCT } from './version.js';
+
+/** Where a run's output went. */
+export interface Streams {
+  stdout(text: string): void;
+  stderr(text: string): void;
+  /** Redirect standard output into a file; throws CibError if it cannot be written. */
+  redirect(file: string, format: Format): void;
+}
+
+/** Somebody in this process wants what a run finds as data, whether its command line can ask for that form or not. */
+export interface ResultReceiver {
+  readonly format: Format;
+  take(outcome: CommandResult<unknown>, context: Context): void;
+}
+
+/** What is known of a run from its command and options. */
+export type Shape = Pick<Context, 'program' | 'argv' | 'format' | 'verbosity'> & {
+  readonly logs?: LogLevel | undefined;
+};
+
+/** Makes the context once the options that shape it are known. */
+export type MakeContext = (shape: Shape) => Context;
+
+/** Run one command line and print what it found. Returns the exit status; throws only on bugs. */
+export async function runCommand(
+  command: Command,
+  program: string,
+  argv: readonly string[],
+  make: MakeContext,
+  streams: Streams,
+  receiver?: ResultReceiver,
+): Promise<number> {
+  let args: Args;
+  try {
+    args = parseArgs(allOptions(command), argv, {
+      attached: (option, value) => {
+        if (!command.script) streams.stderr(attachedText(option, value));
+      },
+    });
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    if (command.script) return misuse(command, `${program}: ${getoptMessage(error)}`, streams);
+    streams.stderr(`${program}: ${error.message}${suggest(error, allOptions(command))}\n`);
+    return EXIT.USAGE.number;
+  }
+  const format = (receiver?.format ?? args.value('output-as') ?? command.formats?.[0] ?? 'text') as Format;
+  const help = args.given.find((item) => item.name === 'help' || item.name.startsWith('help-'));
+  if (help) {
+    streams.stdout(helpText(command, help.name === 'help' ? 'main' : help.name.slice('help-'.length)));
+    return EXIT.OK.number;
+  }
+  if (args.has('output-as') && !command.formats?.includes(format)) {
+    streams.stderr(`${program}: Error creating output format ${format}: Unknown output format\n`);
+    return EXIT.ERROR.number;
+  }
+  const context = make({ program, argv, format, verbosity: args.count('verbose'), logs: command.logs });
+  // Resource agents expect their writes to succeed without quorum, as they do on Pacemaker.
+  if (args.has('force') || context.env['OCF_RESOURCE_INSTANCE']) {
+    const open = context.cib.bind(context);
+    context.cib = async () => forced(await open());
+  }
+  if (context.env['CIB_shadow'] || context.env['CIB_file']) await noteUseOfCopy(command, args, context);
+  const to = args.value('output-to');
+  try {
+    if (to !== undefined && to !== '-') streams.redirect(to, format);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    streams.stderr(`${program}: Error creating output format ${format}: ${error.rc.description}\n`);
+    return EXIT.ERROR.number;
+  }
+  if (args.has('version')) {
+    return print(PRODUCT_COMMAND, { value: undefined }, context, streams);
+  }
+  try {
+    const outcome = await outcomeOf(command, args, context);
+    const given = args.given.map(({ name }) => name);
+    if (exitCode(outcome.exit).number === 0) reportSuccess([command.name], given);
+    if (!receiver) return print(command, outcome, context, streams);
+    receiver.take(outcome, context);
+    return exitCode(outcome.exit).number;
+  } catch (error) {
+    if (command.script && error instanceof UsageError) return misuse(command, `error: ${error.message}`, streams);
+    throw error;
+  }
+}
+
+async function noteUseOfCopy(
+  { edits, actsLive }: Pick<Command, 'edits' | 'actsLive'>,
+  args: Args<string>,
+  { env, program, warn }: Context,
+): Promise<void> {
+  if (env['CIB_shadow'] && edits?.some((name) => args.has(name))) {
+    (await import('../clients/cib/shadow.js')).markEditAttempt(env);
+  }
+  if (!actsLive?.some((name) => args.has(name) || args.positional[0] === name)) return;
+  const notice = await (await import('./live-notice.js')).liveNotice(env, program);
+  if (notice !== undefined) warn(`warning: ${notice}\n`);
+}
+
+const attachedText = (option: string, value: string): string =>
+  `Deprecated argument format '${option}${value}' used.\nPlease use '${option} ${value}' instead.  Support will be removed in a future release.\n`;
+
+/** In the words of getopt(1), which Pacemaker's shell scripts use. */
+function getoptMessage(error: UsageError): string {
+  if (!(error instanceof OptionError)) return error.message;
+  const { fault, option, isLong } = error;
+  if (fault === 'unknown') return isLong ? `unrecognized option '${option}'` : `invalid option -- '${option.slice(1)}'`;
+  return isLong ? `option '${option}' requires an argument` : `option requires an argument -- '${option.slice(1)}'`;
+}
+
+function misuse(command: Command, message: string, streams: Streams): number {
+  streams.stderr(`${message}\n`);
+  streams.stdout(`\n${helpText(command, 'main')}`);
+  return EXIT[command.script?.misuse ?? 'USAGE'].number;
+}
+
+async function outcomeOf(command: Command, args: Args, context: Context): Promise<CommandResult<unknown>> {
+  try {
+    return await command.run(args, context);
+  } catch (error) {
+    if (error instanceof UsageError && !command.script)
+      return { exit: 'USAGE', errors: [`${context.program}: ${error.message}`] };
+    if (error instanceof CibError) {
+      return { exit: error.rc.exit, errors: [`${context.program}: ${error.located}`, ...error.details] };
+    }
+    throw error;
+  }
+}
+
+const PRODUCT_COMMAND: Pick<Command, 'render'> = {
+  render: { text: () => PRODUCT.text, xml: () => [PRODUCT.xml()] },
+};
+
+export function exitCode(exit: ExitName | number | undefined): ExitCode {
+  if (typeof exit !== 'number') return EXIT[exit ?? 'OK'];
+  const known = Object.values(EXIT).find(({ number }) => number === exit);
+  const description = exit > 128 && exit < 255 ? 'Interrupted by signal' : 'Unknown exit status';
+  return known ?? { name: 'CRM_EX_UNKNOWN', number: exit, description };
+}
+
+function print(
+  command: Pick<Command, 'render'>,
+  outcome: CommandResult<unknown>,
+  context: Context,
+  streams: Streams,
+): number {
+  const exit = exitCode(outcome.exit);
+  const structured = (context.format === 'xml' || context.format === 'json') && outcome.printed === undefined;
+  const rendered = structured ? renderXml(command, outcome, exit, context) : renderText(command, outcome, context);
+  if (rendered.stderr !== '') streams.stderr(rendered.stderr);
+  if (rendered.stdout !== '') streams.stdout(rendered.stdout);
+  return exit.number;
+}

@@ -1,0 +1,216 @@
+/** Configurations that are valid, but seldom do what their authors meant. Advice changes no exit status. */
+import { parameters } from '../../../cib/cluster/meta.js';
+import type { Ordering } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { cloneOf, isClone, isPrimitive, primitivesOf, within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
+import { configuredOperations, isForPromoted, isRecurringMonitor } from '../../../cib/cluster/operations/config.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { isTrue } from '../../../cib/options/boolean.js';
+import { CibError } from '../../../cib/result/error.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { Environment } from '../../agents/name.js';
+import { crm } from '../../protection/fixes.js';
+import { schedule } from '../../scheduler/schedule.js';
+import { ignoredAdvice } from '../crm-conf.js';
+import { withStatus } from '../impact/edits.js';
+import { freeId } from '../workspace/meta.js';
+
+export interface Advice {
+  readonly code:
+    | 'primary-unmonitored'
+    | 'colocation-without-effect'
+    | 'address-not-colocated'
+    | 'clones-not-interleaved'
+    | 'ping-unused';
+  readonly resource: string;
+  /** The mistake and its consequence, and the remedy if no command can know it. */
+  readonly text: string;
+  readonly fix?: string;
+}
+
+export async function adviceOn(cib: Element, env: Environment, now: number): Promise<Advice[]> {
+  let cluster: Cluster;
+  try {
+    const { root } = await upgradeConfigured(cib);
+    cluster = schedule(withStatus(root, undefined), { now, noCounts: true, locationOnly: true });
+  } catch (error) {
+    // Verification reports a CIB that describes no cluster.
+    if (error instanceof CibError) return [];
+    throw error;
+  }
+  const ignored = ignoredAdvice(env);
+  const found = [unmonitoredPrimaries, idleColocations, looseAddresses, uninterleavedClones, unusedPings]
+    .flatMap((rule) => [...rule(cluster)])
+    .filter(({ code, resource }) => !ignored.includes(code) && !ignored.includes(`${code}:${resource}`));
+  return [...new Map(found.map((each) => [each.text, each])).values()];
+}
+
+const idOf = ({ xml, id }: Resource): string => xml.id ?? id;
+const topOf = (resource: Resource): Resource => (resource.parent ? topOf(resource.parent) : resource);
+
+function* unmonitoredPrimaries(cluster: Cluster): Iterable<Advice> {
+  for (const primitive of primitivesOf(cluster).filter((each) => cloneOf(each)?.promotable)) {
+    const operations = configuredOperations(primitive);
+    if (operations.some((each) => isRecurringMonitor(each) && isForPromoted(each))) continue;
+    const resource = idOf(primitive);
+    const timeout = operations.find(isRecurringMonitor)?.xml.get('timeout');
+    let seconds = 10;
+    // Monitors are told apart by their intervals.
+    while (operations.some(({ intervalMs }) => intervalMs === 1000 * seconds)) seconds++;
+    yield {
+      code: 'primary-unmonitored',
+      resource,
+      text: `${resource} has no monitor for the promoted role, so the cluster would not notice a failed primary`,
+      fix: crm('configure', 'monitor', `${resource}:Promoted`, `${seconds}s${timeout ? `:${timeout}` : ''}`),
+    };
+  }
+}
+
+const isPromotable = (resource: Resource): boolean =>
+  [...within(topOf(resource))].some((each) => each.promotable || cloneOf(each)?.promotable);
+
+function* idleColocations({ colocations }: Cluster): Iterable<Advice> {
+  for (const { id, dependent, dependentRole, primary, primaryRole } of colocations) {
+    for (const [each, role] of [
+      [dependent, dependentRole],
+      [primary, primaryRole],
+    ] as const) {
+      if ((role !== Role.promoted && role !== Role.unpromoted) || isPromotable(each)) continue;
+      const resource = idOf(each);
+      const text = `${resource} is not promotable and never has the role that colocation ${id} names, so that does not place the resources as written: remove the role of ${resource} from it`;
+      yield { code: 'colocation-without-effect', resource, text };
+    }
+  }
+}
+
+type Order = Ordering & { readonly firstResource: Resource; readonly thenResource: Resource };
+
+/** The configured orderings by which a start waits for another resource. */
+const startOrders = ({ orderings }: Cluster): Order[] =>
+  orderings.filter(
+    (each): each is Order =>
+      each.constraint !== undefined &&
+      !!each.firstResource &&
+      !!each.thenResource &&
+      /(?:^|_)start(?:_0)?$/.test(each.thenTask),
+  );
+
+const allowedNodes = (resource: Resource): Node[] =>
+  resource.cluster.nodes.filter((node) =>
+    [...within(resource)].every(({ candidates }) => (candidates.scoreOn(node) ?? -1) >= 0),
+  );
+
+const isColocated = (resource: Resource, other: Resource): boolean =>
+  resource.cluster.colocations.some(
+    ({ dependent, primary, score }) => dependent === resource && primary === other && score >= INFINITY_SCORE,
+  );
+
+/** Whether no constraint keeps a resource from a node where the other may run. Otherwise a fix could stop one of them. */
+function canFollow(resource: Resource, other: Resource): boolean {
+  const isBound = resource.cluster.colocations.some(({ dependent, primary, score }) => {
+    const [own, its] = [topOf(dependent), topOf(primary)];
+    if (score <= -INFINITY_SCORE) return own === resource || its === resource;
+    return score >= INFINITY_SCORE && own === resource && its !== resource && its !== other;
+  });
+  const allowed = allowedNodes(resource);
+  return !isBound && allowedNodes(other).every((node) => allowed.includes(node));
+}
+
+const ADDRESS_AGENTS: ReadonlySet<string> = new Set([
+  'IPaddr',
+  'IPaddr2',
+  'IPv6addr',
+  'aws-vpc-move-ip',
+  'awsvip',
+  'azure-lb',
+  'gcp-vpc-move-vip',
+]);
+
+function* looseAddresses(cluster: Cluster): Iterable<Advice> {
+  for (const { constraint, firstResource, firstTask, thenResource } of startOrders(cluster)) {
+    const top = topOf(thenResource);
+    const hasAddress = [...within(thenResource)].some(
+      (each) => isPrimitive(each) && ADDRESS_AGENTS.has(each.agent.type),
+    );
+    if (!/(?:^|_)promoted?(?:_0)?$/.test(firstTask) || !hasAddress || !['primitive', 'group'].includes(top.xml.name))
+      continue;
+    if (followsRole(cluster, top, topOf(firstResource)) || !canFollow(top, topOf(firstResource))) continue;
+    const [resource, clone] = [idOf(top), idOf(topOf(firstResource))];
+    const id = freeId(`${resource}-with-${clone}`, new Set([...cluster.cib.walk()].flatMap((each) => each.id ?? [])));
+    yield {
+      code: 'address-not-colocated',
+      resource,
+      text: `${resource} starts after the promotion of ${clone} (${constraint}), but is not colocated with that role, so the address can lead to a replica`,
+      fix: crm('configure', 'colocation', id, 'inf:', resource, `${clone}:Promoted`),
+    };
+  }
+}
+
+/** Whether a chain of colocations ties a resource to a role of a clone, or a rule on node attributes places it. */
+function followsRole({ colocations, cib }: Cluster, start: Resource, clone: Resource): boolean {
+  const tied = new Set([start]);
+  for (const resource of tied) {
+    for (const { dependent, dependentRole, primary, primaryRole, score } of colocations) {
+      if (topOf(dependent) !== resource && topOf(primary) !== resource) continue;
+      const [other, role] =
+        topOf(dependent) === resource ? [topOf(primary), primaryRole] : [topOf(dependent), dependentRole];
+      const hasRole = role === Role.promoted || role === Role.unpromoted;
+      if (other === clone && hasRole) return true;
+      if (score > 0 && (hasRole || !isClone(other))) tied.add(other);
+    }
+  }
+  const pings = new Set(pingsIn(start.cluster).map(({ name }) => name));
+  const isAgentsRule = (element: Element): boolean =>
+    !/^#/.test(element.get('attribute') ?? '#') && !pings.has(element.get('attribute') ?? '');
+  const locations = cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? [];
+  return locations.some((location) => location.get('rsc') === start.id && location.some(isAgentsRule));
+}
+
+/** An explicit `interleave=false` is a decision, and a clone that waits for a promotion needs the primary wherever it is. */
+function* uninterleavedClones(cluster: Cluster): Iterable<Advice> {
+  const constraints = cluster.cib.child('configuration')?.child('constraints');
+  for (const { constraint, firstResource: first, firstTask, thenResource: then } of startOrders(cluster)) {
+    if (
+      !isClone(first) ||
+      !isClone(then) ||
+      then.meta.has('interleave') ||
+      !/(?:^|_)(?:start|running)(?:_0)?$/.test(firstTask)
+    )
+      continue;
+    const order = constraints?.child('rsc_order', constraint);
+    const isMandatory =
+      (order?.get('kind') ?? (order?.get('score') === '0' ? 'Optional' : 'Mandatory')) === 'Mandatory';
+    // Interleaving would stop an instance of the second that has none of the first beside it.
+    const isEverywhere =
+      isColocated(then, first) || (first.cloneMax >= allowedNodes(first).length && canFollow(first, then));
+    if (!isMandatory || !isEverywhere || !isTrue(order?.get('symmetrical') ?? 'true')) continue;
+    yield {
+      code: 'clones-not-interleaved',
+      resource: then.id,
+      text: `${then.id} is ordered after ${first.id} without interleave, so a restart of one instance of ${first.id} restarts ${then.id} on all nodes`,
+      fix: crm('resource', 'meta', then.id, 'set', 'interleave', 'true'),
+    };
+  }
+}
+
+const pingsIn = (cluster: Cluster): { readonly primitive: Resource; readonly name: string }[] =>
+  primitivesOf(cluster)
+    .filter(({ agent }) => agent.provider === 'pacemaker' && agent.type === 'ping')
+    .map((primitive) => ({ primitive, name: parameters(primitive, undefined).get('name') || 'pingd' }));
+
+function* unusedPings(cluster: Cluster): Iterable<Advice> {
+  for (const { primitive, name } of pingsIn(cluster)) {
+    // With failure_score the resource itself fails, and the scheduler reads health attributes without a rule.
+    if (name.startsWith('#health') || parameters(primitive, undefined).has('failure_score')) continue;
+    const reads = (element: Element): boolean =>
+      ['attribute', 'score-attribute', 'node-attribute'].some((key) => element.get(key) === name);
+    if (cluster.cib.child('configuration')?.some(reads)) continue;
+    const resource = idOf(primitive);
+    const text = `no rule reads the attribute ${name} of ${resource}, so no resource leaves a node that loses its network: add \`location ID RESOURCE rule -inf: not_defined ${name} or ${name} lt 1\``;
+    yield { code: 'ping-unused', resource, text };
+  }
+}

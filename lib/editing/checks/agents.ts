@@ -1,0 +1,164 @@
+import { isTrue } from '../../../cib/options/boolean.js';
+import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
+import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { type AgentFinding, checkOperations, checkParameters } from '../../agents/check.js';
+import { agentFile, installedAgents } from '../../agents/list.js';
+import type { AgentMetadata } from '../../agents/metadata.js';
+import { type AgentName, agentName, agentText, type Environment } from '../../agents/name.js';
+import { readAgent } from '../../agents/read.js';
+import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
+import { nearest } from '../../command/suggest.js';
+import type { ConfiguredObject } from '../objects.js';
+import { withTemplate } from '../workspace/template.js';
+import type { Workspace } from '../workspace/workspace.js';
+import type { CheckOptions } from './check.js';
+import { type CheckFinding, didYouMean, error, warning } from './finding.js';
+
+/** What an agent is asked to say to a primitive or template. */
+export async function checkAgent(
+  workspace: Workspace,
+  { element }: ConfiguredObject,
+  { env, ignoreMissing, isLocal }: CheckOptions,
+): Promise<CheckFinding[]> {
+  const resource = withTemplate(workspace, element);
+  if (!resource) return [missingTemplate(workspace, element.get('template') ?? '')];
+  const agent = agentOf(resource);
+  const metadata = await metadataOf(agent, env);
+  if (!metadata) {
+    // In an asymmetric cluster, the agent may well be on other hosts only.
+    if (ignoreMissing || !isSymmetric(workspace)) return [];
+    if (agentFile(agent, env) !== undefined) return [error(`${agentText(agent)}: returned no valid meta-data`)];
+    return [{ ...error(`${agentText(agent)}: no such resource agent`), hint: didYouMean(nearestAgent(agent, env)) }];
+  }
+  if (metadata.short === STAND_IN_DESCRIPTION) return [];
+  const common = agent.standard === 'stonith' ? FENCING_PARAMETERS.options : [];
+  return [
+    ...checkOperations(resource, metadata, isLocal ? undefined : defaultTimeout(workspace)).map(hinted),
+    ...checkParameters(resource, metadata, common)
+      .filter(({ isIncomplete }) => element.name === 'primitive' || !isIncomplete)
+      .map(hintedParameter),
+  ];
+}
+
+function missingTemplate(workspace: Workspace, name: string): CheckFinding {
+  const ids = workspace.ofKind('rsc_template').map(({ id }) => id);
+  return { ...error(`${name}: no such resource template`), hint: didYouMean(nearest(name, ids)), isIncomplete: true };
+}
+
+const hinted = ({ unknown, ...finding }: AgentFinding): CheckFinding =>
+  unknown ? { ...finding, hint: didYouMean(nearest(unknown.name, [...unknown.known])) } : finding;
+
+/** A mistyped keyword of crm syntax is read as a parameter. */
+const KEYWORDS = ['params', 'meta', 'op', 'utilization'];
+
+function hintedParameter({ unknown, ...finding }: AgentFinding): CheckFinding {
+  if (!unknown) return finding;
+  if (PRIMITIVE_META.options.some(({ name }) => name === unknown.name)) {
+    return { ...finding, hint: 'it is a meta attribute: put it after `meta`' };
+  }
+  return { ...finding, hint: didYouMean(nearest(unknown.name, [...unknown.known, ...KEYWORDS])) };
+}
+
+/** The installed agent with the most similar type; among equals, that of the same class and provider. */
+function nearestAgent(agent: AgentName, env: Environment): string | undefined {
+  const installed = installedAgents(env);
+  const likeness = ({ standard, provider }: AgentName): number =>
+    Number(standard === agent.standard) + Number(provider === agent.provider);
+  installed.sort((a, b) => likeness(b) - likeness(a));
+  const type = nearest(
+    agent.type,
+    installed.map((each) => each.type),
+  );
+  const alike = installed.filter((each) => each.type === type).map(agentText);
+  return nearest(agentText(agent), alike) ?? alike[0];
+}
+
+export const agentOf = (resource: Element) =>
+  agentName(resource.get('class') ?? '', resource.get('provider'), resource.get('type') ?? '');
+
+export async function metadataOf(
+  agent: ReturnType<typeof agentOf>,
+  env: Environment,
+): Promise<AgentMetadata | undefined> {
+  try {
+    return await readAgent(agent, env);
+  } catch (problem) {
+    if (problem instanceof CibError) return undefined;
+    throw problem;
+  }
+}
+
+/**
+ * Parameters that an agent wants to be unique, and which two resources have in common.
+ * @param changed ids of which at least one has to be involved
+ */
+export async function checkUnique(
+  workspace: Workspace,
+  changed: ReadonlySet<string>,
+  env: Environment,
+): Promise<CheckFinding[]> {
+  const users = new Map<string, { readonly name: string; readonly value: string; readonly ids: string[] }>();
+  const uniqueBy = new Map<string, ReadonlySet<string>>();
+  let setsUnique = false;
+  for (const { kind, element } of [...changed].flatMap((id) => workspace.named(id))) {
+    const resource = kind.name === 'primitive' ? withTemplate(workspace, element) : undefined;
+    const agent = resource && agentText(agentOf(resource));
+    if (!agent) continue;
+    const unique = uniqueBy.get(agent) ?? (await uniqueOf(resource, env));
+    uniqueBy.set(agent, unique);
+    setsUnique ||= parametersOf(resource).some((pair) => unique.has(pair.get('name') ?? ''));
+  }
+  if (!setsUnique) return [];
+  for (const { id, element } of workspace.ofKind('primitive')) {
+    const resource = withTemplate(workspace, element);
+    const agent = resource && agentText(agentOf(resource));
+    const unique = agent && uniqueBy.get(agent);
+    if (!unique || unique.size === 0) continue;
+    for (const pair of parametersOf(resource)) {
+      const [name, value] = [pair.get('name'), pair.get('value')];
+      if (name === undefined || value === undefined || !unique.has(name)) continue;
+      const key = JSON.stringify([agent, name, value]);
+      const user = users.get(key) ?? { name, value, ids: [] };
+      user.ids.push(id);
+      users.set(key, user);
+    }
+  }
+  return [...users.values()]
+    .filter(({ ids }) => ids.length > 1 && ids.some((id) => changed.has(id)))
+    .map(({ name, value, ids }) => ({
+      ...warning(`Resources ${ids.sort().join(',')} violate uniqueness for parameter "${name}": "${value}"`),
+      serious: true,
+    }));
+}
+
+/** Names of the parameters that an agent wants to be unique. */
+async function uniqueOf(resource: Element, env: Environment): Promise<ReadonlySet<string>> {
+  const metadata = await metadataOf(agentOf(resource), env);
+  return new Set(metadata?.parameters.flatMap(({ name, unique }) => (unique ? [name] : [])));
+}
+
+export const parametersOf = (resource: Element): Element[] =>
+  [...resource.elements('instance_attributes')].flatMap((set) => [...set.elements('nvpair')]);
+
+function isSymmetric(workspace: Workspace): boolean {
+  const value = optionOf(workspace, 'symmetric-cluster');
+  return value === undefined || isTrue(value);
+}
+
+/** Timeout of operations that name none, if one is configured. */
+const defaultTimeout = (workspace: Workspace): string | undefined =>
+  workspace.ofKind('op_defaults').flatMap(({ element }) => valueIn(element, 'timeout') ?? [])[0];
+
+/** The value of a cluster option, in the first set that has it. */
+export function optionOf(workspace: Workspace, name: string): string | undefined {
+  for (const { element } of workspace.ofKind('property')) {
+    const value = valueIn(element, name);
+    if (value !== undefined) return value;
+  }
+  return undefined;
+}
+
+const valueIn = (set: Element, name: string): string | undefined =>
+  [...set.elements('nvpair')].find((pair) => pair.get('name') === name)?.get('value');

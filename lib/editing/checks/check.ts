@@ -1,0 +1,46 @@
+import type { Environment } from '../../agents/name.js';
+import type { ConfiguredObject } from '../objects.js';
+import type { Workspace } from '../workspace/workspace.js';
+import { checkAliases } from './aliases.js';
+import { checkDurations, checkNames } from './attributes.js';
+import { checkFailIgnore } from './fail-ignore.js';
+import type { CheckFinding } from './finding.js';
+import { checkIgnored } from './ignored.js';
+import { checkReferences } from './references.js';
+
+export interface CheckOptions {
+  readonly env: Environment;
+  /** Ask resource agents too. */
+  readonly agents: boolean;
+  /** It is fine if an agent is not there to be asked. */
+  readonly ignoreMissing: boolean;
+  /** Leave out the checks that cost a pass over all objects. */
+  readonly isLocal?: boolean;
+}
+
+/** Look at objects for what the schema does not forbid, in the order of their ids. */
+export async function check(
+  workspace: Workspace,
+  objects: readonly ConfiguredObject[],
+  options: CheckOptions,
+): Promise<CheckFinding[]> {
+  const { env, agents, isLocal } = options;
+  const findings: CheckFinding[] = [];
+  const byAgents = agents ? await import('./agents.js') : undefined;
+  const ids = new Set(objects.filter(({ kind }) => kind.name === 'primitive').map(({ id }) => id));
+  if (byAgents && !isLocal && ids.size > 0) findings.push(...(await byAgents.checkUnique(workspace, ids, env)));
+  for (const object of [...objects].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0))) {
+    findings.push(
+      ...checkNames(object),
+      ...checkDurations(object),
+      ...checkIgnored(object),
+      ...checkAliases(object),
+      ...checkFailIgnore(object),
+    );
+    if (!isLocal) findings.push(...checkReferences(workspace, object));
+    if (byAgents && ['primitive', 'rsc_template'].includes(object.kind.name)) {
+      findings.push(...(await byAgents.checkAgent(workspace, object, options)));
+    }
+  }
+  return findings;
+}

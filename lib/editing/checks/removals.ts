@@ -1,0 +1,56 @@
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { removedIds } from '../workspace/removed-ids.js';
+import type { Workspace } from '../workspace/workspace.js';
+import type { CheckFinding } from './finding.js';
+
+/**
+ * Warnings about running resources that edits delete or rename. Removing a blocked one is an error: without its
+ * `on-fail=block`, the failed stop gets the node fenced.
+ */
+export async function removalFindings(
+  client: CibClient,
+  workspace: Workspace,
+  now: Date,
+  refusesRunning = false,
+): Promise<CheckFinding[]> {
+  if (client.backend !== 'live') return [];
+  const removed = removedIds(workspace);
+  if (removed.length === 0) return [];
+  const { activeResources, currentState } = await import('../state.js');
+  const state = await currentState(client, now).catch((error) => {
+    // The part of the CIB that an ACL user sees may not describe a cluster.
+    if (!(error instanceof CibError)) throw error;
+  });
+  if (!state) return [];
+  const { cluster } = state;
+  const active = activeResources(cluster);
+  const { maintenanceMode, stopRemovedResources } = cluster.options;
+  const fate = maintenanceMode || !stopRemovedResources ? 'will be left as an orphan' : 'will be stopped';
+  const findings = removed.flatMap((id): CheckFinding[] => {
+    const presence = active.get(id);
+    if (!presence) return [];
+    const nodes = [...presence.nodes].join(', ');
+    if (refusesRunning) return [refusal(`resource ${id} is running on ${nodes}: stop it first, or use force`)];
+    if (!presence.isBlocked) return [{ level: 'warning', text: `resource ${id} is running on ${nodes} and ${fate}` }];
+    const text = `resource ${id} is blocked on ${nodes}, and removing it may get the node fenced; clean it up first, or use force`;
+    return [refusal(text)];
+  });
+  if (findings.length === 0 || !isErased(workspace)) return findings;
+  return [
+    ...findings,
+    refusal('this erases the configuration while resources are running: stop them first, or use force'),
+  ];
+}
+
+const refusal = (text: string): CheckFinding => ({ level: 'error', text, serious: true });
+
+/** Deleting the last resource leaves the properties that the DC has written; an erase does not. */
+function isErased({ base, cib }: Workspace): boolean {
+  const section = (root: Element, name: string) => root.child('configuration')?.child(name);
+  const hasDcVersion = (root: Element) =>
+    section(root, 'crm_config')?.some((pair) => pair.get('name') === 'dc-version');
+  const hasResources = section(cib, 'resources')?.some(({ name }) => name === 'primitive' || name === 'bundle');
+  return !hasResources && hasDcVersion(base) === true && !hasDcVersion(cib);
+}

@@ -1,0 +1,72 @@
+/** Settings of watchdog fencing that would shut nodes down, or leave them without fencing. */
+import { booleanValue } from '../../../cib/options/boolean.js';
+import { configuredOptions } from '../../../cib/options/read.js';
+import { exemptedNodes, selfFencingNodes, WATCHER_REMEDY, watchdogOption } from '../../../cib/options/self-fencing.js';
+import { fencingWatchdogSeconds, judgeWatchdogTimeout, selfFencingTime } from '../../../cib/options/watchdog.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { Environment } from '../../agents/name.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import type { Edits } from '../commit/conflicts.js';
+import type { CheckFinding } from './finding.js';
+
+const OPTION = 'fencing-watchdog-timeout (stonith-watchdog-timeout)';
+
+/** What a running cluster knows of sbd. */
+export interface RunningSbd {
+  /** The DC, if sbd does not run there. */
+  readonly missingOn?: string | undefined;
+  /** `SBD_WATCHDOG_TIMEOUT` on this node, in seconds, if sbd runs. */
+  readonly seconds?: number | undefined;
+}
+
+/** @param now milliseconds since 1970 */
+export function watchdogProblems(cib: Element, now: number, { missingOn, seconds }: RunningSbd = {}): string[] {
+  const nodes = selfFencingNodes(cib, now);
+  const value = watchdogOption(cib, now);
+  const problems = exemptedNodes(cib, now).map(
+    (node) => `${OPTION} cannot apply to ${node}, because sbd does not watch it: ${WATCHER_REMEDY}`,
+  );
+  if (missingOn !== undefined && nodes.includes(missingOn))
+    problems.push(`${OPTION} would shut down ${missingOn}, because sbd does not run there: set up diskless SBD first`);
+  const timeout = nodes.length > 0 ? fencingWatchdogSeconds(value, seconds) : undefined;
+  if (seconds && timeout && judgeWatchdogTimeout(timeout, seconds) === 'too-short')
+    problems.push(
+      `${OPTION} of ${value} would shut the nodes down, because SBD_WATCHDOG_TIMEOUT is ${seconds}: set ${selfFencingTime(seconds)}s or more`,
+    );
+  return problems;
+}
+
+/** The problems that edits add. */
+export async function watchdogFindings(
+  { base, cib }: Edits,
+  client: CibClient,
+  env: Environment,
+  now: number,
+): Promise<CheckFinding[]> {
+  if (selfFencingNodes(cib, now).length === 0) return [];
+  const sbd = client.backend === 'live' ? { missingOn: dcWithoutSbd(base, now), seconds: await localTimeout(env) } : {};
+  const known = watchdogProblems(base, now, sbd);
+  return watchdogProblems(cib, now, sbd)
+    .filter((text) => !known.includes(text))
+    .map((text) => ({ level: 'error', text, serious: true }));
+}
+
+/** The DC writes `have-watchdog` about its own host. */
+function dcWithoutSbd(cib: Element, now: number): string | undefined {
+  const id = cib.get('dc-uuid');
+  if (id === undefined || booleanValue(configuredOptions(cib, now).get('have-watchdog')) !== false) return undefined;
+  return cib.child('configuration')?.child('nodes')?.child('node', id)?.get('uname');
+}
+
+async function localTimeout(env: Environment): Promise<number | undefined> {
+  const { connectLauncher } = await import('../../clients/launcher/launcher.js');
+  try {
+    const launcher = await connectLauncher(env, 'crm');
+    return (await launcher.status().finally(() => launcher.close())).sbdWatchdogSeconds;
+  } catch (error) {
+    // A remote node has no launcher.
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}

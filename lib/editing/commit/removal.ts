@@ -1,0 +1,164 @@
+/** Deletes and renames running resources in order: stop them and their dependants, wait, then write the change. */
+
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { holdsIn, tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { forced } from '../../clients/cib/forced.js';
+import { mayBeOutdated } from '../../clients/cib/retry.js';
+import { heldCopy, holdersIn } from '../live/held.js';
+import { Hold } from '../live/hold.js';
+import type { Waiter } from '../live/wait.js';
+import { removedIds } from '../workspace/removed-ids.js';
+import type { Edits } from './conflicts.js';
+
+/** A front end's part in it. */
+export interface RemovalPolicy {
+  readonly waiter: Waiter;
+  /** Write the change even if a resource does not stop. */
+  readonly force?: boolean;
+  /** Stop them even under `stop-removed-resources=false`. */
+  readonly leavesNoOrphan?: boolean;
+  stopping?(ids: readonly string[]): void;
+}
+
+/** The CIB daemon rolls a commit back by itself, in one step. */
+export function rollbackWarnings(edits: Edits): string[] {
+  const removed = new Set<string | undefined>(removedIds(edits));
+  return (edits.renames ?? [])
+    .filter(([from, to]) => to !== undefined && removed.has(from))
+    .map(([from, to]) => `a rollback may start ${from} before ${to} has stopped`);
+}
+
+interface Survey {
+  /** With its status. */
+  readonly cib: Element;
+  readonly epoch: number;
+  /** The removed resources that have to stop first. */
+  readonly ids: readonly string[];
+  /** The cluster may have begun an action on one of them that the CIB does not show yet. */
+  readonly isBusy: boolean;
+}
+
+async function survey(client: CibClient, edits: Edits, policy: RemovalPolicy): Promise<Survey | undefined> {
+  const removed = client.backend === 'live' ? removedIds(edits) : [];
+  if (removed.length === 0) return undefined;
+  const { busyResources, needingStop } = await import('../live/removed.js');
+  const now = policy.waiter.now().getTime();
+  const { output, version } = await client.call({ operation: 'query' });
+  const cib = output as Element;
+  const busy = await busyResources(removed, cib, now);
+  const ids = await needingStop(removed, cib, policy.leavesNoOrphan ? undefined : edits.cib, now, busy);
+  return { cib, epoch: version.epoch, ids, isBusy: busy.length > 0 };
+}
+
+/** Whether edits remove a resource that has to stop first. */
+export const needsStop = async (client: CibClient, edits: Edits, policy: RemovalPolicy): Promise<boolean> =>
+  ((await survey(client, edits, policy))?.ids.length ?? 0) > 0;
+
+export class OrderedRemoval {
+  private readonly hold: Hold;
+  /** These did not stop, and are removed by force. */
+  private readonly abandoned = new Set<string>();
+  /** The edits without the holds that the removal takes over. */
+  readonly edits: Edits;
+
+  constructor(
+    private readonly client: CibClient,
+    private readonly original: Edits,
+    private readonly policy: RemovalPolicy,
+  ) {
+    this.hold = new Hold(policy.force ? forced(client) : client, 'removal');
+    const base = this.unheld(original.base);
+    const { renames, purpose, shadow } = original;
+    this.edits =
+      base === original.base
+        ? original
+        : {
+            base,
+            cib: this.unheld(original.cib, original.base),
+            renames,
+            ...(purpose && { purpose }),
+            ...(shadow && { shadow }),
+          };
+  }
+
+  /** Run a write that may stop resources first. Unless the write has removed them, they start again afterwards. */
+  during<T>(write: () => Promise<T>): Promise<T> {
+    return this.hold.during(this.policy.waiter, write);
+  }
+
+  /**
+   * A configuration without the holds on the removed resources, by this command or another: they are not edits.
+   * @param source a version that still has those resources
+   */
+  unheld(cib: Element, source = cib): Element {
+    if (this.client.backend !== 'live' || holdsIn(source).length === 0) return cib;
+    const keyOf = (pair: Element): string | undefined => tokenOf(pair) ?? pair.id;
+    const ownerOf = (pair: Element): string | undefined => pair.parent?.parent?.id;
+    const taken = new Set(holdersIn(source, removedIds(this.original)).flatMap(holdsIn));
+    // A token survives a rename, but the other resources of the same command have it too.
+    const keys = new Set([...taken].map(keyOf));
+    const others = new Set(holdsIn(source).flatMap((pair) => (taken.has(pair) ? [] : [ownerOf(pair)])));
+    return withoutHolds(this.hold.without(cib), (pair) => keys.has(keyOf(pair)) && !others.has(ownerOf(pair)));
+  }
+
+  /**
+   * Stop the running resources that edits remove.
+   * @param dryRun tries the write, so that nothing stops for one that an ACL or the schema refuses
+   * @returns false if none had to stop. Only then may the caller write, over a configuration that it read earlier.
+   * @throws CibError if one of them would not or did not stop, or another command has started it
+   */
+  async stopFor(edits: Edits, dryRun: () => Promise<unknown>): Promise<boolean> {
+    const { client, policy, hold } = this;
+    const found = await survey(client, edits, policy);
+    if (!found) return false;
+    this.checkHold(found.cib);
+    const ids = found.ids.filter((id) => !this.abandoned.has(id));
+    if (ids.length === 0) return false;
+    const [{ busyAmong }, { foresee }, { waitForIdle }, { activeResources }] = await Promise.all([
+      import('../live/pending.js'),
+      import('../live/foresee.js'),
+      import('../live/wait.js'),
+      import('../state.js'),
+    ]);
+    await dryRun().catch((error: unknown) => {
+      if (!mayBeOutdated(error)) throw error;
+    });
+    const activeIn = (cluster: Cluster): string[] => {
+      const active = activeResources(cluster);
+      return ids.filter((id) => active.has(id));
+    };
+    const leftIn = (cluster: Cluster): string[] => [...new Set([...activeIn(cluster), ...busyAmong(cluster, ids)])];
+    const { cluster: foreseen } = await foresee(client, heldCopy(found.cib, ids), policy.waiter.now().getTime());
+    this.refuse(activeIn(foreseen), 'cannot stop, because a dependant is blocked');
+    policy.stopping?.(ids);
+    // Otherwise a start may be in flight, which only the DC knows.
+    const wasSteady = (await hold.apply(ids)) === found.epoch && !found.isBusy;
+    const orUntil = (now: Cluster): boolean =>
+      hold.isReleased || !hold.isInForce(now.cib) || (wasSteady && leftIn(now).length === 0);
+    const cluster = await waitForIdle(client, policy.waiter, { needsDc: true, orUntil }).catch((error: unknown) => {
+      if (!(error instanceof CibError)) throw error;
+      this.refuse(ids, `did not stop (${error.message})`);
+    });
+    this.checkHold(cluster?.cib);
+    const left = cluster ? leftIn(cluster) : ids;
+    this.refuse(left, 'did not stop');
+    for (const id of left) this.abandoned.add(id);
+    return true;
+  }
+
+  private checkHold(cib: Element | undefined): void {
+    const { hold } = this;
+    if (hold.isReleased) throw new CibError('ECANCELED', 'interrupted; the configuration is unchanged');
+    if (!cib || hold.isInForce(cib)) return;
+    const problem = `another command cancelled the stop of ${hold.resources.join(', ')}`;
+    throw new CibError('ECANCELED', `${problem}; nothing was deleted or renamed`);
+  }
+
+  private refuse(ids: readonly string[], problem: string): void {
+    if (ids.length === 0 || this.policy.force) return;
+    throw new CibError('EBUSY', `${ids.join(', ')} ${problem}; the configuration is unchanged (force overrides this)`);
+  }
+}

@@ -1,0 +1,70 @@
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { warning } from '../checks/finding.js';
+import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edits.js';
+import { type ExposureFinder, type Impact, impactText } from '../impact/impact.js';
+import { type CheckSettings, type Verdict, verifyChange } from '../workspace/verify.js';
+import type { Edits } from './conflicts.js';
+import type { RemovalPolicy } from './removal.js';
+
+/** A front end's part in a commit: it shows what was found, and asks. Either step throws a CibError to cancel. */
+export interface Reviewer {
+  readonly checks: CheckSettings;
+  readonly removal: RemovalPolicy;
+  now(): Date;
+  /** Gets the edits as they apply to the current configuration, before they are verified. */
+  merged?(edits: Edits): void;
+  /** Unless the verdict is `accepted`, the commit needs force or the user's consent. */
+  verified(verdict: Verdict): Promise<void> | void;
+  /** Gets the merged configuration after its verification, and throws if that fails the user's tests. */
+  test?: ((cib: Element, client: CibClient) => Promise<void>) | undefined;
+  findExposures?: ExposureFinder | undefined;
+  /** Called if the change has an impact. Without it, the impact is not calculated. */
+  planned?: ((impact: Impact) => Promise<void> | void) | undefined;
+}
+
+/** Verifies edits of the current configuration and calculates their impact. A repeat reports only what is new. */
+export class Review {
+  private readonly seen = new Set<string>();
+  private status: StatusReader | undefined;
+
+  constructor(
+    private readonly client: CibClient,
+    private readonly reviewer: Reviewer,
+  ) {}
+
+  /** Request what the impact needs, while the caller merges. */
+  prepare(): void {
+    if (this.reviewer.planned && this.client.backend === 'live') this.status = prefetchStatus(this.client);
+  }
+
+  /** @param warnings shown before the findings */
+  async run(edits: Edits, warnings: readonly string[] = []): Promise<void> {
+    const { client, reviewer } = this;
+    const now = reviewer.now();
+    reviewer.merged?.(edits);
+    const verdict = await verifyChange(edits, client, reviewer.checks, now);
+    const findings = [...warnings.map(warning), ...verdict.findings];
+    const texts = [...verdict.errors, ...findings.map(({ text }) => text)];
+    if (this.isNew(texts)) await reviewer.verified({ ...verdict, findings });
+    await reviewer.test?.(edits.cib, client);
+    if (!reviewer.planned) return;
+    const impact = await impactOfEdits(edits, client, now.getTime(), this.status, reviewer.findExposures);
+    const hasImpact =
+      impact.effects.length > 0 || (impact.stalled ?? impact.deferred ?? impact.exposures) !== undefined;
+    if (hasImpact && this.isNew([impactText(impact)])) await reviewer.planned(impact);
+  }
+
+  private isNew(texts: readonly string[]): boolean {
+    const before = this.seen.size;
+    for (const text of texts) this.seen.add(text);
+    return this.seen.size > before;
+  }
+}
+
+/** A configuration as edits of the current one, under the current root, as a replacement of the section has it. */
+export function replacing(current: Element, cib: Element): Edits {
+  const replaced = current.cloneShallow();
+  replaced.children.push(...cib.elements('configuration'), ...current.elements('status'));
+  return { base: current, cib: replaced };
+}

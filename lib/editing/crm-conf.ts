@@ -1,0 +1,83 @@
+/** crm's preference files, and the preferences that other commands and the web UI follow too. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { secretNamesWith } from '../../cib/options/secrets.js';
+import { CibError } from '../../cib/result/error.js';
+import { readValues, type Values, writeValues } from '../command/sections.js';
+import { displacedHome } from '../os/sudo.js';
+import { glob } from './glob.js';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** crmsh used the second name before 2.2. */
+const SYSTEM_FILES = ['/etc/crm/crm.conf', '/etc/crm/crmsh.conf'];
+
+export const systemFile = (env: Environment): string | undefined =>
+  env['CRM_SYSTEM_CONFIG_FILE'] || SYSTEM_FILES.find((name) => existsSync(name));
+
+export const userDirectory = (env: Environment): string =>
+  join(env['XDG_CONFIG_HOME'] || join(env['HOME'] ?? '/', '.config'), 'crm');
+
+export const userFile = (env: Environment): string => env['CRM_CONFIG_FILE'] || join(userDirectory(env), 'crm.conf');
+
+const LOGINS = 'core.hosts';
+
+export const splitLogins = (value = ''): string[] => value.split(/[\s,]+/).filter(Boolean);
+
+/** Under `sudo -E`, core.hosts stays in root's file, where peers record it and every form of sudo finds it. */
+function rootFile(env: Environment): string | undefined {
+  const home = env['CRM_CONFIG_FILE'] ? undefined : displacedHome(env);
+  return home && userFile({ HOME: home });
+}
+
+/** @throws CibError `EINVAL` if a file is malformed */
+export function readUserValues(env: Environment): Values {
+  const values = readValues(userFile(env));
+  const file = rootFile(env);
+  const logins = file && readValues(file).get(LOGINS);
+  // The first entry for a host counts.
+  if (logins)
+    values.set(LOGINS, [...new Set([logins, values.get(LOGINS)].flatMap((each) => splitLogins(each)))].join(', '));
+  return values;
+}
+
+export function writeUserValues(env: Environment, values: Values): void {
+  const [file, logins] = [rootFile(env), values.get(LOGINS)];
+  let own = values;
+  if (file !== undefined && logins !== undefined) {
+    writeValues(file, readValues(file).set(LOGINS, logins));
+    own = new Map([...readValues(userFile(env)), ...[...values].filter(([name]) => name !== LOGINS)]);
+  }
+  if (own.size > 0) writeValues(userFile(env), own);
+}
+
+/** The `user@host` entries of core.hosts. */
+export function configuredLogins(env: Environment): string[] {
+  const file = systemFile(env);
+  return splitLogins(ifValid(() => readUserValues(env).get(LOGINS) ?? (file && readValues(file).get(LOGINS))));
+}
+
+/** The names that the default, the system's file or the user's file declares secret. */
+export function configuredSecrets(env: Environment = process.env): RegExp {
+  const patterns = [systemFile(env), userFile(env)].flatMap((file) => (file ? patternsIn(file) : []));
+  return secretNamesWith(patterns.map(glob));
+}
+
+/** The entries of core.ignore_advice in the system's and the user's file. */
+export const ignoredAdvice = (env: Environment): string[] =>
+  [systemFile(env), userFile(env)].flatMap(
+    (file) => ifValid(() => file && readValues(file).get('core.ignore_advice'))?.split(/[\s,]+/) ?? [],
+  );
+
+const patternsIn = (file: string): string[] =>
+  (ifValid(() => readValues(file).get('core.obscure_pattern')) ?? '').split(/[\s|]+/).filter(Boolean);
+
+function ifValid(read: () => string | undefined): string | undefined {
+  try {
+    return read();
+  } catch (error) {
+    // crm reports the error, and ignores the file too.
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}

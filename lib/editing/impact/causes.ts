@@ -1,0 +1,78 @@
+/** Which of the edits lead to each action. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { configurationDifferences } from '../../simulation/causes/configuration.js';
+import { CauseSearch } from '../../simulation/causes/search.js';
+import { configurationText } from '../../simulation/causes/text.js';
+import type { Effect } from './impact.js';
+
+type Moment = 'before' | 'after';
+
+export interface Evidence {
+  /** In the latest schema. */
+  readonly cibs: Readonly<Record<Moment, Element>>;
+  /** The ids of the primitives of each configuration. */
+  readonly primitives: Readonly<Record<Moment, ReadonlySet<string | undefined>>>;
+  /** The scheduler's decision after the edits, and before them if that is known. */
+  readonly cluster: Cluster;
+  readonly earlier: Cluster | undefined;
+  effectsOf(cluster: Cluster): readonly Effect[];
+}
+
+/** A plan may take this many scheduler runs, times the number of resources. Later actions then have no cause. */
+const REPLAY_BUDGET = 10_000;
+const MIN_REPLAYS = 4;
+const MAX_REPLAYS = 300;
+const MAX_NAMED_EDITS = 3;
+
+/** The instances of a clone may be numbered differently in a replay. */
+const decisionOf = ({ what, subject, from, to }: Effect): string =>
+  [what, withoutInstance(subject), from, to].join(' ');
+
+export class Causes {
+  private search: CauseSearch | undefined;
+  private renames: ReadonlyMap<string, string> | undefined;
+
+  constructor(private readonly evidence: Evidence) {}
+
+  /** @returns undefined if nothing can be added to the scheduler's reason */
+  async of(effect: Effect): Promise<string | undefined> {
+    const resource = this.evidence.cluster.resourcesById.get(effect.subject);
+    const existence = resource && (await this.existenceOf(withoutInstance(resource.xml.id ?? '')));
+    if (existence !== undefined) return existence;
+    this.search ??= this.newSearch();
+    const edits = this.search.causesOf(decisionOf(effect)).flat();
+    const own = lineageOf(resource);
+    const texts = [
+      ...new Set(edits.flatMap((edit) => (edit.kind === 'configuration' ? configurationText(edit, own) : []))),
+    ];
+    const more = texts.length > MAX_NAMED_EDITS ? [`${texts.length - MAX_NAMED_EDITS} more edits`] : [];
+    return [...texts.slice(0, MAX_NAMED_EDITS), ...more].join('; ') || undefined;
+  }
+
+  private newSearch(): CauseSearch {
+    const { cibs, cluster, earlier, effectsOf } = this.evidence;
+    const decisionsOf = (each: Cluster): Set<string> => new Set(effectsOf(each).map(decisionOf));
+    const replays = Math.min(MAX_REPLAYS, Math.max(MIN_REPLAYS, REPLAY_BUDGET / cluster.resourcesById.size));
+    const input = { cib: cibs.after, now: cluster.run.now };
+    const search = new CauseSearch(input, configurationDifferences(cibs.before, cibs.after), decisionsOf, replays);
+    if (earlier) search.knowWithoutAll(decisionsOf(earlier));
+    return search;
+  }
+
+  /** The start of a new resource, and the stop of a deleted one, need no replay. */
+  private async existenceOf(id: string): Promise<string | undefined> {
+    const { primitives, cibs } = this.evidence;
+    const existed = primitives.before.has(id);
+    if (existed === primitives.after.has(id)) return undefined;
+    this.renames ??= (await import('../changes.js')).renamesBetween(cibs.before, cibs.after);
+    if (existed) return this.renames.has(id) ? `renamed to ${this.renames.get(id)}` : 'deleted';
+    const former = [...this.renames].find(([, to]) => to === id)?.[0];
+    return former === undefined ? 'created' : `renamed from ${former}`;
+  }
+}
+
+const lineageOf = (resource: Resource | undefined): string[] =>
+  resource ? [withoutInstance(resource.id), ...lineageOf(resource.parent)] : [];

@@ -1,0 +1,72 @@
+import type { Version } from '../../../cib/operations/request.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient, Reply } from '../../clients/cib/client.js';
+import type { Edits } from '../commit/conflicts.js';
+import { removedIds } from '../workspace/removed-ids.js';
+import type { ExposureFinder, Impact } from './impact.js';
+
+/** Milliseconds for which an answer goes, if neither edits nor CIB change: `impact` is often followed by `commit`. */
+const FRESH = 30_000;
+
+interface Answer {
+  readonly impact: Impact;
+  readonly version: Version;
+  readonly at: number;
+}
+
+/** By the revision of a workspace, or by a CIB that does not change. */
+const answers = new WeakMap<object, Answer>();
+
+/** Gives the current status section. */
+export type StatusReader = () => Promise<Reply>;
+
+const queryStatus = (client: CibClient): Promise<Reply> => client.call({ operation: 'query', section: 'status' });
+
+/** Request the status now, so that the daemon serialises it while the caller does other work. */
+export function prefetchStatus(client: CibClient): StatusReader {
+  const early = queryStatus(client).catch(() => undefined);
+  return async () => {
+    const [reply, { version }] = await Promise.all([
+      early,
+      client.call({ operation: 'query', options: { noChildren: true } }),
+    ]);
+    return reply && isSame(reply.version, version) ? reply : queryStatus(client);
+  };
+}
+
+/**
+ * What edits would set going, given the status as it is.
+ * @param at milliseconds since 1970-01-01 UTC
+ */
+export async function impactOfEdits(
+  { base, cib, renames, revision = cib }: Edits,
+  client: CibClient,
+  at: number,
+  readStatus: StatusReader = () => queryStatus(client),
+  findExposures?: ExposureFinder,
+): Promise<Impact> {
+  const { predict } = await import('./predict.js');
+  const { output: status, version } = await readStatus();
+  const known = answers.get(revision);
+  if (known && at - known.at < FRESH && isSame(known.version, version)) return known.impact;
+  const installed = await client.installedScheduler?.();
+  const [before, after] = [withStatus(base, status), withStatus(cib, status)];
+  let impact = await predict(before, after, at, installed, findExposures);
+  const ids = removedIds({ base, cib, renames });
+  if (ids.length > 0)
+    impact = await (await import('./removal.js')).withOrderedStops(impact, { ids, before, after }, at, installed);
+  answers.set(revision, { impact, version, at });
+  return impact;
+}
+
+const isSame = (a: Version, b: Version): boolean =>
+  a.adminEpoch === b.adminEpoch && a.epoch === b.epoch && a.numUpdates === b.numUpdates;
+
+/** Shares what it is made of, which stays where it is: for looking at only. */
+export function withStatus(cib: Element, status: Element | undefined): Element {
+  const whole = cib.cloneShallow();
+  const configuration = cib.child('configuration');
+  if (configuration) whole.children.push(configuration);
+  if (status) whole.children.push(status);
+  return whole;
+}

@@ -1,0 +1,83 @@
+import type { Alignment } from '../../../cib/merge/alignment.js';
+import { aspectsOf, isReordered, isSameAspect, VALUE } from '../../../cib/merge/aspects.js';
+import { type Element, positionOf } from '../../../cib/xml/element.js';
+import type { JournalEntry } from '../../clients/cib/client.js';
+import { alignmentOf } from '../changes.js';
+import { enclosingObject } from '../objects.js';
+import { type Author, authorOf } from '../workspace/merge-conflict.js';
+import { patchsetWords } from './changed-ids.js';
+import { type Journal, rewind } from './past.js';
+
+/** A part of an object, and who changed it last. */
+export interface Blamed {
+  readonly element: string;
+  readonly id: string;
+  /** For an attribute: its name and value. */
+  readonly name?: string;
+  readonly value?: string;
+  /** Absent if it was not changed since the journal begins. */
+  readonly by?: Author;
+}
+
+/**
+ * Who changed each part of an object last, in document order. Parts are followed by the rules of the merge, so a
+ * rename or a regenerated id is no change of them, and a constraint's parts change together.
+ * @param object in the journal's CIB, which this consumes
+ */
+export function blame(object: Element, { cib, entries }: Journal): Blamed[] {
+  const parts = [...object.walk()].filter(({ id }) => id !== undefined);
+  const lines: Blamed[] = parts.map(lineOf);
+  /** By line: what its part was at the revision reached so far. */
+  const open = new Map(parts.entries());
+  let state = cib;
+  for (const entry of entries.toReversed()) {
+    if (open.size === 0) break;
+    if (!mayTouch(entry, open.values())) {
+      rewind(state, [entry]);
+      continue;
+    }
+    const before = state.clone();
+    rewind(before, [entry]);
+    const alignment = alignmentOf(before, state);
+    for (const [at, part] of open) {
+      const earlier = unchangedBefore(alignment, part);
+      if (earlier) open.set(at, earlier);
+      else {
+        lines[at] = { ...(lines[at] as Blamed), by: authorOf(entry) };
+        open.delete(at);
+      }
+    }
+    state = before;
+  }
+  return lines;
+}
+
+function lineOf(part: Element): Blamed {
+  const [name, value] = [part.get('name'), part.get('value')];
+  return {
+    element: part.name,
+    id: part.id as string,
+    ...(name === undefined ? {} : { name }),
+    ...(value === undefined ? {} : { value }),
+  };
+}
+
+/** A patchset names every object that it changes, in a path or in a created element. */
+function mayTouch({ patch }: JournalEntry, parts: Iterable<Element>): boolean {
+  const objects = new Set([...parts].map((part) => enclosingObject(part)?.element));
+  const words = patchsetWords(patch);
+  return [...objects].some((object) => !object || words.has(object.id ?? object.name));
+}
+
+/** The earlier version of a part; undefined if the change created or changed it. */
+function unchangedBefore(alignment: Alignment, part: Element): Element | undefined {
+  const unit = alignment.unitOf('mine', part);
+  if (!unit) {
+    const whole = alignment.unitOf('mine', part.parent as Element);
+    const isSame = whole && isSameAspect(alignment, whole, VALUE, 'base', 'mine');
+    const parent = whole ? isSame && whole.element('base') : unchangedBefore(alignment, part.parent as Element);
+    return parent ? (parent.children[positionOf(part)] as Element) : undefined;
+  }
+  const isSame = aspectsOf(unit).every((aspect) => isSameAspect(alignment, unit, aspect, 'base', 'mine'));
+  return isSame && !isReordered(unit, 'base', 'mine') ? unit.element('base') : undefined;
+}

@@ -1,0 +1,30 @@
+import { readPatchset } from '../../../cib/patch/patchset.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { JournalEntry } from '../../clients/cib/client.js';
+
+const known = new WeakMap<JournalEntry, ReadonlySet<string>>();
+
+/**
+ * Ids of the configuration elements that a change created, modified, moved or deleted, without their ancestors.
+ * The status section is skipped: it repeats the ids of nodes and resources.
+ */
+export function changedIds(entry: JournalEntry): ReadonlySet<string> {
+  let ids = known.get(entry);
+  if (!ids) known.set(entry, (ids = new Set(idsIn(entry))));
+  return ids;
+}
+
+/** A superset of the ids and element names in a patchset's text, found without parsing it. */
+export const patchsetWords = (patch: string): ReadonlySet<string> => new Set(patch.split(/["'<>/[\]\s]|&\w+;/));
+
+function* idsIn({ patch }: JournalEntry): Iterable<string> {
+  for (const change of readPatchset(parseXml(patch)).changes) {
+    if (change.path.startsWith('/cib/status')) continue;
+    if (change.operation !== 'create') {
+      const id = /\[@id='([^']*)'\][^/]*$/.exec(change.path)?.[1];
+      if (id !== undefined) yield id;
+    } else if (change.node.kind === 'element' && change.node.name !== 'status') {
+      for (const { id } of change.node.walk()) if (id !== undefined) yield id;
+    }
+  }
+}

@@ -1,0 +1,69 @@
+/** Which objects each change in the journal created, changed or deleted. */
+
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { JournalEntry } from '../../clients/cib/client.js';
+import { changedObjects, type ObjectChange } from '../changes.js';
+import { patchsetWords } from './changed-ids.js';
+import { type Journal, rewind } from './past.js';
+
+export interface PastChange {
+  readonly entry: JournalEntry;
+  /** Absent if the history cannot be rewound that far, as after a resynchronisation. */
+  readonly objects?: readonly ObjectChange[];
+  /** The configuration around the change, without the resources and constraints that it does not mention. */
+  readonly versions?: Readonly<Record<'before' | 'after', Element>>;
+}
+
+/**
+ * The configuration changes, newest first. This consumes the journal's CIB.
+ * @param id only the changes of this object, also under its earlier ids
+ */
+export function* pastChanges({ cib, entries }: Journal, id?: string): Generator<PastChange> {
+  let name = id;
+  let isKnown = true;
+  const epochOf = ({ adminEpoch, epoch }: JournalEntry['to']): string => `${adminEpoch}.${epoch}`;
+  // Changes that were made after the CIB was read are not in it.
+  const newest = entries.findLastIndex(({ to }) => epochOf(to) === `${cib.get('admin_epoch')}.${cib.get('epoch')}`);
+  for (const entry of entries.slice(0, newest < 0 ? undefined : newest + 1).reverse()) {
+    const words = patchsetWords(`${entry.patch} ${entry.undo ?? ''}`);
+    const isMentioned = name === undefined || words.has(name);
+    const after: Element | undefined = isKnown && isMentioned ? excerpt(cib, words) : undefined;
+    isKnown &&= tryRewind(cib, entry);
+    if (!isMentioned) continue;
+    if (!isKnown || !after) {
+      yield { entry };
+      continue;
+    }
+    const before = excerpt(cib, words);
+    const objects = changedObjects(before, after).filter((object) => name === undefined || object.id === name);
+    if (name === undefined || objects.length > 0) yield { entry, objects, versions: { before, after } };
+    if (name !== undefined) name = objects[0]?.earlier?.id ?? name;
+  }
+}
+
+function tryRewind(cib: Element, entry: JournalEntry): boolean {
+  try {
+    rewind(cib, [entry]);
+    return true;
+  } catch (error) {
+    if (error instanceof CibError) return false;
+    throw error;
+  }
+}
+
+const LARGE_SECTIONS = new Set(['resources', 'constraints']);
+
+/** A patchset names every top-level object that it changes, so the cost of a comparison follows the change's size. */
+function excerpt(cib: Element, words: ReadonlySet<string>): Element {
+  const copy = cib.cloneShallow();
+  const source = cib.child('configuration');
+  const configuration = source && copy.append(source.cloneShallow());
+  for (const section of source?.elements() ?? []) {
+    const part = configuration?.append(section.cloneShallow());
+    for (const object of section.elements()) {
+      if (!LARGE_SECTIONS.has(section.name) || words.has(object.id ?? '')) part?.append(object.clone());
+    }
+  }
+  return copy;
+}

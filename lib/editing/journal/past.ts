@@ -1,0 +1,122 @@
+import { applyPatch } from '../../../cib/patch/apply.js';
+import { type PatchChange, readPatchset, VERSION_ATTRIBUTES } from '../../../cib/patch/patchset.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element, equal } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { CibClient, HistoryRange, JournalEntry, LiveClient } from '../../clients/cib/client.js';
+import { configuredSecrets } from '../crm-conf.js';
+import { maskedEntry } from '../secrets.js';
+
+export const revisionOf = (version: JournalEntry['to']): string => Object.values(version).join('.');
+
+export const revisionIn = (cib: Element): string => VERSION_ATTRIBUTES.map((name) => cib.get(name) ?? '0').join('.');
+
+/** Configuration changes after a revision. Empty for a file, a failed disk, and a user whom ACLs deny the journal. */
+export async function changesSince(client: CibClient, since: string): Promise<readonly JournalEntry[]> {
+  if (client.backend !== 'live') return [];
+  try {
+    const entries = await (client as LiveClient).history({ since, configuration: true });
+    const secret = configuredSecrets();
+    return entries.map((entry) => maskedEntry(entry, secret));
+  } catch (error) {
+    if (error instanceof CibError && (error.code === 'EACCES' || error.code === 'EIO')) return [];
+    throw error;
+  }
+}
+
+/**
+ * The configuration as it was at a revision: the current one, with what came later taken back. There
+ * is no status in it.
+ * @throws CibError `ENXIO` if the journal does not reach back to it
+ */
+export async function configurationAt(client: LiveClient, revision: string): Promise<Element> {
+  const { cib, entries } = await readJournal(client);
+  const at = entries.findIndex(({ to }) => revisionOf(to) === revision);
+  const first = entries[0];
+  const before = first !== undefined && revisionOf(first.from) === revision;
+  const now = revisionIn(cib);
+  if (at < 0 && !before && now !== revision) throw notInHistory(revision);
+  rewind(cib, now === revision ? [] : entries.slice(at + 1));
+  return atRevision(cib, revision);
+}
+
+export const notInHistory = (revision: string): CibError =>
+  new CibError('ENXIO', `revision ${revision} not found in the history`);
+
+export interface Journal {
+  /** The current CIB, without its status; the caller's own copy. */
+  readonly cib: Element;
+  /** The changes that led to it, oldest first. */
+  readonly entries: readonly JournalEntry[];
+}
+
+/** @param secret the names whose values are masked in the recorded commands */
+export async function readJournal(
+  client: LiveClient,
+  range: HistoryRange = {},
+  secret = configuredSecrets(),
+): Promise<Journal> {
+  const { output: current } = await client.call({ operation: 'query' });
+  if (!current) throw new CibError('ENXIO', 'No CIB!');
+  const entries = (await client.history(range)).map((entry) => maskedEntry(entry, secret));
+  // Changes may have been made between the two requests.
+  const last = entries.findLastIndex(({ from }) => revisionOf(from) === revisionIn(current));
+  const isNewest = entries.slice(last + 1).every(({ to }) => revisionOf(to) !== revisionIn(current));
+  return { cib: withoutStatus(current), entries: last >= 0 && isNewest ? entries.slice(0, last) : entries };
+}
+
+/**
+ * The configuration just before and just after one of the journal's changes.
+ * @throws CibError `old_data` if a change that the journal lacks, as after a resynchronisation, has overwritten it
+ */
+export function versionsAround({ cib, entries }: Journal, entry: JournalEntry): Record<'before' | 'after', Element> {
+  const before = cib.clone();
+  rewind(before, entries.slice(entries.indexOf(entry) + 1));
+  const expected = before.child('configuration')?.clone() as Element;
+  rewind(before, [entry]);
+  const after = patched(before, entry.patch);
+  if (!equal(after.child('configuration') as Element, expected)) {
+    throw new CibError(
+      'old_data',
+      `a change that is not in this node's history has overwritten ${revisionOf(entry.to)}`,
+    );
+  }
+  // An upgrade that only renamed the schema has no undo data, so the root may still be the later one.
+  if (!changesOf(entry.undo as string).some(({ path }) => path === '/cib'))
+    before.flat.splice(0, Infinity, ...after.flat);
+  return { before: atRevision(before, revisionOf(entry.from)), after: atRevision(after, revisionOf(entry.to)) };
+}
+
+const changesOf = (patch: string): PatchChange[] =>
+  readPatchset(parseXml(patch)).changes.filter((change) => !isOfStatus(change));
+
+/** A copy of a configuration with a patchset of the journal applied. @throws CibError `diff_failed` if it does not fit */
+export const patched = (cib: Element, patch: string): Element => applyPatch(cib.clone(), { changes: changesOf(patch) });
+
+/** Revert, in place, the changes that led to a configuration. */
+export function rewind(cib: Element, entries: readonly JournalEntry[]): void {
+  for (const { undo, to } of entries.toReversed()) {
+    if (undo === undefined) continue;
+    try {
+      applyPatch(cib, { changes: changesOf(undo) });
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      throw new CibError('ENOTSUP', `cannot revert ${revisionOf(to)} from the history: ${error.message}`);
+    }
+  }
+}
+
+const isOfStatus = ({ path }: PatchChange): boolean => /^\/cib\/status(\/|$|\[)/.test(path);
+
+function atRevision(cib: Element, revision: string): Element {
+  const [adminEpoch, epoch, updates] = revision.split('.') as [string, string, string];
+  return cib.set('admin_epoch', adminEpoch).set('epoch', epoch).set('num_updates', updates);
+}
+
+function withoutStatus(current: Element): Element {
+  const cib = current.cloneShallow();
+  const configuration = current.child('configuration');
+  if (configuration) cib.append(configuration.clone());
+  cib.append(new Element('status'));
+  return cib;
+}

@@ -1,0 +1,51 @@
+import { droppedChangeId, resolveRequest } from '../../../cib/document/dropped.js';
+import { withoutEndedHolds } from '../../../cib/merge/holds.js';
+import { parseRenames } from '../../../cib/merge/recorded.js';
+import { readPatchset } from '../../../cib/patch/patchset.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { JournalEntry, LiveClient } from '../../clients/cib/client.js';
+import { type CommitRequest, commitReviewed } from '../commit/commit.js';
+import type { Edits } from '../commit/conflicts.js';
+import { writeChange } from '../workspace/commit.js';
+import { droppedChanges } from './dropped.js';
+import { type Journal, notInHistory, patched, readJournal, revisionOf, versionsAround } from './past.js';
+import { isStatusChange } from './undo.js';
+
+/**
+ * Apply a change again: the dropped one with this revision if there is one, else the oldest in the history.
+ * @throws CibError `ENXIO` if this node does not have it
+ */
+export async function redoChange(client: LiveClient, revision: string, request: CommitRequest): Promise<void> {
+  const journal = await readJournal(client);
+  const notices = (await droppedChanges(client)).filter((change) => change.revision === revision);
+  if (notices.length === 0) {
+    const entry = journal.entries.find(({ to }) => revisionOf(to) === revision);
+    if (!entry) throw notInHistory(revision);
+    if (isStatusChange(entry)) await writeChange(client, readPatchset(parseXml(entry.patch)), () => []);
+    else await commitReviewed(client, redoEdits(journal, entry), request);
+    return;
+  }
+  for (const entry of await client.history({ dropped: true })) {
+    const id = droppedChangeId(revisionOf(entry.to), entry.time);
+    if (!notices.some((notice) => notice.id === id)) continue;
+    await commitReviewed(client, droppedEdits(journal, entry), request);
+    await client.call(resolveRequest([id], 'redone'));
+    return;
+  }
+  throw new CibError('ENXIO', `Dropped change ${revision} is stored on ${notices[0]?.node}: run this command there`);
+}
+
+function redoEdits(journal: Journal, entry: JournalEntry): Edits {
+  if (entry.undo === undefined) return { base: journal.cib, cib: patched(journal.cib, entry.patch) };
+  const { before, after } = versionsAround(journal, entry);
+  return { base: withoutEndedHolds(before, after), cib: after, renames: parseRenames(entry.renames) };
+}
+
+/** The configuration that it was made to is gone, but its undo data has the values that it replaced. */
+function droppedEdits({ cib: current }: Journal, { patch, undo }: JournalEntry): Edits {
+  const withCurrentRoot = (cib: Element): Element => new Element('cib', [...current.flat], cib.elements());
+  const cib = patched(current, patch);
+  return { base: undo === undefined ? current : withCurrentRoot(patched(cib, undo)), cib: withCurrentRoot(cib) };
+}

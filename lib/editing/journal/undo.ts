@@ -1,0 +1,53 @@
+import { withoutEndedHolds } from '../../../cib/merge/holds.js';
+import { invertRenames, parseRenames } from '../../../cib/merge/recorded.js';
+import { readPatchset } from '../../../cib/patch/patchset.js';
+import { CibError } from '../../../cib/result/error.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { JournalEntry, LiveClient } from '../../clients/cib/client.js';
+import { type CommitRequest, commitReviewed } from '../commit/commit.js';
+import type { Edits } from '../commit/conflicts.js';
+import { writeChange } from '../workspace/commit.js';
+import { Conflicting } from '../workspace/merge-conflict.js';
+import { type Journal, notInHistory, readJournal, revisionOf, versionsAround } from './past.js';
+
+/**
+ * The edits that revert the configuration change that led to a revision.
+ * @throws CibError `ENXIO` if there is no such revision
+ */
+export function undoEdits(journal: Journal, revision: string): Edits {
+  const entry = undoable(journal, revision);
+  const { before, after } = versionsAround(journal, entry);
+  return {
+    base: after,
+    cib: withoutEndedHolds(before, after),
+    renames: invertRenames(parseRenames(entry.renames)),
+    purpose: 'undo',
+  };
+}
+
+/** @throws CibError unless the journal can revert the change that led to a revision */
+export function undoable({ entries }: Journal, revision: string): JournalEntry {
+  const entry = entries.find(({ to }) => revisionOf(to) === revision);
+  if (!entry) throw notInHistory(revision);
+  if (entry.undo === undefined) throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`);
+  return entry;
+}
+
+export const isStatusChange = ({ from, to }: JournalEntry): boolean =>
+  from.adminEpoch === to.adminEpoch && from.epoch === to.epoch;
+
+/**
+ * Revert the change that led to a revision; later ones stay.
+ * @throws CibError `old_data` if a later change conflicts with that, `ENXIO` if there is no such revision
+ */
+export async function undoChange(client: LiveClient, revision: string, request: CommitRequest): Promise<void> {
+  const journal = await readJournal(client);
+  const entry = undoable(journal, revision);
+  if (isStatusChange(entry)) {
+    const later = journal.entries.slice(journal.entries.indexOf(entry) + 1);
+    const patches = later.map(({ patch }) => readPatchset(parseXml(patch)));
+    await writeChange(client, readPatchset(parseXml(entry.undo as string)), () => patches);
+  } else if (!(await commitReviewed(client, undoEdits(journal, revision), request)) && !request.prefer) {
+    throw new Conflicting(`conflict with a concurrent CIB change: later changes have already reverted ${revision}`);
+  }
+}

@@ -1,0 +1,32 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { schedule } from '../../scheduler/schedule.js';
+import { SimulatedCluster } from '../../simulation/simulated-cluster.js';
+import { simulateTransition } from '../../simulation/transition.js';
+import { withStatus } from '../impact/edits.js';
+import { editedCopy } from '../impact/preview.js';
+
+/** The state after the transition that the cluster's own scheduler calculates for a CIB, if every action succeeds. */
+export async function foresee(
+  client: CibClient,
+  cib: Element,
+  now: number,
+): Promise<{ cib: Element; cluster: Cluster }> {
+  const options = { now, noCounts: true };
+  const installed = await client.installedScheduler?.();
+  const played = installed
+    ? await editedCopy(
+        cib,
+        async (file) => void (await installed.simulate(cib, ['--simulate', `--save-output=${file}`])),
+      )
+    : cib.clone();
+  const { root } = await upgradeConfigured(played);
+  const scheduled = installed ? undefined : schedule(root, options);
+  if (scheduled?.graph) {
+    simulateTransition(scheduled, scheduled.graph, new SimulatedCluster(root, Math.floor(now / 1000)), [], () => {});
+  }
+  return { cib: withStatus(cib, root.child('status')), cluster: unpack(root, options) };
+}

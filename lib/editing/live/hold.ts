@@ -1,0 +1,134 @@
+/** Stops resources for a while, and then restores their configuration unless a later command has changed it. */
+import { tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { forced } from '../../clients/cib/forced.js';
+import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
+import { beforeSignal } from '../../os/before-signal.js';
+import { writeOver } from '../workspace/commit.js';
+import { readCurrent } from '../workspace/current.js';
+import { areDisabled, heldCopy } from './held.js';
+import type { Waiter } from './wait.js';
+
+/** A way to keep resources stopped. Its functions do not change their arguments. */
+export interface HoldMethod {
+  add(cib: Element, ids: readonly string[], token: string): Element;
+  isInForce(cib: Element, ids: readonly string[]): boolean;
+  remove(cib: Element, tokens: ReadonlySet<string>, keepsSets: boolean): Element;
+  /** The command that removes a leftover hold. */
+  remedy(ids: readonly string[]): string;
+}
+
+export const BY_TARGET_ROLE: HoldMethod = {
+  add: heldCopy,
+  isInForce: areDisabled,
+  remove: (cib, tokens, keepsSets) => withoutHolds(cib, (pair) => tokens.has(tokenOf(pair) ?? ''), keepsSets),
+  remedy: (ids) => `crm resource start ${ids.join(' ')}`,
+};
+
+export class Hold {
+  readonly resources: string[] = [];
+  /** One for each write that may have taken effect. */
+  private readonly tokens = new Set<string>();
+  private applying: Promise<unknown> | undefined;
+  private releasing: Promise<void> | undefined;
+  private stopListening: (() => void) | undefined;
+
+  constructor(
+    private readonly client: CibClient,
+    private readonly purpose: 'restart' | 'removal',
+    private readonly method: HoldMethod = BY_TARGET_ROLE,
+  ) {}
+
+  get isReleased(): boolean {
+    return this.releasing !== undefined;
+  }
+
+  /** Run something, and release the hold however that ends. */
+  async during<T>({ onInterrupt }: Pick<Waiter, 'onInterrupt'>, act: () => Promise<T>): Promise<T> {
+    onInterrupt?.(() => this.release());
+    try {
+      return await act();
+    } finally {
+      await this.release();
+    }
+  }
+
+  /**
+   * Stop resources by one change. A signal that ends the process releases them first.
+   * @returns the epoch of the configuration before that change
+   */
+  async apply(ids: readonly string[]): Promise<number> {
+    const { client, method, tokens } = this;
+    if (this.isReleased) throw new CibError('ECANCELED');
+    this.stopListening ??= beforeSignal(() => this.release());
+    this.resources.push(...ids);
+    const applying = retrying(
+      () => readCurrent(client),
+      async (current) => async () => {
+        // Only one write succeeds on an epoch, which makes the token unique.
+        const token = `${this.purpose}-${current.version.epoch}`;
+        tokens.add(token);
+        try {
+          const cib = method.add(current.cib, ids, token);
+          if (!(await writeOver(client, current, { cib, renames: [] }, {}))) tokens.delete(token);
+        } catch (error) {
+          if (mayBeOutdated(error)) tokens.delete(token);
+          throw error;
+        }
+        return current.version.epoch;
+      },
+    );
+    this.applying = applying;
+    return applying;
+  }
+
+  /** False once another command has let one of the resources start. */
+  isInForce(cib: Element): boolean {
+    return this.resources.length === 0 || this.method.isInForce(cib, this.resources);
+  }
+
+  /**
+   * Revert what is left of `apply`, even without quorum. Further calls wait for the first.
+   * @throws CibError that names what is left
+   */
+  release(): Promise<void> {
+    this.releasing ??= this.revert()
+      .catch((error: unknown) => {
+        if (!(error instanceof CibError)) throw error;
+        const advice = `run \`${this.method.remedy(this.resources)}\``;
+        throw new CibError(
+          error.code,
+          `could not let ${this.resources.join(', ')} start again (${error.message}): ${advice}`,
+        );
+      })
+      .finally(this.stopListening);
+    return this.releasing;
+  }
+
+  /** A CIB as `release` would leave it. */
+  without(cib: Element, keepsSets = false): Element {
+    return this.tokens.size === 0 ? cib : this.method.remove(cib, this.tokens, keepsSets);
+  }
+
+  private async revert(): Promise<void> {
+    // A write that failed may have taken effect all the same.
+    await this.applying?.catch(() => undefined);
+    if (this.tokens.size === 0) return;
+    const client = forced(this.client);
+    const write = (keepsSets: boolean): Promise<unknown> =>
+      retrying(
+        () => readCurrent(client),
+        async (current) => () =>
+          writeOver(client, current, { cib: this.without(current.cib, keepsSets), renames: [] }, {}),
+      );
+    try {
+      await write(false);
+    } catch (error) {
+      // An ACL that allows only target-role lets a user create the set around it, but not delete that.
+      if (!(error instanceof CibError) || error.code !== 'EACCES') throw error;
+      await write(true);
+    }
+  }
+}

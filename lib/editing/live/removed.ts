@@ -1,0 +1,62 @@
+/** Finds the running resources that must stop before a change deletes or renames them. */
+
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { configurationOf } from '../../../cib/merge/configuration.js';
+import { CibError } from '../../../cib/result/error.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { schedule } from '../../scheduler/schedule.js';
+import { instancesNamed } from '../state.js';
+import { busyAmong } from './pending.js';
+
+/**
+ * Those of the ids that the cluster would stop as orphans, in no order with their dependants or their new names.
+ * A fence device needs no order, and must stay usable in case a stop fails.
+ * @param before the CIB with its status
+ * @param after the changed CIB, whose options may ask to leave orphans running
+ * @param busy these count even if they are not active
+ */
+export async function needingStop(
+  ids: readonly string[],
+  before: Element,
+  after: Element | undefined,
+  now: number,
+  busy: readonly string[] = [],
+): Promise<string[]> {
+  const cluster = await unpacked(before, now);
+  if (!cluster) return [];
+  const running = ids.filter((id) => {
+    const counts = busy.includes(id) ? mayBecomeActive : isActive;
+    const active = instancesNamed(cluster, id).flatMap((each) => [...within(each)].filter(counts));
+    return active.length > 0 && active.every(({ managed, xml }) => managed && xml.get('class') !== 'stonith');
+  });
+  if (running.length === 0 || !after) return running;
+  const { maintenanceMode, stopRemovedResources } = ((await unpacked(configurationOf(after), now)) ?? cluster).options;
+  return maintenanceMode || !stopRemovedResources ? [] : running;
+}
+
+/** Those of the ids that the cluster is starting, stopping or moving, or is about to. */
+export async function busyResources(ids: readonly string[], cib: Element, now: number): Promise<string[]> {
+  const cluster = await unpacked(cib.clone(), now, schedule);
+  return cluster?.dc ? busyAmong(cluster, ids) : [];
+}
+
+async function unpacked(cib: Element, now: number, read: typeof unpack = unpack): Promise<Cluster | undefined> {
+  try {
+    return read((await upgradeConfigured(cib)).root, { now, noCounts: true });
+  } catch (error) {
+    // The part of the CIB that an ACL user sees may not describe a cluster.
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}
+
+/** On an unclean node, only fencing stops it, and everything else waits for that. */
+const isActive = (resource: Resource): boolean =>
+  isPrimitive(resource) && resource.activeNodes.some(({ online, unclean }) => online && !unclean);
+
+const mayBecomeActive = (resource: Resource): boolean =>
+  isActive(resource) || (isPrimitive(resource) && resource.activeNodes.length === 0);

@@ -1,0 +1,158 @@
+/** The restart of crm, pcs, crm_resource and the web UI: hold, wait for the stop, release, wait for the start. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isClone, topResource, within } from '../../../cib/cluster/model/relations.js';
+import { isDisabled } from '../../../cib/cluster/target-role.js';
+import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { activeResources, currentState, instancesNamed } from '../state.js';
+import { foresee } from './foresee.js';
+import { placementOf } from './goals.js';
+import { holdersIn } from './held.js';
+import { BY_TARGET_ROLE, Hold, type HoldMethod } from './hold.js';
+import { busyAmong, historyOf } from './pending.js';
+import { type Waiter, WaitTimeout, waitForIdle, waitUntil } from './wait.js';
+
+/** How long to wait for a command that has taken over the hold. It may have been killed. */
+const TAKEOVER_TIMEOUT_MS = 30_000;
+
+export type Phase = 'stop' | 'start';
+
+export interface RestartRequest {
+  readonly ids: readonly string[];
+  /** Restart only the instances on one node, or only demote and promote them. */
+  readonly on?: { readonly node: string; readonly method: HoldMethod; readonly promoted: boolean } | undefined;
+  /** Called before each wait with the resources that it concerns. @returns a timeout instead of the waiter's */
+  announce?(phase: Phase, affected: readonly string[]): number;
+}
+
+export interface Problem {
+  readonly id: string;
+  readonly text: string;
+}
+
+export interface RestartResult {
+  /** The first phase that had a problem, or the last one. */
+  readonly phase: Phase;
+  readonly problems: readonly Problem[];
+  readonly warnings: readonly string[];
+}
+
+interface Plan extends RestartRequest {
+  readonly before: Cluster;
+  /** The resources themselves, and those that stop or are demoted with them. */
+  readonly affected: readonly string[];
+}
+
+/** Unrelated resources neither delay nor fail it. @throws WaitTimeout, NoDc, after releasing the hold */
+export async function restartResources(
+  client: CibClient,
+  waiter: Waiter,
+  request: RestartRequest,
+): Promise<RestartResult> {
+  const plan = await planRestart(client, waiter.now(), request);
+  const { ids, affected } = plan;
+  const isQuiet = (cluster: Cluster): boolean => busyAmong(cluster, affected).length === 0;
+  const wait = (phase: Phase, orUntil: (cluster: Cluster) => boolean): Promise<Cluster> => {
+    const timeoutMs = request.announce?.(phase, affected) ?? waiter.timeoutMs;
+    return waitForIdle(client, { ...waiter, timeoutMs }, { needsDc: true, orUntil });
+  };
+  const hold = new Hold(client, 'restart', request.on?.method);
+  const stopped = await hold.during(waiter, async () => {
+    await hold.apply(ids);
+    const isOver = (cluster: Cluster): boolean => {
+      const active = activeResources(cluster);
+      return notStopped(plan, cluster).length === 0 || affected.some((id) => active.get(id)?.isBlocked);
+    };
+    const cluster = await wait('stop', (now) => !hold.isInForce(now.cib) || (isQuiet(now) && isOver(now)));
+    if (hold.isReleased) throw new CibError('ECANCELED', 'the restart was interrupted');
+    return cluster;
+  });
+  const wasOverridden = !hold.isInForce(stopped.cib);
+  const stuck = wasOverridden ? [] : notStopped(plan, stopped);
+  if (stuck.length > 0) {
+    return { phase: 'stop', problems: stuck.map((id) => ({ id, text: `${id} did not stop` })), warnings: [] };
+  }
+  await waitForOtherHolds(client, waiter, ids);
+  const after = await wait(
+    'start',
+    (now) => isQuiet(now) && notBack(plan, now).length + notPromoted(plan, now).length === 0,
+  );
+  const skipped = wasOverridden ? ids.filter((id) => keptRunning(plan, after, id)) : [];
+  return {
+    phase: 'start',
+    problems: [
+      ...skipped.map((id) => ({ id, text: `${id} was not restarted: another command started it before it stopped` })),
+      ...notBack(plan, after),
+    ],
+    warnings: notPromoted(plan, after).map((id) => `${id} was not promoted again: see \`crm resource why ${id}\``),
+  };
+}
+
+const primariesOf = (cluster: Cluster, id: string): number => placementOf(cluster, id).promoted.length;
+
+const promotableIn = ({ resources }: Cluster): string[] =>
+  resources.filter((top) => [...within(top)].some(({ promotable }) => promotable)).map(({ id }) => id);
+
+async function planRestart(client: CibClient, now: Date, request: RestartRequest): Promise<Plan> {
+  const { cib, cluster: before } = await currentState(client, now);
+  const heldCib = (request.on?.method ?? BY_TARGET_ROLE).add(cib, request.ids, 'restart-0');
+  const { cluster: held } = await foresee(client, heldCib, now.getTime());
+  // What stops anyway is not expected back.
+  const { cluster: unheld } = await foresee(client, cib, now.getTime());
+  const [without, during] = [activeResources(unheld), activeResources(held)];
+  const stopping = [...activeResources(before).keys()].filter(
+    (id) => (during.get(id)?.nodes.size ?? 0) < (without.get(id)?.nodes.size ?? 0),
+  );
+  const demoted = promotableIn(before).filter((id) => primariesOf(held, id) < primariesOf(unheld, id));
+  return { ...request, before, affected: [...new Set([...stopping, ...demoted, ...request.ids])] };
+}
+
+function notStopped({ ids, on }: Plan, cluster: Cluster): string[] {
+  if (on?.promoted) return ids.filter((id) => placementOf(cluster, id).promoted.includes(on.node));
+  const active = activeResources(cluster);
+  return ids.filter((id) => (on ? active.get(id)?.nodes.has(on.node) : active.has(id)));
+}
+
+function notBack({ ids, affected, before }: Plan, cluster: Cluster): Problem[] {
+  const [then, now] = [activeResources(before), activeResources(cluster)];
+  return affected.flatMap((id) => {
+    const presence = now.get(id);
+    const had = then.get(id)?.nodes.size ?? 1;
+    const has = presence ? presence.nodes.size - presence.failedOn.size : 0;
+    if (has >= had && !presence?.isBlocked) return [];
+    const [resource] = instancesNamed(cluster, id);
+    const isGone = !resource || resource.removed;
+    if (isGone || isDisabled(resource)) {
+      const text = `${id} did not start again: another command ${isGone ? 'deleted or renamed' : 'disabled'} it`;
+      return ids.includes(id) ? { id, text } : [];
+    }
+    if (has === 0 || has >= had) return { id, text: `${id} did not start again: see \`crm resource why ${id}\`` };
+    // The instances of a unique clone may come back on fewer nodes.
+    if (isClone(topResource(resource)) && resource.unique) return [];
+    return { id, text: `${id} runs on ${has} of ${had} nodes again` };
+  });
+}
+
+const notPromoted = ({ affected, before }: Plan, cluster: Cluster): string[] =>
+  promotableIn(cluster).filter((id) => affected.includes(id) && primariesOf(cluster, id) < primariesOf(before, id));
+
+/** Whether an active part of a resource still has the latest operation that it had before. */
+function keptRunning({ before, on }: Plan, after: Cluster, id: string): boolean {
+  const latestIn = (cluster: Cluster): string[] =>
+    historyOf(cluster, id)
+      .filter((entry) => entry.id?.endsWith('_last_0') && (!on || entry.get('on_node') === on.node))
+      .filter((entry) => entry.get('operation') !== 'stop' && entry.get('rc-code') !== '7')
+      .map((entry) => ['on_node', 'operation_key', 'transition-key'].map((name) => entry.get(name)).join(' '));
+  const earlier = new Set(latestIn(before));
+  return latestIn(after).some((key) => earlier.has(key));
+}
+
+async function waitForOtherHolds(client: CibClient, waiter: Waiter, ids: readonly string[]): Promise<void> {
+  const isFree = ({ cib }: Cluster): boolean => !holdersIn(cib, ids).flatMap(holdsIn).some(isHeld);
+  try {
+    await waitUntil(client, { ...waiter, timeoutMs: TAKEOVER_TIMEOUT_MS }, async (read) => isFree(await read()));
+  } catch (error) {
+    if (!(error instanceof WaitTimeout)) throw error;
+  }
+}

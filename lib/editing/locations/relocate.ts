@@ -1,0 +1,62 @@
+import { isClone } from '../../../cib/cluster/model/relations.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
+import { Cib } from '../../../cib/document/cib.js';
+import { configurationOf } from '../../../cib/merge/configuration.js';
+import { perform } from '../../../cib/operations/perform.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { withStatus } from '../impact/edits.js';
+import { type Placement, placementOf } from '../live/goals.js';
+import { lookup } from '../resource-lookup.js';
+import { currentState } from '../state.js';
+import { commit } from '../workspace/commit.js';
+import { removedConstraints } from './constrain.js';
+import type { State } from './plan.js';
+import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan } from './plan.js';
+
+const PLANNERS = { move: planMove, ban: planBan, clear: planClear };
+
+export interface Relocation extends RelocationOptions {
+  readonly action: keyof typeof PLANNERS;
+  readonly id: string;
+  readonly node?: string | undefined;
+}
+
+export interface Relocated extends RelocationPlan {
+  /** Ids of the constraints that were removed. */
+  readonly removed: readonly string[];
+  readonly before: Placement;
+  /** The CIB with the change, and with the status that it had. */
+  readonly cib: Element;
+}
+
+/**
+ * Move, ban or clear as one change, so that the scheduler never sees the old constraint gone and the new one missing.
+ * @throws CibError `ENXIO` for an unknown resource or node, and the errors of the planners
+ */
+export async function relocate(client: CibClient, relocation: Relocation, now: Date): Promise<Relocated> {
+  const state = await currentState(client, now);
+  const relocated = await relocateCopy(state, relocation, now);
+  await commit(client, { base: state.cib, cib: relocated.cib });
+  return relocated;
+}
+
+/** The same, without writing anything. */
+export async function relocateCopy(state: State, relocation: Relocation, now: Date): Promise<Relocated> {
+  const { action, id } = relocation;
+  const node = findNode(state.cluster, relocation.node);
+  if (relocation.node !== undefined && !node) throw new CibError('ENXIO', `Node '${relocation.node}' not found`);
+  const resource = lookup(state.cluster, id, 'anonymous');
+  if (!resource) throw new CibError('ENXIO', `Resource '${id}' not found`);
+  if (isClone(resource.parent) && id.includes(':')) {
+    throw new CibError('EINVAL', `Cannot operate on clone resource instance '${id}'`);
+  }
+  const plan = PLANNERS[action](state, { ...relocation, resource, node }, now);
+  const copy = new Cib(configurationOf(state.cib).clone());
+  for (const request of plan.requests) {
+    await perform(copy, { ...request, options: { noModificationTime: true } }, { now: now.getTime() });
+  }
+  const cib = withStatus(copy.root, state.cib.child('status'));
+  return { ...plan, cib, removed: removedConstraints(state.cib, cib), before: placementOf(state.cluster, id) };
+}

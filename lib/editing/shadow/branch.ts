@@ -1,0 +1,114 @@
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
+import { chainRenames } from '../../../cib/merge/recorded.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { changedObjects } from '../changes.js';
+import { type ConflictPolicy, type Edits, Reconciler } from '../commit/conflicts.js';
+import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
+import { Workspace } from '../workspace/workspace.js';
+import type { Base, Trial } from './base.js';
+import type { Shadow, ShadowStore } from './store.js';
+
+const sourceOf = ({ backend }: CibClient): Base['source'] => (backend === 'live' ? 'cluster' : 'file');
+
+/** Create or reset a shadow copy from a CIB that was read through `client`. */
+export function createShadow(store: ShadowStore, client: CibClient, cib: Element, now: Date): Promise<void> {
+  const base = { cib, created: now.toISOString(), source: sourceOf(client), wasEdited: false };
+  return store.write(serializePretty(cib), base);
+}
+
+/** A shadow copy that has a base, and the cluster that it is merged with. */
+export class Branch {
+  /** The copy's configuration and schema. Other attributes of its root, such as a simulated quorum, are not edits. */
+  readonly mine: Element;
+  readonly hasEdits: boolean;
+
+  private constructor(
+    readonly shadow: Shadow,
+    readonly base: Base,
+    readonly client: CibClient,
+  ) {
+    const configuration = shadow.cib.child('configuration');
+    if (!configuration) throw new CibError('EINVAL', 'no configuration section', { file: shadow.store.file });
+    const schema = shadow.cib.get('validate-with');
+    this.mine = base.cib.cloneShallow();
+    if (schema !== undefined) this.mine.set('validate-with', schema);
+    this.mine.children.push(configuration, new Element('status'));
+    this.hasEdits = !isSameConfiguration(base.cib, this.mine);
+  }
+
+  /** @returns undefined if the copy has no base @throws CibError if its base is damaged */
+  static async open(shadow: Shadow, client: CibClient): Promise<Branch | undefined> {
+    const { base, damage, store } = shadow;
+    if (damage) {
+      const message = `the base of shadow copy '${store.name}' is damaged; reset the copy, or commit it with 'replace'`;
+      throw new CibError('cib_corrupt', message, {}, [damage.located]);
+    }
+    // For a cluster, a copy of a file is an import: its edits are not all that the user means to commit.
+    if (!base || (base.source === 'file' && client.backend === 'live')) return undefined;
+    const { trial } = base;
+    if (!trial || !(await wasRolledBack(client, base.cib, trial))) return new Branch(shadow, base, client);
+    const renames = chainRenames([trial.renames ?? [], base.renames ?? []]);
+    return new Branch(shadow, { ...base, cib: trial.previous, renames, trial: undefined }, client);
+  }
+
+  /** @throws CibError if the copy has no usable base */
+  static async require(shadow: Shadow, client: CibClient): Promise<Branch> {
+    const branch = await Branch.open(shadow, client);
+    if (branch) return branch;
+    const reason = 'it was created empty, imported, or made by an older release';
+    throw new CibError('EINVAL', `shadow copy '${shadow.store.name}' has no base to merge from: ${reason}`);
+  }
+
+  /** No edit was ever made or attempted, so committing it means restoring it. */
+  get isSnapshot(): boolean {
+    const { shadow, base } = this;
+    return !this.hasEdits && !base.wasEdited && !shadow.isMarked && shadow.cib.get('epoch') === base.cib.get('epoch');
+  }
+
+  get edits(): Edits {
+    return { base: this.base.cib, cib: this.mine, renames: this.base.renames, shadow: this.shadow.store.name };
+  }
+
+  /** A policy whose error names this copy. */
+  naming<Policy extends ConflictPolicy>(policy: Policy): Policy {
+    const problem = `shadow copy '${this.shadow.store.name}' conflicts with the cluster; nothing was changed`;
+    return { ...policy, problem };
+  }
+
+  reconciler(policy: ConflictPolicy): Reconciler {
+    return new Reconciler(this.client, this.edits, this.naming(policy));
+  }
+
+  /**
+   * Make the committed edits part of the base, so that the next commit does not repeat them.
+   * @param trialRevision the revision of a commit that needs confirmation
+   * @returns a warning if that cannot be recorded; the commit itself stands
+   */
+  async markCommitted(trialRevision?: string): Promise<string[]> {
+    if (!this.hasEdits) return [];
+    const { shadow, base, mine } = this;
+    const trial =
+      trialRevision === undefined ? undefined : { revision: trialRevision, previous: base.cib, renames: base.renames };
+    try {
+      await shadow.store.writeBase({ ...base, cib: mine, wasEdited: true, renames: [], trial }, shadow);
+      return [];
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      return [`committed, but could not update the base (${error.located}); rebase the copy before editing it again`];
+    }
+  }
+}
+
+async function wasRolledBack(client: CibClient, committed: Element, { revision, previous }: Trial): Promise<boolean> {
+  const journal = await changesSince(client, revisionIn(previous));
+  if (journal.some(({ to }) => revisionOf(to) === revision)) {
+    return journal.some((entry) => entry.client === 'rollback' && entry.command?.split(' ').includes(revision));
+  }
+  // Without the journal: it was rolled back if reverting it would change nothing.
+  const current = (await Workspace.open(client)).base;
+  const { revertChange } = await import('../../../cib/merge/revert.js');
+  return changedObjects(current, revertChange(previous, committed, current).cib).length === 0;
+}

@@ -1,0 +1,116 @@
+import { withoutStaleHolds } from '../../../cib/merge/holds.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { changedObjects } from '../changes.js';
+import { type CommitRequest, commitInOrder, commitReviewed } from '../commit/commit.js';
+import { type ConflictPolicy, discardWarnings, type Edits } from '../commit/conflicts.js';
+import { needsStop, type RemovalPolicy } from '../commit/removal.js';
+import { replacing } from '../commit/review.js';
+import { revisionOf } from '../journal/past.js';
+import { objectKey, objectName } from '../objects.js';
+import type { WriteOptions } from '../workspace/commit.js';
+import { validateMerge } from '../workspace/validate.js';
+import { Workspace } from '../workspace/workspace.js';
+import { Branch } from './branch.js';
+import type { Shadow } from './store.js';
+
+export interface Committed {
+  /** The cluster's new revision; undefined if it needed no change. */
+  readonly revision: string | undefined;
+  readonly warnings: readonly string[];
+}
+
+/** Merge a copy's edits into the cluster as one change. @throws CibError, with nothing changed */
+export async function commitByMerge(branch: Branch, request: CommitRequest): Promise<Committed> {
+  if (!branch.hasEdits) return { revision: undefined, warnings: [] };
+  const note = { ...request.note, shadow: branch.shadow.store.name };
+  let resolved: Edits | undefined;
+  const keep = (edits: Edits): void => {
+    resolved = edits;
+  };
+  const policy = branch.naming({ ...request, note, keep });
+  const version = await commitReviewed(branch.client, branch.edits, policy).catch(async (error: unknown) => {
+    if (resolved) await keepResolution(branch, resolved);
+    throw error;
+  });
+  const revision = version && revisionOf(version);
+  return { revision, warnings: await branch.markCommitted(request.confirmWithin ? revision : undefined) };
+}
+
+/** Rebase the copy as the user has resolved its conflicts, after a commit that failed or was declined. */
+async function keepResolution(branch: Branch, resolved: Edits): Promise<void> {
+  try {
+    await writeRebased(branch, resolved, branch.shadow.cib.elements('status'));
+  } catch (error) {
+    // The failure of the commit is the one to report.
+    if (!(error instanceof CibError)) throw error;
+  }
+}
+
+export interface ReplaceRequest extends Pick<WriteOptions, 'confirmWithin' | 'note'> {
+  /** Replace the status too. */
+  readonly whole?: boolean;
+  readonly removal: RemovalPolicy;
+}
+
+/** Replace the cluster's configuration with a copy's. The warnings name what that overwrote. */
+export async function commitByReplace(shadow: Shadow, client: CibClient, request: ReplaceRequest): Promise<Committed> {
+  const { whole, confirmWithin } = request;
+  const isUsable = !shadow.damage && shadow.cib.child('configuration') !== undefined;
+  const branch = isUsable ? await Branch.open(shadow, client) : undefined;
+  const { base: current } = await Workspace.open(client);
+  const cib = withoutStaleHolds(shadow.cib, current);
+  const replacement: Request = {
+    operation: 'replace',
+    section: whole ? undefined : 'configuration',
+    input: whole ? cib : cib.child('configuration'),
+    confirmWithin,
+    note: { ...request.note, shadow: shadow.store.name },
+  };
+  const edits = replacing(current, cib);
+  // A whole CIB brings its own status, and its version would be outdated after a stop.
+  const version =
+    isUsable && !whole && (await needsStop(client, edits, request.removal))
+      ? await commitInOrder(client, edits, request.removal, { confirmWithin, note: replacement.note })
+      : (await client.call(replacement)).version;
+  const revision = !version || String(version.epoch) === current.get('epoch') ? undefined : revisionOf(version);
+  const warnings = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];
+  const overwritten = overwrittenBy(cib, branch?.base.cib, current);
+  if (overwritten.length > 0) {
+    warnings.push(`overwrote ${branch ? 'newer changes to' : "the cluster's version of"} ${overwritten.join(', ')}`);
+    if (client.backend === 'live') warnings.push(`to revert this commit: crm cib undo ${revision}`);
+  }
+  return { revision, warnings };
+}
+
+/** Names of the objects whose changes since the base a replacement discards; without a base, all that it alters. */
+export function overwrittenBy(copy: Element, base: Element | undefined, current: Element): string[] {
+  if (base?.has('epoch') && ['admin_epoch', 'epoch'].every((name) => base.get(name) === current.get(name))) return [];
+  const newer = base && new Set(changedObjects(base, current).map(objectKey));
+  return changedObjects(current, copy)
+    .filter((object) => newer?.has(objectKey(object)) ?? object.change !== 'create')
+    .map(objectName);
+}
+
+/** Bring the cluster's changes and status into a copy, keeping its edits. The revision is that of the new base. */
+export async function rebaseShadow(branch: Branch, policy: ConflictPolicy): Promise<Committed> {
+  const { output, version } = await branch.client.call({ operation: 'query' });
+  const current = output as Element;
+  const result = await branch.reconciler(policy).merge(current);
+  await validateMerge(current, result.cib);
+  await writeRebased(branch, { base: current, cib: result.cib, renames: result.renames }, current.elements('status'));
+  return { revision: revisionOf(version), warnings: discardWarnings(result) };
+}
+
+function writeRebased(branch: Branch, { base: current, cib, renames }: Edits, status: Element[]): Promise<void> {
+  const { shadow, base } = branch;
+  const copy = current.cloneShallow();
+  const schema = cib.get('validate-with');
+  if (schema !== undefined) copy.set('validate-with', schema);
+  copy.children.push(...cib.elements('configuration'), ...status);
+  const rebased = { ...base, cib: current, renames, wasEdited: !branch.isSnapshot, trial: undefined };
+  return shadow.store.write(serializePretty(copy), rebased, shadow);
+}

@@ -1,0 +1,49 @@
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { within } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { unpack } from '../../cib/cluster/unpack.js';
+import { upgradeConfigured } from '../../cib/upgrade/configured.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../clients/cib/client.js';
+
+/** The CIB, and the cluster that it describes. */
+export async function currentState(client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> {
+  const cib = (await client.call({ operation: 'query' })).output as Element;
+  const { root } = await upgradeConfigured(cib);
+  return { cib, cluster: unpack(root, { now: now.getTime(), noCounts: true }) };
+}
+
+export interface Presence {
+  readonly nodes: Set<string>;
+  /** Those of the nodes on which a part of it has failed. */
+  readonly failedOn: Set<string>;
+  /** It is blocked after a failure, such as a failed stop with `on-fail=block`. */
+  isBlocked: boolean;
+}
+
+/** The resources of which any part is not stopped, by configured id. Failed, starting and stopping ones count. */
+export function activeResources(cluster: Cluster): Map<string, Presence> {
+  const active = new Map<string, Presence>();
+  for (const resource of cluster.resources.flatMap((top) => [...within(top)])) {
+    const id = resource.xml.id ?? resource.id;
+    for (const { primitive, place, state } of instancesWithin(resource)) {
+      const presence = active.get(id) ?? { nodes: new Set(), failedOn: new Set(), isBlocked: false };
+      presence.nodes.add(place.name);
+      if (state === 'failed') presence.failedOn.add(place.name);
+      presence.isBlocked ||= primitive.blocked && state === 'failed';
+      active.set(id, presence);
+    }
+  }
+  return active;
+}
+
+/** The resource with a configured id, or its instances if it is in a clone or bundle. */
+export const instancesNamed = (cluster: Cluster, id: string): Resource[] =>
+  cluster.resources.flatMap((top) => [...within(top)].filter(({ xml }) => xml.id === id));
+
+/** The id of a resource, or of an active part of it, that the cluster would not stop or start. */
+export const unmanagedPart = (cluster: Cluster, id: string): string | undefined =>
+  instancesNamed(cluster, id)
+    .flatMap((named) => [...within(named)])
+    .find(({ managed, xml, activeNodes }) => !managed && (xml.id === id || activeNodes.length > 0))?.xml.id;

@@ -1,0 +1,96 @@
+/** Whether a change overlaps a pending `commit confirm`, and what the rollback would do to it. */
+
+import { deadlineText, type Trial } from '../../../cib/document/trial.js';
+import type { RecordedAround } from '../../../cib/merge/recorded.js';
+import { revertChange } from '../../../cib/merge/revert.js';
+import { applyPatch } from '../../../cib/patch/apply.js';
+import { readPatchset } from '../../../cib/patch/patchset.js';
+import { ownId, targetsOf } from '../../../cib/references/targets.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { TrialContent } from '../../clients/cib/trial.js';
+import { changedObjects } from '../changes.js';
+import { type ConfiguredObject, enclosingObject, objectKey, objectName, objectsOf } from '../objects.js';
+
+/** Two versions of a CIB. */
+export interface Change {
+  readonly before: Element;
+  readonly after: Element;
+}
+
+/** A change during a trial, with what the rollback would know of renames before and after it. */
+export interface LaterChange extends Change {
+  readonly recorded?: Readonly<Record<keyof Change, RecordedAround | undefined>>;
+}
+
+const MAX_NAMES = 10;
+
+/** @returns undefined if the change neither touches nor refers to an object that the trial touched */
+export function overlapWarning(trial: Trial & TrialContent, change: LaterChange, now: number): string | undefined {
+  const made = 'after' in trial ? versionsOf(trial.after, trial.inverse) : undefined;
+  const ofTrial = made
+    ? touchedBy(made)
+    : ownersOf(change.before, new Set('changedIds' in trial ? trial.changedIds : []));
+  const touched = touchedBy(change);
+  const involved = new Set([...touched, ...referredTo(touched, change.after)].map(objectKey));
+  const shared = ofTrial.filter((object) => involved.has(objectKey(object)));
+  if (shared.length === 0) return undefined;
+  const outcome = made
+    ? outcomeOf(made, change, touched)
+    : 'will remove what cannot exist without that commit, and keep the rest of this change';
+  return (
+    `this change overlaps the unconfirmed commit ${trial.revision} by ${trial.user} in ${namesOf(shared)}; ` +
+    `its rollback at ${deadlineText(trial, now)} ${outcome}`
+  );
+}
+
+function versionsOf(after: Element, inverse: Element): Change {
+  const changes = readPatchset(inverse).changes.filter(({ path }) => !path.startsWith('/cib/status'));
+  return { before: applyPatch(after.clone(), { changes }), after };
+}
+
+/** Objects that were created, changed or deleted, or moved into or out of a group or clone; renamed ones twice. */
+function touchedBy({ before, after }: Change): ConfiguredObject[] {
+  const parents = new Map(objectsOf(before).map((object) => [objectKey(object), object.element.parent?.id]));
+  const moved = objectsOf(after).filter((object) => parents.get(objectKey(object)) !== object.element.parent?.id);
+  const changed = changedObjects(before, after);
+  return [...changed, ...changed.flatMap(({ earlier, id }) => (earlier && earlier.id !== id ? earlier : [])), ...moved];
+}
+
+function referredTo(objects: readonly ConfiguredObject[], cib: Element): ConfiguredObject[] {
+  return ownersOf(cib, new Set(objects.flatMap(({ element }) => [...element.walk()].flatMap(targetsOf))));
+}
+
+/** The objects that have, or contain, these ids. */
+function ownersOf(cib: Element, ids: ReadonlySet<string>): ConfiguredObject[] {
+  const elements = [...(cib.child('configuration')?.walk() ?? [])].filter((element) => ids.has(ownId(element) ?? ''));
+  return elements.flatMap((element) => enclosingObject(element) ?? []);
+}
+
+function outcomeOf(trial: Change, change: LaterChange, touched: readonly ConfiguredObject[]): string {
+  const reverted = revertChange(trial.before, trial.after, change.after, change.recorded?.after);
+  const keysIn = (cib: Element): Set<string> => new Set(objectsOf(cib).map(objectKey));
+  const [existing, remaining] = [keysIn(change.after), keysIn(reverted.cib)];
+  const lost = touched.filter((object) => existing.has(objectKey(object)) && !remaining.has(objectKey(object)));
+  const without = revertChange(trial.before, trial.after, change.before, change.recorded?.before);
+  const added = (list: 'removed' | 'kept'): string[] => {
+    const known = new Set(without[list]);
+    return reverted[list].filter((line) => !known.has(line));
+  };
+  // A part of an object that stays can be lost too, such as a tag's reference.
+  const lostNames = new Set(lost.map(objectName));
+  const parts = added('removed').filter((line) => !lostNames.has(/^\S+ [^\s:]+/.exec(line)?.[0] ?? ''));
+  const kept = added('kept');
+  const losses = [
+    ...(lost.length > 0 ? [`will remove ${namesOf(lost)}`] : []),
+    ...(parts.length > 0 ? [`will undo this change to ${listed(parts)}`] : []),
+  ];
+  const outcome = losses.join(', and ') || 'will keep this change';
+  return kept.length > 0 ? `${outcome}, and will not revert ${listed(kept)}` : outcome;
+}
+
+const namesOf = (objects: readonly ConfiguredObject[]): string => listed([...new Set(objects.map(objectName))]);
+
+function listed(names: readonly string[]): string {
+  const shown = names.slice(0, MAX_NAMES).join(', ');
+  return names.length > MAX_NAMES ? `${shown} and ${names.length - MAX_NAMES} more` : shown;
+}

@@ -1,0 +1,58 @@
+import { recordedAround } from '../../../cib/merge/recorded.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { CibClient, Reply } from '../../clients/cib/client.js';
+import { withCall } from '../../clients/cib/forced.js';
+import { pendingTrialContent } from '../../clients/cib/trial.js';
+import { changesSince } from '../journal/past.js';
+
+const WRITING: ReadonlySet<Request['operation']> = new Set([
+  ...(['create', 'modify', 'replace', 'delete', 'erase', 'upgrade', 'patch', 'transaction'] as const),
+]);
+
+const mayChangeConfiguration = ({ operation, section, options }: Request): boolean =>
+  WRITING.has(operation) && section !== 'status' && !options?.dryRun;
+
+/**
+ * The same connection, but it warns of each write that overlaps a pending `commit confirm`. Without one, that costs
+ * a write one more local request.
+ */
+export function watchingTrials<Client extends CibClient>(
+  client: Client,
+  now: () => Date,
+  warn: (text: string) => void,
+): Client {
+  if (client.backend !== 'live') return client;
+  return withCall(client, async (request): Promise<Reply> => {
+    const trial = mayChangeConfiguration(request) ? await pendingTrialContent(client) : undefined;
+    const before = trial && (await configurationOf(client));
+    const reply = await client.call(request);
+    const after = before && (await configurationOf(client));
+    if (!trial || !before || !after) return reply;
+    const { overlapWarning } = await import('./overlap.js');
+    const [adminEpoch = 0, epoch = 0] = trial.revision.split('.').map(Number);
+    const journal = await changesSince(client, `${adminEpoch}.${epoch - 1}.0`).catch(() => []);
+    const recordedUntil = (cib: Element) =>
+      recordedAround(
+        journal.filter(({ to }) => to.epoch <= Number(cib.get('epoch'))),
+        { adminEpoch, epoch },
+      );
+    const recorded = { before: recordedUntil(before), after: recordedUntil(after) };
+    const warning = overlapWarning(trial, { before, after, recorded }, now().getTime());
+    if (warning !== undefined) warn(warning);
+    return reply;
+  });
+}
+
+/** A write does not fail because its warning cannot be worked out. */
+async function configurationOf(client: CibClient): Promise<Element | undefined> {
+  try {
+    const { output: root } = await client.call({ operation: 'query', options: { noChildren: true } });
+    const { output: configuration } = await client.call({ operation: 'query', section: 'configuration' });
+    return root && configuration && new Element('cib', [...root.flat], [configuration]);
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,166 @@
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { LogEntry } from '../../cib/cluster/model/finding.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Finding } from '../../cib/schema/finding.js';
+import { LATEST_SCHEMA } from '../../cib/schema/versions.js';
+import { remarkText } from '../../cib/upgrade/report.js';
+import type { UpgradeStep } from '../../cib/upgrade/step.js';
+import { Element } from '../../cib/xml/element.js';
+import type { CheckFinding } from './checks/finding.js';
+
+/** Takes what there is to say of a configuration, as it is found. */
+export interface Listener {
+  /** The schema does not allow it. */
+  invalid(findings: readonly Finding[]): void;
+  /** Something is wrong, or doubtful, that the schema does not tell. */
+  fault(finding: CheckFinding): void;
+  remark(text: string): void;
+  /** Said however little is asked for. */
+  notice(text: string): void;
+  log(entry: LogEntry): void;
+}
+
+/** Follows the errors of an unusable configuration, whatever their kind, as in Pacemaker. */
+export const FAILED_VALIDATION = 'CIB did not pass schema validation';
+
+/** How bad it is. Only errors make a configuration unusable. */
+export type Verdict = 'valid' | 'doubtful' | 'invalid' | 'no CIB';
+
+/**
+ * Whether a cluster could work with a configuration: by its schema, by whether it can be brought to
+ * the latest one, and by what the scheduler makes of it.
+ */
+export async function verifyCib(cib: Element, now: number, listener: Listener): Promise<Verdict> {
+  if (cib.name !== 'cib') {
+    listener.remark(`Input is not a CIB (outermost element is ${cib.name} not cib)`);
+    return 'no CIB';
+  }
+  const withStatus = cib.child('status') !== undefined;
+  if (!withStatus) cib.append(new Element('status'));
+  const verifier = new Verifier(listener);
+  const root = (await verifier.validate(cib)) && (await verifier.upgrade(cib));
+  if (root) await verifier.schedule(root, now, !withStatus);
+  if (verifier.worst === 'invalid') listener.fault({ level: 'error', text: FAILED_VALIDATION });
+  return verifier.worst;
+}
+
+/**
+ * The same for a configuration that its schema allows, as far as can be told without a status.
+ * @returns what is wrong with it, or doubtful
+ */
+export async function clusterFindings(cib: Element, now: number): Promise<CheckFinding[]> {
+  const findings: CheckFinding[] = [];
+  const nothing = (): void => {};
+  const verifier = new Verifier({
+    invalid: nothing,
+    fault: (finding) => findings.push(finding),
+    remark: nothing,
+    notice: nothing,
+    log: nothing,
+  });
+  const root = await verifier.upgrade(cib);
+  const [{ checkRecurring }, { primitivesIn }] = await Promise.all([
+    import('../scheduler/actions/recurring.js'),
+    import('../../cib/cluster/kinds/status.js'),
+  ]);
+  // crm_verify finds these while it schedules actions, which needs a status.
+  const checkOperations = ({ resources }: Cluster): void => {
+    const primitives = resources.flatMap((resource) => [...primitivesIn(resource)]);
+    new Map(primitives.map((instance) => [instance.xml.id, instance])).forEach(checkRecurring);
+  };
+  if (root) await verifier.schedule(root, now, true, checkOperations);
+  return [...new Map(findings.map((finding) => [finding.text, finding])).values()];
+}
+
+const UNCHECKED: CheckFinding = {
+  level: 'warning',
+  isDeprecation: true,
+  text: "Support for validate-with='none' is deprecated and will be removed in a future release without the possibility of upgrades (manually edit to use a supported schema)",
+};
+
+class Verifier {
+  worst: 'valid' | 'doubtful' | 'invalid' = 'valid';
+
+  constructor(private readonly listener: Listener) {}
+
+  private fault(finding: CheckFinding): void {
+    this.listener.fault(finding);
+    if (finding.level === 'error') this.worst = 'invalid';
+    else if (this.worst === 'valid') this.worst = 'doubtful';
+  }
+
+  /** @returns whether the schema allows it */
+  async validate(cib: Element): Promise<boolean> {
+    if (cib.get('validate-with') === 'none') {
+      this.fault(UNCHECKED);
+      return true;
+    }
+    const { validateConfigured } = await import('../../cib/schema/validate.js');
+    try {
+      const findings = await validateConfigured(cib);
+      if (findings.length === 0) return true;
+      this.listener.invalid(findings);
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      this.fault({ level: 'error', text: error.message });
+    }
+    this.worst = 'invalid';
+    return false;
+  }
+
+  /** @returns the configuration as the scheduler works with it, if it can be brought there */
+  async upgrade(cib: Element): Promise<Element | undefined> {
+    const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
+    if (cib.get('validate-with') === 'none') this.fault(UNCHECKED);
+    try {
+      const { root } = await upgradeConfigured(cib, {
+        forOurDaemons: true,
+        onStep: (step) => this.tellStep(step),
+      });
+      return root;
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      this.fault({ level: 'error', text: error.message });
+      this.listener.remark(
+        `The cluster will NOT be able to use this configuration.\nPlease manually update the configuration to conform to the ${LATEST_SCHEMA} syntax.`,
+      );
+      return undefined;
+    }
+  }
+
+  /** The cluster goes without what a newer schema has no place for, which is not what was configured. */
+  private tellStep(step: UpgradeStep): void {
+    const text = remarkText(step).trimEnd();
+    if (text !== '') this.listener.notice(text);
+    if (step.kind === 'change' && step.level === 'warning' && this.worst === 'valid') this.worst = 'doubtful';
+  }
+
+  /** What a cluster would do, for the log. */
+  private async tellActions(cluster: Cluster): Promise<void> {
+    const { changeLog } = await import('../scheduler/graph/summary.js');
+    for (const text of changeLog(cluster.changes))
+      this.listener.log({ level: 'notice', source: 'log_list_item', text: `Actions: ${text}` });
+  }
+
+  /** @param briefly only as far as can be told without a status */
+  async schedule(root: Element, now: number, briefly: boolean, check?: (cluster: Cluster) => void): Promise<void> {
+    const [{ schedule }, { orderingCycles }] = await Promise.all([
+      import('../scheduler/schedule.js'),
+      import('../scheduler/orderings/cycles.js'),
+    ]);
+    try {
+      const cluster = schedule(root, { now, noCounts: true, validateOnly: briefly });
+      check?.(cluster);
+      for (const entry of cluster.log) {
+        if (entry.finding) this.fault(entry.finding);
+        // Nearly every configuration has legacy names, and crmsh refuses to commit one with warnings
+        else this.listener.log(entry.legacy ? { ...entry, level: 'info' } : entry);
+      }
+      for (const { text, resources } of orderingCycles(cluster)) this.fault({ level: 'error', text, resources });
+      if (!briefly) await this.tellActions(cluster);
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      this.fault({ level: 'error', text: error.message });
+    }
+  }
+}

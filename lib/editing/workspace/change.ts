@@ -1,0 +1,44 @@
+import { diff } from '../../../cib/patch/diff.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { retrying } from '../../clients/cib/retry.js';
+import { writeChange } from './commit.js';
+import { nodesOf } from './nodes.js';
+
+/**
+ * Change the whole CIB, status included, as one change; what others did meanwhile is kept.
+ * @param edit is given a copy of the CIB to change
+ * @returns false if there was nothing to write
+ * @throws CibError `old_data` if others changed the same places meanwhile
+ */
+export async function changeCib(client: CibClient, edit: (cib: Element) => void): Promise<boolean> {
+  return writeEdit(client, (await client.call({ operation: 'query' })).output as Element, edit);
+}
+
+async function writeEdit(client: CibClient, before: Element, edit: (cib: Element) => void): Promise<boolean> {
+  const after = before.clone();
+  edit(after);
+  const difference = (to: Element) => diff(before, to, { ignoreVersion: true, exact: true });
+  const mine = difference(after);
+  if (mine.changes.length === 0) return false;
+  await writeChange(client, mine, (current) => [difference(current)]);
+  return true;
+}
+
+/** Remove a node from the CIB, with its attributes, its state and its history. */
+export function deleteNode(client: CibClient, name: string): Promise<boolean> {
+  const edit = (cib: Element): void => {
+    const node = nodesOf(cib).find((each) => each.get('uname') === name);
+    for (const state of [...(cib.child('status')?.elements('node_state') ?? [])]) {
+      if (state.get('uname') === name || state.get('id') === node?.get('id')) state.remove();
+    }
+    node?.remove();
+  };
+  // The daemons may still be updating the node's state.
+  return retrying(
+    () => client.call({ operation: 'query' }),
+    async ({ output }) =>
+      () =>
+        writeEdit(client, output as Element, edit),
+  );
+}

@@ -1,0 +1,153 @@
+import { configurationOf } from '../../../cib/merge/configuration.js';
+import type { Merged } from '../../../cib/merge/merge.js';
+import { formatRenames } from '../../../cib/merge/recorded.js';
+import type { CallOptions, Note, Request, Version } from '../../../cib/operations/request.js';
+import { appendingLast } from '../../../cib/patch/append.js';
+import { diff } from '../../../cib/patch/diff.js';
+import { canBeGuarded, guardedPatch } from '../../../cib/patch/guarded.js';
+import { type Patchset, writePatchset } from '../../../cib/patch/patchset.js';
+import { BOOKKEEPING, isBookkeeping, rebase } from '../../../cib/patch/rebase.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
+import { type Current, readCurrent } from './current.js';
+import { type Edits, mergeConfigurations, theirsFor } from './merge.js';
+import { Conflicting } from './merge-conflict.js';
+import { Workspace } from './workspace.js';
+
+/** A place that both patchsets touch, or that one touches inside what the other creates or deletes. */
+function conflict(mine: Patchset, theirs: Patchset): string | undefined {
+  const others = pathsOf(theirs);
+  return pathsOf(mine).find((path) => others.some((other) => overlap(path, other)));
+}
+
+const overlap = (a: string, b: string): boolean => a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`);
+
+/** Paths of what is changed; an element that merely gains a child is not. The version is always changed. */
+const pathsOf = ({ changes }: Patchset): string[] =>
+  changes.flatMap((change) => {
+    if (change.operation !== 'create') return change.path === '/cib' ? [] : [change.path];
+    const { node, path } = change;
+    return node.kind === 'element' ? [`${path}/${node.name}[@id='${node.get('id') ?? ''}']`] : [];
+  });
+
+export interface WriteOptions {
+  /** Milliseconds after which the daemon rolls the change back unless it is confirmed. */
+  readonly confirmWithin?: number | undefined;
+  readonly call?: CallOptions;
+  readonly note?: Note | undefined;
+}
+
+/**
+ * Write a configuration as one change, if the CIB still has the one that was read. The status may have changed.
+ * @returns the new version, or undefined if there was nothing to write
+ */
+export async function writeOver(
+  client: CibClient,
+  { cib, version }: Current,
+  wanted: Pick<Merged, 'cib' | 'renames'>,
+  { confirmWithin, call, note }: WriteOptions,
+): Promise<Version | undefined> {
+  const { changes } = diff(configurationOf(cib), withBookkeepingOf(cib, wanted.cib), { exact: true });
+  if (changes.length === 0) return undefined;
+  const renames = formatRenames(wanted.renames);
+  const terms = { confirmWithin, note: renames === undefined ? note : { ...note, renames }, options: call };
+  const written = await patchAt(client, version, appendingLast(changes, wanted.cib), terms);
+  if (renames !== undefined && client.backend !== 'live' && !call?.dryRun) {
+    await (await import('../shadow/store.js')).ShadowStore.at(client.location)?.record(wanted.renames);
+  }
+  return written;
+}
+
+/**
+ * Write the edits of a single command, merged with what others changed meanwhile. Unlike `commitReviewed`, this
+ * leaves verification to the command and the schema.
+ * @returns the new version, or undefined if there was nothing to write
+ * @throws MergeConflict if others changed the same
+ */
+export function commit(client: CibClient, edits: Edits, options: WriteOptions = {}): Promise<Version | undefined> {
+  return retrying(
+    () => readCurrent(client),
+    async (current) => {
+      const merged = await mergeConfigurations(edits, await theirsFor(client, edits, current.cib));
+      return () => writeOver(client, current, merged, options);
+    },
+  );
+}
+
+/**
+ * Apply changes if the configuration is still that of a version.
+ * @throws CibError `old_data` or `diff_failed` if it is not
+ */
+async function patchAt(
+  client: CibClient,
+  { adminEpoch, epoch, numUpdates }: Version,
+  changes: Patchset['changes'],
+  terms: Pick<Request, 'confirmWithin' | 'note' | 'options'>,
+): Promise<Version> {
+  try {
+    const input = writePatchset({
+      source: [adminEpoch, epoch, numUpdates],
+      target: [adminEpoch, epoch + 1, 0],
+      changes,
+    });
+    return (await client.call({ operation: 'patch', input, ...terms })).version;
+  } catch (error) {
+    if (!mayBeOutdated(error) || !canBeGuarded(changes)) throw error;
+  }
+  try {
+    return (await client.call({ ...guardedPatch(adminEpoch, epoch, changes), ...terms })).version;
+  } catch (error) {
+    throw error instanceof CibError && error.code === 'ENXIO' ? new CibError('old_data') : error;
+  }
+}
+
+/**
+ * Edits, as they are when made to another CIB: a copy, a file, the cluster once more.
+ * @throws MergeConflict if that has something else in the places that were edited
+ */
+export async function takenOver(edits: Workspace, other: Element): Promise<Workspace> {
+  const { cib, renames } = await mergeConfigurations(edits, { cib: other });
+  return Workspace.resumed(other, editable(other, cib), [...edits.changed], renames);
+}
+
+/** A copy of a merged CIB that a workspace on the current one can own. */
+export function editable(current: Element, merged: Element): Element {
+  const cib = withBookkeepingOf(current, merged).clone();
+  cib.append(new Element('status'));
+  return cib;
+}
+
+/** A merged CIB with the version and last writer of the current one: ACL users may not write those. */
+function withBookkeepingOf(current: Element, merged: Element): Element {
+  const wanted = current.cloneShallow();
+  for (const name of wanted.attributeNames()) if (!merged.has(name) && !BOOKKEEPING.has(name)) wanted.unset(name);
+  for (const [name, value] of merged.attributes()) if (!BOOKKEEPING.has(name)) wanted.set(name, value);
+  wanted.children.push(...configurationOf(merged).children);
+  return wanted;
+}
+
+/**
+ * Make a change of another version of the CIB to the one at hand.
+ * @param since what has happened between the two
+ * @throws CibError `old_data` if others changed what the change changes too
+ */
+export async function writeChange(
+  client: CibClient,
+  change: Patchset,
+  since: (current: Element) => readonly Patchset[],
+): Promise<void> {
+  await retrying(
+    () => client.call({ operation: 'query' }),
+    async ({ output, version }) => {
+      const current = output as Element;
+      for (const theirs of since(current)) {
+        const path = conflict(change, theirs);
+        if (path !== undefined) throw new Conflicting(`conflict with a concurrent CIB change: ${path}`);
+      }
+      const changes = rebase(current, change).changes.filter((each) => !isBookkeeping(each));
+      return () => patchAt(client, version, changes, {});
+    },
+  );
+}

@@ -1,0 +1,16 @@
+import type { CibClient } from '../../clients/cib/client.js';
+import type { DraftObject } from '../objects.js';
+import { commit } from './commit.js';
+import { update } from './update.js';
+import { Workspace } from './workspace.js';
+
+/**
+ * Add objects to the configuration of the cluster, or change those that are there, and write it.
+ * @throws CibError if it cannot be written
+ */
+export async function configure(client: CibClient, drafts: readonly DraftObject[]): Promise<void> {
+  const workspace = await Workspace.open(client);
+  const placed = drafts.map((draft, at) => ({ ...draft, line: at + 1 }));
+  update(workspace, placed, [], () => {}, true);
+  await commit(client, workspace);
+}

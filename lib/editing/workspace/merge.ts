@@ -1,0 +1,68 @@
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
+import type { Conflict, Party } from '../../../cib/merge/conflict.js';
+import type { Purpose } from '../../../cib/merge/decisions.js';
+import type { Merged } from '../../../cib/merge/merge.js';
+import { type Renames, renamesIn } from '../../../cib/merge/recorded.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { changesSince, revisionIn } from '../journal/past.js';
+import { MergeConflict } from './merge-conflict.js';
+
+/** The side that wins all conflicts, or a choice for each. Undefined leaves a conflict unresolved. */
+export type Resolution = Party | ((conflict: Conflict) => Party | undefined) | undefined;
+
+/** A change of the configuration: the differences of `cib` from `base`. */
+export interface Edits {
+  readonly base: Element;
+  readonly cib: Element;
+  /** The renames and deletions among them that are known as such. */
+  readonly renames?: Renames | undefined;
+  /** Identifies the state of `cib` for caches, if that element is changed in place. */
+  readonly revision?: object;
+  readonly purpose?: Purpose;
+  /** The shadow copy that they are in. */
+  readonly shadow?: string;
+}
+
+/** The configuration that edits are merged with. */
+export interface Theirs {
+  readonly cib: Element;
+  /** What is recorded about its changes since the base of the edits. */
+  readonly renames?: Renames;
+}
+
+/** The current configuration of a CIB, with what its journal has recorded since the base of some edits. */
+export async function theirsFor(client: CibClient, { base, shadow }: Edits, cib: Element): Promise<Theirs> {
+  const epochOf = (root: Element): number => Number(root.get('epoch'));
+  if (client.backend !== 'live' || epochOf(cib) === epochOf(base)) return { cib };
+  const entries = (await changesSince(client, revisionIn(base))).filter(({ to }) => to.epoch <= epochOf(cib));
+  // With a gap, a later rename could be taken for that of an object which had the id before.
+  if (entries[0]?.from.epoch !== epochOf(base)) return { cib };
+  // A copy's own commits are part of its base already, unless they were rolled back.
+  const others = entries.filter((entry) => shadow === undefined || entry.shadow !== shadow);
+  if (others.length < entries.length && others.some((entry) => entry.client === 'rollback')) return { cib };
+  return { cib, renames: renamesIn(others) };
+}
+
+/**
+ * Apply edits to another configuration. Only the root and the configuration are merged.
+ * @returns a CIB that may be that of the edits itself
+ * @throws MergeConflict with the unresolved conflicts
+ */
+export async function mergeConfigurations(edits: Edits, theirs: Theirs, resolution?: Resolution): Promise<Merged> {
+  const { base, cib: mine, renames = [], purpose } = edits;
+  if (isSameConfiguration(base, theirs.cib)) {
+    return { cib: mine, conflicts: [], discarded: { mine: [], theirs: [] }, renames };
+  }
+  const { mergeThreeWay } = await import('../../../cib/merge/merge.js');
+  const unresolved: Conflict[] = [];
+  const resolve = (conflict: Conflict): Party => {
+    const winner = typeof resolution === 'function' ? resolution(conflict) : resolution;
+    if (!winner) unresolved.push(conflict);
+    return winner ?? 'mine';
+  };
+  const recorded = { mine: renames, theirs: theirs.renames };
+  const merged = mergeThreeWay({ base, mine, theirs: theirs.cib }, { resolve, purpose, recorded });
+  if (unresolved.length > 0) throw new MergeConflict(unresolved);
+  return merged;
+}

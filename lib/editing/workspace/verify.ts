@@ -1,0 +1,154 @@
+import { isKnown } from '../../../cib/schema/versions.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { Environment } from '../../agents/name.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { changedObjects } from '../changes.js';
+import { type CheckFinding, warning, withHint } from '../checks/finding.js';
+import { heuristicsWarnings, newHeuristicsWarnings } from '../checks/heuristics.js';
+import { KnownProblems } from '../checks/known.js';
+import { removalFindings } from '../checks/removals.js';
+import { stallFindings } from '../checks/stall.js';
+import { watchdogFindings } from '../checks/watchdog.js';
+import type { Edits } from '../commit/conflicts.js';
+import { TEMPLATE } from '../kinds.js';
+import { type ConfiguredObject, objectKey } from '../objects.js';
+import { validate } from './validate.js';
+import { Workspace } from './workspace.js';
+
+export interface Verdict {
+  /** What makes the configuration unusable, a line each. */
+  readonly errors: readonly string[];
+  /** What is wrong by what agents and others say; whether it stops a commit is up to the user's options. */
+  readonly findings: readonly CheckFinding[];
+  /** Nothing found is reason enough not to commit it. */
+  readonly accepted: boolean;
+}
+
+/** What the cluster itself will object to, as `crm_verify` says it. */
+async function objections(cib: Element, now: number): Promise<CheckFinding[]> {
+  const [{ clusterFindings }, { NEEDS_FENCING }] = await Promise.all([
+    import('../verification.js'),
+    import('../../../cib/cluster/resources.js'),
+  ]);
+  const resources = cib.child('configuration')?.child('resources');
+  const found = (await clusterFindings(cib, now)).map((finding) => ({
+    ...finding,
+    serious: finding.level === 'error',
+  }));
+  // A cluster that has no resources yet has nothing to fence for: its options may be set in any order.
+  return (resources?.elements().length ?? 0) > 0 ? found : found.filter(({ text }) => text !== NEEDS_FENCING);
+}
+
+export interface CheckSettings {
+  readonly env: Environment;
+  /** When agents are asked: whenever something is checked, or only if everything is. `never` checks the schema alone. */
+  readonly frequency: 'always' | 'on-verify' | 'never';
+  /** Errors that agents and others find stop a commit. */
+  readonly strict: boolean;
+  /** It is fine if an agent is not there to be asked. */
+  readonly ignoreMissing: boolean;
+  /** Deleting or renaming a running resource is an error, as in crmsh. */
+  readonly refusesRunning?: boolean;
+  /** Leave out what crmsh's recorded tests cannot know: deprecations, and the state of running resources. */
+  readonly isRegression?: boolean;
+}
+
+/** For front ends without user options; they are crm's defaults. */
+export const defaultChecks = (env: Environment): CheckSettings => ({
+  env,
+  frequency: 'always',
+  strict: true,
+  ignoreMissing: false,
+});
+
+const UNKNOWN_SCHEMA = warning('cannot validate the CIB: validate-with is not a known schema');
+
+/** Check a whole configuration against its schema, and what is in it against agents and itself. */
+export async function verify(
+  workspace: Workspace,
+  client: CibClient,
+  settings: CheckSettings,
+  now: Date,
+): Promise<Verdict> {
+  const isChecked = isKnown(workspace.cib.get('validate-with'));
+  const errors = isChecked ? await validate(workspace) : [];
+  // What the schema does not allow, the scheduler is not asked about.
+  const isUsable = isChecked && errors.length === 0;
+  const cluster = isUsable ? await objections(workspace.cib, now.getTime()) : [];
+  const findings = [
+    ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
+    ...cluster,
+    ...(await heuristicsWarnings(workspace.cib, now.getTime())).map(warning),
+    ...(await watchdogFindings({ base: workspace.base, cib: workspace.cib }, client, settings.env, now.getTime())),
+    ...(await checkObjects(workspace, workspace.objects, settings, true)),
+    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
+    ...(isUsable && !settings.isRegression ? await stallFindings(client, workspace, now) : []),
+  ];
+  return verdictOn(errors, findings, settings);
+}
+
+/**
+ * Check what edits change. A problem that the configuration had before does not stop them: else nothing could be
+ * repaired step by step. An ACL user's part of a configuration may even be invalid; the daemon decides then.
+ */
+export async function verifyChange(
+  { base, cib }: Edits,
+  client: CibClient,
+  settings: CheckSettings,
+  now: Date,
+): Promise<Verdict> {
+  const workspace = Workspace.resumed(base, cib, []);
+  const isChecked = isKnown(cib.get('validate-with'));
+  const invalid = isChecked ? await validate(workspace) : [];
+  const wasInvalid = invalid.length > 0 ? new Set(await validate({ cib: base })) : new Set<string>();
+  const changes = changedObjects(base, cib);
+  const known = new KnownProblems(changes);
+  const cluster = isChecked && invalid.length === 0 ? await objections(cib, now.getTime()) : [];
+  if (cluster.length > 0) known.add(await objections(base, now.getTime()));
+  const newInCluster = cluster.filter((finding) => !known.match(finding));
+  const checked = await checkObjects(workspace, affectedBy(changes, workspace), settings, false);
+  if (checked.some((finding) => blocks(finding, settings))) {
+    const before = new Workspace(base);
+    const earlier = changes.flatMap((change) => change.earlier ?? []);
+    known.add(await checkObjects(before, affectedBy(earlier, before), settings, false));
+  }
+  const findings = [
+    ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
+    ...(wasInvalid.size > 0 ? invalid.filter((text) => !wasInvalid.has(text)).map(warning) : []),
+    ...newInCluster,
+    ...(await newHeuristicsWarnings({ base, cib }, now.getTime())).map(warning),
+    ...(await watchdogFindings({ base, cib }, client, settings.env, now.getTime())),
+    ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? warning(finding.text) : finding)),
+    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
+  ];
+  return verdictOn(wasInvalid.size > 0 ? [] : invalid, findings, settings);
+}
+
+/** The objects of a configuration that are among these, and the resources that use one of them as a template. */
+function affectedBy(objects: readonly ConfiguredObject[], { objects: all }: Workspace): ConfiguredObject[] {
+  const keys = new Set(objects.map(objectKey));
+  const usesTemplate = ({ element }: ConfiguredObject): boolean =>
+    element.has('template') && keys.has(`${TEMPLATE.name} ${element.get('template')}`);
+  return all.filter((object) => keys.has(objectKey(object)) || usesTemplate(object));
+}
+
+async function checkObjects(
+  workspace: Workspace,
+  objects: readonly ConfiguredObject[],
+  { env, frequency, ignoreMissing }: CheckSettings,
+  isFull: boolean,
+): Promise<CheckFinding[]> {
+  if (frequency === 'never') return [];
+  const { check } = await import('../checks/check.js');
+  return check(workspace, objects, { env, agents: frequency === 'always' || isFull, ignoreMissing });
+}
+
+const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): boolean =>
+  serious === true || (strict && level === 'error');
+
+function verdictOn(errors: readonly string[], all: readonly CheckFinding[], settings: CheckSettings): Verdict {
+  const findings = settings.isRegression
+    ? all.filter(({ isDeprecation }) => !isDeprecation)
+    : all.map((finding) => ({ ...finding, text: withHint(finding) }));
+  return { errors, findings, accepted: errors.length === 0 && !findings.some((finding) => blocks(finding, settings)) };
+}

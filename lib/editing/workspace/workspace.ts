@@ -1,0 +1,290 @@
+import { chainRenames, type Renames } from '../../../cib/merge/recorded.js';
+import { Element, equal } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { type CompareObjects, objectsOf } from '../objects.js';
+import { Configuration, ConfigurationEditor } from './configuration.js';
+import { readCurrent } from './current.js';
+import { Lookup } from './lookup.js';
+import { renamesOfEdit, renamesOfRewrite } from './renames.js';
+import { revert, type Step } from './steps.js';
+
+const MAX_UNDO_STEPS = 100;
+
+/** The edits as they were on another base. */
+interface Rebase {
+  readonly base: Element;
+  readonly cib: Element;
+}
+
+/** What reverts one edit: the tree that it replaced, or the steps that revert it in place. Or what reverts a rebase. */
+type Reversal = Element | Step[] | Rebase;
+
+const isRebase = (reversal: Reversal | undefined): reversal is Rebase => reversal !== undefined && 'base' in reversal;
+
+/** The objects that an edit reported, linked to those of the edits before it. */
+interface Report {
+  readonly changed: Iterable<string>;
+  readonly removed: Iterable<string>;
+  /** One for each change that it made in turn. */
+  readonly renames: readonly Renames[];
+  /** It is of a rebase, and its renames replace the earlier ones. */
+  readonly isRebase?: true;
+  readonly earlier: Report | undefined;
+}
+
+/** The way from the present state to the one before a command, or after it once it is undone. */
+interface Checkpoint {
+  readonly label: string;
+  readonly reversals: Reversal[];
+  readonly report: Report | undefined;
+}
+
+/** It makes the changes through the editor, and returns the ids of the objects that it made or changed. */
+type Change = (editor: ConfigurationEditor) => Iterable<string>;
+
+/**
+ * The configuration being edited: what was read, and what it has become. Nothing reaches the CIB
+ * before it is committed.
+ */
+export class Workspace extends Configuration {
+  private report: Report | undefined;
+  /** `isChanged` and `changed`, once they were asked for since the last edit. */
+  private edited: boolean | undefined = false;
+  private touched: ReadonlySet<string> | undefined;
+  /** The tree that it was resumed with; never changed. */
+  private takenUp: Element | undefined;
+  private read: Configuration | undefined;
+  /** The edits since the last checkpoint, and the report before them. */
+  private pending: Reversal[] = [];
+  private checkpointed: Report | undefined;
+  private readonly checkpoints: Checkpoint[] = [];
+  private expiredSteps = 0;
+  private readonly undone: Checkpoint[] = [];
+
+  constructor(private current: Element) {
+    super(current);
+  }
+
+  /** The CIB as it was read, without status. The tree is never changed, but a rebase replaces it. */
+  get base(): Element {
+    return this.current;
+  }
+
+  /** @throws CibError if there is no CIB to be had */
+  static async open(client: CibClient): Promise<Workspace> {
+    return new Workspace((await readCurrent(client)).cib);
+  }
+
+  /** Edits that were made before. */
+  static resumed(base: Element, cib: Element, changed: readonly string[], renames: Renames = []): Workspace {
+    const workspace = new Workspace(base);
+    workspace.lookup = new Lookup(cib);
+    workspace.takenUp = cib;
+    workspace.record(base, { changed, removed: [] }, [renames]);
+    workspace.edited = true;
+    workspace.touched = new Set(changed);
+    return workspace;
+  }
+
+  /** Whether it began with edits that were made before. */
+  get isResumed(): boolean {
+    return this.takenUp !== undefined;
+  }
+
+  get isChanged(): boolean {
+    this.edited ??= !equal(this.base, this.cib);
+    return this.edited;
+  }
+
+  /** Identifies the present state, for caches: `cib` may stay the same element across edits. */
+  get revision(): object {
+    return this.report ?? this.base;
+  }
+
+  /** Ids of objects that were made or changed. */
+  get changed(): ReadonlySet<string> {
+    this.touched ??= new Set([...this.reported().changed].filter((id) => !this.isAsRead(id)));
+    return this.touched;
+  }
+
+  /** Whether an element of `cib` equals one of `base`. It is compared again only after an edit of it. */
+  readonly isUnedited = (read: Element, element: Element): boolean => this.lookup.isCopyOf(read, element);
+
+  /** Ids of objects that were removed or renamed. */
+  get removed(): string[] {
+    return [...this.reported().removed].filter((id) => !this.find(id));
+  }
+
+  /** The renames and deletions among the edits. */
+  get renames(): Renames {
+    const changes: (readonly Renames[])[] = [];
+    for (let report = this.report; report; report = report.isRebase ? undefined : report.earlier) {
+      changes.push(report.renames);
+    }
+    return chainRenames(changes.reverse().flat());
+  }
+
+  /**
+   * Continue on a later base. This is no step for `undo`: undoing an earlier step returns to the base of that step.
+   * @param cib the edits as they apply to that base, or the base itself; the workspace owns it from now on
+   */
+  rebase(base: Element, cib: Element, renames: Renames): void {
+    const back = { base: this.current, cib: this.cib };
+    const [lastDone, lastUndone] = [this.checkpoints.at(-1), this.undone.at(-1)];
+    for (const reversals of this.pending.length > 0 ? [this.pending] : [lastDone?.reversals, lastUndone?.reversals]) {
+      // Of several rebases in a row, the first leads back past all.
+      if (!isRebase(reversals?.at(-1))) reversals?.push(back);
+    }
+    this.moveTo({ base, cib });
+    this.report = { changed: [], removed: [], renames: [renames], isRebase: true, earlier: this.report };
+    if (this.pending.length === 0) this.checkpointed = this.report;
+    this.edited = undefined;
+    this.touched = undefined;
+  }
+
+  private moveTo({ base, cib }: Rebase): void {
+    this.current = base;
+    this.read = undefined;
+    this.lookup = new Lookup(cib);
+  }
+
+  /**
+   * Change the configuration in any way. If `change` throws, everything is as it was: it works on a
+   * copy, so the cost is that of the whole configuration.
+   */
+  edit(change: Change): void {
+    const before = new Configuration(this.lookup);
+    const editor = new ConfigurationEditor(before.cib.clone());
+    for (const id of change(editor)) editor.changed.add(id);
+    this.lookup = new Lookup(editor.cib);
+    this.record(before.cib, editor, renamesOfRewrite(before, this, editor));
+  }
+
+  /**
+   * As `edit`, at the cost of the change alone: for commands of which a script may have thousands.
+   * `change` must not touch an element of the configuration except through the editor's methods.
+   */
+  editInPlace(change: Change): void {
+    if (this.cib === this.base || this.cib === this.takenUp) this.lookup = new Lookup(this.cib.clone());
+    const editor = new ConfigurationEditor(this.lookup);
+    try {
+      for (const id of change(editor)) editor.changed.add(id);
+    } catch (error) {
+      revert(this.lookup, editor.log);
+      throw error;
+    } finally {
+      this.lookup.releaseIds();
+    }
+    if (editor.log.length > 0) this.record(editor.log, editor, renamesOfEdit(editor));
+  }
+
+  private record(
+    reversal: Reversal,
+    { changed, removed }: Pick<Report, 'changed' | 'removed'>,
+    renames: readonly Renames[],
+  ): void {
+    this.pending.push(reversal);
+    this.report = { changed, removed, renames, earlier: this.report };
+    this.edited = undefined;
+    this.touched = undefined;
+  }
+
+  /**
+   * Make the edits since the last checkpoint, if there are any, one step for `undo`.
+   * @returns the ids of the objects that this step made or changed
+   */
+  checkpoint(label: string): ReadonlySet<string> | undefined {
+    const [first] = this.pending;
+    if (!first) return undefined;
+    let changed: ReadonlySet<string> | undefined;
+    if (first instanceof Element && !this.pending.some(isRebase) && equal(first, this.cib)) {
+      // The logged steps of other checkpoints refer to the elements of that tree.
+      this.lookup = new Lookup(first);
+    } else {
+      const checkpoint = { label, reversals: this.pending, report: this.checkpointed };
+      if (this.checkpoints.push(checkpoint) > MAX_UNDO_STEPS) {
+        this.checkpoints.shift();
+        this.expiredSteps++;
+      }
+      changed = this.reported(this.checkpointed).changed;
+      this.undone.length = 0;
+    }
+    this.pending = [];
+    this.checkpointed = this.report;
+    return changed;
+  }
+
+  /** The number of steps that are staged, including those too old for `undo`. */
+  get steps(): number {
+    return this.expiredSteps + this.checkpoints.length;
+  }
+
+  /** @returns the label of the step; undefined if there is none */
+  undo(): string | undefined {
+    return this.step(this.checkpoints, this.undone);
+  }
+
+  redo(): string | undefined {
+    return this.step(this.undone, this.checkpoints);
+  }
+
+  private step(from: Checkpoint[], to: Checkpoint[]): string | undefined {
+    const moved = from.pop();
+    if (!moved) return undefined;
+    this.reverse(this.pending.splice(0));
+    to.push({ label: moved.label, reversals: this.reverse(moved.reversals), report: this.checkpointed });
+    this.report = moved.report;
+    this.checkpointed = moved.report;
+    this.edited = undefined;
+    this.touched = undefined;
+    return moved.label;
+  }
+
+  /** Revert edits, last first. @returns what reverts this in turn */
+  private reverse(reversals: readonly Reversal[]): Reversal[] {
+    return reversals.toReversed().map((reversal) => {
+      if (Array.isArray(reversal)) return revert(this.lookup, reversal);
+      const replaced = this.cib;
+      if (isRebase(reversal)) {
+        const base = this.current;
+        this.moveTo(reversal);
+        return { base, cib: replaced };
+      }
+      this.lookup = new Lookup(reversal);
+      return replaced;
+    });
+  }
+
+  /** What all edits together have reported, or those after one. */
+  private reported(since?: Report): { readonly changed: ReadonlySet<string>; readonly removed: ReadonlySet<string> } {
+    const reports: Report[] = [];
+    for (let report = this.report; report && report !== since; report = report.earlier) reports.push(report);
+    const [changed, removed] = [new Set<string>(), new Set<string>()];
+    for (const report of reports.reverse()) {
+      for (const id of report.removed) {
+        changed.delete(id);
+        removed.add(id);
+      }
+      for (const id of report.changed) changed.add(id);
+    }
+    return { changed, removed };
+  }
+
+  /** An object was written as it had been. */
+  private isAsRead(id: string): boolean {
+    this.read ??= new Configuration(this.base);
+    const [before, now] = [this.read.find(id)?.element, this.find(id)?.element];
+    return before !== undefined && now !== undefined && before.parent?.id === now.parent?.id && equal(before, now);
+  }
+
+  /** Compares objects by when they came: those that were read in their order, then those made since in theirs. */
+  get bySequence(): CompareObjects {
+    const places = new Map<string, number>();
+    const note = (id: string) => places.has(id) || places.set(id, places.size);
+    const { removed } = this.reported();
+    for (const { id } of objectsOf(this.base)) if (!removed.has(id)) note(id);
+    for (const id of this.changed) note(id);
+    for (const { id } of this.objects) note(id);
+    return (a, b) => (places.get(a.id) as number) - (places.get(b.id) as number);
+  }
+}

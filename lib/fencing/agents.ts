@@ -1,0 +1,87 @@
+import { existsSync } from 'node:fs';
+import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
+import { agentLimits, daemonEnvironment } from '../agents/environment.js';
+import { fenceInput } from '../agents/fence.js';
+import { agentFile } from '../agents/list.js';
+import { parseAgentXml } from '../agents/metadata-xml.js';
+import type { Environment } from '../agents/name.js';
+import { readMetadata } from '../agents/read.js';
+import { revealSecrets } from '../agents/secrets.js';
+import { runFenceStandIn } from '../agents/stand-ins/fence.js';
+import { CopyStore } from '../agents/stand-ins/store.js';
+import type { DeviceResult } from '../clients/fencer/fencer.js';
+import type { Log } from '../os/logging/log.js';
+import { startProgram } from '../os/processes/program.js';
+import type { AgentRecords } from './agent-records.js';
+import type { AgentRun } from './device.js';
+import { type AgentTraits, traitsOf } from './device.js';
+
+/** The wrapper for cluster-glue's STONITH plugins: `external/ssh`, `ibmhmc` … */
+const LEGACY = 'fence_legacy';
+
+const MAX_LOGGED_LINES = 500;
+
+const fileOf = (agent: string, env: Environment): string | undefined =>
+  agentFile({ standard: 'stonith', type: agent.startsWith('fence_') ? agent : LEGACY }, env);
+
+/** Fence agents of this host. */
+export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecords) {
+  const agentEnvironment = daemonEnvironment(env, 'pacemaker-fenced');
+  const copy = CopyStore.of(env);
+  return {
+    async run(run: AgentRun): Promise<DeviceResult> {
+      if (copy) return runFenceStandIn(copy, env['METRONOME_NODE'] ?? '', run);
+      const { device, agent, action, parameters, timeout } = run;
+      const file = fileOf(agent, env);
+      if (file === undefined || !existsSync(file)) {
+        return { status: 'notInstalled', exitStatus: 5, reason: `Fence agent ${agent} is not installed`, output: '' };
+      }
+      const known = new Map(Object.entries(parameters));
+      const unreadable = revealSecrets(known, device, parameters['action'] ?? '', env);
+      if (unreadable) return { status: 'noSecrets', exitStatus: 1, reason: 'Failed to get CIB secrets', output: '' };
+      if (!agent.startsWith('fence_')) known.set('plugin', agent);
+      // Parameters go to standard input, so that `ps` does not show passwords.
+      const options = { env: agentEnvironment, timeout, input: fenceInput(known), limits: agentLimits(env) };
+      let removeRecord: (() => void) | undefined;
+      const onSpawn = (pid: number): void => {
+        // An interrupted `on` would leave its target off.
+        if (action !== 'on') removeRecord = records?.add(pid);
+      };
+      const ended = await startProgram(file, [], { ...options, onSpawn }).ended;
+      removeRecord?.();
+      for (const line of ended.stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))
+        log('warning', `${agent} stderr: [ ${line} ]`);
+      const output = ended.stdout;
+      switch (ended.kind) {
+        case 'exited':
+          return { status: 'done', exitStatus: ended.status, reason: reasonIn(ended.stderr), output };
+        case 'timeout':
+          return { status: 'timeout', exitStatus: 1, reason: 'Fence agent did not complete in time', output };
+        case 'signalled':
+          return { status: 'error', exitStatus: 1, reason: `Fence agent was terminated by ${ended.signal}`, output };
+        case 'refused':
+          return { status: 'error', exitStatus: 4, reason: `Could not execute fence agent: ${ended.code}`, output };
+      }
+    },
+
+    async describe(agent: string): Promise<AgentTraits | undefined> {
+      if (agent === WATCHDOG_AGENT) return { ...LEGACY_TRAITS, actions: ['off', 'reboot', 'monitor'] };
+      if (!agent.startsWith('fence_')) return LEGACY_TRAITS;
+      try {
+        const metadata = await readMetadata({ standard: 'stonith', type: agent }, agentEnvironment);
+        return traitsOf(parseAgentXml(metadata));
+      } catch (error) {
+        log('error', `Could not retrieve metadata for fencing agent ${agent}: ${(error as Error).message}`);
+        return undefined;
+      }
+    },
+  };
+}
+
+const LEGACY_TRAITS: AgentTraits = {
+  actions: ['on', 'off', 'reboot', 'list', 'status', 'monitor'],
+  ...{ unfences: false, onTarget: [], targetParameter: undefined },
+};
+
+/** The exit reason: the last line of the agent's stderr. */
+const reasonIn = (stderr: string): string => stderr.trim().split('\n').at(-1)?.trim().slice(0, 200) ?? '';

@@ -1,0 +1,111 @@
+/** The basic checks: services, disk space, corosync.conf and the validity of the CIB. They need no running cluster. */
+import { createHash } from 'node:crypto';
+import { CibError } from '../../cib/result/error.js';
+import { FAILED_VALIDATION, verifyCib } from '../editing/verification.js';
+import type { SetupContext } from '../hosts/context.js';
+import { configurationFile } from '../hosts/corosync/file.js';
+import { onEach } from '../hosts/fanout.js';
+import type { Host } from '../hosts/runner.js';
+import { reasonOn } from '../os/processes/host-error.js';
+import { servicesBy } from '../os/processes/services.js';
+import { installPrefix } from '../os/processes/subdaemon.js';
+import { hasNeverRun } from '../prediction/engine/predict.js';
+import { commitWarning } from '../setup/memory.js';
+import { redirectionWarning } from '../setup/migration/redirect.js';
+import type { HealthFinding, Severity } from './codes.js';
+import type { BasicFacts, NodeFacts } from './facts.js';
+
+const FULL_PERCENT = 90;
+
+const isBesidePacemaker = (): boolean => (installPrefix() ?? '/usr') !== '/usr';
+
+/** @param facts nodes that have reported are contacted again only to fix something */
+export async function basicChecks(
+  context: SetupContext,
+  nodes: readonly string[],
+  facts: readonly NodeFacts[],
+  fix: boolean,
+): Promise<HealthFinding[]> {
+  const results = await onEach(nodes, async (node) => {
+    const reported = facts.find((each) => each.node === node)?.basic;
+    const needsFix = fix && reported?.checks.some(({ check }) => check === 'enabled');
+    return reported && !needsFix ? reported : basicFacts(context, node === context.host ? undefined : node, node, fix);
+  });
+  const checks = results.flatMap((result): readonly HealthFinding[] => {
+    if (result.ok) return result.value.checks;
+    const { node, error } = result;
+    return [{ node, check: 'reachable', state: 'error', text: reasonOn(node, error) }];
+  });
+  const sums = new Map(results.flatMap((result) => (result.ok ? [[result.node, result.value.digest] as const] : [])));
+  return [...checks, ...sameEverywhere(sums, configurationFile(context.env))];
+}
+
+export async function basicFacts(context: SetupContext, host: Host, node: string, fix: boolean): Promise<BasicFacts> {
+  const runner = await context.runner();
+  const services = servicesBy(runner);
+  const checks: HealthFinding[] = [];
+  for (const service of ['corosync', 'pacemaker']) {
+    const { active, enabled } = await services.state(host, service);
+    const running = active === 'active';
+    checks.push({ node, check: service, state: running ? 'ok' : 'error', text: `${service} is ${active}` });
+    // Corosync is started by pacemaker where that is enabled.
+    if (service === 'corosync' || enabled === 'enabled' || active === 'unknown') continue;
+    if (fix) await services.enable(host, service);
+    const text = `${service} is ${fix ? 'now' : 'not'} enabled at boot`;
+    checks.push({ node, check: 'enabled', state: fix ? 'ok' : 'warning', text });
+  }
+  const { stdout } = await runner.run(host, ['df', '-P', '/', '/var']);
+  const full = stdout.split('\n').flatMap((line) => {
+    const [, used, place] = /\s(\d+)%\s+(\/\S*)$/.exec(line) ?? [];
+    return used !== undefined && Number(used) >= FULL_PERCENT ? [`${place} is ${used} % full`] : [];
+  });
+  checks.push({
+    node,
+    check: 'disk',
+    state: full.length > 0 ? 'warning' : 'ok',
+    text: full.length > 0 ? [...new Set(full)].join(', ') : 'enough free disk space',
+  });
+  const shortage = await commitWarning(runner, host);
+  if (shortage) checks.push({ node, check: 'memory', state: 'warning', text: shortage });
+  const overwritten = isBesidePacemaker() && (await redirectionWarning(runner, host, '/usr/sbin'));
+  if (overwritten) checks.push({ node, check: 'commands', state: 'warning', text: overwritten });
+  const content = await runner.read(host, configurationFile(context.env));
+  return { checks, digest: content && createHash('sha1').update(content).digest('hex') };
+}
+
+function sameEverywhere(sums: ReadonlyMap<string, string | undefined>, path: string): HealthFinding[] {
+  if (sums.size < 2) return [];
+  const same = new Set(sums.values()).size === 1;
+  const text = same ? `${path} is the same on all nodes` : `${path} differs between nodes: see \`corosync diff\``;
+  return [{ check: 'corosync.conf', state: same ? 'ok' : 'error', text }];
+}
+
+/** What `crm_verify` finds. Only errors make a configuration unusable; a deprecation is a warning. */
+export async function verifyConfiguration(context: SetupContext): Promise<HealthFinding[]> {
+  const found = new Map<string, Severity>();
+  const notices: string[] = [];
+  const ignore = (): void => {};
+  try {
+    const { output } = await (await context.cib()).call({ operation: 'query' });
+    if (!output) throw new CibError('EACCES');
+    const verdict = await verifyCib(output, context.now().getTime(), {
+      fault({ level, text }) {
+        // Without a status, every node looks lost.
+        if (!hasNeverRun(output) || !text.includes(' is unclean'))
+          found.set(text, level === 'error' ? 'error' : 'warning');
+      },
+      notice: (text) => notices.push(text),
+      invalid: ignore,
+      remark: ignore,
+      log: ignore,
+    });
+    if (verdict === 'valid') found.set('the configuration is valid', 'ok');
+    else for (const text of notices) found.set(text, 'warning');
+    // It follows errors of every kind.
+    if ([...found.values()].filter((state) => state === 'error').length > 1) found.delete(FAILED_VALIDATION);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    found.set(`cannot read the CIB: ${error.message}`, 'error');
+  }
+  return [...found].map(([text, state]) => ({ check: 'configuration', state, text }));
+}

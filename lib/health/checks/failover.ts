@@ -1,0 +1,93 @@
+/** Simulates the loss of each node: which resources come back, how soon, and what keeps the others down. */
+
+import { existingOutages, outagesIn } from '../../../cib/cluster/placement/services.js';
+import { audit } from '../../prediction/audit.js';
+import { downtimeText } from '../../prediction/downtime.js';
+import { baseline, type Outcome } from '../../prediction/engine/predict.js';
+import { infrastructureOf } from '../../prediction/infrastructure.js';
+import { canFence, fencingPlan } from '../../protection/fencing-plan.js';
+import { crm } from '../../protection/fixes.js';
+import { schedule } from '../../scheduler/schedule.js';
+import { finding, type HealthFinding } from '../codes.js';
+import type { Survey } from '../survey.js';
+import { timingOf } from '../timing.js';
+import { withDrillFailures } from './drilled.js';
+import { type Obstacle, obstaclesIn } from './obstacles.js';
+
+/** Ruling an obstacle out takes a prediction for each lost node. */
+const MAX_RULED_OUT = 16;
+
+const baselineOf = (survey: Survey, cluster = survey.cluster): Outcome =>
+  baseline(cluster, infrastructureOf(cluster, survey.votes, survey));
+
+export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
+  const survey = withDrillFailures(surveyed);
+  const { cluster, membership } = survey;
+  const obstacles = obstaclesIn(cluster);
+  yield* obstacles.map((each) => each.finding);
+  const start = baselineOf(survey);
+  // The drill's own findings explain what cannot start.
+  yield* alreadyDown(survey === surveyed ? start : baselineOf(surveyed));
+  for (const consequence of audit(start, { timing: timingOf(survey), nodes: true, resources: false })) {
+    const { node } = consequence.failure;
+    const losesQuorum = membership?.essential.includes(node) && cluster.options.noQuorumPolicy !== 'ignore';
+    const isUnfenceable = consequence.unfenced.includes(node) && !canFence(fencingPlan(survey, node));
+    // The checks of quorum and of fencing report these.
+    if (losesQuorum || isUnfenceable) continue;
+    const outages = outagesIn(consequence);
+    if (outages.length > 0) yield* explainOutages(survey, node, outages, obstacles);
+    for (const downtime of consequence.downtime) {
+      const { resource } = downtime;
+      yield finding('downtime', `if this node fails, ${downtimeText(downtime)}`, { node, resource, downtime });
+    }
+  }
+}
+
+function* alreadyDown(start: Outcome): Iterable<HealthFinding> {
+  const outages = existingOutages(start.cluster, start.placement);
+  for (const resource of outagesIn(outages)) {
+    const problem = outages.down.includes(resource) ? 'is enabled, but does not run' : 'has no promoted instance';
+    yield finding('resource-down', `${resource} ${problem}`, { resource, inspect: crm('resource', 'why', resource) });
+  }
+}
+
+function* explainOutages(
+  survey: Survey,
+  node: string,
+  outages: readonly string[],
+  obstacles: readonly Obstacle[],
+): Iterable<HealthFinding> {
+  const rescuedWithout = (lifted: readonly Obstacle[]): string[] => {
+    const remaining = lifted.length === 0 ? outages : outagesWithout(survey, node, lifted);
+    return outages.filter((resource) => !remaining.includes(resource));
+  };
+  const rescued = rescuedWithout(obstacles);
+  if (rescued.length > 0) {
+    let causes = obstacles;
+    for (const obstacle of obstacles.slice(0, MAX_RULED_OUT)) {
+      const others = causes.filter((each) => each !== obstacle);
+      if (rescuedWithout(others).length === rescued.length) causes = others;
+    }
+    const names = causes.map(({ name }) => name).join(' and ');
+    yield finding('recovery-blocked', `if this node fails, recovery of ${rescued.join(', ')} is blocked by ${names}`, {
+      node,
+      fix: causes.map((each) => each.finding.fix).join(' && '),
+    });
+  }
+  for (const resource of outages.filter((each) => !rescued.includes(each))) {
+    yield finding('no-failover', `if this node fails, no other node can take over ${resource}`, {
+      node,
+      resource,
+      inspect: crm('resource', 'why', resource),
+    });
+  }
+}
+
+function outagesWithout(survey: Survey, node: string, lifted: readonly Obstacle[]): string[] {
+  const { cluster } = survey;
+  const cib = cluster.cib.clone();
+  for (const element of [...cib.walk()]) if (lifted.some((each) => each.matches(element))) element.remove();
+  const changed = schedule(cib, { now: cluster.run.now });
+  const start = baselineOf(survey, changed);
+  return [...audit(start, { nodes: [node], resources: false })].flatMap(outagesIn);
+}

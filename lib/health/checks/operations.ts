@@ -1,0 +1,53 @@
+/** Compares operation timeouts with recorded durations. */
+import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { findConfig } from '../../../cib/cluster/operations/config.js';
+import { operationMeta } from '../../../cib/cluster/operations/meta.js';
+import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { shellLine } from '../../os/processes/shell-line.js';
+import { crm, pcs } from '../../protection/fixes.js';
+import { finding, type HealthFinding } from '../codes.js';
+import { FENCE_ACTION, type RecordedDuration } from '../facts.js';
+import { configuredId, type Survey } from '../survey.js';
+
+/** The share of its timeout from which an operation is reported. */
+const TIGHT = 0.75;
+
+export function* checkOperations({ cluster, durations }: Survey): Iterable<HealthFinding> {
+  for (const primitive of primitivesOf(cluster)) {
+    if (primitive.removed) continue;
+    const resource = configuredId(primitive);
+    for (const each of toleratingMonitors(primitive))
+      yield finding('monitor-tolerance', toleranceText(resource, each), { resource });
+    const slowest = new Map<string, RecordedDuration>();
+    for (const each of durations.of(primitive.id)) {
+      const key = `${each.action} ${each.intervalMs}`;
+      if (each.action !== FENCE_ACTION && each.ms > (slowest.get(key)?.ms ?? 0)) slowest.set(key, each);
+    }
+    for (const each of slowest.values()) yield* checkOperation(primitive, each);
+  }
+}
+
+function* checkOperation(primitive: Primitive, recorded: RecordedDuration): Iterable<HealthFinding> {
+  const { action, intervalMs, node, ms } = recorded;
+  const config = findConfig(primitive, action, intervalMs, false);
+  if (intervalMs > 0 && !config) return;
+  const where = primitive.cluster.nodes.find(({ name }) => name === node);
+  const timeoutMs = Number(operationMeta(primitive, where, action, intervalMs, config).get('timeout'));
+  if (!(timeoutMs > 0) || ms < TIGHT * timeoutMs) return;
+  const resource = configuredId(primitive);
+  yield finding(
+    ms >= timeoutMs ? 'operation-timeout-short' : 'operation-timeout-tight',
+    `${action} of ${resource} took ${(ms / 1000).toFixed(1)}s, and its timeout is ${timeoutMs / 1000}s`,
+    { node, resource, fix: setTimeoutOf(primitive, action, config?.xml, `${Math.ceil((2 * ms) / 1000)}s`) },
+  );
+}
+
+function setTimeoutOf(primitive: Primitive, action: string, op: Element | undefined, timeout: string): string {
+  // The resources that a bundle generates have no operations to edit.
+  if (bundleOf(primitive) && !cloneOf(primitive)) return crm('configure', 'op_defaults', `timeout=${timeout}`);
+  if (op) return shellLine(['cibadmin', '--modify', '--xml-text', `<op id="${op.id}" timeout="${timeout}"/>`]);
+  const level = primitive.fenceDevice ? 'stonith' : 'resource';
+  return pcs(level, 'op', 'add', configuredId(primitive), action, 'interval=0s', `timeout=${timeout}`);
+}

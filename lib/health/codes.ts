@@ -1,0 +1,92 @@
+/** The findings of the readiness check. Scripts match these codes, so they never change; docs/health.md lists them. */
+import type { Downtime } from '../prediction/downtime.js';
+import { PROTECTION_CODES } from '../protection/findings.js';
+
+export type Severity = 'ok' | 'warning' | 'error';
+
+export const CODES = {
+  'not-checked': ['coverage', 'warning'],
+
+  'token-short': ['timeouts', 'warning'],
+  'consensus-short': ['timeouts', 'warning'],
+  'qdevice-sync-short': ['timeouts', 'warning'],
+  'operation-timeout-short': ['timeouts', 'error'],
+  'operation-timeout-tight': ['timeouts', 'warning'],
+
+  ...PROTECTION_CODES,
+
+  'fencing-ready': ['fencing', 'ok'],
+  'fencing-device-failed': ['fencing', 'warning'],
+  'fencing-target-off': ['fencing', 'error'],
+  'fencing-action-unsafe': ['fencing', 'error'],
+  'sbd-not-watching': ['fencing', 'error'],
+  'sbd-pacemaker-off': ['fencing', 'error'],
+  'sbd-no-watchdog': ['fencing', 'error'],
+
+  'quorum-at-risk': ['quorum', 'error'],
+  'qdevice-no-vote': ['quorum', 'warning'],
+  'link-disconnected': ['quorum', 'warning'],
+  // No warning: a bonded link is as good as two, and many hosts cannot have another.
+  'single-link': ['quorum', 'ok'],
+
+  'agent-missing': ['takeover', 'error'],
+  'software-missing': ['takeover', 'warning'],
+  'unit-enabled': ['takeover', 'error'],
+  'drill-passed': ['takeover', 'ok'],
+  'drill-not-checked': ['takeover', 'ok'],
+  'drill-failed': ['takeover', 'error'],
+  'mount-point-missing': ['takeover', 'warning'],
+  'node-offline': ['takeover', 'warning'],
+  'node-standby': ['takeover', 'warning'],
+  'leftover-constraint': ['takeover', 'warning'],
+  'fail-count': ['takeover', 'warning'],
+  maintenance: ['takeover', 'warning'],
+  'ordering-cycle': ['takeover', 'error'],
+  'transition-stalled': ['takeover', 'error'],
+  'recovery-blocked': ['takeover', 'error'],
+  'resource-down': ['takeover', 'warning'],
+  'no-failover': ['takeover', 'warning'],
+
+  'version-differs': ['configuration', 'warning'],
+  'agent-differs': ['configuration', 'warning'],
+  'name-differs': ['configuration', 'warning'],
+  'commit-unconfirmed': ['configuration', 'warning'],
+  'rollback-failed': ['configuration', 'error'],
+
+  'primary-unmonitored': ['advice', 'warning'],
+  'colocation-without-effect': ['advice', 'warning'],
+  'address-not-colocated': ['advice', 'warning'],
+  'clones-not-interleaved': ['advice', 'warning'],
+  'ping-unused': ['advice', 'warning'],
+
+  'monitor-tolerance': ['downtime', 'ok'],
+  downtime: ['downtime', 'ok'],
+} as const satisfies Record<string, readonly [area: string, severity: Severity]>;
+
+export type HealthCode = keyof typeof CODES;
+
+/** One line of the report. */
+export interface HealthFinding {
+  /** Undefined for the cluster as a whole. */
+  readonly node?: string | undefined;
+  readonly check: string;
+  readonly state: Severity;
+  readonly text: string;
+  /** Absent from the basic checks, which alone decide the exit status without `--strict`. */
+  readonly code?: HealthCode;
+  readonly resource?: string;
+  /** A shell command line that clears the finding. */
+  readonly fix?: string | undefined;
+  /** Where no command can know the remedy: one that helps to find it. */
+  readonly inspect?: string | undefined;
+  /** Of `not-checked`: the caller chose to leave the check out. */
+  readonly requested?: boolean;
+  readonly downtime?: Downtime;
+}
+
+type Details = Omit<HealthFinding, 'check' | 'state' | 'text' | 'code'>;
+
+export function finding(code: HealthCode, text: string, details: Details = {}): HealthFinding {
+  const [check, state] = CODES[code];
+  return { code, check, state, text, ...details };
+}

@@ -1,0 +1,124 @@
+/** Asks the agents of this node, with `validate-all` only, whether the resources that run elsewhere could start here. */
+import { existsSync } from 'node:fs';
+import { join, normalize } from 'node:path';
+import { parameters } from '../../../cib/cluster/meta.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
+import { FEATURE_SET } from '../../../cib/document/empty.js';
+import { execute } from '../../agents/execute.js';
+import type { Environment } from '../../agents/name.js';
+import { revealSecrets } from '../../agents/secrets.js';
+import { metaName } from '../../scheduler/graph/attributes.js';
+import { kindOf } from '../../scheduler/kinds/kind.js';
+import { schedule } from '../../scheduler/schedule.js';
+import { mayRun, runsOnHost } from '../checks/agents.js';
+import type { DrillResult } from '../facts.js';
+import { agentSpec, configuredId } from '../survey.js';
+import { mayProvide, predecessorsOf } from './providers.js';
+
+const VALIDATE_TIMEOUT_MS = 20_000;
+const OCF_UNIMPLEMENTED = 3;
+
+export async function drill(cluster: Cluster, name: string, env: Environment): Promise<DrillResult[]> {
+  const running = new Set(
+    [...primitivesOf(cluster)].filter((each) => each.activeNodes.some((node) => node.name === name)).map(configuredId),
+  );
+  // Without the status, since a failed probe already bans the resource from the node.
+  const located = schedule(cluster.cib, { now: cluster.run.now, locationOnly: true });
+  const node = located.nodes.find((each) => each.name === name);
+  const primitives = new Map([...primitivesOf(located)].filter(runsOnHost).map((each) => [configuredId(each), each]));
+  const unmanaged = new Set([...primitivesOf(cluster)].filter(({ managed }) => !managed).map(configuredId));
+  const isInMaintenance = cluster.nodes.some((each) => each.name === name && each.maintenance);
+  const results: DrillResult[] = [];
+  for (const [resource, primitive] of primitives) {
+    if (!node || running.has(resource) || primitive.agent.class !== 'ocf' || !mayRun(primitive, node)) continue;
+    // An administrator may be working on it, and validation is not free of side effects.
+    if (isInMaintenance || unmanaged.has(resource)) {
+      results.push({ resource, verdict: 'unchecked', reason: 'it is unmanaged or in maintenance mode' });
+      continue;
+    }
+    const result = await validate(primitive, node, env);
+    const explains = (other: Primitive): boolean =>
+      result.verdict === 'failed'
+        ? mayProvide(other, primitive, parameters(primitive, node)) &&
+          (!result.device || mayHold(other, result.device, node))
+        : isInside(result.reason, other, node);
+    const isFault = result.verdict === 'failed' || result.verdict === 'no-mount-point';
+    const providers = isFault ? predecessorsOf(primitive).filter(explains).map(configuredId) : [];
+    const absent = [...new Set(providers)].filter((id) => !running.has(id));
+    const reason = `it depends on ${absent.join(', ')}, which this node does not run (${result.reason})`;
+    results.push({
+      resource,
+      ...(absent.length > 0 ? { verdict: 'unchecked', reason } : { verdict: result.verdict, reason: result.reason }),
+    });
+  }
+  return results;
+}
+
+interface Validation extends Omit<DrillResult, 'resource'> {
+  /** The device of a mount, if that is missing. */
+  readonly device?: string;
+}
+
+async function validate(primitive: Primitive, node: Node, env: Environment): Promise<Validation> {
+  const { provider, type } = primitive.agent;
+  const values = new Map(parameters(primitive, node));
+  for (const [name, value] of primitive.meta) values.set(metaName(name), value);
+  // An agent may insist on the clone's limits, which are no meta attributes unless they are configured.
+  for (let each: Resource | undefined = primitive; each; each = each.parent)
+    kindOf(each).addMeta(each, (name, value) => values.set(name, value));
+  values.set('CRM_meta_on_node', node.name).set('CRM_meta_timeout', String(VALIDATE_TIMEOUT_MS));
+  values.set('crm_feature_set', FEATURE_SET);
+  // With replication, its validation edits postgresql.conf; older releases do so at every check level.
+  if (type === 'pgsql') values.set('rep_mode', 'none');
+  const [action, instance] = ['validate-all', configuredId(primitive)];
+  const operation = { action, instance, parameters: values, timeoutMs: VALIDATE_TIMEOUT_MS };
+  // At level 0 an agent may check only the parameters, and not the host.
+  const {
+    status,
+    exit,
+    reason,
+    stderr = '',
+  } = revealSecrets(values, instance, action, env) ??
+  (await execute({ standard: 'ocf', provider, type }, operation, { ...env, OCF_CHECK_LEVEL: '10' }));
+  if (status === 'timeout') return { verdict: 'unchecked', reason: 'validate-all timed out' };
+  if (exit === OCF_UNIMPLEMENTED) return { verdict: 'unchecked', reason: 'its agent has no validate-all' };
+  if (exit !== 0)
+    return {
+      verdict: 'failed',
+      reason: exitReasonsIn(stderr) || reason || stderr.trim().split('\n').at(-1) || `exit status ${exit}`,
+    };
+  const directory = mountPointOf(primitive, node);
+  // The agent only logs a missing device.
+  const device = directory && deviceFileOf(values.get('device') ?? '');
+  if (device && !existsSync(device)) return { verdict: 'failed', reason: `device ${device} does not exist`, device };
+  if (directory && !existsSync(directory)) return { verdict: 'no-mount-point', reason: directory };
+  return { verdict: 'passed', reason: '' };
+}
+
+const mountPointOf = (primitive: Primitive, node: Node): string | undefined =>
+  agentSpec(primitive) === 'ocf:heartbeat:Filesystem' ? parameters(primitive, node).get('directory') : undefined;
+
+/** Another mount provides only the images and directories inside it. */
+const mayHold = (provider: Primitive, device: string, node: Node): boolean =>
+  mountPointOf(provider, node) === undefined || isInside(device, provider, node);
+
+/** Whether a directory lies in the file system that a resource mounts. */
+function isInside(directory: string, resource: Primitive, node: Node): boolean {
+  const mountPoint = mountPointOf(resource, node);
+  return mountPoint !== undefined && normalize(directory).startsWith(join(mountPoint, '/'));
+}
+
+/** The file that a mount's device must be. Undefined for network and virtual file systems. */
+function deviceFileOf(device: string): string | undefined {
+  if (/^\/(?!\/)/.test(device)) return device;
+  const [, kind = '', name] = /^(UUID=|LABEL=|-[UL]|--uuid|--label)[= ]*"?([\w.-]+)"?$/.exec(device) ?? [];
+  // Without udev, these links do not exist.
+  return name && existsSync('/dev/disk') ? `/dev/disk/by-${/u/i.test(kind) ? 'uuid' : 'label'}/${name}` : undefined;
+}
+
+/** An agent may give several exit reasons, of which the first is often the specific one. */
+const exitReasonsIn = (stderr: string): string =>
+  [...new Set([...stderr.matchAll(/ocf-exit-reason:(.+)/g)].map(([, text]) => text))].join('; ');

@@ -1,0 +1,189 @@
+/** Collects the facts of this node. Whatever fails becomes a gap, and the rest is still collected. */
+import { dirname, join } from 'node:path';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { booleanValue } from '../../../cib/options/boolean.js';
+import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
+import { CibError } from '../../../cib/result/error.js';
+import { agentFile, unitFile, unitName } from '../../agents/list.js';
+import { connectFencer } from '../../clients/fencer/live.js';
+import { connectLauncher } from '../../clients/launcher/launcher.js';
+import { openAdministration } from '../../clients/membership/open.js';
+import { findPacemaker } from '../../clients/pacemaker/commands.js';
+import { readSbd, setupIn } from '../../clients/sbd/node.js';
+import { readSettings, settingOf } from '../../clients/sbd/sysconfig.js';
+import { type QuorumVotes, votesIn } from '../../corosync/votes.js';
+import { hostFenceAgents } from '../../fencing/agents.js';
+import { readConfiguration } from '../../fencing/configuration.js';
+import { UNKNOWN_AGENT } from '../../fencing/device.js';
+import type { SetupContext } from '../../hosts/context.js';
+import { readConfiguration as readCorosyncConf } from '../../hosts/corosync/file.js';
+import type { Runner } from '../../hosts/runner.js';
+import { accessTo } from '../../hosts/ssh-access.js';
+import { fencingDisks } from '../../hosts/steps/cib.js';
+import { logFile } from '../../os/fs/directories.js';
+import { isCopy, isLab } from '../../os/lab.js';
+import { EVENTS_FILE } from '../../os/logging/events.js';
+import { findSbd, holdsWatchdog } from '../../os/processes/panic.js';
+import { isActive, servicesBy } from '../../os/processes/services.js';
+import type { DeviceRehearsal } from '../../protection/protection.js';
+import { fencingTargets, membersOf } from '../../protection/protection.js';
+import { basicFacts } from '../basic.js';
+import type { AgentFacts, MembershipFacts, NodeFacts, RecordedDuration, SbdFacts, SbdMonitoring } from '../facts.js';
+import { agentSpec } from '../survey.js';
+import { durationsIn } from './events.js';
+import { resolveNames, scriptDigest, stackVersions } from './installation.js';
+import { disconnectedLinks, membershipFacts } from './membership.js';
+import { rehearse } from './rehearsal.js';
+
+const EVENTS_TAIL_BYTES = 4 * 1024 * 1024;
+
+type Gaps = NodeFacts['gaps'][number][];
+
+async function attempt<Value>(gaps: Gaps, subject: string, result: Promise<Value>): Promise<Value | undefined> {
+  try {
+    return await result;
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    gaps.push({ subject, reason: error.message });
+    return undefined;
+  }
+}
+
+const isRemote = ({ nodes }: Cluster, node: string): boolean =>
+  nodes.some(({ name, kind }) => name === node && kind !== 'cluster');
+
+/** What a prediction of downtime needs. It runs no agent. */
+export async function timingFacts(context: SetupContext, cluster: Cluster, node: string): Promise<NodeFacts> {
+  const runner = await context.runner();
+  const gaps: Gaps = [];
+  const sbd = await attempt(gaps, 'SBD', sbdFacts(context, runner, cluster));
+  if (isRemote(cluster, node)) return { node, sbd, gaps };
+  const membership = await attempt(gaps, 'Corosync', askEngine(context, cluster));
+  const durations = await attempt(gaps, 'recorded durations', recordedDurations(context, runner));
+  return { node, sbd, membership, durations, gaps };
+}
+
+/** @param node the name of this node in the CIB */
+export async function localFacts(context: SetupContext, cluster: Cluster, node: string): Promise<NodeFacts> {
+  const timing = await timingFacts(context, cluster, node);
+  const gaps = [...timing.gaps];
+  const agents = await attempt(gaps, 'agents', agentFacts(context, cluster));
+  // A remote node counts as self-fencing only while pacemaker-remoted makes these checks itself.
+  if (isRemote(cluster, node)) return { ...timing, agents, gaps };
+  const sbd = timing.sbd?.active
+    ? { ...timing.sbd, monitoring: await attempt(gaps, 'SBD', sbdMonitoring(context)) }
+    : timing.sbd;
+  const basic = await attempt(gaps, 'services', basicFacts(context, undefined, node, false));
+  const rehearsal = await attempt(gaps, 'fence devices', askFencer(context, cluster, node));
+  const versions = (await attempt(gaps, 'versions', stackVersions(context))) ?? {};
+  // The nodes of a lab on loopback have no host names.
+  const hostNames = isLab(context.env) ? [] : membersOf(cluster).map(({ name }) => name);
+  const names = await attempt(gaps, 'node names', resolveNames(await context.runner(), hostNames));
+  return { ...timing, sbd, agents, basic, rehearsal, versions, names, gaps };
+}
+
+async function askEngine({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
+  const engine = await openAdministration(env, 'crm');
+  try {
+    const facts = await membershipFacts(engine, membersOf(cluster));
+    const isCorosync = facts.hasSingleLink !== undefined;
+    const disconnected = isCorosync ? await disconnectedLinks(engine, membersOf(cluster)) : undefined;
+    return { ...facts, disconnected, configuredVotes: configuredVotes(env) };
+  } finally {
+    engine.close();
+  }
+}
+
+/** The basic checks report a corosync.conf that cannot be read. */
+function configuredVotes(env: SetupContext['env']): QuorumVotes | undefined {
+  try {
+    return votesIn(readCorosyncConf(env));
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}
+
+async function askFencer(context: SetupContext, cluster: Cluster, node: string): Promise<DeviceRehearsal[]> {
+  const { devices } = readConfiguration(cluster.cib, { node, now: cluster.run.now, watchdogSeconds: undefined });
+  const agents = hostFenceAgents(context.env, () => {});
+  const traits = new Map(
+    [...new Set(devices.map(({ agent }) => agent))].map((agent) => [agent, agents.describe(agent)]),
+  );
+  const fencer = await connectFencer(context.env, 'crm');
+  try {
+    return await rehearse({
+      fencer,
+      devices,
+      targets: fencingTargets(cluster).flatMap(({ name }) => (name === node ? [] : [name])),
+      describe: async (agent) => (await traits.get(agent)) ?? UNKNOWN_AGENT,
+      now: () => context.now().getTime(),
+    });
+  } finally {
+    fencer.close();
+  }
+}
+
+async function sbdFacts(context: SetupContext, runner: Runner, { cib }: Cluster): Promise<SbdFacts> {
+  const services = servicesBy(runner);
+  const unit = (await isActive(services, undefined, 'sbd_remote')) ? 'sbd_remote' : 'sbd';
+  const { text, ...setup } = await readSbd(accessTo({ context, runner, services }), fencingDisks(cib), unit);
+  const { running, headers } = setup;
+  const unreadable = running?.disks.find((disk) => !headers.some(({ path }) => path === disk));
+  if (unreadable) throw new CibError('EIO', `Cannot get metadata from SBD device ${unreadable}`);
+  const disks = headers.filter(({ path }) => running?.disks.includes(path));
+  return { active: running !== undefined, watchdog: (running ?? setupIn(text)).watchdog, disks, setup };
+}
+
+async function sbdMonitoring(context: SetupContext): Promise<SbdMonitoring> {
+  // Only root can see which files sbd has open.
+  if (process.getuid?.() !== 0) throw new CibError('EACCES', 'only root can inspect sbd');
+  const settings = await readSettings(await context.runner(), undefined);
+  const inquisitor = findSbd(context.env);
+  const launcher = await connectLauncher(context.env, 'crm');
+  try {
+    return {
+      pacemaker: booleanValue(settingOf(settings, 'SBD_PACEMAKER')) !== false,
+      hasWatcher: (await launcher.status()).hasSbdWatcher,
+      hasWatchdog: inquisitor !== undefined && holdsWatchdog(inquisitor),
+    };
+  } finally {
+    launcher.close();
+  }
+}
+
+async function recordedDurations({ env }: SetupContext, runner: Runner): Promise<RecordedDuration[]> {
+  // Pacemaker writes no event log, which leaves the durations in the CIB.
+  if (findPacemaker(env)) return [];
+  const file = join(dirname(logFile(env)), EVENTS_FILE);
+  const { status, stdout, stderr } = await runner.run(undefined, ['tail', '-c', String(EVENTS_TAIL_BYTES), file]);
+  if (status !== 0) throw new CibError('EIO', stderr.trim());
+  return durationsIn(stdout);
+}
+
+async function agentFacts(context: SetupContext, cluster: Cluster): Promise<AgentFacts[]> {
+  const agents = new Map([...primitivesOf(cluster)].map((each) => [agentSpec(each), each.agent]));
+  const found: AgentFacts[] = [];
+  for (const [agent, name] of agents) found.push({ agent, ...(await inspectAgent(context, name)) });
+  return found;
+}
+
+async function inspectAgent(context: SetupContext, agent: Primitive['agent']): Promise<Omit<AgentFacts, 'agent'>> {
+  if (isCopy(context.env)) return { state: 'installed' };
+  const { class: standard, provider, type } = agent;
+  const runner = await context.runner();
+  if (['systemd', 'service', 'lsb'].includes(standard)) {
+    const state = (await runner.run(undefined, ['systemctl', 'is-enabled', '--', unitName(type)])).stdout.trim();
+    if (state === 'enabled') return { state };
+    if (standard === 'systemd' && state.startsWith('masked')) return { state: 'masked' };
+    if (standard !== 'lsb' && unitFile(type) !== undefined) return { state: 'installed' };
+  }
+  if (type === WATCHDOG_AGENT) return { state: 'installed' };
+  const file = agentFile({ standard, type, ...(provider !== undefined && { provider }) }, context.env);
+  if (file === undefined) return { state: 'missing' };
+  // A plugin of cluster-glue may be a library.
+  const runs = standard === 'stonith' || (await runner.run(undefined, ['test', '-x', file])).status === 0;
+  return runs ? { state: 'installed', digest: scriptDigest(file) } : { state: 'missing' };
+}

@@ -1,0 +1,140 @@
+/** Drives `crm cluster health`: reads the CIB, collects the nodes' facts, and hands both to the checks. */
+import { hostname } from 'node:os';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { unpack } from '../../cib/cluster/unpack.js';
+import { CibError } from '../../cib/result/error.js';
+import { upgradeConfigured } from '../../cib/upgrade/configured.js';
+import type { Element } from '../../cib/xml/element.js';
+import { isBound } from '../clients/cib/guard.js';
+import { openLive } from '../clients/cib/live.js';
+import { pendingTrial } from '../clients/cib/trial.js';
+import { adviceOn } from '../editing/checks/advice.js';
+import type { SetupContext } from '../hosts/context.js';
+import { withUnrecordedNodes } from '../hosts/corosync/unrecorded.js';
+import { clusterNodes } from '../hosts/members.js';
+import { isCopy, isLab } from '../os/lab.js';
+import { asIfStarted } from '../prediction/start.js';
+import { membersOf } from '../protection/protection.js';
+import { assess } from './assess.js';
+import { basicChecks, verifyConfiguration } from './basic.js';
+import { finding, type HealthFinding } from './codes.js';
+import { drill } from './collect/drill.js';
+import { localFacts, timingFacts } from './collect/local.js';
+import { remoteFacts } from './collect/remote.js';
+import type { NodeFacts } from './facts.js';
+import { hostsOf, type Survey, survey } from './survey.js';
+
+const RESTRICTED = 'ACLs restrict this user, so the findings cover only the readable CIB';
+
+export interface HealthRequest {
+  readonly local: boolean;
+  readonly cibOnly: boolean;
+  readonly fix: boolean;
+  readonly drill: boolean;
+  progress(node: string): void;
+}
+
+export async function healthReport(context: SetupContext, given: HealthRequest): Promise<HealthFinding[]> {
+  const request = context.env['CIB_file'] || context.env['CIB_shadow'] ? { ...given, cibOnly: true } : given;
+  let cluster: Cluster;
+  let obstacle: string | undefined;
+  try {
+    obstacle = await whyNoFacts(context);
+    cluster = await readCluster(context);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    const reason = obstacle === RESTRICTED ? 'ACLs hide too much of the CIB from this user' : error.message;
+    const unchecked = finding('not-checked', `cannot check failover readiness: ${reason}`);
+    // A filtered CIB fails verification although the real one is valid.
+    if (obstacle === RESTRICTED && request.cibOnly) return [unchecked];
+    return [...(await basics(context, request, [], [])), unchecked];
+  }
+  if (request.cibOnly) obstacle ??= 'only the CIB was read';
+  const facts = obstacle === undefined ? await collect(context, cluster, request) : [];
+  const skipped = obstacle === undefined ? [] : [`cannot check fence devices, agents, Corosync and SBD: ${obstacle}`];
+  if (request.local) skipped.push('cannot check the other nodes: --local was given');
+  const { cib, note } = await asIfStarted(context, cluster.cib);
+  if (note) skipped.push(`cannot check the state of the nodes: ${note}`);
+  const advice = obstacle === RESTRICTED ? [] : await adviceOn(cib, context.env, cluster.run.now);
+  const findings = assess(cib, facts, cluster.run.now, await pendingTrial(await context.cib()));
+  const members = membersOf(cluster).map(({ name }) => name);
+  return [
+    ...(await basics(context, request, members, facts)),
+    ...skipped.map((text) => finding('not-checked', text, { requested: obstacle !== RESTRICTED })),
+    ...findings.filter(({ node }) => !request.local || node === undefined || isThisHost(context, node)),
+    ...advice.map(({ code, text, ...details }) => finding(code, text, details)),
+  ];
+}
+
+/** What this node answers when another one runs the check. */
+export async function ownFacts(context: SetupContext, node: string, isDrill: boolean): Promise<NodeFacts> {
+  const obstacle = await whyNoFacts(context);
+  if (obstacle !== undefined) throw new CibError('EACCES', `Cannot collect facts: ${obstacle}`);
+  const cluster = await readCluster(context);
+  if (!cluster.nodes.some(({ name }) => name === node)) throw new CibError('ENXIO', `Unknown node '${node}'`);
+  return factsHere(context, cluster, node, isDrill);
+}
+
+async function factsHere(context: SetupContext, cluster: Cluster, node: string, isDrill: boolean): Promise<NodeFacts> {
+  const facts = await localFacts(context, cluster, node);
+  if (!isDrill) return facts;
+  // For another user, agents would fail on files that the cluster can read.
+  if (process.getuid?.() === 0 || isLab(context.env))
+    return { ...facts, drill: await drill(cluster, node, context.env) };
+  return { ...facts, drill: [], gaps: [...facts.gaps, { subject: 'resources', reason: 'the drill needs root' }] };
+}
+
+/** What `crm audit` can learn about votes and durations without contacting other nodes. */
+export async function localSurvey(context: SetupContext, cib: Element): Promise<Survey> {
+  const now = context.now().getTime();
+  const hasFacts = (await whyNoFacts(context)) === undefined;
+  const facts = hasFacts ? [await timingFacts(context, unpack(cib, { now }), context.host)] : [];
+  return survey(cib, facts, now);
+}
+
+/** Facts describe the live cluster, and reveal more than ACLs may allow. */
+async function whyNoFacts(context: SetupContext): Promise<string | undefined> {
+  if ((await context.cib()).backend !== 'live') return 'the CIB is a file or a shadow copy';
+  // The test subscribes to changes, so it gets a connection of its own.
+  const client = await openLive(context.env, 'crm');
+  try {
+    return (await isBound(client)) ? RESTRICTED : undefined;
+  } finally {
+    await client.close();
+  }
+}
+
+async function readCluster(context: SetupContext): Promise<Cluster> {
+  const client = await context.cib();
+  const { output } = await client.call({ operation: 'query' });
+  if (!output) throw new CibError('EACCES');
+  const cib = client.backend === 'live' ? withUnrecordedNodes(output, context.env) : output;
+  return unpack((await upgradeConfigured(cib)).root, { now: context.now().getTime() });
+}
+
+const isThisHost = ({ host, env }: SetupContext, node: string): boolean =>
+  node === host || (!isCopy(env) && node === hostname());
+
+/** One node at a time: many fence devices accept only one session. */
+async function collect(context: SetupContext, cluster: Cluster, request: HealthRequest): Promise<NodeFacts[]> {
+  const facts: NodeFacts[] = [];
+  for (const { name, online } of hostsOf(cluster)) {
+    const isLocal = isThisHost(context, name);
+    if (!online || (request.local && !isLocal)) continue;
+    request.progress(name);
+    const { drill } = request;
+    facts.push(await (isLocal ? factsHere(context, cluster, name, drill) : remoteFacts(context, name, drill)));
+  }
+  return facts;
+}
+
+async function basics(
+  context: SetupContext,
+  { local, cibOnly, fix }: HealthRequest,
+  members: readonly string[],
+  facts: readonly NodeFacts[],
+): Promise<HealthFinding[]> {
+  if (cibOnly) return verifyConfiguration(context);
+  const nodes = local ? [context.host] : members.length > 0 ? members : await clusterNodes(context);
+  return [...(await basicChecks(context, nodes, facts, fix)), ...(await verifyConfiguration(context))];
+}

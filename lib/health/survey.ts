@@ -1,0 +1,63 @@
+/** The input of every check: the CIB, unpacked once, and the facts of the nodes. */
+
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { bundleOf } from '../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../cib/cluster/model/resource.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { NodeSbd } from '../clients/sbd/description.js';
+import { defaultVotes } from '../corosync/votes.js';
+import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
+import { savedVotes } from '../protection/read-votes.js';
+import { schedule } from '../scheduler/schedule.js';
+import { Durations } from './durations.js';
+import type { MembershipFacts, NodeFacts, SbdFacts } from './facts.js';
+
+export interface Survey extends Protection {
+  /** By node name; a node that was not asked is absent. */
+  readonly facts: ReadonlyMap<string, NodeFacts>;
+  readonly membership: MembershipFacts | undefined;
+  readonly durations: Durations;
+}
+
+export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): Survey {
+  const cluster = schedule(cib, { now });
+  const facts = new Map(nodes.map((each) => [each.node, each]));
+  const online = membersOf(cluster).filter((node) => node.online);
+  const sbd = new Map(nodes.flatMap((each) => (each.sbd ? [[each.node, setupIn(each.sbd)] as const] : [])));
+  const membership = nodes.find((each) => each.membership)?.membership;
+  const reported = nodes.find((each) => each.membership?.votes)?.membership;
+  // An older build reports only this flag.
+  const pair = membership?.twoNode ? defaultVotes(membersOf(cluster).map(({ name }) => name)) : undefined;
+  return {
+    cluster,
+    facts,
+    membership,
+    fencers: new Map(online.map(({ name }) => [name, fencerOn(cluster, name, sbd)])),
+    rehearsals: new Map(nodes.flatMap(({ node, rehearsal }) => (rehearsal ? [[node, rehearsal] as const] : []))),
+    sbd,
+    running: new Set(facts.keys()),
+    votes: reported?.votes ?? savedVotes(cib) ?? pair,
+    configuredVotes: nodes.find((each) => each.membership?.configuredVotes)?.membership?.configuredVotes,
+    deviceSyncTimeout: (membership?.qdevice?.syncTimeout ?? 0) / 1000,
+    durations: new Durations(cluster, nodes),
+  };
+}
+
+function setupIn({ setup, active, watchdog, disks }: SbdFacts): NodeSbd {
+  if (setup) return setup;
+  const paths = disks.map(({ path }) => path);
+  const running = active
+    ? { name: undefined, disks: paths, watchdog: disks[0]?.watchdog ?? watchdog, debugLevel: 0 }
+    : undefined;
+  return { running, configured: running, headers: disks };
+}
+
+/** Every node but the containers of bundles. */
+export const hostsOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ remote }) => !remote || !bundleOf(remote));
+
+/** The id in the configuration, without an instance number. */
+export const configuredId = ({ xml, id }: Pick<Primitive, 'xml' | 'id'>): string => xml.id ?? id;
+
+export const agentSpec = ({ agent }: Primitive): string =>
+  [agent.class, agent.provider, agent.type].filter(Boolean).join(':');

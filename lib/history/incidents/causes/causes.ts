@@ -1,0 +1,334 @@
+/**
+ * Traces an outage back to its first cause. Replays of the scheduler find the differences between its inputs that led
+ * to an action; the logs then say who or what made each. If that was the cluster itself, its action is traced in turn.
+ */
+import { withoutInstance } from '../../../../cib/cluster/find.js';
+import { findNode } from '../../../../cib/cluster/nodes.js';
+import { HIDDEN } from '../../../../cib/options/secrets.js';
+import type { Difference, DifferenceOf } from '../../../simulation/causes/difference.js';
+import { configurationText, resourcesOf } from '../../../simulation/causes/text.js';
+import {
+  beginOf,
+  type Evidence,
+  type Fact,
+  type FactOf,
+  type Operation,
+  ofKind,
+  pendingFencing,
+  type Transition,
+} from '../evidence.js';
+import { foundStopped, isOrdered, type Outage, roleFound } from '../outages.js';
+import { type Decision, keyOf, type Planned } from '../replay/decision.js';
+import type { Replays, Turn } from '../replay/replays.js';
+import type { Restart } from '../restarts.js';
+import type { Transitions } from '../transitions.js';
+import { commitOf } from './commits.js';
+import { withSecondCopy } from './copies.js';
+import { fencingOf, type Loss, lossOf, NodeEvents, restartOf } from './nodes.js';
+import { timeOf } from './time.js';
+import {
+  combine,
+  extend,
+  extendByFault,
+  failure,
+  failureText,
+  operationText,
+  origin,
+  type Trace,
+  unknown,
+} from './trace.js';
+
+export interface Context {
+  readonly evidence: Evidence;
+  readonly transitions: Transitions;
+  readonly replays: Replays;
+  readonly outages: readonly Outage[];
+  readonly restarts: readonly Restart[];
+  /** Whether the value of an attribute must not be shown. */
+  masked(name: string, value: string): string;
+}
+
+/** Of the cluster's own actions that follow from each other. */
+const MAX_DEPTH = 20;
+/** The error that may remain between the clocks of two nodes. */
+const CLOCK_ERROR_MS = 1000;
+/** Nodes that are shut down within this time before the last one are part of the shutdown of all. */
+const SAME_SHUTDOWN_MS = 300_000;
+/** Nodes that are lost within this time before the last log entry are part of the failure of all. */
+const SAME_FAILURE_MS = 2000;
+
+const EXCLUDING: ReadonlySet<Difference['kind']> = new Set(['configuration', 'attribute', 'ticket', 'time', 'failure']);
+
+export class Causes {
+  private readonly traces = new Map<Outage, Trace>();
+  /** The facts other than operations, which are the great majority. */
+  private readonly events: readonly Fact[];
+  private readonly operations: readonly Operation[];
+  private readonly nodes: NodeEvents;
+  private depth = 0;
+
+  constructor(private readonly context: Context) {
+    this.events = context.evidence.facts.filter(({ kind }) => kind !== 'action');
+    this.operations = ofKind(context.evidence.facts, 'action');
+    this.nodes = new NodeEvents(this.events);
+  }
+
+  /** Calls must not overlap. */
+  async of(outage: Outage): Promise<Trace> {
+    const trace = this.traces.get(outage) ?? this.withinRestart(outage, await this.trace(outage));
+    this.traces.set(outage, trace);
+    return trace;
+  }
+
+  private async trace(outage: Outage): Promise<Trace> {
+    const { resource, role, node, onset } = outage;
+    const place = `${resource} was ${role === 'Promoted' ? 'promoted' : 'running'} on ${node}`;
+    if (onset.kind === 'started') {
+      const restart = this.context.restarts.find(({ started }) => started === onset);
+      if (restart) return extend(restartOf(restart), place);
+      // A node that is fenced can boot before its loss is noticed.
+      const request = pendingFencing(this.events, onset.node, onset.at);
+      return extend(request ? await this.fencing(request) : this.nodes.restart(onset), place);
+    }
+    if (onset.kind !== 'action') return extend(await this.nodeDown(onset), place);
+    if (onset.resource !== resource) return extend(await this.ofOperation(onset), place);
+    if (isOrdered(onset)) return this.ordered(onset);
+    return onset.interval > 0 ? failure(onset) : this.probed(onset);
+  }
+
+  /** The nodes of a cluster never go down at quite the same time. */
+  private withinRestart({ start, end }: Outage, trace: Trace): Trace {
+    const restart = this.context.restarts.find(
+      ({ started: { at } }) => start < at && at < (end?.at ?? Number.POSITIVE_INFINITY),
+    );
+    if (restart?.lastEntry === undefined) return trace;
+    const [kind, within] = restart.wasShutDown ? ['shutdown', SAME_SHUTDOWN_MS] : ['node-lost', SAME_FAILURE_MS];
+    if (trace.cause.kind !== kind || restart.lastEntry - Date.parse(trace.cause.time) > within) return trace;
+    return extend(restartOf(restart), trace.cause.text, ...trace.chain);
+  }
+
+  /** A probe found that a resource had lost its role. */
+  private async probed(probe: Operation): Promise<Trace> {
+    const { resource, target: node, at } = probe;
+    const decision = await this.context.replays.decisionOf(this.context.transitions.of(probe));
+    const change = foundStopped(probe) ? 'stopped' : 'demoted';
+    if (!decision && this.context.evidence.nodesWithoutLog.length > 0) {
+      return unknown(
+        at,
+        `A probe found ${resource} ${change} on ${node}; no input shows whether it was in maintenance`,
+      );
+    }
+    const isInMaintenance = decision && findNode(decision.cluster, node)?.maintenance;
+    if (isInMaintenance || decision?.inventory.get(resource)?.isManaged === false) {
+      return origin(
+        'maintenance',
+        at,
+        `${resource} was found ${change} on ${node} while it was unmanaged or in maintenance`,
+        { node, resource },
+      );
+    }
+    return origin('failure', at, `a probe found ${resource} ${change} on ${node}`, { node, resource });
+  }
+
+  private nodeDown(onset: Loss): Promise<Trace> | Trace {
+    const request = pendingFencing(this.events, onset.target, onset.at);
+    if (request) return this.fencing(request);
+    return onset.kind === 'fenced' ? fencingOf(onset) : lossOf(onset.target, onset.at);
+  }
+
+  private async fencing(request: FactOf<'fencing'>): Promise<Trace> {
+    const { client, target: node } = request;
+    const transition = client.startsWith('pacemaker-controld') && this.context.transitions.on(request.node, request.at);
+    if (!transition) return fencingOf(request);
+    const trace = await this.decided({ action: 'fence', node }, transition);
+    if (trace.cause.kind === 'unknown') return { ...fencingOf(request), gaps: trace.gaps };
+    return extendByFault(trace, `${node} was fenced`);
+  }
+
+  private ordered(operation: Operation): Promise<Trace> | Trace {
+    const transition = this.context.transitions.of(operation);
+    if (transition) return this.decided({ ...operation, node: operation.target }, transition);
+    return unknown(beginOf(operation), `No log has the transition that ordered the ${operationText(operation)}`);
+  }
+
+  private async decided(planned: Planned, transition: Transition): Promise<Trace> {
+    if (this.depth >= MAX_DEPTH)
+      return unknown(transition.at, `More than ${MAX_DEPTH} actions of the cluster led up to this one`);
+    const verdict = await this.context.replays.explain(planned, transition);
+    if ('gap' in verdict) return unknown(transition.at, verdict.gap);
+    this.depth++;
+    const conditions: Trace[][] = [];
+    for (const differences of verdict.causes) {
+      const traces: Trace[] = [];
+      for (const difference of differences) {
+        const links = verdict.decision.links(planned, resourcesIn(difference), EXCLUDING.has(difference.kind));
+        traces.push(extend(withSecondCopy(await this.authorOf(difference, verdict), difference, verdict), ...links));
+      }
+      conditions.push(traces);
+    }
+    this.depth--;
+    return combine(conditions);
+  }
+
+  private authorOf(difference: Difference, turn: Turn): Promise<Trace> | Trace {
+    const { at } = turn.transition;
+    switch (difference.kind) {
+      case 'configuration': {
+        const hasAllLogs = this.context.evidence.nodesWithoutLog.length === 0;
+        return extend(commitOf(difference.ids, turn, this.events, hasAllLogs), configurationText(difference));
+      }
+      case 'ticket':
+        return origin(
+          'ticket',
+          at,
+          `ticket ${difference.ticket} was ${difference.state === 'standby' ? 'put in standby' : difference.state}`,
+        );
+      case 'time':
+        return timeOf(turn);
+      case 'quorum':
+        return this.quorum(difference, turn);
+      case 'membership':
+        return ['online', 'pending'].includes(difference.presence)
+          ? this.nodes.join(difference.node, at)
+          : this.absent(difference.node, at);
+      case 'attribute':
+        return this.attribute(difference, turn);
+      case 'failure':
+        return this.failed(difference, turn);
+      case 'cleanup':
+        return this.cleanup(difference, turn);
+      case 'progress':
+        return this.progress(difference, turn);
+    }
+  }
+
+  private absent(node: string, time: number): Promise<Trace> | Trace {
+    if (this.nodes.stopping(node, time)) return this.nodes.shutdown(node, time);
+    const absence = this.nodes.absence(node, time);
+    if (absence?.kind === 'left') return this.nodes.shutdown(node, absence.at);
+    return absence ? this.nodeDown(absence as Loss) : lossOf(node, time);
+  }
+
+  private async quorum({ quorate }: DifferenceOf<'quorum'>, { transition, previous, decision }: Turn): Promise<Trace> {
+    const { at, change } = this.nodes.quorumChange(transition);
+    const absentIn = ({ cluster }: Decision): string[] =>
+      cluster.nodes.flatMap(({ kind, online, name }) =>
+        kind === 'cluster' && !online && name !== change?.target ? name : [],
+      );
+    const down = quorate ? [] : absentIn(previous);
+    const text = `the cluster ${quorate ? 'gained' : 'lost'} quorum${down.length > 0 ? `, with ${down.join(', ')} already down` : ''}`;
+    if (!change) {
+      const unreachable = quorate ? [] : absentIn(decision).filter((name) => !down.includes(name));
+      return extend(
+        origin('quorum', at, text),
+        ...unreachable.map((name) => `${transition.node} lost contact with ${name}`),
+      );
+    }
+    if (quorate) return extend(this.nodes.join(change.target, transition.at), text);
+    return extendByFault(await this.absent(change.target, Math.max(at, change.at)), text);
+  }
+
+  private async attribute({ node, name, value }: DifferenceOf<'attribute'>, turn: Turn): Promise<Trace> {
+    const { at } = turn.transition;
+    if (name === 'shutdown' && value !== undefined && value !== '0')
+      return this.nodes.shutdown(node, at + CLOCK_ERROR_MS);
+    const shown = value && this.context.masked(name, value);
+    const text = `attribute ${name} of ${node} was ${value === undefined ? 'deleted' : `set to ${shown}`}`;
+    if (value === undefined && this.nodes.hasStarted(node, turn.before.now, at))
+      return extend(this.nodes.join(node, at), text);
+    const fact = ofKind(this.events, 'attribute').findLast((each) => {
+      const isSame = each.value === value || (value !== undefined && each.value?.includes(HIDDEN));
+      return each.target === node && each.name === name && isSame && each.at <= at + CLOCK_ERROR_MS;
+    });
+    // An agent sets its promotion score, also as a part of a start or stop.
+    const operation =
+      fact &&
+      this.earlierOperation(turn, (each) => {
+        const isDuring = beginOf(each) <= fact.at && fact.at <= each.at;
+        return isDuring && each.action !== 'monitor' && each.target === node && name === `master-${each.resource}`;
+      });
+    if (operation) return extend(await this.ofOperation(operation), text);
+    return origin('attribute', fact?.at ?? at, text, { node });
+  }
+
+  private failed({ resource, node }: DifferenceOf<'failure'>, turn: Turn): Promise<Trace> | Trace {
+    const operation = this.earlierOperation(
+      turn,
+      (each) => each.failed && each.target === node && isNamed(each, resource),
+    );
+    if (operation) return this.ofOperation(operation);
+    const trace = origin('failure', turn.transition.at, `a failure of ${resource} on ${node} was recorded`, {
+      node,
+      resource,
+    });
+    return { ...trace, gaps: ['The logs do not have the operation that failed'] };
+  }
+
+  private async cleanup({ resource, node, hadFailed }: DifferenceOf<'cleanup'>, turn: Turn): Promise<Trace> {
+    const { transitions } = this.context;
+    const { transition, before, previous } = turn;
+    if (this.nodes.hasStarted(node, before.now, transition.at)) return this.nodes.join(node, transition.at);
+    const text = `the ${hadFailed ? 'failures' : 'history'} of ${resource} on ${node} ${hadFailed ? 'were cleaned up' : 'was refreshed'}`;
+    // The fail count and the history are cleared separately, so one of them may be a transition late.
+    const last = transitions.before(transition);
+    for (const earlier of last ? [last, transitions.before(last)] : []) {
+      const decision = earlier === last ? previous : await this.context.replays.decisionOf(earlier);
+      const own = ['clear_failcount', 'delete'].map((action) => ({ action, resource, node }));
+      const planned = own.find((each) => decision?.planned.has(keyOf(each)));
+      if (earlier && planned) return extend(await this.decided(planned, earlier), text);
+    }
+    return origin('cleanup', transition.at, text, { node, resource });
+  }
+
+  private async progress({ resource, operations }: DifferenceOf<'progress'>, turn: Turn): Promise<Trace> {
+    const isRecorded = (operation: Operation): boolean =>
+      operations.length === 0 ||
+      operations.some((each) => {
+        const isSame = each.action === operation.action && each.node === operation.target && operation.interval === 0;
+        return isSame && this.context.transitions.named(each) === this.context.transitions.of(operation);
+      });
+    const isIt = (each: Operation): boolean => isNamed(each, resource) && isRecorded(each);
+    // A probe that finds nothing says least.
+    const operation =
+      this.earlierOperation(turn, (each) => isIt(each) && !foundStopped(each)) ?? this.earlierOperation(turn, isIt);
+    if (!operation)
+      return unknown(turn.transition.at, `The logs do not have the operation that changed the state of ${resource}`);
+    const trace = await this.ofOperation(operation);
+    return operation.failed && operation.action !== 'monitor'
+      ? trace
+      : extend(trace, `${operationText(operation)} returned: ${operation.result}`);
+  }
+
+  /** The latest operation of a kind whose result a transition's input can have. */
+  private earlierOperation({ transition }: Turn, isWanted: (operation: Operation) => boolean): Operation | undefined {
+    return this.operations.findLast((each) => {
+      if (beginOf(each) > transition.at + CLOCK_ERROR_MS || !isWanted(each)) return false;
+      return (this.context.transitions.of(each)?.at ?? 0) < transition.at;
+    });
+  }
+
+  /** A failed monitor is a first cause. Any other operation has the cause of the decision to run it. */
+  private async ofOperation(operation: Operation): Promise<Trace> {
+    const { resource, action, interval, failed } = operation;
+    const isOf = ({ onset, end }: Outage): boolean =>
+      onset === operation || (end === operation && action === 'monitor');
+    const outage = this.context.outages.find((each) => each.resource === resource && isOf(each));
+    if (action === 'monitor') {
+      if (outage) return this.of(outage);
+      const isProbeResult = interval === 0 && (foundStopped(operation) || roleFound(operation) !== undefined);
+      return failed && !isProbeResult ? failure(operation) : this.ordered(operation);
+    }
+    const trace = await (outage ? this.of(outage) : this.ordered(operation));
+    if (!failed) return trace;
+    return trace.cause.kind === 'unknown' ? failure(operation) : extendByFault(trace, failureText(operation));
+  }
+}
+
+/** A history or fail count may have the instance number of a clone where the log has none, or the reverse. */
+const isNamed = ({ resource }: Operation, name: string): boolean =>
+  resource === name || withoutInstance(resource) === name || resource === withoutInstance(name);
+
+function resourcesIn(difference: Difference): string[] {
+  if (difference.kind === 'configuration') return resourcesOf(difference);
+  return 'resource' in difference ? [difference.resource] : [];
+}

@@ -1,0 +1,77 @@
+/** What the readers in `read/` extract from a report, and all that the analysis knows. */
+import type { EventRecord } from '../../os/logging/events.js';
+import type { Input } from '../../simulation/causes/difference.js';
+
+export type Fact = EventRecord & {
+  /** Milliseconds since 1970, corrected for the clock of the node. */
+  readonly at: number;
+  /** It comes from a CIB's operation history instead of a log, so its time is exact only to a second. */
+  readonly isCoarse?: boolean;
+  /** Its node had been lost, and acted by itself. */
+  readonly isIsolated?: boolean;
+};
+
+export type FactOf<Kind extends Fact['kind']> = Fact & { readonly kind: Kind };
+export type Operation = FactOf<'action'>;
+export type Transition = FactOf<'transition'>;
+
+export interface Evidence {
+  /** In order of time. */
+  readonly facts: readonly Fact[];
+  readonly inputs: SavedInputs;
+  readonly nodesWithoutLog: readonly string[];
+  /** Those of them whose operations are not in the other nodes' logs either. */
+  readonly unobservedNodes: readonly string[];
+  /** The longest time that the membership timeouts allow from a node's failure to its detection. */
+  readonly detectionMs: number | undefined;
+  /** The resource whose failure takes a remote or guest node down, by node. */
+  readonly hosts: ReadonlyMap<string, NodeHost>;
+  /** The resources when the report was made, unless it has no CIB. */
+  readonly present: Inventory | undefined;
+  readonly forgotten: readonly Forgotten[];
+}
+
+/** The history of a running instance was erased, and its node was not probed again. */
+export interface Forgotten {
+  readonly kind: 'forgotten';
+  readonly resource: string;
+  readonly target: string;
+  readonly at: number;
+}
+
+/** The scheduler's inputs, read on demand. They are undefined if they are missing or unreadable. */
+export interface SavedInputs {
+  of(transition: Transition): Promise<Input | undefined>;
+  /** The latest one from before the first logged transition. */
+  beforeLogs(): Promise<Input | undefined>;
+}
+
+export interface NodeHost {
+  readonly resource: string;
+  readonly isGuest: boolean;
+}
+
+/** The primitives of a CIB, by their names in logs. */
+export type Inventory = ReadonlyMap<string, Standing>;
+
+export interface Standing {
+  readonly isConfigured: boolean;
+  readonly isFenceDevice: boolean;
+  readonly isPromotable: boolean;
+  readonly isManaged: boolean;
+  /** Its role on the online nodes where the cluster considers it healthy. */
+  readonly roles: ReadonlyMap<string, 'Started' | 'Promoted'>;
+}
+
+export const ofKind = <Kind extends Fact['kind']>(facts: readonly Fact[], kind: Kind): FactOf<Kind>[] =>
+  facts.filter((fact): fact is FactOf<Kind> => fact.kind === kind);
+
+export const beginOf = ({ at, took }: Operation): number => at - took;
+
+/** The request to fence a node that was pending at a time. */
+export function pendingFencing(facts: readonly Fact[], node: string, time: number): FactOf<'fencing'> | undefined {
+  const finished = ofKind(facts, 'fenced').findLast(({ target, at }) => target === node && at < time);
+  return ofKind(facts, 'fencing').find(({ target, action, at }) => {
+    return target === node && action !== 'on' && at <= time && at > (finished?.at ?? 0);
+  });
+}

@@ -1,0 +1,170 @@
+/** Collects the evidence in a report of ours, of crmsh or of Pacemaker's `crm_report`. */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
+import { isGuest } from '../../../../cib/cluster/model/relations.js';
+import { unpack } from '../../../../cib/cluster/unpack.js';
+import { CibError } from '../../../../cib/result/error.js';
+import { parseDocument as parseCorosync } from '../../../corosync/document.js';
+import { detectionMs } from '../../../hosts/corosync/timing.js';
+import type { Input } from '../../../simulation/causes/difference.js';
+import { lineTime } from '../../report/logs.js';
+import { clockErrors } from '../../timeline/clocks.js';
+import type { Log, Report } from '../../timeline/report.js';
+import { type Evidence, type Fact, type NodeHost, type Operation, ofKind, type Transition } from '../evidence.js';
+import { survivorsView } from '../membership.js';
+import { inventoryOf } from '../replay/inventory.js';
+import { cibChangesIn } from './cib-changes.js';
+import { recordedOperations } from './cib-history.js';
+import { forgottenIn } from './forgotten.js';
+import { ReportInputs, readCib } from './inputs.js';
+import { pacemakerEvents } from './pacemaker-log.js';
+
+/** The latest inputs whose operation history is read where a node's log is missing. */
+const MAX_HISTORIES = 100;
+/** The nodes log the same fencing result within this time. */
+const SAME_RESULT_MS = 5000;
+
+export interface Reading {
+  readonly evidence: Evidence;
+  /** How far each node's clock is ahead, in milliseconds. */
+  readonly clocks: ReadonlyMap<string, number>;
+}
+
+export async function readEvidence(report: Report): Promise<Reading> {
+  const { logged, clocks, commits, observed } = loggedFacts(report);
+  const seen = survivorsView(logged);
+  const transitions = ofKind(seen, 'transition');
+  const inputs = new ReportInputs(report, transitions, seen[0]?.at ?? 0);
+  const current = await readCib(currentCibFile(report), Date.parse(report.created) || 0);
+  const first = await inputs.initial(seen);
+  const clusters = [first, current].map((input) => input && unpack(input.cib, { now: input.now, validateOnly: true }));
+  const { nodes, hosts } = nodesIn(clusters.filter((cluster) => cluster !== undefined));
+  const withLog = new Set(logged.map(({ node }) => node));
+  // Nodes that had nothing to log are in the report all the same.
+  const quiet = report.logs.map(({ node }) => node);
+  const nodesWithoutLog = nodes.filter((node) => !withLog.has(node) && !quiet.includes(node));
+  const recent = nodesWithoutLog.length > 0 ? transitions.slice(-MAX_HISTORIES) : [];
+  const lost = new Set([...ofKind(seen, 'lost'), ...ofKind(seen, 'fenced')].map(({ target }) => target));
+  const historyOf = (input: Input | undefined): Operation[] =>
+    input ? recordedOperations(input.cib, (node) => lost.has(node)) : [];
+  const histories = [historyOf(first)];
+  for (const transition of recent) histories.push(endedBefore(transition, historyOf(await inputs.of(transition))));
+  const names = new Map(clusters.flatMap((cluster) => cluster?.nodes.map(({ id, name }) => [id, name] as const) ?? []));
+  const named = observed.flatMap((operation): Operation[] => {
+    const node = names.get(operation.node) ?? '';
+    return nodesWithoutLog.includes(node) ? [{ ...operation, node, target: node }] : [];
+  });
+  const others = unlogged([...named, ...histories.flat(), ...historyOf(current)], seen, nodesWithoutLog);
+  const facts = [...others, ...commits, ...seen].sort((a, b) => a.at - b.at);
+  const present = clusters[1] && inventoryOf(clusters[1]);
+  const unobservedNodes = observed.length > 0 ? [] : nodesWithoutLog;
+  const evidence = {
+    facts,
+    inputs,
+    nodesWithoutLog,
+    unobservedNodes,
+    detectionMs: detectionIn(report),
+    hosts,
+    present,
+    forgotten: await forgottenIn({ facts, inputs, present }),
+  };
+  return { evidence, clocks };
+}
+
+/** Rounding must not put a result after a transition that knew it. */
+const endedBefore = ({ at }: Transition, operations: readonly Operation[]): Operation[] =>
+  operations.map((operation) => (operation.at < at ? operation : { ...operation, at: at - 1 }));
+
+/** Event logs, and text logs for the nodes and times that have none. */
+function loggedFacts({ events, logs, year }: Report) {
+  const now = new Date(year, 11, 31);
+  const coveredFrom = (node: string): number =>
+    Date.parse(events.get(node)?.[0]?.time ?? '') - 1000 || Number.POSITIVE_INFINITY;
+  const uncovered = logs.map(({ node, lines }) => {
+    const from = coveredFrom(node);
+    const end = Number.isFinite(from) ? lines.findIndex((line) => (lineTime(line, now) ?? 0) >= from) : -1;
+    return { node, lines: end < 0 ? lines : lines.slice(0, end) };
+  });
+  const parsed = pacemakerEvents(uncovered, now).filter(({ node, time }) => Date.parse(time) < coveredFrom(node));
+  const own = [...events].flatMap(([node, records]) => records.map((record) => ({ ...record, node })));
+  const all = [...parsed, ...own].map((event) => ({ node: event.node, at: Date.parse(event.time), event }));
+  const clocks = clockErrors(all);
+  const facts = all.map(({ node, at, event }): Fact => ({ ...event, at: Math.round(at - (clocks.get(node) ?? 0)) }));
+  const fencedAt = new Map<string, number>();
+  const logged = facts
+    .sort((a, b) => a.at - b.at)
+    .filter((fact) => {
+      if (fact.kind !== 'fenced') return true;
+      const key = `${fact.id} ${fact.succeeded}`;
+      if (fact.at - (fencedAt.get(key) ?? 0) < SAME_RESULT_MS) return false;
+      fencedAt.set(key, fact.at);
+      return true;
+    });
+  return { logged, clocks, ...changesOfCib(uncovered, clocks, now) };
+}
+
+/** Every member logs each change; the earliest line counts. */
+function changesOfCib(logs: readonly Pick<Log, 'node' | 'lines'>[], clocks: Reading['clocks'], now: Date) {
+  const [commits, observed] = [new Map<string, Fact>(), [] as Operation[]];
+  for (const log of logs) {
+    const error = Math.round(clocks.get(log.node) ?? 0);
+    const changes = cibChangesIn(log, now);
+    for (const operation of changes.operations) observed.push({ ...operation, at: operation.at - error });
+    for (const commit of changes.commits) {
+      const [key, at] = [`${commit.node} ${commit.version}`, Date.parse(commit.time) - error];
+      if (at < (commits.get(key)?.at ?? Number.POSITIVE_INFINITY)) commits.set(key, { ...commit, at });
+    }
+  }
+  return { commits: commits.values(), observed: observed.sort((a, b) => a.at - b.at) };
+}
+
+/** The operations in CIBs that no log has: from before the logs, or on a node without one. */
+function unlogged(
+  operations: readonly Operation[],
+  logged: readonly Fact[],
+  nodesWithoutLog: readonly string[],
+): Fact[] {
+  const keyOf = ({ resource, action, target, coordinator, transition, interval, failed }: Fact & { kind: 'action' }) =>
+    [resource, action, target, coordinator, transition, interval, failed].join(' ');
+  const known = new Set(ofKind(logged, 'action').map(keyOf));
+  const begin = logged[0]?.at ?? Number.POSITIVE_INFINITY;
+  return operations.filter((operation) => {
+    const isUnlogged = operation.at < begin ? !operation.failed : nodesWithoutLog.includes(operation.node);
+    return isUnlogged && !known.has(keyOf(operation)) && known.add(keyOf(operation));
+  });
+}
+
+function nodesIn(clusters: readonly Cluster[]) {
+  const [nodes, hosts] = [new Set<string>(), new Map<string, NodeHost>()];
+  for (const node of clusters.flatMap((cluster) => cluster.nodes)) {
+    const host = isGuest(node) ? node.remote.container : node.remote;
+    if (host) hosts.set(node.name, { resource: host.id, isGuest: isGuest(node) });
+    else nodes.add(node.name);
+  }
+  return { nodes: [...nodes], hosts };
+}
+
+const firstFile = ({ directory, nodes }: Report, name: string): string | undefined =>
+  [...nodes.map((node) => join(directory, node, name)), join(directory, name)].find((file) => existsSync(file));
+
+/** A node that was stopped has an old CIB. */
+function currentCibFile(report: Report): string | undefined {
+  const marked = firstFile(report, 'DC') ?? firstFile(report, 'RUNNING');
+  const files = ['cib.xml.live', 'cib.xml'].flatMap((name) => [
+    marked && join(dirname(marked), name),
+    firstFile(report, name),
+  ]);
+  return files.find((file) => file !== undefined && existsSync(file));
+}
+
+function detectionIn(report: Report): number | undefined {
+  const file = firstFile(report, 'corosync.conf');
+  if (file === undefined) return undefined;
+  try {
+    return detectionMs(parseCorosync(readFileSync(file, 'utf8'), file));
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,119 @@
+/** What the scheduler decides on a saved input. */
+import { withoutInstance } from '../../../../cib/cluster/find.js';
+import type { Action } from '../../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
+import type { ResourceChange } from '../../../../cib/cluster/model/graph.js';
+import type { Resource } from '../../../../cib/cluster/model/resource.js';
+import { Role } from '../../../../cib/cluster/model/role.js';
+import { schedule } from '../../../scheduler/schedule.js';
+import type { Input } from '../../../simulation/causes/difference.js';
+import type { Inventory } from '../evidence.js';
+import { dependantsOf, lineage, loggedName, ordersIn, primariesOf, primitivesIn } from './dependencies.js';
+import { inventoryOf } from './inventory.js';
+import { exclusionOf, placementOf } from './placement.js';
+
+/** An action that the scheduler can plan. Fencing has the action `fence`, and no resource. */
+export interface Planned {
+  readonly action: string;
+  readonly resource?: string;
+  readonly node: string;
+}
+
+/** A migration includes a stop and a start, and whether it is possible is not part of the decision to move. */
+const SAME_AS: Readonly<Record<string, string>> = { migrate_to: 'stop', migrate_from: 'start', stonith: 'fence' };
+
+export const keyOf = ({ action, resource = '', node }: Planned): string =>
+  `${SAME_AS[action] ?? action} ${resource} ${node}`;
+
+/** Logs name the instances of a clone with or without their numbers, depending on `globally-unique`. */
+function keysOf({ task, resource, node, optional, intervalMs, meta }: Action): string[] {
+  if (optional || !node || intervalMs > 0 || meta.get('stonith_action') === 'on') return [];
+  const names = resource ? [resource.id, withoutInstance(resource.id), resource.historyId ?? resource.id] : [''];
+  return names.map((name) => keyOf({ action: task, resource: name, node: node.name }));
+}
+
+/** The key of the decision that an action is required, whether or not it can run yet. */
+export const requiredKeyOf = (key: string): string => `required ${key}`;
+
+/** The keys of the actions that can run, and the required keys of all. */
+export const plannedIn = ({ actions }: Cluster): Set<string> =>
+  new Set(
+    actions.flatMap((action) =>
+      keysOf(action).flatMap((key) => [requiredKeyOf(key), ...(action.runnable ? [key] : [])]),
+    ),
+  );
+
+interface Change {
+  readonly primitive: Resource;
+  readonly change: ResourceChange;
+}
+
+export class Decision {
+  readonly cluster: Cluster;
+  readonly planned: ReadonlySet<string>;
+  readonly inventory: Inventory;
+  private readonly changes = new Map<Resource, Change>();
+  private readonly ordersOf: ReturnType<typeof ordersIn>;
+
+  constructor({ cib, ...run }: Input) {
+    this.cluster = schedule(cib, { ...run, explain: true });
+    this.planned = plannedIn(this.cluster);
+    this.inventory = inventoryOf(this.cluster);
+    this.ordersOf = ordersIn(this.cluster);
+    for (const change of this.cluster.changes) {
+      const primitive = change.kind === 'resource' && this.cluster.resourcesById.get(change.resource);
+      if (primitive) this.changes.set(primitive, { primitive, change });
+    }
+  }
+
+  /** Why a node was chosen for a resource; undefined if the resource is not sent there. */
+  placement(resource: string, node: string): string[] | undefined {
+    const found = [...this.changes.values()].find(({ primitive, change }) => {
+      return loggedName(primitive) === resource && change.change !== 'Stop' && primitive.assigned?.name === node;
+    });
+    return found && placementOf(found.primitive, node);
+  }
+
+  /** The resources that each one is ordered directly after. */
+  predecessors(): Map<string, string[]> {
+    return new Map(
+      this.cluster.resources.flatMap(primitivesIn).map((primitive) => {
+        const others = this.ordersOf(primitive).flatMap(({ other }) => primitivesIn(other).map(loggedName));
+        return [loggedName(primitive), [...new Set(others)]];
+      }),
+    );
+  }
+
+  /**
+   * The dependencies that lead to an action from the nearest changed resource among some ids, or else from the
+   * nearest one that is excluded from its node.
+   * @param mayBeExcluded the cause is one that can exclude a resource from a node
+   */
+  links({ resource, node }: Planned, ids: readonly string[], mayBeExcluded: boolean): string[] {
+    const own = [...this.changes.values()].find(({ primitive, change }) => {
+      return loggedName(primitive) === resource && (change.origin === node || change.destination === node);
+    });
+    const paths = new Map<Change, string[]>(own ? [[own, []]] : []);
+    for (const [next, links] of paths) {
+      if (lineage(next.primitive).some(({ id }) => ids.includes(id) || ids.includes(withoutInstance(id)))) return links;
+      for (const [other, text] of this.followedBy(next)) if (!paths.has(other)) paths.set(other, [text, ...links]);
+    }
+    for (const [{ primitive, change }, links] of mayBeExcluded ? paths : []) {
+      const exclusion = change.origin !== undefined && exclusionOf(primitive, change.origin);
+      if (exclusion) return [exclusion, ...links];
+    }
+    return [];
+  }
+
+  /** The changes that can have forced one: of a promoted instance first, then of one on the same node. */
+  private followedBy({ primitive, change }: Change): [Change, string][] {
+    const orders = this.ordersOf(primitive).filter(({ isMandatory }) => isMandatory);
+    const colocations = change.change === 'Restart' ? [] : [...primariesOf(primitive), ...dependantsOf(primitive)];
+    const rank = ({ change: { role, origin } }: Change): number =>
+      2 * Number(role === Role.promoted) + Number(origin === change.origin);
+    return [...orders, ...colocations].flatMap(({ other, text }) => {
+      const changes = primitivesIn(other).flatMap((each) => this.changes.get(each) ?? []);
+      return changes.sort((a, b) => rank(b) - rank(a)).map((each): [Change, string] => [each, text]);
+    });
+  }
+}

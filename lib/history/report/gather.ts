@@ -1,0 +1,337 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { arch, homedir, release, type as systemName, version } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { CibError } from '../../../cib/result/error.js';
+import { devicesOf, readSettings } from '../../clients/sbd/sysconfig.js';
+import { valuesAt } from '../../corosync/document.js';
+import { systemFile, userFile } from '../../editing/crm-conf.js';
+import { changesSince } from '../../editing/journal/past.js';
+import { configurationFile, readConfiguration } from '../../hosts/corosync/file.js';
+import type { Runner } from '../../hosts/runner.js';
+import { BUILD } from '../../os/build.js';
+import { logFile, nodeDirectories } from '../../os/fs/directories.js';
+import { isCopy, isLab } from '../../os/lab.js';
+import { EVENTS_FILE } from '../../os/logging/events.js';
+import { isActive, servicesBy } from '../../os/processes/services.js';
+import { readStoredCib } from '../../store/stored.js';
+import type { ReportContext } from '../context.js';
+import { transitionGraph } from '../timeline/drawing.js';
+import type { Files } from './files.js';
+import { MAIN_LOG, partsOf, readExtraFile, readLog } from './logs.js';
+import type { GatherOptions } from './request.js';
+import { DEFAULT_TRACE_DIRECTORY, traceDirectoriesIn, tracesIn } from './traces.js';
+
+/** What is collected on a node, part by part. That a part is not to be had is no hindrance for the others. */
+interface Gathering {
+  readonly context: ReportContext;
+  readonly runner: Runner;
+  readonly request: GatherOptions;
+  readonly files: Files;
+  remark(text: string): void;
+}
+
+const PARTS: readonly ((gathering: Gathering) => Promise<void>)[] = [
+  cluster,
+  logs,
+  events,
+  journal,
+  configurations,
+  inputs,
+  traces,
+  sbd,
+  permissions,
+  systemInfo,
+  systemState,
+];
+/** What a host has as such: it is not about the nodes of a lab on it. */
+const OF_HOST: ReadonlySet<(typeof PARTS)[number]> = new Set([journal, sbd, permissions]);
+
+/** Everything about this node. @param remark takes what could not be had */
+export async function gather(
+  context: ReportContext,
+  request: GatherOptions,
+  remark: (text: string) => void,
+): Promise<Files> {
+  const files: Files = new Map();
+  const runner = await context.runner();
+  for (const part of PARTS) {
+    if (isLab(context.env) && OF_HOST.has(part)) continue;
+    try {
+      await part({ context, runner, request, files, remark });
+    } catch (error) {
+      const system = (error as NodeJS.ErrnoException).code !== undefined;
+      if (!(error instanceof CibError) && !system) throw error;
+      remark((error as Error).message);
+    }
+  }
+  const left = request.without.map((name) => new RegExp(`^${name.split('*').map(literal).join('.*')}$`));
+  for (const path of [...files.keys()]) if (left.some((rule) => rule.test(basename(path)))) files.delete(path);
+  return files;
+}
+
+const literal = (text: string): string => text.replace(/[.+?^${}()|[\]\\]/g, '\\$&');
+
+const put = ({ files }: Gathering, path: string, text: string | Buffer): void => {
+  files.set(path, Buffer.from(text));
+};
+
+const VIEWS: readonly [options: readonly string[], title: string][] = [
+  [['-r1'], 'inactive resources'],
+  [['-n1'], 'resources grouped by node'],
+  [['-rf1'], 'resource fail counts'],
+  [['-rnt1'], 'resource operation history with timing details'],
+  [['-1', '--output-as=xml'], 'XML format'],
+];
+
+/** The CIB and what can be told of it; if the cluster is down, what is left of the CIB. */
+async function cluster(gathering: Gathering): Promise<void> {
+  const { context } = gathering;
+  try {
+    const client = await context.cib();
+    put(gathering, 'cib.xml', await client.queryText({ operation: 'query' }));
+    put(gathering, 'RUNNING', '');
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    const file = join(context.cibDirectory, 'cib.xml');
+    if (!existsSync(file)) throw new CibError('ENOENT', `Cannot find cib.xml in ${context.cibDirectory}`);
+    put(gathering, 'cib.xml', await readStoredCib(context.cibDirectory));
+    put(gathering, 'STOPPED', '');
+    return;
+  }
+  let state = '';
+  for (const [options, title] of VIEWS) {
+    const { output, complaints } = await context.runTool('crm_mon', options);
+    state += `\n#### Display cluster state with ${title}: crm_mon ${options.join(' ')} ####\n${output}${complaints}\n`;
+  }
+  put(gathering, 'crm_mon.txt', state);
+  const { parseXml } = await import('../../../cib/xml/parse.js');
+  put(gathering, 'configure_show.txt', context.show(parseXml(String(gathering.files.get('cib.xml')))));
+  const verdict = await context.runTool('crm_verify', ['-V', '-L']);
+  put(gathering, 'crm_verify.txt', verdict.output + verdict.complaints);
+  if ((await context.coordinator()) === context.host) put(gathering, 'DC', '');
+}
+
+const OLD_LOG = '/var/log/pacemaker.log';
+/** Of the nodes of a lab: what their daemons print. */
+const LAB_OUTPUT = 'output.log';
+
+async function mainLog({ context: { env }, runner, request }: Gathering): Promise<string | undefined> {
+  const ofHost = async () => env['PCMK_logfile'] ?? (await configuredLog(runner));
+  const named = request.log ?? (isLab(env) ? undefined : await ofHost());
+  return named ?? [logFile(env), OLD_LOG].find((file) => existsSync(file));
+}
+
+/** The log of the cluster first, by the name by which history looks for it before all others. */
+async function logs(gathering: Gathering): Promise<void> {
+  const { context, runner, request } = gathering;
+  const { env } = context;
+  const main = await mainLog(gathering);
+  const membership = existsSync(configurationFile(env)) ? valuesAt(readConfiguration(env), 'logging.logfile') : [];
+  const extra = request.extra.map((file) => file.replace(/^~(?=\/)/, env['HOME'] ?? homedir()));
+  const taken = new Set<string>();
+  const printed = isLab(env) ? [join(nodeDirectories(env).logs, LAB_OUTPUT)] : [];
+  for (const file of [main, ...membership, ...printed, systemFile(env), userFile(env), ...extra]) {
+    if (file === undefined || taken.has(file)) continue;
+    // Configuration files are taken whole. Of a log, rotation may have left only older parts.
+    const isLog = !/\.(conf|ya?ml|xml|cfg)$/.test(file);
+    if (existsSync(file) ? !statSync(file).isFile() : !isLog || partsOf(file, request).length === 0) continue;
+    taken.add(file);
+    const name = file === main ? MAIN_LOG : basename(file);
+    const read = extra.includes(file) ? readExtraFile : readLog;
+    const text = isLog ? await read(runner, file, request, context.now(), gathering.remark) : readFileSync(file);
+    // Corosync creates its log file even with `to_logfile: no`.
+    if (text.length === 0 && membership.includes(file)) continue;
+    put(gathering, gathering.files.has(name) ? file.slice(1) : name, text);
+  }
+}
+
+/** What the daemons wrote for programs, beside their log. */
+async function events(gathering: Gathering): Promise<void> {
+  const { context, runner, request } = gathering;
+  const folder = dirname((await mainLog(gathering)) ?? logFile(context.env));
+  const text = await readLog(runner, join(folder, EVENTS_FILE), request, context.now(), gathering.remark);
+  if (text !== '') put(gathering, EVENTS_FILE, text);
+}
+
+async function configuredLog(runner: Runner): Promise<string | undefined> {
+  for (const file of ['/etc/sysconfig/pacemaker', '/etc/default/pacemaker']) {
+    const text = (await runner.read(undefined, file))?.toString('utf8') ?? '';
+    const found = /^ *PCMK_logfile *= *["']?([^"'\n]+)/m.exec(text)?.[1];
+    if (found !== undefined) return found.trim();
+  }
+  return undefined;
+}
+
+const UNITS = ['pacemaker', 'corosync', 'sbd'];
+
+async function journal(gathering: Gathering): Promise<void> {
+  const { runner, request } = gathering;
+  const span = ['--since', `@${Math.floor(request.from / 1000)}`, '--until', `@${Math.ceil(request.to / 1000)}`];
+  for (const unit of [undefined, ...UNITS]) {
+    const which = unit === undefined ? [] : ['-u', unit];
+    const line = ['journalctl', ...which, '-o', 'short-iso-precise', ...span, '--no-pager', '-q'];
+    const { status, stdout } = await runner.run(undefined, line);
+    if (status !== 0) return;
+    // Journals say where they begin, which is no line of a log.
+    const text = stdout.replace(/^-- .* --\n/gm, '');
+    if (text !== '') put(gathering, unit === undefined ? 'journal.log' : `journal_${unit}.log`, text);
+  }
+}
+
+const CONFIGURATIONS = ['/etc/booth/booth.conf', '/etc/drbd.conf', '/etc/os-release'];
+
+async function configurations(gathering: Gathering): Promise<void> {
+  const { context, runner } = gathering;
+  for (const path of [configurationFile(context.env), ...CONFIGURATIONS]) {
+    const content = await runner.read(undefined, path);
+    if (content) put(gathering, basename(path), content);
+  }
+  if (!(await isActive(servicesBy(runner), undefined, 'corosync'))) return;
+  put(
+    gathering,
+    'corosync_status.txt',
+    await told(runner, [
+      ['corosync-cfgtool', '-s'],
+      ['corosync-quorumtool', '-s'],
+      ['corosync-cpgtool', '-e'],
+      ['corosync-cmapctl'],
+    ]),
+  );
+}
+
+/** So many inputs are drawn. */
+const MOST_DRAWN = 20;
+
+/** The saved inputs of the time range, and the last one before it, with which the first is compared. */
+async function inputs(gathering: Gathering): Promise<void> {
+  const { context, request } = gathering;
+  const directory = context.inputDirectory;
+  if (!existsSync(directory)) return;
+  const saved = readdirSync(directory)
+    .filter((name) => /^pe-.*\.(bz2|xml)$/.test(name))
+    .map((name) => ({ name, time: statSync(join(directory, name)).mtimeMs }))
+    .filter(({ time }) => time <= request.to)
+    .sort((a, b) => a.time - b.time);
+  const found = saved
+    .slice(
+      Math.max(
+        0,
+        saved.findLastIndex(({ time }) => time < request.from),
+      ),
+    )
+    .map(({ name }) => name);
+  for (const name of found) {
+    const path = join(directory, name);
+    put(gathering, `pengine/${name}`, readFileSync(path));
+    if (request.quick || found.length > MOST_DRAWN) continue;
+    const drawing = await transitionGraph(context, path);
+    if (drawing !== undefined) put(gathering, `pengine/${name.replace(/\.(bz2|xml)$/, '')}.dot`, drawing);
+  }
+}
+
+async function traces({ context, request, files }: Gathering): Promise<void> {
+  if (isCopy(context.env)) return;
+  // After `untrace`, only the journal knows the directory.
+  const changes = files.has('RUNNING') ? await changesSince(await context.cib(), '0.0.0') : [];
+  const sources = [String(files.get('cib.xml') ?? ''), ...changes.flatMap(({ patch, undo = '' }) => [patch, undo])];
+  for (const directory of new Set([DEFAULT_TRACE_DIRECTORY, ...sources.flatMap(traceDirectoriesIn)])) {
+    for (const [path, content] of tracesIn(directory, request)) files.set(path, content);
+  }
+}
+
+async function sbd(gathering: Gathering): Promise<void> {
+  const { runner } = gathering;
+  const settings = await readSettings(runner, undefined);
+  if (!settings.exists) return;
+  put(gathering, 'sbd', settings.text);
+  const lines = devicesOf(settings).flatMap((device) => [
+    ['sbd', '-d', device, 'dump'],
+    ['sbd', '-d', device, 'list'],
+  ]);
+  if (lines.length > 0) put(gathering, 'sbd.txt', await told(runner, lines));
+}
+
+/** Directories that the daemons have to be able to write to. */
+async function permissions(gathering: Gathering): Promise<void> {
+  const { context, runner } = gathering;
+  const id = Number((await runner.run(undefined, ['id', '-u', context.daemonUser])).stdout.trim() || Number.NaN);
+  const directories = [context.inputDirectory, context.cibDirectory];
+  const lines = directories.map((directory) => {
+    const stat = statSync(directory, { throwIfNoEntry: false });
+    const judge = !stat?.isDirectory()
+      ? `${directory} is not a directory or does not exist`
+      : stat.uid === id && (stat.mode & 0o7777) === 0o750
+        ? 'OK'
+        : `Permissions or ownership for ${directory} are incorrect`;
+    return `##### Check perms for ${directory}: ${judge}\n`;
+  });
+  put(gathering, 'permissions.txt', lines.join(''));
+}
+
+const PACKAGES = [
+  'pacemaker',
+  'corosync',
+  'crmsh',
+  'metronome',
+  'resource-agents',
+  'fence-agents',
+  'sbd',
+  'booth',
+  'drbd-utils',
+];
+
+async function systemInfo(gathering: Gathering): Promise<void> {
+  const { runner } = gathering;
+  const { PACEMAKER_VERSION } = await import('../../../cib/document/product.js');
+  const packages = await told(runner, [
+    ['rpm', '-q', ...PACKAGES],
+    ['dpkg-query', '-W', ...PACKAGES],
+  ]);
+  put(
+    gathering,
+    'sysinfo.txt',
+    [
+      '##### System info #####',
+      `Platform: ${systemName()}`,
+      `Kernel release: ${release()}`,
+      `Kernel version: ${version()}`,
+      `Architecture: ${arch()}`,
+      `Tools: metronome ${BUILD.id}, compatible with Pacemaker ${PACEMAKER_VERSION}`,
+      '',
+      '##### Installed cluster related packages #####',
+      packages,
+    ].join('\n'),
+  );
+}
+
+const STATE: readonly (readonly string[])[] = [
+  ['hostname'],
+  ['uptime'],
+  ['ps', 'axf'],
+  ['ps', 'auxw'],
+  ['top', '-b', '-n', '1'],
+  ['ip', 'addr'],
+  ['ip', '-s', 'link'],
+  ['ip', 'n', 'show'],
+  ['lsscsi'],
+  ['lspci'],
+  ['mount'],
+  ['cat', '/proc/cpuinfo'],
+  ['df'],
+];
+
+async function systemState(gathering: Gathering): Promise<void> {
+  const { runner, request } = gathering;
+  const lines = request.quick ? STATE.filter(([name]) => name !== 'top' && name !== 'lspci') : STATE;
+  put(gathering, 'sysstats.txt', await told(runner, lines));
+}
+
+/** What programs print; those that are not there are left out. */
+async function told(runner: Runner, lines: readonly (readonly string[])[]): Promise<string> {
+  let text = '';
+  for (const line of lines) {
+    const { status, stdout, stderr } = await runner.run(undefined, line);
+    if (status !== 127) text += `##### Run "${line.join(' ')}" #####\n${stdout}${status === 0 ? '' : stderr}\n`;
+  }
+  return text;
+}

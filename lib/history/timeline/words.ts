@@ -1,0 +1,111 @@
+import { describeRefusal } from '../../../cib/document/blocks.js';
+import { type ClusterEvent, describeIgnored } from '../../os/logging/events.js';
+
+/** What an event is to people who look for what went wrong. */
+
+const because = (reason: string | undefined): string => (reason ? `: ${reason}` : '');
+
+/** Milliseconds as people say them. */
+const duration = (time: number): string => (time < 1000 ? `${time} ms` : `${(time / 1000).toFixed(1)} s`);
+
+export function eventText(event: ClusterEvent): string {
+  switch (event.kind) {
+    case 'member':
+      return `${event.target} has joined`;
+    case 'lost':
+      return `${event.target} is lost`;
+    case 'left':
+      return `${event.target} has left`;
+    case 'quorum':
+      return event.quorate ? 'quorum is acquired' : 'quorum is lost';
+    case 'coordinator':
+      return `${event.target} is elected DC`;
+    case 'transition': {
+      const { transition, input, actions, reasons } = event;
+      const count = `${actions} ${actions === 1 ? 'action' : 'actions'}`;
+      return `transition ${transition} begins with ${count} (${input})${because(reasons.join(', '))}`;
+    }
+    case 'transition-end': {
+      const { transition, outcome, reason } = event;
+      const complete = reason === undefined ? 'is complete' : 'has ended';
+      const how = { complete, stopped: 'was aborted', terminated: 'was terminated' }[outcome];
+      return `transition ${transition} ${how}${because(reason)}`;
+    }
+    case 'action':
+      return actionText(event);
+    case 'ignored':
+      return describeIgnored(event);
+    case 'fencing':
+      return `${event.client} requested fencing of ${event.target} (${event.action})`;
+    case 'fenced': {
+      const { target, action, succeeded, delegate, client, origin, reason } = event;
+      const how = succeeded ? 'was fenced' : 'COULD NOT BE FENCED';
+      const by = delegate === undefined ? '' : ` by ${delegate}`;
+      return `${target} ${how} (${action})${by} for ${client} on ${origin}${because(reason)}`;
+    }
+    case 'refusal':
+      return `the interlock refused the ${describeRefusal(event)}`;
+    case 'attribute':
+      return event.value === undefined
+        ? `${event.name} of ${event.target} was deleted`
+        : `${event.name} of ${event.target} is ${event.value}`;
+    case 'configuration':
+      return `configuration ${event.version} by ${event.user}${because(event.command ?? event.client)}`;
+    case 'started':
+      return 'cluster services are starting';
+    case 'stopping':
+      return 'cluster services are stopping';
+    case 'stopped':
+      return 'cluster services have stopped';
+    case 'daemon':
+      return `${event.daemon} ${event.end}`;
+    case 'problem':
+      return `${event.level}: ${event.text}`;
+  }
+}
+
+function actionText(event: Extract<ClusterEvent, { kind: 'action' }>): string {
+  const { resource, action, interval, target, result, failed, reason, output, took } = event;
+  const what = `${action === 'monitor' && interval === 0 ? 'probe' : action} of ${resource} on ${target}`;
+  const last = output?.split('\n').at(-1);
+  const said = reason ?? last;
+  return `${what} ${failed ? 'FAILED' : 'ended'} after ${duration(took)}: ${result}${failed && said ? ` (${said})` : ''}`;
+}
+
+/** Attributes that change all the time, or follow from what is told anyway. */
+const MINOR = /^(?:last-failure-|master-|shutdown$|probe_complete$|#)/;
+
+/** Whether it is worth a line if only the noteworthy is asked for. */
+export function isNoteworthy(event: ClusterEvent): boolean {
+  switch (event.kind) {
+    case 'action':
+      // What is looked for and found as expected is no news
+      return event.failed || !['monitor', 'notify'].includes(event.action);
+    case 'attribute':
+      return !MINOR.test(event.name);
+    case 'transition':
+    case 'transition-end':
+      return event.actions > 0;
+    case 'problem':
+      return event.level !== 'warning';
+    default:
+      return true;
+  }
+}
+
+/** What has no other subject than the node that tells of it. */
+const OF_ITS_NODE: ReadonlySet<ClusterEvent['kind']> = new Set([
+  ...(['started', 'stopping', 'stopped', 'daemon', 'problem'] as const),
+]);
+
+/** What it is about: a node, a resource, or neither. */
+export function subjectsOf(event: ClusterEvent, node: string): { readonly node?: string; readonly resource?: string } {
+  if (event.kind === 'action' || event.kind === 'ignored' || event.kind === 'refusal')
+    return { resource: event.resource };
+  if (event.kind === 'attribute') {
+    const resource = /^(?:fail-count|last-failure)-(.*?)(?:#.*)?$/.exec(event.name)?.[1];
+    return resource === undefined ? { node: event.target } : { resource };
+  }
+  if ('target' in event) return { node: event.target };
+  return OF_ITS_NODE.has(event.kind) ? { node } : {};
+}

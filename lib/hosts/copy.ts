@@ -1,0 +1,36 @@
+import { existsSync, statSync } from 'node:fs';
+import { CibError } from '../../cib/result/error.js';
+import { isLab } from '../os/lab.js';
+import type { SetupContext } from './context.js';
+import { type NodeResult, onEach } from './fanout.js';
+import type { Host, Runner } from './runner.js';
+import { must } from './setup.js';
+
+/** As base64, since a command's output is text. */
+const PACK = 'set -e; file=$(mktemp); trap \'rm -f "$file"\' EXIT; tar -C "$1" -cf "$file" .; base64 "$file"';
+const MERGE = 'mkdir -p "$1" && base64 -d | tar -C "$1" -xpf -';
+const REPLACE = `set -e; rm -rf "$1.part"; mkdir -p -m 700 "$1.part"; base64 -d | tar -C "$1.part" -xpf -
+rm -rf "$1"; mv "$1.part" "$1"`;
+
+/** A directory's files, with their owners and permissions. */
+export const packDirectory = (runner: Runner, host: Host, path: string): Promise<string> =>
+  must({ runner }, host, ['sh', '-c', PACK, 'pack', path]);
+
+/** Makes a directory hold exactly the files of an archive from `packDirectory`. */
+export async function replaceDirectory(runner: Runner, host: Host, path: string, archive: string): Promise<void> {
+  await must({ runner }, host, ['sh', '-c', REPLACE, 'unpack', path], archive);
+}
+
+/** Copies a local file or directory to the same absolute path on nodes. */
+export async function pushFile(
+  context: SetupContext,
+  path: string,
+  nodes: readonly string[],
+): Promise<NodeResult<unknown>[]> {
+  const runner = await context.runner();
+  if (!existsSync(path) || !statSync(path).isDirectory()) return onEach(nodes, (node) => runner.copy(node, path, path));
+  if (isLab(context.env))
+    throw new CibError('ENOTSUP', `Cannot copy the directory ${path}: the nodes of this lab share it`);
+  const archive = await packDirectory(runner, undefined, path);
+  return onEach(nodes, (node) => must({ runner }, node, ['sh', '-c', MERGE, 'unpack', path], archive));
+}

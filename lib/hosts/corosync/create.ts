@@ -1,0 +1,77 @@
+import { parseDocument, type Section, valuesAt } from '../../corosync/document.js';
+
+/** What a new configuration is made of. */
+export interface NewCluster {
+  readonly name: string;
+  readonly transport: 'knet' | 'udpu' | 'udp';
+  /** Of the first node: one for each link. */
+  readonly addresses: readonly string[];
+  readonly node: string;
+  readonly ipv6: boolean;
+  /** Groups for `udp`, one for each link. */
+  readonly multicast?: readonly string[];
+}
+
+/** Corosync's defaults, which for eight links are the ports that the firewall opens. `udp` also uses the port below. */
+const portOf = (link: number, transport: string): number => 5405 + (transport === 'knet' ? link : 2 * link);
+
+/** Undefined for encrypted knet. */
+export function transportWarning(root: Section): string | undefined {
+  const [transport = 'knet'] = valuesAt(root, 'totem.transport');
+  const [cipher = 'none'] = valuesAt(root, 'totem.crypto_cipher');
+  if (transport === 'knet' && cipher !== 'none') return undefined;
+  const problem =
+    transport === 'knet'
+      ? 'Unencrypted knet is deprecated'
+      : `Transport ${transport} is deprecated, and supports neither encryption nor authentication`;
+  return `${problem}. Future releases of Corosync omit it by default: use knet with encryption`;
+}
+
+/** A configuration for a cluster of one node. Only knet has encryption, and more than one link. */
+export function newConfiguration({ name, transport, addresses, node, ipv6, multicast }: NewCluster): Section {
+  const interfaces = addresses.map((address, link) =>
+    [
+      '	interface {',
+      transport === 'knet' ? `		linknumber: ${link}` : `		ringnumber: ${link}`,
+      ...(transport === 'udp'
+        ? [`		bindnetaddr: ${address}`, `		mcastaddr: ${multicast?.[link]}`, '		ttl: 1']
+        : []),
+      `		mcastport: ${portOf(link, transport)}`,
+      '	}',
+    ].join('\n'),
+  );
+  const rings = addresses.map((address, link) => `		ring${link}_addr: ${address}`);
+  return parseDocument(`# See corosync.conf(5).
+totem {
+	version: 2
+	cluster_name: ${name}
+	transport: ${transport}
+${transport === 'knet' ? '	crypto_cipher: aes256\n	crypto_hash: sha256' : '	crypto_cipher: none\n	crypto_hash: none'}
+	token: 5000
+	token_retransmits_before_loss_const: 10
+${ipv6 ? '	ip_version: ipv6\n' : ''}${interfaces.join('\n')}
+}
+
+quorum {
+	provider: corosync_votequorum
+	expected_votes: 1
+	two_node: 0
+}
+
+nodelist {
+	node {
+${rings.join('\n')}
+		name: ${node}
+		nodeid: 1
+	}
+}
+
+logging {
+	to_logfile: yes
+	logfile: /var/log/cluster/corosync.log
+	to_syslog: yes
+	debug: off
+	timestamp: on
+}
+`);
+}

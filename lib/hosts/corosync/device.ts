@@ -1,0 +1,30 @@
+import type { Section } from '../../corosync/document.js';
+import { deleteDevice, replaceDevice } from './edit.js';
+import { updateVotes } from './voters.js';
+
+/** A device outside the cluster that votes with its nodes. */
+export interface Device {
+  readonly host: string;
+  readonly port: string;
+  readonly algorithm: 'ffsplit' | 'lms';
+  /** `lowest`, `highest` or the id of a node. */
+  readonly tieBreaker: string;
+  readonly tls: 'on' | 'off' | 'required';
+  /** Commands, absolute paths; when they are run. */
+  readonly heuristics?: { readonly commands: readonly string[]; readonly mode: string };
+}
+
+/** Let a device vote, in the place of one that may be there. */
+export function setDevice(root: Section, { host, port, algorithm, tieBreaker, tls, heuristics }: Device): void {
+  const scripts = heuristics?.commands.map((line, at) => [`exec_script${at + 1}`, line] as const) ?? [];
+  replaceDevice(root, Object.entries({ model: 'net', votes: '1' }), {
+    net: Object.entries({ tls, host, port, algorithm, tie_breaker: tieBreaker }),
+    ...(heuristics && { heuristics: [['mode', heuristics.mode], ...scripts] }),
+  });
+  updateVotes(root);
+}
+
+export function removeDevice(root: Section): void {
+  deleteDevice(root);
+  updateVotes(root);
+}

@@ -1,0 +1,31 @@
+/** The DC records the nodes in the configuration, which it cannot change until a new cluster first has quorum. */
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import { sectionsAt, valueIn } from '../../corosync/document.js';
+import { readConfiguration } from './file.js';
+
+type NodeEntry = readonly [id: string | undefined, name: string | undefined];
+
+function configuredNodes(env: NodeJS.ProcessEnv): NodeEntry[] {
+  try {
+    const sections = sectionsAt(readConfiguration(env), ['nodelist', 'node']);
+    return sections.map((node) => [valueIn(node, 'nodeid'), valueIn(node, 'name') ?? valueIn(node, 'ring0_addr')]);
+  } catch (error) {
+    if (error instanceof CibError) return [];
+    throw error;
+  }
+}
+
+/** For display: the live CIB of such a cluster, with the nodes of its status and of corosync.conf. */
+export function withUnrecordedNodes(cib: Element, env: NodeJS.ProcessEnv): Element {
+  if (cib.get('have-quorum') !== '0' || cib.child('configuration')?.child('nodes')?.elements().length !== 0) return cib;
+  const copy = cib.clone();
+  const configuration = copy.child('configuration');
+  const states = cib.child('status')?.elements('node_state') ?? [];
+  const names = new Map([...configuredNodes(env), ...states.map((state): NodeEntry => [state.id, state.get('uname')])]);
+  for (const [id, uname] of names)
+    if (id && uname) configuration?.child('nodes')?.append(new Element('node', { id, uname }));
+  const stack = new Element('nvpair', { id: 'unrecorded-stack', name: 'cluster-infrastructure', value: 'corosync' });
+  configuration?.child('crm_config')?.append(new Element('cluster_property_set', { id: 'unrecorded' }, [stack]));
+  return copy;
+}

@@ -1,0 +1,41 @@
+/** Validates corosync.conf with the installed Corosync. */
+
+import { CibError } from '../../../cib/result/error.js';
+import { isLab } from '../../os/lab.js';
+import type { SetupContext } from '../context.js';
+import type { Host, Runner } from '../runner.js';
+import { configurationFile } from './file.js';
+
+/** Beside the real file, where the embedded engine looks for its key. */
+const TEST = `file=$(mktemp "$1.XXXXXX") || exit 127
+cat >"$file" && corosync -t -c "$file"; status=$?; rm -f "$file"; exit $status`;
+const CANNOT_TEST = 127;
+
+type Environment = Pick<SetupContext, 'env'>;
+
+/** Corosync's error; undefined if it accepts the text, or cannot be run. */
+export async function rejectionOf(
+  { env }: Environment,
+  runner: Runner,
+  host: Host,
+  text: string,
+): Promise<CibError | undefined> {
+  // The Corosync in PATH need not be the lab's engine.
+  if (isLab(env)) return undefined;
+  const { status, stdout, stderr } = await runner.run(
+    host,
+    ['sh', '-c', TEST, 'test-conf', configurationFile(env)],
+    text,
+  );
+  if (status === 0 || status === CANNOT_TEST) return undefined;
+  const lines = `${stdout}${stderr}`.split('\n').filter((line) => line.trim() !== '' && !/ (notice|info) /.test(line));
+  return new CibError('EINVAL', `Corosync rejects this corosync.conf (exit status ${status})`, {}, lines);
+}
+
+/** An invalid file may be repaired in several edits. @throws CibError `EINVAL` if a valid file would become invalid */
+export async function checkChange(context: Environment, runner: Runner, host: Host, text: string): Promise<void> {
+  const rejection = await rejectionOf(context, runner, host, text);
+  if (!rejection) return;
+  const current = await runner.read(host, configurationFile(context.env));
+  if (current && !(await rejectionOf(context, runner, host, current.toString('utf8')))) throw rejection;
+}

@@ -1,0 +1,74 @@
+/** The quorum options that follow from the nodes' votes and the quorum device. See votequorum(5). */
+
+import { CibError } from '../../../cib/result/error.js';
+import { type Section, sectionsAt, sectionsIn, valuesAt } from '../../corosync/document.js';
+import { hasDevice } from '../../corosync/stack.js';
+import { quorumOption, votersIn } from '../../corosync/votes.js';
+import { ensured, setValues } from './edit.js';
+
+/** crm writes every derived option. pcs omits those that Corosync derives correctly itself. */
+export type OptionStyle = 'explicit' | 'minimal';
+
+const isOn = (root: Section, name: string): boolean => Number(quorumOption(root, name) ?? 0) !== 0;
+
+function setOption(root: Section, name: string, value: string | undefined): void {
+  const sections = value ? ensured(root, 'quorum') : sectionsIn(root, 'quorum');
+  if (sections.length > 0) setValues(sections, [[name, value]]);
+}
+
+export const totalVotes = (root: Section): number => votersIn(root).reduce((sum, { votes }) => sum + votes, 0);
+
+/** Two nodes need `two_node`, unless a quorum device, `auto_tie_breaker` or unequal votes decide between them. */
+export function updateTwoNode(root: Section, style: OptionStyle): void {
+  const nodes = votersIn(root);
+  const isTied = nodes.length === 2 && (nodes[0]?.votes === nodes[1]?.votes || isOn(root, 'two_node'));
+  if (isTied && !isOn(root, 'auto_tie_breaker') && !hasDevice(root)) setOption(root, 'two_node', '1');
+  else setOption(root, 'two_node', style === 'explicit' ? '0' : undefined);
+}
+
+/** After a change of the nodes or the quorum device. @throws CibError as `checkQuorumSection` */
+export function updateVotes(root: Section, style: OptionStyle = 'explicit'): void {
+  checkQuorumSection(root);
+  updateTwoNode(root, style);
+  const [nodes, total] = [votersIn(root), totalVotes(root)];
+  if (nodes.length === 0) return;
+  // The next node to join would inherit a removed node's id, and with it the preference.
+  const preferred = quorumOption(root, 'auto_tie_breaker_node')?.match(/\d+/g);
+  const remaining = preferred?.filter((each) => nodes.some(({ id }) => id === Number(each)));
+  if (remaining) setOption(root, 'auto_tie_breaker_node', remaining.join(' '));
+  const hasExpected = quorumOption(root, 'expected_votes') !== undefined;
+  if (hasDevice(root)) updateDeviceVotes(root, hasExpected || style === 'explicit');
+  else if (hasExpected) setOption(root, 'expected_votes', String(total));
+}
+
+/** With `lms`, any one node has quorum together with the device. */
+function updateDeviceVotes(root: Section, isExplicit: boolean): void {
+  const [total, given] = [totalVotes(root), quorumOption(root, 'device.votes')];
+  if (!isExplicit && given === undefined && total === votersIn(root).length) return;
+  const ofNet = quorumOption(root, 'device.net.algorithm') === 'lms' ? total - 1 : 1;
+  const votes = quorumOption(root, 'device.model') === 'net' ? ofNet : Number(given ?? 1);
+  setValues(sectionsAt(root, ['quorum', 'device']), [['votes', String(votes)]]);
+  // Corosync's own total omits votes that the file gives to the device.
+  const allowsTwoQuorums = total + votes >= 2 * (Math.floor(total / 2) + 1);
+  // It rejects `expected_votes` with a device and a single node vote.
+  if (isExplicit || allowsTwoQuorums) setOption(root, 'expected_votes', total < 2 ? undefined : String(total + votes));
+}
+
+/** `corosync -t` does not check this section. @throws CibError `EINVAL` if Corosync would not start with it */
+export function checkQuorumSection(root: Section): void {
+  const invalid = valuesAt(root, 'nodelist.node.quorum_votes').find((votes) => !/^\d+$/.test(votes));
+  if (invalid !== undefined)
+    throw new CibError('EINVAL', `Invalid quorum_votes '${invalid}' in corosync.conf: expected a number`);
+  const conflict = ['auto_tie_breaker', 'last_man_standing', 'allow_downscale'].find((name) => isOn(root, name));
+  if (conflict && hasDevice(root))
+    throw new CibError(
+      'EINVAL',
+      `A quorum device cannot be combined with ${conflict}: turn that off and restart the cluster first`,
+    );
+  const needsAll = isOn(root, 'auto_tie_breaker') && isOn(root, 'last_man_standing') && totalVotes(root) % 2 === 1;
+  if (needsAll && !isOn(root, 'wait_for_all'))
+    throw new CibError(
+      'EINVAL',
+      'With an odd number of votes, auto_tie_breaker and last_man_standing require wait_for_all: set it while the cluster is stopped',
+    );
+}

@@ -1,0 +1,72 @@
+/** Judges a corosync.conf that was edited by hand. The driver's guard would take that file for the present state. */
+import { CibError } from '../../../cib/result/error.js';
+import { addSection, parseLeniently, setAt, writeDocument } from '../../corosync/document.js';
+import { quorumOption, votesIn } from '../../corosync/votes.js';
+import { deleteDevice, deleteNodes, ensured, nodeSections, setValues } from '../corosync/edit.js';
+import { ifReachable } from '../fanout.js';
+import type { HostEngine } from '../hosts.js';
+import { namesIn } from '../members.js';
+import { viewsOf } from '../quorum.js';
+import { currentCib } from '../running.js';
+import type { QuorumView } from '../votes.js';
+import { UNFENCED, writesConfiguration } from './effects.js';
+import { findingLines, guardProtection, newFindings } from './guard.js';
+import { readSetupToJudge } from './read.js';
+
+/** The file with the votes that Corosync runs with. */
+function withRunningVotes(text: string, view: QuorumView): string {
+  const root = parseLeniently(text);
+  const { nodes: listed, expected } = votesIn(root);
+  const nodes: { name: string; votes: number }[] = [...view.members];
+  const missing = (): number => nodes.reduce((rest, { votes }) => rest - votes, view.expected - view.deviceVotes);
+  for (const node of listed) if (missing() > 0 && !nodes.some(({ name }) => name === node.name)) nodes.push(node);
+  // A stopped node that the file no longer lists.
+  if (missing() > 0 && expected < view.expected) nodes.push({ name: 'unlisted', votes: missing() });
+  deleteNodes(root, nodeSections(root));
+  for (const [at, { name, votes }] of nodes.entries()) {
+    const values = { name, nodeid: `${at + 1}`, quorum_votes: `${votes}` };
+    setValues([addSection(ensured(root, 'nodelist')[0], 'node')], Object.entries(values));
+  }
+  if (view.deviceVotes === 0 && nodes.length > 1) deleteDevice(root);
+  else setAt(root, 'quorum.device.votes', `${view.deviceVotes}`);
+  if (view.deviceVotes > 0) setAt(root, 'quorum.device.model', 'net');
+  const options = { expected_votes: `${view.expected}`, two_node: view.isTwoNode ? '1' : '0' };
+  const tieBreaker = { auto_tie_breaker: view.tieBreaker === undefined ? '0' : '1', auto_tie_breaker_node: '' };
+  setValues(ensured(root, 'quorum'), Object.entries({ ...options, ...tieBreaker }));
+  return writeDocument(root);
+}
+
+/** Before the file is copied or reloaded: compares it with the running votes, or else with a node's other file. */
+export async function guardEditedFile(engine: HostEngine, nodes: readonly string[], text: string): Promise<void> {
+  let view: QuorumView | undefined;
+  for (const node of nodes) view ??= (await viewsOf(engine, [node])).get(node);
+  const files = await Promise.all(nodes.map((node) => ifReachable(engine.hosts.readConfiguration(node))));
+  const configuration = view ? withRunningVotes(text, view) : files.find((other) => other && other !== text);
+  if (configuration === undefined) return;
+  const present = await readSetupToJudge(engine, nodes);
+  if (present) await guardProtection(engine, { ...present, configuration }, [writesConfiguration(text)], UNFENCED);
+}
+
+/** For an edit of the local file alone. It contacts no other node, and assumes that all have this node's SBD. */
+export async function warnOfEdit({ hosts, context, warn }: HostEngine, before: string, after: string): Promise<void> {
+  const [former, root] = [parseLeniently(before), parseLeniently(after)];
+  try {
+    const own = await hosts.readSbd(context.host);
+    const [configured, started] = [own.configured, own.running].map((each) => each && { ...each, name: undefined });
+    const names = [...namesIn(former), ...namesIn(root)];
+    const { cib, isLive } = await currentCib({ hosts, context }, [context.host]);
+    const present = {
+      configuration: before,
+      cib,
+      sbd: new Map(names.map((name) => [name, { ...own, configured, running: started }])),
+      running: new Set(isLive ? namesIn(former) : []),
+      runsTieBreaker: quorumOption(former, 'auto_tie_breaker') === '1',
+    };
+    const findings = await newFindings(present, [writesConfiguration(after)], context.now().getTime());
+    for (const line of findingLines(findings.filter(({ code }) => present.cib || !UNFENCED.includes(code)))) warn(line);
+  } catch (error) {
+    // The edit may be the repair of a broken node.
+    if (!(error instanceof CibError)) throw error;
+    warn(`Cannot check the effect on fencing and quorum: ${error.message}`);
+  }
+}

@@ -1,0 +1,56 @@
+/** What host commands change, as plain data, and the protection that results from it. */
+import { emptyCib } from '../../../cib/document/empty.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { NodeSbd } from '../../clients/sbd/description.js';
+import { parseLeniently } from '../../corosync/document.js';
+import { afterAllJoined, votesIn } from '../../corosync/votes.js';
+import { fencerOn, type Protection } from '../../protection/protection.js';
+import { schedule } from '../../scheduler/schedule.js';
+import { deviceSyncSeconds } from '../corosync/timing.js';
+
+export interface ClusterSetup {
+  /** The text of corosync.conf, whose node list says which nodes count. Empty if there is no cluster. */
+  readonly configuration: string;
+  /** Undefined if the cluster has never run. An effect changes a copy. */
+  readonly cib: Element | undefined;
+  /** A node is absent if it cannot be reached. */
+  readonly sbd: ReadonlyMap<string, NodeSbd>;
+  /** The nodes that run Corosync. */
+  readonly running: ReadonlySet<string>;
+  /** Whether they started with `auto_tie_breaker`, which a reload does not change. */
+  readonly runsTieBreaker: boolean;
+}
+
+export async function protectionOf(setup: ClusterSetup, now: number): Promise<Protection> {
+  const root = parseLeniently(setup.configuration);
+  const configuredVotes = votesIn(root);
+  const names = configuredVotes.nodes.map(({ name }) => name);
+  const sbd = new Map([...setup.sbd].filter(([node]) => names.includes(node)));
+  const cib = (await upgradeConfigured(withMembers(setup.cib ?? emptyCib(), names))).root;
+  const cluster = schedule(cib, { now, locationOnly: true });
+  return {
+    cluster,
+    fencers: new Map(names.map((node) => [node, fencerOn(cluster, node, sbd)])),
+    rehearsals: new Map(),
+    sbd,
+    running: setup.running,
+    votes: afterAllJoined(setup.running.size > 0 ? votesIn(root, setup.runsTieBreaker) : configuredVotes),
+    configuredVotes,
+    deviceSyncTimeout: deviceSyncSeconds(root),
+  };
+}
+
+/** A copy with these cluster nodes, and without a status. */
+function withMembers(original: Element, names: readonly string[]): Element {
+  const cib = original.clone();
+  cib.child('status')?.remove();
+  cib.append(new Element('status'));
+  const section = cib.child('configuration')?.child('nodes');
+  const members = section?.elements('node').filter((node) => node.get('type') !== 'remote') ?? [];
+  for (const node of members) if (!names.includes(node.get('uname') ?? '')) node.remove();
+  for (const name of names)
+    if (!members.some((node) => node.get('uname') === name))
+      section?.append(new Element('node', { id: `planned-${name}`, uname: name }));
+  return cib;
+}

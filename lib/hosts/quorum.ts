@@ -1,0 +1,91 @@
+/** Reads the votes from the nodes, and guards the steps that would cost quorum. */
+
+import { CibError } from '../../cib/result/error.js';
+import { whileBusy } from '../corosync/busy.js';
+import { parseLeniently } from '../corosync/document.js';
+import { HostError } from '../os/processes/host-error.js';
+import { ifReachable, onEach } from './fanout.js';
+import type { HostEngine } from './hosts.js';
+import { hasQuorum, parseQuorumStatus, type QuorumView, type Tally, withoutNodes } from './votes.js';
+
+/** Corosync runs on the node, but does not report its votes. */
+export class UnknownVotes extends HostError {}
+
+/** Corosync is starting, or a membership change is in progress. */
+const NOT_READY = /CS_ERR_TRY_AGAIN|Cannot initialize/;
+
+/** Undefined if Corosync does not run on the node. @throws UnknownVotes */
+export async function viewOf({ hosts, context }: HostEngine, node: string): Promise<QuorumView | undefined> {
+  const read = async (): Promise<{ view?: QuorumView; failure?: string }> => {
+    const status = await hosts.quorumStatus(node);
+    // Only the tie breaker is missing from the status.
+    const configuration = status.includes('AutoTieBreaker') ? await hosts.readConfiguration(node) : undefined;
+    const view = parseQuorumStatus(status, parseLeniently(configuration));
+    if (view) return { view };
+    if ((await hosts.state(node, 'corosync')).running === false) return {};
+    return { failure: status.trim().split('\n').at(-1) || 'corosync-quorumtool printed nothing' };
+  };
+  const { view, failure } = await whileBusy(
+    read,
+    (done) => done.failure ?? '',
+    (ms) => context.sleep(ms),
+    NOT_READY,
+  );
+  if (failure) throw new UnknownVotes('EIO', node, `Corosync is running, but does not report its votes (${failure})`);
+  return view;
+}
+
+/** The views of those nodes that answer and run Corosync, in the order of `nodes`. @throws UnknownVotes unless forced */
+export async function viewsOf(engine: HostEngine, nodes: readonly string[]): Promise<Map<string, QuorumView>> {
+  const views = new Map<string, QuorumView>();
+  for (const result of await onEach(nodes, (node) => ifReachable(viewOf(engine, node)))) {
+    if (result.ok) {
+      if (result.value) views.set(result.node, result.value);
+    } else if (engine.isForced && result.error instanceof UnknownVotes) engine.warn(result.error.message);
+    else throw result.error;
+  }
+  return views;
+}
+
+/** The members that have quorum now, and would run on without it after a change. */
+function losersOf(views: ReadonlyMap<string, QuorumView>, change: (tally: Tally) => Tally): string[] {
+  const after = [...views.values()].filter(({ isQuorate }) => isQuorate).map(change);
+  return after.find((tally) => tally.members.length > 0 && !hasQuorum(tally))?.members.map(({ name }) => name) ?? [];
+}
+
+const lossText = (action: string, losers: readonly string[]): string | undefined =>
+  losers.length > 0 ? `${action} would leave ${losers.join(', ')} without quorum` : undefined;
+
+/** Describes the loss of quorum that stopping these nodes would cause, if any. */
+export async function lossByStopping(engine: HostEngine, nodes: readonly string[]): Promise<string | undefined> {
+  const views = await viewsOf({ ...engine, isForced: false }, nodes).catch((error) =>
+    error instanceof UnknownVotes ? error : Promise.reject(error),
+  );
+  if (views instanceof UnknownVotes) return `${views.message}, so stopping ${nodes.join(', ')} may cost quorum`;
+  // By id, since a node's name in Corosync may differ from its host name.
+  const ids = [...views.values()].map(({ self }) => self);
+  return lossText(
+    `Stopping ${nodes.join(', ')}`,
+    losersOf(views, (tally) => withoutNodes(tally, ids)),
+  );
+}
+
+/** The same for a change of the votes. */
+export const lossByChange = (
+  views: ReadonlyMap<string, QuorumView>,
+  action: string,
+  change: (tally: Tally) => Tally,
+): string | undefined => lossText(action, losersOf(views, change));
+
+/** @throws CibError `EBUSY` if there is a loss, unless the operation is forced */
+export function refuseLoss({ isForced, warn }: Pick<HostEngine, 'isForced' | 'warn'>, loss: string | undefined): void {
+  if (loss === undefined) return;
+  if (!isForced)
+    throw new CibError('EBUSY', `${loss}: restore the missing votes first, or put --force before the command`);
+  warn(loss);
+}
+
+/** --force never applies to a rollback. @throws CibError `EBUSY` */
+export function refuseLossInRollback(loss: string | undefined): void {
+  if (loss !== undefined) throw new CibError('EBUSY', loss);
+}

@@ -1,0 +1,106 @@
+/** Makes the fence devices and properties fit the nodes' SBD. */
+import { configuredOptions } from '../../../cib/options/read.js';
+import { watchdogOption } from '../../../cib/options/self-fencing.js';
+import {
+  fencingTimeoutFor,
+  fencingWatchdogSeconds,
+  selfFencingTime,
+  watchdogSeconds,
+  withMargin,
+} from '../../../cib/options/watchdog.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { SbdSetup } from '../../clients/sbd/description.js';
+import { clusterOptions, primitive } from '../../editing/make.js';
+import type { DraftObject } from '../../editing/objects.js';
+import { assign } from '../../editing/settings/assign.js';
+import { ConfigurationEditor } from '../../editing/workspace/configuration.js';
+import { remove } from '../../editing/workspace/remove.js';
+import { updateThrough } from '../../editing/workspace/update.js';
+import { includesName, readAliases, readTargets } from '../../fencing/device.js';
+import { diskParameter, joinDisks, SBD_AGENTS } from '../../protection/sbd-devices.js';
+import { fenceDevices, parametersOf } from '../steps/cib.js';
+import type { SbdChange } from './change.js';
+
+export interface SbdFit {
+  readonly nodes: readonly string[];
+  /** Of each node, once it has restarted. */
+  readonly target: readonly SbdSetup[];
+  /** Those that some node may still run with. */
+  readonly former: readonly SbdSetup[];
+  /** The disks whose header some node can read. */
+  readonly readable: readonly string[];
+  readonly msgwait: number;
+  readonly dumpSeconds: number;
+  readonly now: number;
+}
+
+/** Older Pacemaker releases count a device's delay against the timeout. */
+export const DELAY_ALLOWANCE_SECONDS = 30;
+
+const put = (cib: Element, draft: DraftObject): unknown =>
+  updateThrough(new ConfigurationEditor(cib), [{ ...draft, line: 1 }], [], { adding: true });
+
+/** sbd reports success once a majority of the disks hold the message, so each node must read half of them. */
+function disksToWrite({ target, former, readable }: SbdFit): readonly string[] | undefined {
+  const [{ disks: wanted = [] } = {}] = target;
+  if (wanted.length === 0 || target.some(({ disks }) => disks.join() !== wanted.join())) return undefined;
+  const setups = [...former, ...target].filter(({ disks }) => disks.length > 0);
+  const all = [...new Set(setups.flatMap(({ disks }) => disks))];
+  all.sort((a, b) => Number(readable.includes(b)) - Number(readable.includes(a)));
+  const pairs = all.flatMap((first, at) => all.slice(at + 1).map((second) => [first, second]));
+  return [wanted, ...pairs].find((written) =>
+    setups.every(({ disks }) => 2 * written.filter((path) => disks.includes(path)).length >= written.length),
+  );
+}
+
+/** Remote nodes keep their settings, so a device that lists only them must keep its own. */
+function targetsAny(device: Element, nodes: readonly string[]): boolean {
+  const values = (name: string): string[] => parametersOf(device, name).flatMap((pair) => pair.get('value') ?? []);
+  const mapped = values('pcmk_host_map').flatMap((map) => [...readAliases(map)].flat());
+  const listed = [...values('pcmk_host_list').flatMap(readTargets), ...mapped];
+  return listed.length === 0 || nodes.some((node) => includesName(listed, node));
+}
+
+function fitDevice(device: Element, disks: readonly string[] | undefined, crashdump: boolean | undefined): void {
+  const agent = device.get('type');
+  for (const pair of parametersOf(device, diskParameter(agent))) if (disks) pair.set('value', joinDisks(agent, disks));
+  if (crashdump === undefined) return;
+  assign(device, 'instance_attributes', 'crashdump', crashdump ? '1' : undefined, {
+    set: () => new Element('instance_attributes', { id: `${device.id}-parameters` }),
+    pair: ({ id }) => new Element('nvpair', { id: `${id}-crashdump`, name: 'crashdump', value: '1' }),
+    position: 0,
+  });
+}
+
+export function fitCib(cib: Element, change: SbdChange, fit: SbdFit): void {
+  const { target, former, msgwait, dumpSeconds, now } = fit;
+  const set = (name: string, value: string): unknown => put(cib, clusterOptions({ [`stonith-${name}`]: value }));
+  const [disks, devices] = [change.skipsNodes ? undefined : disksToWrite(fit), fenceDevices(cib, SBD_AGENTS)];
+  for (const device of devices) if (targetsAny(device, fit.nodes)) fitDevice(device, disks, change.fencesWithCrashdump);
+  if (change.fences === false) {
+    remove(
+      new ConfigurationEditor(cib),
+      devices.flatMap(({ id }) => id ?? []),
+      () => {},
+    );
+    if (fenceDevices(cib).length === 0) set('enabled', 'false');
+  } else if (change.fences) {
+    if (disks && devices.length === 0)
+      put(cib, primitive('stonith-sbd', 'stonith:fence_sbd', { parameters: { devices: disks.join() } }));
+    set('enabled', 'true');
+  }
+  const longest = (setups: readonly SbdSetup[]): number => Math.max(1, ...setups.map(({ watchdog }) => watchdog));
+  const present = fencingWatchdogSeconds(watchdogOption(cib, now), longest(former));
+  const needed = selfFencingTime(longest([...former, ...target])) + dumpSeconds;
+  const isDiskless = target.length > 0 && target.every((setup) => setup.disks.length === 0);
+  const isOutgrown = former.length > 0 && longest(target) > longest(former) && needed > (present ?? needed);
+  // With a negative value, a restarted node would wait for its peers by its own, shorter timeout.
+  const isUndercut = watchdogOption(cib, now).trim().startsWith('-') && longest(target) < longest(former);
+  const waits = isDiskless && (change.setsWait || isOutgrown || isUndercut);
+  if (waits && needed !== watchdogSeconds(watchdogOption(cib, now))) set('watchdog-timeout', `${needed}s`);
+  else if (!isDiskless && (present || change.fences === false)) set('watchdog-timeout', '0');
+  const options = configuredOptions(cib, now);
+  const timeout = watchdogSeconds(options.get('fencing-timeout') ?? options.get('stonith-timeout'));
+  const wait = waits ? needed : msgwait && msgwait + DELAY_ALLOWANCE_SECONDS;
+  if ((timeout ?? fencingTimeoutFor(0)) < withMargin(wait)) set('timeout', `${fencingTimeoutFor(wait)}s`);
+}

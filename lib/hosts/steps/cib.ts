@@ -1,0 +1,45 @@
+/** Edits of the CIB's fencing, as pure functions that serve both a step and its effect. */
+import type { Element } from '../../../cib/xml/element.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+import { retrying } from '../../clients/cib/retry.js';
+import { plainPairs } from '../../editing/settings/assign.js';
+import { writeOver } from '../../editing/workspace/commit.js';
+import { readCurrent } from '../../editing/workspace/current.js';
+import { diskParameter, SBD_AGENTS, splitDisks } from '../../protection/sbd-devices.js';
+import type { HostEngine } from '../hosts.js';
+
+export type CibEdit = (cib: Element) => void;
+
+export const fenceDevices = (cib: Element | undefined, agents?: readonly string[]): Element[] =>
+  [...(cib?.child('configuration')?.child('resources')?.walk() ?? [])].filter(
+    (each) => each.get('class') === 'stonith' && (agents?.includes(each.get('type') ?? '') ?? true),
+  );
+
+export const parametersOf = (device: Element, name: string): Element[] =>
+  plainPairs(device, 'instance_attributes', name);
+
+/** The disks that fencing writes to. sbd may know them by other paths, or no longer read them. */
+export const fencingDisks = (cib: Element | undefined): string[] =>
+  fenceDevices(cib, SBD_AGENTS)
+    .flatMap((device) => parametersOf(device, diskParameter(device.get('type'))))
+    .flatMap((pair) => splitDisks(pair.get('value')));
+
+/** @returns whether the edit changed the CIB */
+export function applyEdit(cib: Element, edit: CibEdit): boolean {
+  const before = serialize(cib);
+  edit(cib);
+  return serialize(cib) !== before;
+}
+
+/** Edits the CIB of this host's cluster. @returns whether it changed */
+export async function editCib({ hosts }: HostEngine, edit: CibEdit): Promise<boolean> {
+  const client = await hosts.openCib();
+  return retrying(
+    () => readCurrent(client),
+    async (current) => {
+      const cib = current.cib.clone();
+      edit(cib);
+      return async () => (await writeOver(client, current, { cib, renames: [] }, {})) !== undefined;
+    },
+  );
+}

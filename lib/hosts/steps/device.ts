@@ -1,0 +1,130 @@
+/** Steps that add, replace or remove the quorum device. */
+
+import { CibError } from '../../../cib/result/error.js';
+import { parseDocument, parseLeniently } from '../../corosync/document.js';
+import { hasDevice, QDEVICE } from '../../corosync/stack.js';
+import { nodeSections } from '../corosync/edit.js';
+import { type Step, waitUntil } from '../driver.js';
+import { everywhere, ifReachable, nodesWhere } from '../fanout.js';
+import type { HostEngine, ServiceVerb } from '../hosts.js';
+import { lossByChange, refuseLoss, refuseLossInRollback, viewOf, viewsOf } from '../quorum.js';
+import { type QuorumView, withConfiguration, withoutDevice } from '../votes.js';
+import { configurationStep, lossByLoading } from './configuration.js';
+import { withRaceDelays } from './race.js';
+
+export interface DeviceChange {
+  readonly nodes: readonly string[];
+  /** corosync.conf as it is to be. */
+  readonly configuration: string;
+  /** Prepare the server and the certificates, while corosync-qdevice is stopped. */
+  readonly preparation?: readonly Step[];
+  /** A single node has no quorum while its device starts or stops, which is harmless if no resource would stop. */
+  readonly isIdle: boolean;
+  /** Only the device's options change, so its service is not enabled. */
+  readonly keepsBootState?: boolean;
+}
+
+/** corosync-qdevice reads its settings when it starts, and qnetd refuses nodes that differ in theirs: all stop first. */
+export async function deviceSteps(given: HostEngine, change: DeviceChange): Promise<Step[]> {
+  const { nodes, preparation = [], configuration } = change;
+  const root = parseDocument(configuration);
+  const isSingle = nodeSections(root).length === 1;
+  const engine = isSingle && change.isIdle ? { ...given, isForced: true, warn: () => {} } : given;
+  if (!engine.isForced) {
+    const loss =
+      (await lossByStoppingDevice(engine, nodes)) ?? lossByLoading(await viewsOf(engine, nodes), configuration);
+    if (loss && isSingle)
+      throw new CibError(
+        'EBUSY',
+        `${loss} for a moment, which stops its resources: set maintenance-mode first, or put --force before the command`,
+      );
+    refuseLoss(engine, loss);
+  }
+  const [stop, propagate] = [stopDeviceStep(engine, nodes), configurationStep(engine, nodes, configuration)];
+  if (!hasDevice(root))
+    return withRaceDelays(engine, configuration, [bootStep(engine, nodes, 'disable'), stop, propagate]);
+  const enable = change.keepsBootState ? [] : [bootStep(engine, nodes, 'enable')];
+  return withRaceDelays(engine, configuration, [
+    stop,
+    ...preparation,
+    ...enable,
+    propagate,
+    startDeviceStep(engine, nodes),
+  ]);
+}
+
+const lossByStoppingDevice = async (engine: HostEngine, nodes: readonly string[]): Promise<string | undefined> =>
+  lossByChange(await viewsOf(engine, nodes), `Stopping ${QDEVICE}`, withoutDevice);
+
+const control = ({ hosts }: HostEngine, nodes: readonly string[], verb: ServiceVerb): Promise<void> =>
+  everywhere(nodes, (node) => hosts.controlDevice(node, verb));
+
+function stopDeviceStep(engine: HostEngine, nodes: readonly string[]): Step {
+  let running: readonly string[] = [];
+  return {
+    name: 'qdevice',
+    title: `Stopping ${QDEVICE}`,
+    async isDone() {
+      running = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, QDEVICE)).running !== false);
+      return running.length === 0;
+    },
+    async run() {
+      refuseLoss(engine, await lossByStoppingDevice(engine, nodes));
+      await control(engine, running, 'stop');
+    },
+    async undo() {
+      const configured = await nodesWhere(running, async (node) =>
+        hasDevice(parseLeniently(await ifReachable(engine.hosts.readConfiguration(node)))),
+      );
+      await control(engine, configured, 'start');
+      await waitUntil(engine, () => missingDeviceVote(engine, configured));
+    },
+  };
+}
+
+function bootStep(engine: HostEngine, nodes: readonly string[], verb: 'enable' | 'disable'): Step {
+  const enables = verb === 'enable';
+  let pending: readonly string[] = [];
+  return {
+    name: 'qdevice',
+    title: `${enables ? 'Enabling' : 'Disabling'} ${QDEVICE}`,
+    async isDone() {
+      pending = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, QDEVICE)).enabled !== enables);
+      return pending.length === 0;
+    },
+    run: () => control(engine, pending, verb),
+    undo: () => control(engine, pending, enables ? 'disable' : 'enable'),
+  };
+}
+
+const startDeviceStep = (engine: HostEngine, nodes: readonly string[]): Step => ({
+  name: 'qdevice',
+  title: `Starting ${QDEVICE}.service in cluster`,
+  // The service would also start Corosync on a node that is meant to stay stopped.
+  run: async () => control(engine, [...(await viewsOf(engine, nodes)).keys()], 'start'),
+  verify: () => missingDeviceVote(engine, nodes),
+  async undo() {
+    refuseLossInRollback(await lossByStoppingDevice(engine, nodes));
+    await control(engine, nodes, 'stop');
+  },
+});
+
+const hasOwnDeviceVote = ({ self, members }: QuorumView): boolean =>
+  members.some(({ id, hasDeviceVote }) => id === self && hasDeviceVote);
+
+/** Names the running nodes that lack the device's vote, if there are any. */
+export async function missingDeviceVote(engine: HostEngine, nodes: readonly string[]): Promise<string | undefined> {
+  const lacking = [...(await viewsOf(engine, nodes))].flatMap(([node, view]) => (hasOwnDeviceVote(view) ? [] : node));
+  if (lacking.length === 0) return undefined;
+  return `The quorum device does not vote for ${lacking.join(', ')}: check qnetd's port and firewall, and 'journalctl -u ${QDEVICE}'`;
+}
+
+/** After an interrupted removal, the device may be left in one node's file, or only in the running votes. */
+export async function hasDeviceAnywhere(engine: HostEngine, nodes: readonly string[]): Promise<boolean> {
+  const found = await nodesWhere(nodes, async (node) => {
+    const root = parseLeniently(await engine.hosts.readConfiguration(node));
+    const view = await viewOf(engine, node);
+    return hasDevice(root) || (view !== undefined && view.expected > withConfiguration(view, root).expected);
+  });
+  return found.length > 0;
+}

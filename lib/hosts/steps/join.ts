@@ -1,0 +1,71 @@
+/** Steps that make a host a node of an existing cluster. They do not start it. */
+
+import { CibError } from '../../../cib/result/error.js';
+import { NODE_PATHS, type NodeAccess } from '../../clients/node/access.js';
+import { handleCertificate } from '../../clients/node/certificates.js';
+import { readSharedFiles } from '../../clients/node/shared-files.js';
+import { parseDocument, type Section, valuesAt } from '../../corosync/document.js';
+import { quorumOption } from '../../corosync/votes.js';
+import type { Step } from '../driver.js';
+import { everywhere } from '../fanout.js';
+import type { HostEngine } from '../hosts.js';
+import { installCertificate } from './certificates.js';
+import { checkVotes, configurationStep } from './configuration.js';
+
+export interface NodeJoin {
+  readonly node: string;
+  readonly members: readonly string[];
+  /** corosync.conf with the new node. */
+  readonly configuration: string;
+  /** The member whose files are copied. */
+  readonly source: NodeAccess;
+  placeOf?(path: string): string;
+  readonly sbd: readonly Step[];
+  /** How far an earlier run has got. A configured node keeps its CIB, and a running one all its files. */
+  readonly progress: 'none' | 'configured' | 'running';
+  /** An earlier step's undo restores the node's files. */
+  readonly hasSnapshot?: boolean;
+}
+
+export function nameCopy({ warn }: HostEngine, node: string, directory: string | undefined): void {
+  if (directory) warn(`Replacing the cluster configuration on ${node}: a copy is kept there in ${directory}`);
+}
+
+export const wipeStep = (engine: HostEngine, nodes: readonly string[], fanout = everywhere): Step => ({
+  name: 'wipe',
+  title: `Deleting any former cluster configuration on ${nodes.join(', ')}`,
+  isIrreversible: true,
+  run: () => fanout(nodes, async (node) => nameCopy(engine, node, await engine.hosts.wipe(node, 'join'))),
+});
+
+function needsKeyFile(root: Section): boolean {
+  const values = (...names: string[]): string[] => names.flatMap((name) => valuesAt(root, `totem.${name}`));
+  const isEncrypted = values('crypto_hash', 'secauth').some((value) => !/^(none|off)$/.test(value));
+  return isEncrypted && values('key', 'keyfile').length === 0;
+}
+
+/** Everything that can fail on the node comes before the members expect its vote. */
+export async function joinSteps(engine: HostEngine, join: NodeJoin): Promise<Step[]> {
+  const { node, members, configuration, source, progress } = join;
+  await checkVotes(engine, members, configuration);
+  const admit = configurationStep(engine, [...members, node], configuration);
+  if (progress === 'running') return [admit];
+  const root = parseDocument(configuration);
+  const missing = (what: string): CibError => new CibError('ENOENT', `Cannot copy ${what} to ${node}: No such file`);
+  const files = await readSharedFiles(source, join.placeOf);
+  const { corosyncKey, qdevice } = NODE_PATHS;
+  if (needsKeyFile(root) && !files.some(({ path }) => path === corosyncKey)) throw missing(corosyncKey);
+  const usesTls = quorumOption(root, 'device.model') === 'net' && quorumOption(root, 'device.net.tls') !== 'off';
+  const certificate = usesTls ? await handleCertificate(source, 'export') : undefined;
+  if (certificate === '') throw missing(`the quorum device's certificate in ${qdevice}`);
+  const copy: Step = {
+    name: 'files',
+    title: `Copying the cluster's keys and secrets to ${node}`,
+    async run() {
+      await engine.hosts.installFiles([node], files);
+      if (certificate) await installCertificate(engine.hosts, node, certificate);
+    },
+  };
+  const wipe = { ...wipeStep(engine, [node]), isIrreversible: !join.hasSnapshot };
+  return [...(progress === 'none' ? [wipe] : []), copy, ...join.sbd, admit];
+}

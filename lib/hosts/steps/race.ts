@@ -1,0 +1,133 @@
+/**
+ * After a split, two nodes without a third vote fence each other. Random delays can collide and priorities can be equal,
+ * so the node with more resources wins, and otherwise the first node.
+ */
+import { configuredOptions } from '../../../cib/options/read.js';
+import { watchdogSeconds } from '../../../cib/options/watchdog.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import { parseLeniently } from '../../corosync/document.js';
+import { votesIn } from '../../corosync/votes.js';
+import { addPair } from '../../editing/settings/assign.js';
+import type { Step } from '../driver.js';
+import type { HostEngine } from '../hosts.js';
+import { editsCib } from '../protection/effects.js';
+import { editCib, fenceDevices } from './cib.js';
+
+/** The winner's head start. */
+const RACE_DELAY_SECONDS = 15;
+const PRIORITY_DELAY = 'priority-fencing-delay';
+const DELAYS = ['pcmk_delay_base', 'pcmk_delay_max', 'delay'];
+const PREFIX = 'two-node-race-';
+
+/** The id ends with the value, so a pair that the operator has changed is no longer ours. */
+const suffixOf = (name = '', value = ''): string => `-${name}-${value}`.replace(/[^\w.-]/g, '_');
+const isOurs = (pair: Element): boolean =>
+  Boolean(pair.id?.startsWith(PREFIX) && pair.id.endsWith(suffixOf(pair.get('name'), pair.get('value'))));
+
+const operatorValues = (owner: Element, names: readonly string[]): string[] =>
+  [...owner.walk()].flatMap(
+    (pair) => (names.includes(pair.get('name') ?? '') && !isOurs(pair) ? pair.get('value') : undefined) ?? [],
+  );
+
+/** A changed parameter of an unfencing device would restart resources. */
+const takesDelay = (device: Element): boolean =>
+  device.name === 'primitive' &&
+  !/^fence_(watchdog|kdump|heuristics_)/.test(device.get('type') ?? '') &&
+  !operatorValues(device, ['provides']).includes('unfencing');
+
+/** Each value is a time, or a map such as `node1:5s;node2:0`. */
+const longestDelay = (values: readonly string[]): number =>
+  Math.max(
+    0,
+    ...values.flatMap((value) => value.split(/[;\s]+/)).map((each) => watchdogSeconds(each.split(':').at(-1)) ?? 0),
+  );
+
+type Wanted = readonly [owner: Element, kind: string, name: string, value: string];
+
+function wantedPairs(cib: Element, winner: string, now: number): Wanted[] {
+  const configuration = cib.child('configuration') as Element;
+  const options = configuration.child('crm_config') as Element;
+  const devices = fenceDevices(cib).filter(takesDelay);
+  if (devices.length === 0) return [];
+  // The delays of a topology level's devices add up.
+  const levels = configuration.child('fencing-topology')?.elements() ?? [];
+  const count = Math.max(1, ...levels.map((level) => (level.get('devices') ?? '').split(',').length));
+  const given = fenceDevices(cib).flatMap((device) => operatorValues(device, DELAYS));
+  const hasPriorityDelay = operatorValues(options, [PRIORITY_DELAY]).length > 0;
+  const limit = (hasPriorityDelay && watchdogSeconds(configuredOptions(cib, now).get(PRIORITY_DELAY))) || Infinity;
+  const delay = given.length > 0 ? longestDelay(given) : Math.min(RACE_DELAY_SECONDS, Math.floor(limit / 2 / count));
+  const delays = devices.map((each): Wanted => [each, 'instance_attributes', 'pcmk_delay_base', `${winner}:${delay}s`]);
+  // With a fixed delay, the operator has chosen the winner.
+  const isRandom = devices.every((each) => operatorValues(each, ['pcmk_delay_base', 'delay']).length === 0);
+  if (delay === 0 || !isRandom) return [];
+  if (hasPriorityDelay) return given.length > 0 ? [] : delays;
+  const defaults = configuration.child('rsc_defaults') ?? configuration.append(new Element('rsc_defaults'));
+  return [
+    ...(given.length > 0 ? [] : delays),
+    [options, 'cluster_property_set', PRIORITY_DELAY, `${2 * count * delay}s`],
+    [defaults, 'meta_attributes', 'priority', '1'],
+    // Otherwise a node that runs only a fence device would count as serving.
+    ...devices.map((each): Wanted => [each, 'meta_attributes', 'priority', '0']),
+  ];
+}
+
+function winnerIn(configuration: string | undefined): string | undefined {
+  const { nodes, twoNode, tieBreaker } = votesIn(parseLeniently(configuration));
+  return nodes.length === 2 && twoNode && !tieBreaker ? nodes[0]?.name : undefined;
+}
+
+/** Adds the delays that corosync.conf calls for, and removes those that it no longer does. */
+export function fitRace(cib: Element, configuration: string | undefined, now: number): void {
+  const winner = winnerIn(configuration);
+  const stale = new Map([...cib.walk()].filter(isOurs).map((pair) => [pair.id, pair]));
+  for (const [owner, kind, name, value] of winner === undefined ? [] : wantedPairs(cib, winner, now)) {
+    const stem = `${PREFIX}${owner.id ?? owner.name}`;
+    const id = stem + suffixOf(name, value);
+    if (operatorValues(owner, [name]).length > 0 || stale.delete(id)) continue;
+    const set = (): Element => new Element(kind, { id: `${stem}-${kind}` });
+    addPair(owner, kind, { set, pair: () => new Element('nvpair', { id, name, value }), position: 0 });
+  }
+  for (const pair of stale.values()) {
+    const set = pair.parent as Element;
+    (set.id?.startsWith(PREFIX) && set.elements().length === 1 ? set : pair).remove();
+  }
+}
+
+/**
+ * Adds the delays before the steps create a pair, or removes them afterwards. This host must run the cluster by then.
+ * @param configuration corosync.conf after the steps
+ * @param startsHost an earlier step starts the cluster on this host
+ */
+export function withRaceDelays(
+  engine: HostEngine,
+  configuration: string,
+  steps: readonly Step[],
+  startsHost = false,
+): Step[] {
+  const { hosts, context } = engine;
+  const fitting = (text: string | undefined) => (cib: Element) => fitRace(cib, text, context.now().getTime());
+  const apply = async (text: string | undefined): Promise<boolean> => {
+    try {
+      return await editCib(engine, fitting(text));
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      if (error.code !== 'ENOTCONN') engine.warn(`Could not adjust the two-node fencing delays: ${error.message}`);
+      return false;
+    }
+  };
+  let hasChanged = false;
+  const step: Step = {
+    name: 'fencing',
+    effect(setup) {
+      const isStopped = !startsHost && setup.sbd.has(context.host) && !setup.running.has(context.host);
+      return setup.running.size === 0 || isStopped ? setup : editsCib(fitting(configuration))(setup);
+    },
+    async run() {
+      hasChanged = await apply(configuration);
+      if (hasChanged) engine.note('Adjusted the two-node fencing delays');
+    },
+    undo: async () => hasChanged && apply(await hosts.readConfiguration(context.host)),
+  };
+  return winnerIn(configuration) === undefined ? [...steps, step] : [step, ...steps];
+}

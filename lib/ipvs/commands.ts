@@ -1,0 +1,171 @@
+/**
+ * The language of `ipvsadm`: changes of the table as command lines. IPVS is told and asked in it, and
+ * the rules of nftables carry it in their comments, so that they can be read back.
+ */
+import { isIP } from 'node:net';
+import { CibError } from '../../cib/result/error.js';
+import { type Args, parseArgs, UsageError } from '../os/arguments/parse.js';
+import { CHANGE_OPTIONS } from './options.js';
+import {
+  canonical,
+  endpoint,
+  type Forwarding,
+  isWholeMask,
+  type RealServer,
+  type ServiceId,
+  serverKey,
+  type Table,
+  type TableChange,
+  type VirtualServer,
+} from './table.js';
+
+type Option = keyof typeof CHANGE_OPTIONS;
+
+export const CHANGES = [
+  'add-service',
+  'edit-service',
+  'delete-service',
+  'add-server',
+  'edit-server',
+  'delete-server',
+] as const;
+const PROTOCOLS = {
+  'tcp-service': 'tcp',
+  'udp-service': 'udp',
+  'sctp-service': 'sctp',
+  'fwmark-service': 'fwm',
+} as const;
+const FORWARDING = { gatewaying: 'gate', masquerading: 'masq', ipip: 'ipip' } as const;
+const DEFAULTS = { scheduler: 'wlc', persistent: 360, weight: 1 } as const;
+
+/** The words of the command line that makes a change. */
+export function writeCommand(change: TableChange): string[] {
+  const words = [`-${CHANGE_OPTIONS[change.kind].short}`, ...serviceWords(change.service)];
+  if (change.kind === 'add-service' || change.kind === 'edit-service') words.push(...settingWords(change.service));
+  if (change.kind === 'add-server' || change.kind === 'edit-server') words.push(...serverWords(change.server));
+  if (change.kind === 'delete-server') words.push('-r', serverKey(change.server));
+  return words;
+}
+
+export function serviceWords({ protocol, family, address, port }: ServiceId): string[] {
+  const option = { tcp: '-t', udp: '-u', sctp: '--sctp-service', fwm: '-f' }[protocol];
+  if (protocol === 'fwm') return [option, String(port), ...(family === 6 ? ['-6'] : [])];
+  return [option, endpoint(address, port)];
+}
+
+const settingWords = ({ scheduler, persistent, netmask, flags, onePacket }: VirtualServer): string[] => [
+  ...['-s', scheduler],
+  ...(persistent === undefined ? [] : ['-p', String(persistent)]),
+  ...(netmask === undefined ? [] : ['-M', netmask]),
+  ...(onePacket ? ['-o'] : []),
+  ...(flags === undefined ? [] : ['-b', flags]),
+];
+
+export function serverWords(server: RealServer): string[] {
+  const { forwarding, weight, upper, lower } = server;
+  const words = ['-r', serverKey(server), { gate: '-g', masq: '-m', ipip: '-i' }[forwarding], '-w', String(weight)];
+  return upper || lower ? [...words, '-x', String(upper), '-y', String(lower)] : words;
+}
+
+/** All of a table as commands that make it: what `ipvsadm -S -n` prints. */
+export const writeTable = (table: Table): string[][] =>
+  table.flatMap((service) => [
+    writeCommand({ kind: 'add-service', service }),
+    ...service.servers.map((server) => writeCommand({ kind: 'add-server', service, server })),
+  ]);
+
+/** The change that a command line asks for. @throws CibError `EINVAL` */
+export const readCommand = (words: readonly string[]): TableChange => changeOf(readOptions(words));
+
+/** @throws CibError `EINVAL` */
+export function readOptions(words: readonly string[]): Args {
+  try {
+    return parseArgs(CHANGE_OPTIONS, words);
+  } catch (error) {
+    throw error instanceof UsageError ? wrong(error.message) : error;
+  }
+}
+
+/** @param given with addresses and ports as numbers @throws CibError `EINVAL` */
+export function changeOf(given: Args): TableChange {
+  const [kind, another] = CHANGES.filter((name) => given.has(name));
+  if (!kind || another) throw wrong('exactly one of -A, -E, -D, -a, -e and -d is expected');
+  if (given.positional.length > 0) throw wrong(`unexpected argument ${given.positional[0]}`);
+  const service = serviceOf(given);
+  if (!service) throw wrong('a service is expected: -t, -u or -f');
+  switch (kind) {
+    case 'add-service':
+    case 'edit-service':
+      return { kind, service: { ...service, ...readSettings(given), servers: [] } };
+    case 'delete-service':
+      return { kind, service };
+    case 'delete-server':
+      return { kind, service, server: readServerName(given, service) };
+    default:
+      return { kind, service, server: readServer(given, service) };
+  }
+}
+
+/** The service that options name, if any. @throws CibError `EINVAL` */
+export function serviceOf(given: Args): ServiceId | undefined {
+  const option = given.last('tcp-service', 'udp-service', 'sctp-service', 'fwmark-service');
+  if (!option) return undefined;
+  const [protocol, text] = [PROTOCOLS[option.name], option.value ?? ''];
+  if (protocol !== 'fwm') {
+    const { address, port = 0 } = readEndpoint(text);
+    return { protocol, family: isIP(address) as 4 | 6, address, port };
+  }
+  if (!/^[1-9]\d*$/.test(text)) throw wrong(`invalid fwmark value \`${text}' specified`);
+  return { protocol, family: given.has('ipv6') ? 6 : 4, address: '', port: Number(text) };
+}
+
+function readSettings(given: Args): Omit<VirtualServer, keyof ServiceId | 'servers'> {
+  const [netmask, flags] = [given.value('netmask'), given.value('sched-flags')];
+  return {
+    scheduler: given.value('scheduler') ?? DEFAULTS.scheduler,
+    ...(given.has('persistent') && { persistent: readNumber(given, 'persistent', DEFAULTS.persistent) }),
+    ...(netmask !== undefined && !isWholeMask(netmask) && { netmask }),
+    ...(flags !== undefined && { flags }),
+    ...(given.has('ops') && { onePacket: true }),
+  };
+}
+
+function readServerName(given: Args, service: ServiceId): Pick<RealServer, 'address' | 'port'> {
+  const text = given.value('real-server');
+  if (text === undefined) throw wrong("You need to supply the 'real-server' option");
+  return { port: service.protocol === 'fwm' ? 0 : service.port, ...readEndpoint(text) };
+}
+
+function readServer(given: Args, service: ServiceId): RealServer {
+  const { address, port } = readServerName(given, service);
+  const forwarding = FORWARDING[given.last('gatewaying', 'masquerading', 'ipip')?.name ?? 'gatewaying'];
+  return {
+    address,
+    port: portOf(service, forwarding, port),
+    forwarding,
+    weight: readNumber(given, 'weight', DEFAULTS.weight),
+    upper: readNumber(given, 'u-threshold', 0),
+    lower: readNumber(given, 'l-threshold', 0),
+  };
+}
+
+function readNumber(given: Args, option: Option, otherwise: number): number {
+  const text = given.value(option) ?? String(otherwise);
+  if (!/^\d+$/.test(text)) throw wrong(`illegal value '${text}' of --${option}`);
+  return Number(text);
+}
+
+/** Only where addresses are translated can ports be, too. With a mark, every port is balanced, and IPVS keeps what is written. */
+export function portOf(service: ServiceId, forwarding: Forwarding, port: number): number {
+  if (service.protocol === 'fwm') return port;
+  return forwarding === 'masq' && port !== 0 ? port : service.port;
+}
+
+function readEndpoint(text: string): { readonly address: string; readonly port?: number } {
+  const [, six, four, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d+))?$/.exec(text) ?? [];
+  const address = canonical(six ?? four ?? text);
+  if (!isIP(address) || Number(port ?? 0) > 65535) throw wrong(`illegal address '${text}'`);
+  return port === undefined ? { address } : { address, port: Number(port) };
+}
+
+const wrong = (message: string): CibError => new CibError('EINVAL', message);

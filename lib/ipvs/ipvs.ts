@@ -1,0 +1,50 @@
+import { CibError } from '../../cib/result/error.js';
+import { type ProgramEnd, startProgram } from '../os/processes/program.js';
+import { readCommand, writeCommand } from './commands.js';
+import type { Engine } from './engine.js';
+import { changeTable, serverKey, type Table, type TableChange } from './table.js';
+
+/** Milliseconds until the command is given up. */
+const COMMAND_TIMEOUT_MS = 10_000;
+
+/** The kernel's own load balancer, by the command that belongs to it. @param program path of `ipvsadm` */
+export function ipvsEngine(program: string, env: Readonly<Record<string, string | undefined>>): Engine {
+  const run = async (args: readonly string[], input?: string): Promise<string> => {
+    const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;
+    // The status of -R is that of its last line alone
+    if (end.kind === 'exited' && end.status === 0 && end.stderr === '') return end.stdout;
+    throw new CibError('EIO', `${program} ${args.join(' ')}: ${reasonOf(end)}`);
+  };
+  return {
+    name: 'ipvs',
+    async read() {
+      const lines = (await run(['-S', '-n'])).split('\n').filter(Boolean);
+      const table = lines.reduce<Table>((read, line) => changeTable(read, readCommand(line.trim().split(/\s+/))), []);
+      return withThresholds(table, await run(['-L', '-n', '--thresholds']));
+    },
+    async apply(changes: readonly TableChange[]) {
+      if (changes.length === 0) return;
+      await run(['-R'], changes.map((change) => `${writeCommand(change).join(' ')}\n`).join(''));
+    },
+    remarks: () => [],
+  };
+}
+
+/** What `ipvsadm -S` leaves out, from a listing of the same servers in the same order. */
+function withThresholds(table: Table, listing: string): Table {
+  const rows = [...listing.matchAll(/^ +-> (\S+) +(\d+) +(\d+)/gm)];
+  return table.map((service) => ({
+    ...service,
+    servers: service.servers.map((server) => {
+      const [, name, upper, lower] = rows.shift() ?? [];
+      return name === serverKey(server) ? { ...server, upper: Number(upper), lower: Number(lower) } : server;
+    }),
+  }));
+}
+
+const reasonOf = (end: ProgramEnd): string =>
+  end.kind === 'timeout'
+    ? 'no answer'
+    : end.kind === 'refused'
+      ? end.code
+      : end.stderr.trim() || (end.kind === 'exited' ? `status ${end.status}` : end.signal);

@@ -1,0 +1,343 @@
+/**
+ * Where the kernel has no IPVS, its packet filter spreads connections: a chain for each service chooses
+ * among the chains of its servers, and these translate addresses. Each carries in a comment what it
+ * stands for, from which the table is read back.
+ */
+import { isIP } from 'node:net';
+import { CibError } from '../../cib/result/error.js';
+import { readCommand, serverWords, serviceWords, writeCommand } from './commands.js';
+import type { Engine, TrafficTable } from './engine.js';
+import {
+  changeTable,
+  endpoint,
+  type RealServer,
+  serviceKey,
+  serviceName,
+  type Table,
+  type TableChange,
+  type VirtualServer,
+} from './table.js';
+import { readCounters, readTraffic } from './traffic.js';
+
+const TABLE = 'inet ipvs';
+
+/** Connections that go on with the address of this host, so that the answers come back here. */
+const MASQUERADED = 127;
+/** Connections that nobody can take. */
+const REFUSED = 126;
+
+type Way = 'in' | 'out';
+
+/** Whose packets are counted: those of servers, by the address that was called and the one that answers. */
+const COUNTED = [
+  ['tcp', 4],
+  ['tcp', 6],
+  ['udp', 4],
+  ['udp', 6],
+] as const;
+
+const connectionOf = (family: 4 | 6): string =>
+  `type ipv${family}_addr . inet_service . ipv${family}_addr . inet_service : counter;`;
+
+function countingRule(transport: 'tcp' | 'udp', family: 4 | 6, way: Way): string {
+  const ip = family === 4 ? 'ip' : 'ip6';
+  const [direction, server] =
+    way === 'in' ? ['original', `${ip} daddr . th dport`] : ['reply', `${ip} saddr . th sport`];
+  const called = `ct original ${ip} daddr . ct original proto-dst`;
+  return `    meta l4proto ${transport} ct direction ${direction} counter name ${called} . ${server} map @${way}_${transport}${family}`;
+}
+
+/** What every service needs: the way to its chain, and what becomes of connections afterwards. */
+const BASE = `table ${TABLE} {
+  map services4 { type ipv4_addr . inet_proto . inet_service : verdict; }
+  map services6 { type ipv6_addr . inet_proto . inet_service : verdict; }
+  map allports4 { type ipv4_addr . inet_proto : verdict; }
+  map allports6 { type ipv6_addr . inet_proto : verdict; }
+  map marks4 { type mark : verdict; }
+  map marks6 { type mark : verdict; }
+  chain services {
+    meta nfproto ipv4 meta mark vmap @marks4
+    meta nfproto ipv6 meta mark vmap @marks6
+    ip daddr . meta l4proto . th dport vmap @services4
+    ip6 daddr . meta l4proto . th dport vmap @services6
+    ip daddr . meta l4proto vmap @allports4
+    ip6 daddr . meta l4proto vmap @allports6
+  }
+  chain arriving { type nat hook prerouting priority dstnat; jump services; }
+  chain local { type nat hook output priority -100; jump services; }
+  chain leaving { type nat hook postrouting priority srcnat; ct label ${MASQUERADED} masquerade; }
+${COUNTED.map(
+  ([transport, family]) => `  map in_${transport}${family} { ${connectionOf(family)} }
+  map out_${transport}${family} { ${connectionOf(family)} }`,
+).join('\n')}
+  chain counting_in { type filter hook postrouting priority 200;
+${COUNTED.map(([transport, family]) => countingRule(transport, family, 'in')).join('\n')}
+  }
+  chain counting_out { type filter hook prerouting priority -150;
+${COUNTED.map(([transport, family]) => countingRule(transport, family, 'out')).join('\n')}
+  }
+  chain refusing { type filter hook input priority filter; ct label ${REFUSED} reject; }
+}
+`;
+
+/** The packet filter of the host. */
+export interface PacketFilter {
+  /** The rules of a table as text; undefined if there is no such table. @throws CibError */
+  list(table: string): Promise<string | undefined>;
+  /** Carry out a script whole or not at all. @throws CibError */
+  run(script: string): Promise<void>;
+  /** Let the host pass on packets that are for others. */
+  allowForwarding(family: 4 | 6): void;
+  /** The connections that are followed, as `/proc/net/nf_conntrack` lists them. */
+  connections(): string;
+  /** Whether an address is one of this host. */
+  isLocal(address: string): boolean;
+}
+
+export interface NftablesEngine extends Engine {
+  /** @throws CibError */
+  traffic(): Promise<TrafficTable>;
+  /** Count anew for these services. @throws CibError */
+  zero(services: Table): Promise<void>;
+}
+
+export function nftablesEngine(filter: PacketFilter): NftablesEngine {
+  return {
+    name: 'nftables',
+    read: async () => readRules((await filter.list(TABLE)) ?? ''),
+    async traffic() {
+      const rules = (await filter.list(TABLE)) ?? '';
+      const names = (service: VirtualServer, server?: RealServer) =>
+        server === undefined ? chainOf(service) : serverChain(service, server);
+      return readTraffic(readRules(rules), readCounters(rules), filter.connections(), names, filter.isLocal);
+    },
+    zero(services) {
+      const counters = services.flatMap((service) => [
+        ...chainsOf(service),
+        ...service.servers.flatMap((server) => countersOf(service, server)).map(({ name }) => name),
+      ]);
+      return filter.run(counters.map((name) => `reset counter ${TABLE} ${name}\n`).join(''));
+    },
+    async apply(changes: readonly TableChange[]) {
+      if (changes.length === 0) return;
+      const rules = await filter.list(TABLE);
+      const before = readRules(rules ?? '');
+      const after = changes.reduce(changeTable, before);
+      // First, so that a failure leaves no rules behind.
+      allowForwarding(after, filter);
+      await filter.run((rules === undefined ? BASE : '') + writeRules(before, after, changes, filter.isLocal));
+    },
+    prepare: (table) => allowForwarding(table, filter),
+    remarks: (table) => table.flatMap((service) => remarksOn(service, filter.isLocal)),
+  };
+}
+
+/** IPVS works without forwarding, so guides do not enable it. */
+function allowForwarding(table: Table, filter: PacketFilter): void {
+  for (const { family, servers } of table)
+    if (servers.some(({ address }) => !filter.isLocal(address))) filter.allowForwarding(family);
+}
+
+/** Names of chains take letters, digits, dots, slashes and underscores. */
+const named = (text: string): string => text.replace(/[ :]+/g, (between) => (between === '::' ? '..' : '_'));
+const chainOf = (service: VirtualServer): string => named(serviceKey(service).replace(/[[\]]/g, ''));
+const serverChain = (service: VirtualServer, { address, port }: RealServer): string =>
+  `${chainOf(service)}/${named(`${address} ${port}`)}`;
+
+const isServer = (chain: string): boolean => chain.includes('/');
+
+/** The services that changes touch are written anew; what they have counted, and who stays with whom, is kept. */
+function writeRules(
+  before: Table,
+  after: Table,
+  changes: readonly TableChange[],
+  isLocal: PacketFilter['isLocal'],
+): string {
+  const touched = new Set(changes.map(({ service }) => serviceKey(service)));
+  const among = (table: Table) => table.filter((service) => touched.has(serviceKey(service)));
+  const kept = new Set(among(after).flatMap((service) => chainsOf(service)));
+  const lines = [
+    ...among(after).flatMap((service) => serviceRules(service, isLocal)),
+    ...among(before).flatMap((service) => removal(service, kept)),
+  ];
+  return lines.map((line) => `${line}\n`).join('');
+}
+
+const chainsOf = (service: VirtualServer): string[] => [
+  chainOf(service),
+  ...service.servers.map((server) => serverChain(service, server)),
+];
+
+/** Where packets for a service are looked up, and as what. */
+function elementOf({ protocol, family, address, port }: VirtualServer): string {
+  if (protocol === 'fwm') return `${TABLE} marks${family} { ${port}`;
+  if (port === 0) return `${TABLE} allports${family} { ${address} . ${protocol}`;
+  return `${TABLE} services${family} { ${address} . ${protocol} . ${port}`;
+}
+
+const WAYS: readonly Way[] = ['in', 'out'];
+
+/** The counters of a server's packets, and where they are looked up; with a mark there is no address to look up. */
+function countersOf(service: VirtualServer, server: RealServer): { name: string; element: string }[] {
+  const { protocol, family, address, port } = service;
+  if (protocol !== 'tcp' && protocol !== 'udp') return [];
+  const connection = `${address} . ${port} . ${server.address} . ${server.port}`;
+  return WAYS.map((way) => ({
+    name: `${serverChain(service, server)}/${way}`,
+    element: `${TABLE} ${way}_${protocol}${family} { ${connection}`,
+  }));
+}
+
+function removal(service: VirtualServer, kept: ReadonlySet<string>): string[] {
+  const gone = chainsOf(service).filter((chain) => !kept.has(chain));
+  const counters = service.servers
+    .filter((server) => !kept.has(serverChain(service, server)))
+    .flatMap((server) => countersOf(service, server));
+  return [
+    ...counters.flatMap(({ name, element }) => [`delete element ${element} }`, `delete counter ${TABLE} ${name}`]),
+    ...(kept.has(chainOf(service)) ? [] : [`delete element ${elementOf(service)} }`]),
+    ...gone.map((chain) => `flush chain ${TABLE} ${chain}`),
+    ...gone.flatMap((chain) => [
+      `delete chain ${TABLE} ${chain}`,
+      `delete counter ${TABLE} ${chain}`,
+      ...(isServer(chain) ? [`delete set ${TABLE} ${chain}`] : []),
+    ]),
+  ];
+}
+
+function serviceRules(service: VirtualServer, isLocal: PacketFilter['isLocal']): string[] {
+  const chain = chainOf(service);
+  const rule = `add rule ${TABLE} ${chain}`;
+  const address = service.family === 6 ? 'ipv6_addr' : 'ipv4_addr';
+  const made = chainsOf(service).flatMap((name) => [
+    `add chain ${TABLE} ${name}`,
+    `flush chain ${TABLE} ${name}`,
+    `add counter ${TABLE} ${name}`,
+    // The clients that stay with it; with a size, the kernel would set memory aside for all of them at once
+    ...(isServer(name) ? [`add set ${TABLE} ${name} { type ${address}; flags dynamic,timeout; }`] : []),
+  ]);
+  const command = writeCommand({ kind: 'add-service', service }).join(' ');
+  const returning = service.persistent === undefined ? [] : service.servers;
+  return [
+    ...made,
+    ...service.servers.flatMap((server) => serverRules(service, server, isLocal)),
+    ...service.servers
+      .flatMap((server) => countersOf(service, server))
+      .flatMap(({ name, element }) => [`add counter ${TABLE} ${name}`, `add element ${element} : "${name}" }`]),
+    `${rule} counter name "${chain}" comment "${command}"`,
+    ...returning.map((server) => {
+      const target = serverChain(service, server);
+      return `${rule} ${clientOf(service)} @${target} goto ${target}`;
+    }),
+    `${rule} ${choiceOf(service)}`,
+    `add element ${elementOf(service)} : goto ${chain} }`,
+  ];
+}
+
+/** What of a client's address counts when it comes again. */
+function clientOf({ family, netmask }: VirtualServer): string {
+  if (family === 4) return netmask === undefined ? 'ip saddr' : `ip saddr & ${netmask}`;
+  return netmask === undefined ? 'ip6 saddr' : `ip6 saddr & ${maskOf(Number(netmask))}`;
+}
+
+/** The IPv6 address whose first bits are set. */
+const maskOf = (length: number): string =>
+  Array.from({ length: 8 }, (_, i) => {
+    const bits = Math.min(Math.max(length - i * 16, 0), 16);
+    return ((0xffff << (16 - bits)) & 0xffff).toString(16);
+  }).join(':');
+
+function serverRules(service: VirtualServer, server: RealServer, isLocal: PacketFilter['isLocal']): string[] {
+  const chain = serverChain(service, server);
+  const rule = `add rule ${TABLE} ${chain}`;
+  const rules = [`${rule} counter name "${chain}" comment "${serverWords(server).join(' ')}"`];
+  if (service.persistent !== undefined)
+    rules.push(`${rule} update @${chain} { ${clientOf(service)} timeout ${service.persistent}s }`);
+  const port = service.protocol === 'fwm' && server.forwarding !== 'masq' ? 0 : server.port;
+  const transport = 'meta l4proto { tcp, udp, sctp }';
+  // As with IPVS, this host takes packets as they are: for the virtual address
+  if (isLocal(server.address))
+    return [
+      ...rules,
+      port === service.port || port === 0 ? `${rule} accept` : `${rule} ${transport} redirect to :${port}`,
+    ];
+  if (server.forwarding !== 'masq') rules.push(`${rule} ct label set ${MASQUERADED}`);
+  const family = isIP(server.address) === 6 ? 'ip6' : 'ip';
+  const target = port === 0 ? server.address : endpoint(server.address, port);
+  return [...rules, `${rule} ${port === 0 ? '' : `${transport} `}dnat ${family} to ${target}`];
+}
+
+/** Schedulers that send a client, or those who want an address, always to the same server. */
+const HASHED: Readonly<Record<string, 'saddr' | 'daddr'>> = { sh: 'saddr', mh: 'saddr', dh: 'daddr' };
+/** So many connections in a row may go to one server; where weights ask for more, lots are drawn. */
+const LONGEST_TURN = 10;
+
+/** The end of a service's chain: one of the servers that take new connections. */
+function choiceOf(service: VirtualServer): string {
+  const { scheduler, family } = service;
+  const ready = service.servers.filter(({ weight }) => weight > 0);
+  if (ready.length === 0) return `ct label set ${REFUSED}`;
+  const most = Math.max(...ready.map(({ weight }) => weight));
+  const chosen = scheduler === 'fo' ? ready.filter(({ weight }) => weight === most).slice(0, 1) : ready;
+  const weights = chosen.map(({ weight }) => (scheduler === 'rr' ? 1 : weight));
+  const divisor = weights.reduce(commonDivisor);
+  const parts = weights.map((weight) => weight / divisor);
+  let from = 0;
+  const ranges = chosen.map((server, index) => {
+    const last = from + (parts[index] as number) - 1;
+    const range = last === from ? `${from}` : `${from}-${last}`;
+    from = last + 1;
+    return `${range} : goto ${serverChain(service, server)}`;
+  });
+  if (ranges.length === 1) return `goto ${serverChain(service, chosen[0] as RealServer)}`;
+  const hashed = HASHED[scheduler];
+  const map = `vmap { ${ranges.join(', ')} }`;
+  // Without a seed, each director would send a client elsewhere
+  if (hashed) return `jhash ${family === 6 ? 'ip6' : 'ip'} ${hashed} mod ${from} seed 1 ${map}`;
+  return `numgen ${Math.max(...parts) > LONGEST_TURN ? 'random' : 'inc'} mod ${from} ${map}`;
+}
+
+const commonDivisor = (a: number, b: number): number => (b === 0 ? a : commonDivisor(b, a % b));
+
+/** The table that rules stand for, as `nft list table` shows them. */
+export function readRules(text: string): Table {
+  const services = new Map<string, VirtualServer>();
+  const servers: [string, readonly string[]][] = [];
+  let chain = '';
+  for (const line of text.split('\n')) {
+    chain = /^\tchain (\S+) \{/.exec(line)?.[1] ?? chain;
+    const words = / comment "(-[^"]+)"$/.exec(line)?.[1]?.split(' ');
+    if (words === undefined) continue;
+    const [service, server] = chain.split('/');
+    if (server !== undefined) servers.push([service as string, words]);
+    else {
+      const change = readCommand(words);
+      if (change.kind === 'add-service') services.set(chain, change.service);
+    }
+  }
+  for (const [name, words] of servers) {
+    const service = services.get(name);
+    if (!service) throw new CibError('EINVAL', `table ${TABLE}: real server refers to unknown service ${name}`);
+    const change = readCommand(['-a', ...serviceWords(service), ...words]);
+    if (change.kind === 'add-server') services.set(name, { ...service, servers: [...service.servers, change.server] });
+  }
+  return [...services.values()];
+}
+
+/** Schedulers that are carried out as they are meant. */
+const FAITHFUL: ReadonlySet<string> = new Set(['rr', 'wrr', 'fo', ...Object.keys(HASHED)]);
+
+function remarksOn(service: VirtualServer, isLocal: PacketFilter['isLocal']): string[] {
+  const name = serviceName(service);
+  const { scheduler, servers } = service;
+  const remarks: string[] = [];
+  if (!FAITHFUL.has(scheduler))
+    remarks.push(`${name}: without IPVS, scheduler ${scheduler} falls back to weighted round robin (wrr)`);
+  if (servers.some(({ address, forwarding }) => forwarding !== 'masq' && !isLocal(address)))
+    remarks.push(`${name}: without IPVS, real servers see this host as the source address instead of the client`);
+  if (servers.some(({ upper }) => upper > 0))
+    remarks.push(`${name}: without IPVS, connection thresholds have no effect`);
+  if (service.onePacket) remarks.push(`${name}: without IPVS, ops has no effect`);
+  if (service.flags) remarks.push(`${name}: without IPVS, schedflags has no effect`);
+  return remarks;
+}

@@ -1,0 +1,89 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { networkInterfaces } from 'node:os';
+import { CibError } from '../../cib/result/error.js';
+import { startProgram } from '../os/processes/program.js';
+import type { Engine } from './engine.js';
+import { ipvsEngine } from './ipvs.js';
+import { type NftablesEngine, nftablesEngine, type PacketFilter } from './nftables.js';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** Milliseconds until a command is given up. */
+const COMMAND_TIMEOUT_MS = 10_000;
+const FORWARDING = { 4: '/proc/sys/net/ipv4/ip_forward', 6: '/proc/sys/net/ipv6/conf/all/forwarding' } as const;
+const CONNECTIONS = '/proc/net/nf_conntrack';
+const ADMINISTRATION = ['/sbin', '/usr/sbin'];
+
+/** The programs of a name, in the order of the path. */
+const findPrograms = (name: string, env: Environment): string[] =>
+  [...(env['PATH'] ?? '').split(':'), ...ADMINISTRATION]
+    .filter(Boolean)
+    .map((folder) => `${folder}/${name}`)
+    .filter((file) => existsSync(file));
+
+/** Our own `ipvsadm`, be it a link, a copy or a script, answers this variable with this status and does not search on. */
+export const PROBE = { variable: 'METRONOME_IPVS_PROBE', status: 69 } as const;
+
+/** The command of IPVS, if it is installed and this kernel has any. */
+export async function findIpvs(env: Environment): Promise<string | undefined> {
+  const options = { env: { ...env, [PROBE.variable]: '1' }, timeout: COMMAND_TIMEOUT_MS };
+  for (const program of findPrograms('ipvsadm', env)) {
+    // It also loads the module, if there is one
+    const end = await startProgram(program, ['-L', '-n'], options).ended;
+    if (end.kind === 'exited' && end.status !== PROBE.status) return end.status === 0 ? program : undefined;
+  }
+  return undefined;
+}
+
+/** @throws CibError if the host lacks the command */
+export function openNftables(env: Environment): NftablesEngine {
+  const [nft] = findPrograms('nft', env);
+  if (nft !== undefined) return nftablesEngine(packetFilter(nft, env));
+  const message = 'IPVS is not available through ipvsadm, and the fallback, nft, is not installed';
+  throw new CibError('EPROTONOSUPPORT', message);
+}
+
+/** IPVS where there is any, nftables otherwise. @throws CibError if the host lacks the commands of both */
+export async function openEngine(env: Environment): Promise<Engine> {
+  const ipvs = await findIpvs(env);
+  return ipvs === undefined ? openNftables(env) : ipvsEngine(ipvs, env);
+}
+
+function packetFilter(nft: string, env: Environment): PacketFilter {
+  const run = (args: readonly string[], input?: string) =>
+    startProgram(nft, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;
+  return {
+    async list(table) {
+      // Without the clients in the sets, who may be many thousands
+      const end = await run(['--terse', 'list', 'table', ...table.split(' ')]);
+      if (end.kind === 'exited' && end.status === 0) return end.stdout;
+      if (/No such file or directory/.test(end.stderr)) return undefined;
+      throw new CibError('EIO', `nft: ${end.stderr.trim() || end.kind}`);
+    },
+    async run(script) {
+      const end = await run(['-f', '-'], script);
+      if (end.kind !== 'exited' || end.status !== 0) throw new CibError('EIO', `nft: ${end.stderr.trim() || end.kind}`);
+    },
+    allowForwarding(family) {
+      const file = FORWARDING[family];
+      try {
+        // Written only if need be: it resets other settings of the interfaces
+        if (readFileSync(file, 'utf8').trim() === '0') writeFileSync(file, '1');
+      } catch (error) {
+        const { code } = error as NodeJS.ErrnoException;
+        throw new CibError('EIO', `Cannot enable IPv${family} forwarding (${code}): set ${file} to 1 on the host`);
+      }
+    },
+    connections() {
+      try {
+        return readFileSync(CONNECTIONS, 'utf8');
+      } catch {
+        // Not every kernel shows them.
+        return '';
+      }
+    },
+    isLocal: (address) =>
+      /^(?:127\.|::1$)/.test(address) ||
+      Object.values(networkInterfaces()).some((interfaces) => interfaces?.some((one) => one.address === address)),
+  };
+}

@@ -1,0 +1,76 @@
+/** What the rules of nftables and the kernel's list of connections tell about traffic. */
+
+import { type Traffic, type TrafficTable, trafficKey } from './engine.js';
+import { canonical, type Table } from './table.js';
+
+interface Counter {
+  readonly packets: number;
+  readonly bytes: number;
+}
+
+/** The named counters in a table, as `nft list table` shows them. */
+export function readCounters(text: string): ReadonlyMap<string, Counter> {
+  const found = text.matchAll(/^\tcounter (\S+) \{\n\t\tpackets (\d+) bytes (\d+)/gm);
+  return new Map(
+    [...found].map(([, name, packets, bytes]) => [name as string, { packets: Number(packets), bytes: Number(bytes) }]),
+  );
+}
+
+interface Connections {
+  active: number;
+  inactive: number;
+}
+
+/** How many connections there are, by the address that was called and the one that answers: `TO FROM`. */
+function countConnections(list: string): ReadonlyMap<string, Connections> {
+  const counts = new Map<string, Connections>();
+  for (const line of list.split('\n')) {
+    const [, called, port, server, from] =
+      / dst=(\S+) sport=\d+ dport=(\d+) .*?src=(\S+) dst=\S+ sport=(\d+) /.exec(line) ?? [];
+    if (called === undefined || server === undefined) continue;
+    const key = [canonical(called), port, canonical(server), from].join(' ');
+    const count = counts.get(key) ?? { active: 0, inactive: 0 };
+    counts.set(key, count);
+    if (line.includes(' ESTABLISHED ')) count.active++;
+    else count.inactive++;
+  }
+  return counts;
+}
+
+const NONE = { packets: 0, bytes: 0 } as const;
+
+/** @param names of the counters of a service or server */
+export function readTraffic(
+  table: Table,
+  counters: ReadonlyMap<string, Counter>,
+  list: string,
+  names: (service: Table[number], server?: Table[number]['servers'][number]) => string,
+  isLocal: (address: string) => boolean,
+): TrafficTable {
+  const traffic = new Map<string, Traffic>();
+  const connections = countConnections(list);
+  for (const service of table) {
+    const servers = service.servers.map((server): Traffic => {
+      const name = names(service, server);
+      const [into, out] = [counters.get(`${name}/in`) ?? NONE, counters.get(`${name}/out`) ?? NONE];
+      // Who is served by this host itself is answered by the address that was called
+      const from = isLocal(server.address) ? service : server;
+      const now = connections.get([service.address, service.port, from.address, from.port].join(' '));
+      const seen: Traffic = {
+        connections: counters.get(name)?.packets ?? 0,
+        ...{ active: now?.active ?? 0, inactive: now?.inactive ?? 0 },
+        ...{ inPackets: into.packets, inBytes: into.bytes, outPackets: out.packets, outBytes: out.bytes },
+      };
+      traffic.set(trafficKey(service, server), seen);
+      return seen;
+    });
+    const sum = (of: (one: Traffic) => number) => servers.reduce((total, one) => total + of(one), 0);
+    traffic.set(trafficKey(service), {
+      connections: counters.get(names(service))?.packets ?? 0,
+      ...{ active: sum((one) => one.active), inactive: sum((one) => one.inactive) },
+      ...{ inPackets: sum((one) => one.inPackets), inBytes: sum((one) => one.inBytes) },
+      ...{ outPackets: sum((one) => one.outPackets), outBytes: sum((one) => one.outBytes) },
+    });
+  }
+  return Object.fromEntries(traffic);
+}

@@ -1,0 +1,36 @@
+/** Short-lived connections to the daemons of a lab's node. */
+import type { Request } from '../../../cib/operations/request.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { connectAttributes } from '../../clients/attributes/live.js';
+import { openLive } from '../../clients/cib/live.js';
+import type { Lab } from '../lab.js';
+
+export async function withDaemon<Client extends { close(): unknown }, Result>(
+  lab: Lab,
+  node: string,
+  connect: (env: { METRONOME_DIR: string }, program: string) => Promise<Client>,
+  use: (client: Client) => Promise<Result>,
+): Promise<Result> {
+  const client = await connect({ METRONOME_DIR: lab.layout.nodeDirectory(node) }, 'crm');
+  try {
+    return await use(client);
+  } finally {
+    await client.close();
+  }
+}
+
+export const callCib = (lab: Lab, node: string, request: Request): Promise<Element | undefined> =>
+  withDaemon(lab, node, openLive, async (client) => (await client.call(request)).output);
+
+/** @param attributes transient ones, by node */
+export async function setAttributes(
+  lab: Lab,
+  via: string,
+  attributes: Readonly<Record<string, Readonly<Record<string, string>>>>,
+): Promise<void> {
+  const { nodes } = lab;
+  const updates = Object.entries(attributes).flatMap(([node, values]) =>
+    Object.entries(values).map(([name, value]) => ({ node, name, value, remote: !nodes.includes(node) })),
+  );
+  if (updates.length > 0) await withDaemon(lab, via, connectAttributes, (client) => client.update(updates, 'cluster'));
+}

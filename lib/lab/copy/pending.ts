@@ -1,0 +1,30 @@
+/** A copy's history begins with probes, so the scheduler may plan other actions for it than for the original. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { type Fault, matchesOperation } from '../../agents/stand-ins/model.js';
+import { recordedId } from './status.js';
+
+const ROLE_CHANGES = ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
+
+function pendingActions(cluster: Cluster, faults: readonly Fault[]): Set<string> {
+  const operations = primitivesOf(cluster)
+    .filter(({ removed }) => !removed)
+    .flatMap((primitive) =>
+      primitive.actions.flatMap(({ task: action, node, runnable, optional, pseudo }) =>
+        node && runnable && !optional && !pseudo && ROLE_CHANGES.includes(action)
+          ? { resource: recordedId(primitive), action, node: node.name }
+          : [],
+      ),
+    )
+    // The copy learns of a missing agent only from a failed start.
+    .filter((operation) => !faults.some((fault) => matchesOperation(fault, operation)));
+  return new Set(operations.map(({ resource, action, node }) => `${action} of ${resource} on ${node}`));
+}
+
+/** Both clusters are scheduled. @returns the first difference, worded like `CopyPlan.lostState` */
+export function pendingDifference(original: Cluster, copy: Cluster, faults: readonly Fault[]): string | undefined {
+  const [expected, actual] = [pendingActions(original, faults), pendingActions(copy, faults)];
+  const missing = [...expected].find((action) => !actual.has(action));
+  const extra = [...actual].find((action) => !expected.has(action));
+  return missing ? `the pending ${missing}` : extra && `the state that prevents the ${extra}`;
+}

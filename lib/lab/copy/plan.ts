@@ -1,0 +1,189 @@
+import { parameters } from '../../../cib/cluster/meta.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
+import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import { snapshotIn } from '../../../cib/document/snapshot.js';
+import { fencingWatchdogSeconds } from '../../../cib/options/watchdog.js';
+import { CibError } from '../../../cib/result/error.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { type AgentName, agentName, agentText } from '../../agents/name.js';
+import { maintainedAttribute } from '../../agents/stand-ins/attributes.js';
+import { standInMetadata } from '../../agents/stand-ins/metadata.js';
+import type { Conditions, CopiedCluster, Fault } from '../../agents/stand-ins/model.js';
+import { defaultVotes, hasQuorum, type QuorumVotes } from '../../corosync/votes.js';
+import { readAliases } from '../../fencing/device.js';
+import { usesSbd } from '../../protection/fencing-plan.js';
+import { savedVotes } from '../../protection/read-votes.js';
+import { schedule } from '../../scheduler/schedule.js';
+import { MAX_NODES } from '../layout.js';
+import {
+  type CopiedInstance,
+  copiedInstance,
+  definitionOf,
+  hardErrors,
+  isOutdated,
+  lostState,
+  promotionScores,
+  recordedId,
+  transientAttributes,
+} from './status.js';
+
+export interface CopyPlan {
+  /** As given, but with the node ids of `members`. */
+  readonly cib: Element;
+  readonly cluster: Cluster;
+  readonly members: readonly { readonly name: string; readonly id: number }[];
+  readonly votes: QuorumVotes;
+  readonly standIns: CopiedCluster;
+  readonly agents: ReadonlyMap<string, string>;
+  readonly instances: readonly CopiedInstance[];
+  /** Primitives and bundles whose changed definition is about to restart them. */
+  readonly outdated: readonly string[];
+  readonly attributes: Conditions['attributes'];
+  /** The names of those that stand-ins maintain. */
+  readonly agentAttributes: readonly string[];
+  readonly faults: readonly Fault[];
+  /** Nodes that have shut down, that are shutting down, and that are to be fenced. */
+  readonly offline: readonly string[];
+  readonly leaving: readonly string[];
+  readonly unclean: readonly string[];
+  /** The fencer waits for a lost node's watchdog. */
+  readonly hasDisklessSbd: boolean;
+  /** sbd would reset a node that loses quorum. */
+  readonly selfFences: boolean;
+  /** State that is not copied, although any outcome may depend on it. */
+  readonly lostState: readonly string[];
+  /** Other differences from the original. */
+  readonly notes: readonly string[];
+}
+
+/** Names go into corosync.conf and the shell's prompt. */
+const NODE_NAME = /^\w[\w.-]*$/;
+const MAX_REMOTE_NODES = 64;
+const MAX_NODE_ID = 0xffff_ffff;
+/** @param votes by default those of a snapshot, or one for each node @throws CibError `EINVAL` if no lab can run it */
+export async function planCopy(given: Element, now: number, votes = savedVotes(given)): Promise<CopyPlan> {
+  const cluster = schedule((await upgradeConfigured(given.clone())).root, { now });
+  const hosts = cluster.nodes.filter(({ kind }) => kind === 'cluster').sort((a, b) => a.serial - b.serial);
+  const remotes = cluster.nodes.filter(({ kind, remote }) => kind !== 'cluster' && remote && !remote.removed);
+  checkNodes(hosts, remotes);
+  const members = numbered(hosts);
+  const cib = given.clone();
+  for (const node of cib.child('configuration')?.child('nodes')?.elements('node') ?? []) {
+    const member = members.find(({ name }) => name === node.get('uname'));
+    if (member) node.set('id', String(member.id));
+  }
+  const nodes = hosts.some(({ online }) => online) ? [...hosts, ...remotes] : [];
+  const named = (holds: (node: Node) => boolean): string[] => nodes.filter(holds).map(({ name }) => name);
+  const active = primitivesOf(cluster)
+    .flatMap(instancesWithin)
+    .filter(({ primitive, place }) => !primitive.removed && nodes.includes(place));
+  const attributes = Object.fromEntries(nodes.map((node) => [node.name, transientAttributes(cluster, node)]));
+  const { text, fencingEnabled, haveWatchdog } = cluster.options;
+  const timeouts = ['fencing', 'stonith'].map((prefix) => text.get(`${prefix}-watchdog-timeout`) ?? '0');
+  const hasTimeout = timeouts.some((timeout) => fencingWatchdogSeconds(timeout, 1) !== undefined);
+  const known = votes ?? defaultVotes(members.map(({ name }) => name));
+  const hasOtherQuorum =
+    nodes.length > 0 &&
+    cluster.options.noQuorumPolicy !== 'ignore' &&
+    cluster.quorate !==
+      hasQuorum(
+        known,
+        named(({ online }) => online),
+      );
+  const notes = [
+    !votes && 'The votes are unknown: each node has one, and two nodes have two_node',
+    hosts.some(({ id }, at) => id !== String(members[at]?.id)) && 'Node ids that Corosync cannot use were replaced',
+    (hasTimeout || haveWatchdog) && 'sbd is not copied: a node that loses quorum or hangs does not reset itself',
+  ];
+  return {
+    ...{ cib, cluster, members, attributes },
+    votes: known,
+    standIns: {
+      remotes: remotes.map(({ name, remote }) => ({
+        name,
+        container: remote?.container?.id,
+        isBundle: Boolean(remote && bundleOf(remote)),
+      })),
+      scores: promotionScores(active, attributes),
+      ports: mappedPorts(cib),
+      hasWatchdog: hasTimeout || haveWatchdog,
+    },
+    agents: agentMetadata(cluster, active.filter(isOutdated)),
+    outdated: active.filter(isOutdated).map(definitionOf),
+    instances: active.map(copiedInstance),
+    agentAttributes: primitivesOf(cluster).flatMap(
+      (each) => maintainedAttribute(each.agent, recordedId(each), parameters(each).get('name')) ?? [],
+    ),
+    faults: hardErrors(cluster),
+    offline: named(({ kind, online, pending, unclean }) => kind === 'cluster' && (!online || pending) && !unclean),
+    leaving: named(({ online, shutdown, unclean }) => online && shutdown && !unclean).filter(
+      (name) => (findNode(cluster, name)?.attributes.get('shutdown') ?? '0') !== '0',
+    ),
+    unclean: named(({ unclean, online, remoteFenced }) => unclean || (remoteFenced && !online)),
+    hasDisklessSbd: hasTimeout && fencingEnabled,
+    selfFences:
+      (hasTimeout && fencingEnabled) ||
+      (haveWatchdog && !primitivesOf(cluster).some(({ agent }) => usesSbd({ agent: agent.type }))),
+    lostState: [
+      ...lostState(cluster, active),
+      ...(hasOtherQuorum ? ['the quorum in the status, which the votes contradict'] : []),
+    ],
+    notes: notes.filter((note) => note !== false),
+  };
+}
+
+function checkNodes(hosts: readonly Node[], remotes: readonly Node[]): void {
+  const refuse = (problem: string): never => {
+    throw new CibError('EINVAL', `cannot copy the cluster: ${problem}`);
+  };
+  if (hosts.length === 0) refuse('it has no cluster node; add a statement such as `node 1: node1`');
+  if (hosts.length > MAX_NODES) refuse(`it has ${hosts.length} cluster nodes, and a lab at most ${MAX_NODES}`);
+  if (remotes.length > MAX_REMOTE_NODES)
+    refuse(`it has ${remotes.length} remote and guest nodes, and a lab at most ${MAX_REMOTE_NODES}`);
+  const seen = new Set<string>();
+  for (const { name } of [...hosts, ...remotes]) {
+    if (!NODE_NAME.test(name)) refuse(`invalid node name '${name}': expected letters, digits, '.', '-' and '_'`);
+    if (seen.has(name.toLowerCase())) refuse(`two nodes are named ${name}`);
+    seen.add(name.toLowerCase());
+  }
+}
+
+function numbered(hosts: readonly Node[]): CopyPlan['members'] {
+  let free = 0;
+  return hosts.map(({ name, id }) => {
+    if (/^[1-9]\d*$/.test(id) && Number(id) <= MAX_NODE_ID) return { name, id: Number(id) };
+    do free++;
+    while (hosts.some((host) => host.id === String(free)));
+    return { name, id: free };
+  });
+}
+
+const mappedPorts = (cib: Element): string[] =>
+  [...cib.walk()]
+    .filter((pair) => pair.get('name') === 'pcmk_host_map')
+    .flatMap((pair) => [...readAliases(pair.get('value')).values()]);
+
+function agentMetadata(cluster: Cluster, outdated: readonly Instance[]): Map<string, string> {
+  const used = new Map<string, { agent: AgentName; parameters: Set<string> }>();
+  for (const { agent: given, xml } of primitivesOf(cluster)) {
+    const agent = agentName(given.class, given.provider, given.type);
+    const entry = used.get(agentText(agent)) ?? { agent, parameters: new Set() };
+    const pairs = xml.elements('instance_attributes').flatMap((set) => set.elements('nvpair'));
+    for (const name of pairs.flatMap((pair) => pair.get('name') ?? [])) entry.parameters.add(name);
+    used.set(agentText(agent), entry);
+  }
+  const generated = [...used].map(
+    ([name, { agent, parameters }]) => [name, standInMetadata(agent, parameters)] as const,
+  );
+  const agents = new Map([...generated, ...(snapshotIn(cluster.cib)?.agents ?? [])]);
+  // Otherwise the pending restart would become a reload.
+  for (const { agent } of outdated.map(({ primitive }) => primitive)) {
+    const name = agentText(agentName(agent.class, agent.provider, agent.type));
+    agents.set(name, (agents.get(name) ?? '').replace(/<action\s[^>]*name=["']reload[^>]*\/>/g, ''));
+  }
+  return agents;
+}

@@ -1,0 +1,102 @@
+/** Starts a new lab as a copy of a cluster. */
+import { CibError } from '../../../cib/result/error.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { Conditions } from '../../agents/stand-ins/model.js';
+import type { CopyStore } from '../../agents/stand-ins/store.js';
+import { connectLauncher } from '../../clients/launcher/launcher.js';
+import { copyNodeDirectory, copyOf } from '../../os/lab.js';
+import { LONGEST_PATH } from '../../os/net/sockets.js';
+import { systemClock } from '../../os/time/clock.js';
+import { schedule } from '../../scheduler/schedule.js';
+import type { Lab } from '../lab.js';
+import { MAX_NODES } from '../layout.js';
+import { runsProgram, signalNode } from '../processes.js';
+import { callCib, setAttributes, withDaemon } from './clients.js';
+import { writeCopy } from './files.js';
+import { atOnce, untilIdle } from './idle.js';
+import { pendingDifference } from './pending.js';
+import type { CopyPlan } from './plan.js';
+
+export interface StartedCopy {
+  readonly store: CopyStore;
+  /** That of the plan, and what the running copy has revealed. */
+  readonly lostState: readonly string[];
+}
+
+/**
+ * The cluster first probes the stand-ins in maintenance mode. It then gets the status and the real configuration.
+ * The caller waits for the actions that were pending in the original.
+ */
+export async function startCopy(lab: Lab, plan: CopyPlan, conditions: Partial<Conditions> = {}): Promise<StartedCopy> {
+  const { directory, exists } = lab.layout;
+  if (exists) throw new CibError('EEXIST', `there is already a lab in ${directory}: run 'crm lab down --delete' first`);
+  if (Buffer.byteLength(`${copyNodeDirectory(directory, 'n', MAX_NODES)}/run/membership`) > LONGEST_PATH)
+    throw new CibError('EINVAL', `the path ${directory} is too long for the sockets of a lab`);
+  if (copyOf({ METRONOME_DIR: copyNodeDirectory(directory, 'n', 1) }) !== directory)
+    throw new CibError('EINVAL', `invalid lab directory ${directory}: expected a path below / without ':'`);
+  const store = writeCopy(lab.layout, plan);
+  await store.change(() => conditions);
+  for (const { node, resource, role } of plan.instances) {
+    store.setRole(node, resource, role);
+    store.record({ kind: 'copied', node, resource, role }, systemClock.now());
+  }
+  for (const { name } of plan.standIns.remotes) if (store.hostOf(name) !== undefined) await lab.start(name);
+  await lab.up(undefined);
+  if ((await untilIdle(lab, store))[0]?.members.length !== lab.nodes.length) await lab.settled(0);
+  checkProbes(store, plan);
+  for (const node of plan.offline) {
+    await lab.stop(node);
+    lab.kill(node);
+  }
+  if (plan.offline.length > 0) await untilIdle(lab, store);
+  const restoreAll = async (): Promise<void> => {
+    await restore(lab, plan);
+    for (const node of plan.unclean) lab.kill(node);
+    for (const node of plan.leaving) await requestShutdown(lab, node);
+  };
+  const lostState = [...plan.lostState];
+  await atOnce(lab, store, restoreAll, async ([partition]) => {
+    if (!partition || !plan.cluster.nodes.some(({ kind, online }) => kind === 'cluster' && online)) return;
+    const { root } = await upgradeConfigured((await callCib(lab, partition.dc, { operation: 'query' })) as Element);
+    const difference = pendingDifference(plan.cluster, schedule(root, { now: plan.cluster.run.now }), plan.faults);
+    if (difference !== undefined) lostState.push(difference);
+  });
+  return { store, lostState };
+}
+
+/** The cluster would start an instance again that it has not found. */
+function checkProbes({ records }: CopyStore, { instances, unclean }: CopyPlan): void {
+  const probed = new Set(records.flatMap((each) => (each.kind === 'end' ? `${each.resource} ${each.node}` : [])));
+  const missed = instances.find(({ resource, node }) => !unclean.includes(node) && !probed.has(`${resource} ${node}`));
+  if (missed) throw new CibError('ENOTSUP', `cannot copy the state of ${missed.resource} on ${missed.node}`);
+}
+
+async function restore(lab: Lab, plan: CopyPlan): Promise<void> {
+  const via = lab.nodes.find((node) => !plan.offline.includes(node));
+  if (via === undefined) throw new CibError('EINVAL', 'cannot copy the cluster: no node has joined it');
+  const attributes = Object.entries(plan.attributes).filter(([node]) => !plan.offline.includes(node));
+  await setAttributes(lab, via, Object.fromEntries(attributes));
+  const tickets = plan.cib.child('status')?.child('tickets')?.clone();
+  if (tickets) await callCib(lab, via, { operation: 'create', section: 'status', input: tickets });
+  const configuration = (plan.cib.child('configuration') as Element).clone();
+  await callCib(lab, via, { operation: 'replace', section: 'configuration', input: configuration });
+}
+
+/** Does not wait, since a resource that cannot stop blocks the shutdown. */
+export async function requestShutdown(lab: Lab, node: string): Promise<void> {
+  if (lab.nodes.includes(node)) await withDaemon(lab, node, connectLauncher, (launcher) => launcher.shutDown());
+  else signalNode(lab.layout.nodeDirectory(node), 'SIGTERM');
+}
+
+/** Powers off those of the nodes whose shutdown is complete. @returns whether there was any */
+export async function completeShutdowns(lab: Lab, store: CopyStore, nodes: readonly string[]): Promise<boolean> {
+  const runsCluster = (node: string): boolean =>
+    lab.nodes.includes(node) ? runsProgram(lab.layout.nodeDirectory(node), 'pacemakerd') : lab.runs(node);
+  const stopped = nodes.filter((node) => store.isPowered(node) && !runsCluster(node));
+  for (const node of stopped) {
+    await lab.stop(node);
+    lab.kill(node);
+  }
+  return stopped.length > 0;
+}

@@ -1,0 +1,44 @@
+import { join } from 'node:path';
+import { CibError } from '../../cib/result/error.js';
+import { connectToDaemon } from '../clients/listener.js';
+import { listen } from '../os/net/sockets.js';
+import { CLIENT, type LabLayout } from './layout.js';
+
+/** @throws CibError if the action fails */
+export type SwitchPower = (action: string, node: string) => Promise<void>;
+
+const socketOf = (layout: LabLayout): string => join(layout.nodeDirectory(CLIENT), 'power');
+
+/** Serves nodes in namespaces, which cannot kill each other. A request is one line; the reply is empty or an error. */
+export async function servePower(layout: LabLayout, act: SwitchPower): Promise<never> {
+  await listen(socketOf(layout), 0o600, (connection) => {
+    connection.onData(async (line) => {
+      const [action = '', node = ''] = line.toString().trim().split(' ');
+      let problem = '';
+      try {
+        await act(action, node);
+      } catch (error) {
+        problem = (error as Error).message;
+      }
+      connection.send(Buffer.from(`${problem}\n`));
+      connection.end();
+    });
+  });
+  return new Promise(() => {});
+}
+
+/** Requests a power action from inside a node. @throws CibError `ENOTCONN` if nobody answers, `EIO` with what went wrong */
+export async function askPower(layout: LabLayout, action: string, node: string): Promise<void> {
+  const { stream } = await connectToDaemon([socketOf(layout)]);
+  const answer = await new Promise<string>((resolve) => {
+    let text = '';
+    stream.listen(
+      (chunk) => {
+        text += chunk.toString();
+      },
+      () => resolve(text),
+    );
+    stream.write(Buffer.from(`${action} ${node}\n`));
+  });
+  if (answer !== '\n') throw new CibError('EIO', answer.trim() || "lost the connection to the lab's power switch");
+}

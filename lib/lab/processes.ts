@@ -1,0 +1,153 @@
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { CibError } from '../../cib/result/error.js';
+import { NODE_MARK } from '../os/lab.js';
+import { startOf } from '../os/processes/process.js';
+
+const KILL_TIMEOUT_MS = 30_000;
+const EXEC_TIMEOUT_MS = 1000;
+const PID = /^\d+$/;
+
+function pidNamespaceOf(pid: number | 'self'): string | undefined {
+  try {
+    return readlinkSync(`/proc/${pid}/ns/pid`);
+  } catch {
+    // It has ended, or is another user's.
+    return undefined;
+  }
+}
+
+const sleepOneMs = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+
+/** Whether an environment has read as empty only because of execve(2), as in a daemon that is being respawned. */
+function wasInExec(pid: number): boolean {
+  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+  const { 20: size, 23: codeStart, 47: start, 48: end } = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return size !== '0' && (codeStart === '0' || start !== end);
+}
+
+function environmentOf(pid: number): readonly string[] {
+  try {
+    for (let waitedMs = 0; ; waitedMs++) {
+      const text = readFileSync(`/proc/${pid}/environ`, 'utf8');
+      if (text !== '' || waitedMs === EXEC_TIMEOUT_MS || !wasInExec(pid)) return text.split('\0');
+      sleepOneMs();
+    }
+  } catch {
+    // It has ended, or is another user's.
+    return [];
+  }
+}
+
+/** Any user can set a node's mark, and root must not enter that user's namespaces. */
+const isOwn = (pid: number): boolean => statusField(pid, 'Uid') === process.getuid?.();
+
+/** NaN if the process has exited. */
+function statusField(pid: number, name: 'Uid' | 'PPid'): number {
+  try {
+    return Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]);
+  } catch {
+    return Number.NaN;
+  }
+}
+
+const allProcesses = (): number[] =>
+  readdirSync('/proc')
+    .filter((name) => PID.test(name))
+    .map(Number);
+
+/** Directories of this user's labs that run here. */
+export function runningLabs(): readonly string[] {
+  const start = `${NODE_MARK}=`;
+  const marks = allProcesses()
+    .filter(isOwn)
+    .flatMap((pid) => environmentOf(pid).filter((one) => one.startsWith(start)));
+  return [...new Set(marks.map((mark) => dirname(mark.slice(start.length))))];
+}
+
+/** The processes in a node's own PID namespace, if it has one. */
+export function insidersOf(directory: string): number[] {
+  return membersOf(directory).insiders;
+}
+
+/** Processes that belong to a node of a lab: its daemons, and what their agents have left running. */
+export function processesOf(directory: string): number[] {
+  const { marked, insiders } = membersOf(directory);
+  return [...new Set([...marked, ...insiders])];
+}
+
+function membersOf(directory: string): { readonly marked: number[]; readonly insiders: number[] } {
+  const mark = `${NODE_MARK}=${directory}`;
+  const all = allProcesses();
+  const marked = all.filter((pid) => environmentOf(pid).includes(mark));
+  const namespaces = new Set(marked.filter(isOwn).map(pidNamespaceOf));
+  for (const known of [pidNamespaceOf('self'), undefined]) namespaces.delete(known);
+  // Some programs, such as PostgreSQL, overwrite their environment.
+  return { marked, insiders: namespaces.size === 0 ? [] : all.filter((pid) => namespaces.has(pidNamespaceOf(pid))) };
+}
+
+/** Whether a process is one of these programs: the executable by that name, or called so. */
+function isProgram(pid: number, programs: readonly string[]): boolean {
+  try {
+    const words = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0', 3);
+    return words.some((word) => programs.includes(basename(word)));
+  } catch {
+    return false;
+  }
+}
+
+export const runsProgram = (directory: string, program: string): boolean =>
+  processesOf(directory).some((pid) => isProgram(pid, [program]));
+
+/** Kills programs of a node, but not their children. */
+export function killPrograms(directory: string, programs: readonly string[]): void {
+  killAll(() => processesOf(directory).filter((pid) => isProgram(pid, programs)));
+}
+
+/** Send a signal to all processes of a node. @returns how many there were */
+export function signalNode(directory: string, signal: NodeJS.Signals): number {
+  const processes = processesOf(directory);
+  send(processes, signal);
+  if (signal === 'SIGCONT') send(nsenterParentsOf(processes), signal);
+  return processes.length;
+}
+
+/** The nsenter of a command on a node stops when that command does, and then would never reap it. */
+const nsenterParentsOf = (processes: readonly number[]): number[] =>
+  processes.map((pid) => statusField(pid, 'PPid')).filter((pid) => isProgram(pid, ['nsenter']));
+
+function send(processes: readonly number[], signal: NodeJS.Signals): void {
+  for (const pid of processes) {
+    try {
+      process.kill(pid, signal);
+    } catch {
+      // It has ended meanwhile.
+    }
+  }
+}
+
+/** Kill all processes of a node. When this returns, its ports are free. */
+export function killNode(directory: string): void {
+  killAll(() => processesOf(directory));
+}
+
+/** The same for several nodes on loopback, so that none sees another fail. */
+export function killNodes(directories: readonly string[]): void {
+  const marks = new Set(directories.map((directory) => `${NODE_MARK}=${directory}`));
+  killAll(() => allProcesses().filter((pid) => environmentOf(pid).some((variable) => marks.has(variable))));
+}
+
+function killAll(find: () => readonly number[]): void {
+  // The next pass finds the processes that were spawned meanwhile, as by the launcher.
+  for (let found = find(); found.length > 0; found = find()) {
+    const waiting = nsenterParentsOf(found);
+    send(found, 'SIGKILL');
+    send(waiting, 'SIGCONT');
+    // An exiting process has no environment, but still holds its sockets.
+    for (let waitedMs = 0; found.some(startOf); waitedMs++) {
+      if (waitedMs === KILL_TIMEOUT_MS)
+        throw new CibError('ETIME', `Timed out killing processes ${found.filter(startOf).join(', ')}`);
+      sleepOneMs();
+    }
+  }
+}

@@ -1,0 +1,196 @@
+/** Runs failover tests on real daemons. It shares only the parsed file with the prediction, so each checks the other. */
+
+import { findNode } from '../../../cib/cluster/nodes.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Environment } from '../../agents/name.js';
+import { matchesOperation, type OperationFilter } from '../../agents/stand-ins/model.js';
+import { systemClock } from '../../os/time/clock.js';
+import { checkNames } from '../../scenarios/names.js';
+import { referencesIn, type Scenario, type ScenarioStep, type TestFile } from '../../scenarios/scenario.js';
+import type { CopyPlan } from '../copy/plan.js';
+import { startCopy } from '../copy/start.js';
+import type { Lab } from '../lab.js';
+import { adaptPlan, operationsToHold, separateOrders } from './adapt.js';
+import { faultsOf, perform } from './events.js';
+import type { Facts } from './facts.js';
+import { judge } from './judge.js';
+import { hostNames, StepFailure, servicesOf } from './references.js';
+import { NotCopied, Rehearsal } from './rehearsal.js';
+import { withTemporaryLab } from './temporary.js';
+
+export interface Observation {
+  /** Undefined for the actions that were pending before the first event. */
+  readonly step: ScenarioStep | undefined;
+  /** With the losses, restarts, fencing and double runs of this event. */
+  readonly facts: Facts;
+  /** With those since the first event. */
+  readonly total: Facts;
+}
+
+export interface ObservedScenario {
+  readonly observations: Observation[];
+  readonly failures: { readonly line: number; readonly statement: string; readonly problem: string }[];
+  /** Why the scenario, or the rest of it, did not run. */
+  skipped?: string;
+  /** The nodes that were online before the first event. */
+  online: readonly string[];
+  warnings: readonly string[];
+}
+
+export interface LabRun {
+  readonly env: Environment;
+  /** What `each node` stands for; by default the first online node. */
+  readonly each?: string | undefined;
+  readonly progress?: ((text: string) => void) | undefined;
+}
+
+const RACE = 'the sides of the split may race, and a lab shows only one result';
+
+/** Runs one scenario on a temporary copy. It need not have expectations. */
+export async function observeScenario(plan: CopyPlan, scenario: Scenario, run: LabRun): Promise<ObservedScenario> {
+  const [first = scenario, ...others] = separateOrders(scenario);
+  const result = await observeOnce(plan, first, run);
+  for (const other of others) {
+    if (result.skipped !== undefined) break;
+    const { failures, skipped } = await observeOnce(plan, other, run);
+    result.failures.push(...failures.filter(({ line }) => !result.failures.some((known) => known.line === line)));
+    result.failures.sort((a, b) => a.line - b.line);
+    if (skipped !== undefined) result.skipped = skipped;
+  }
+  return result;
+}
+
+async function observeOnce(plan: CopyPlan, scenario: Scenario, run: LabRun): Promise<ObservedScenario> {
+  const result: ObservedScenario = { observations: [], failures: [], online: [], warnings: [] };
+  try {
+    const adapted = adaptPlan(plan, scenario);
+    await withTemporaryLab(run.env, async (lab) => {
+      run.progress?.('starting the lab');
+      const rehearsal = await begin(lab, adapted, scenario);
+      const { cluster, facts } = rehearsal;
+      result.online = hostNames(cluster).filter((name) => findNode(cluster, name)?.online);
+      result.observations.push({ step: undefined, facts, total: facts });
+      rehearsal.each = run.each ?? result.online[0];
+      await play(rehearsal, scenario, result, run);
+      result.warnings = warningsOf(rehearsal, scenario, result);
+    });
+  } catch (error) {
+    if (!(error instanceof NotCopied)) throw error;
+    result.skipped = error.message;
+  }
+  return result;
+}
+
+async function begin(lab: Lab, plan: CopyPlan, { steps }: Scenario): Promise<Rehearsal> {
+  const { now } = plan.cluster.run;
+  const time = { schedulerTime: now, clockOffsetMs: now - systemClock.now() };
+  try {
+    const { store, lostState } = await startCopy(lab, plan, {
+      ...time,
+      staysOff: true,
+      held: operationsToHold(plan, steps),
+    });
+    if (lostState.length > 0) throw new NotCopied(`a lab does not copy ${lostState.join(', ')}`);
+    const rehearsal = new Rehearsal(lab, store, plan);
+    await rehearsal.waitForIdle();
+    return rehearsal;
+  } catch (error) {
+    throw error instanceof CibError && error.code === 'ENOTSUP' ? new NotCopied(error.message) : error;
+  }
+}
+
+async function play(
+  rehearsal: Rehearsal,
+  { steps }: Scenario,
+  result: ObservedScenario,
+  { progress }: LabRun,
+): Promise<void> {
+  const { store, plan } = rehearsal;
+  const fail = ({ line, text }: ScenarioStep, problem: string | undefined): void => {
+    if (problem !== undefined) result.failures.push({ line, statement: text, problem });
+  };
+  const armed: { step: ScenarioStep; faults: readonly OperationFilter[]; from: number }[] = [];
+  for (const [at, step] of steps.entries()) {
+    try {
+      if ('expectation' in step) {
+        fail(step, judge(rehearsal, step.expectation, rehearsal.latestRecords));
+        continue;
+      }
+      const { event } = step;
+      progress?.(step.text);
+      rehearsal.beginEvent();
+      await store.change(() => ({ held: operationsToHold(plan, steps.slice(at + 1)) }));
+      await perform(rehearsal, event);
+      if (event.kind === 'fault') {
+        const faults = faultsOf(rehearsal, event.resource.id, event.task, event.node ? rehearsal.that : []);
+        armed.push({ step, faults, from: store.records.length });
+      }
+      await rehearsal.waitForIdle();
+      result.observations.push({ step, facts: rehearsal.latestFacts, total: rehearsal.facts });
+    } catch (error) {
+      if (!(error instanceof StepFailure || (error instanceof CibError && error.code === 'ETIME'))) throw error;
+      fail(step, error.message);
+      if ('event' in step) return;
+    }
+  }
+  for (const { step, faults, from } of armed) {
+    const begun = store.records.slice(from).filter((record) => record.kind === 'begin');
+    if (!begun.some((record) => faults.some((fault) => matchesOperation(fault, record))))
+      fail(step, 'no later event made this operation run');
+  }
+}
+
+function warningsOf(rehearsal: Rehearsal, { steps }: Scenario, { failures }: ObservedScenario): string[] {
+  const { activeTwice } = rehearsal.facts;
+  // A denial that held says nothing about later events.
+  const asked = steps
+    .filter(
+      (step) =>
+        failures.some(({ line }) => line === step.line) ||
+        ('expectation' in step && 'is' in step.expectation && step.expectation.is),
+    )
+    .flatMap((step) => ('expectation' in step ? step.expectation : []))
+    .flatMap((each) =>
+      each.kind === 'twice' ? servicesOf(rehearsal, each.resource) : each.kind === 'none-twice' ? activeTwice : [],
+    );
+  return [
+    ...activeTwice.filter((service) => !asked.includes(service)).map((service) => `${service} was active twice`),
+    ...(rehearsal.mayHaveRaced ? [RACE] : []),
+  ];
+}
+
+export interface LabResult extends Pick<ObservedScenario, 'failures' | 'skipped'> {
+  readonly name: string;
+  readonly file: string;
+  readonly line: number;
+  readonly node?: string;
+  readonly passed: boolean;
+  readonly assumptions: readonly string[];
+  readonly warnings?: readonly string[];
+}
+
+/** @throws CibError if the file has an unknown name, or a lab does not start */
+export async function* runInLabs(tests: TestFile, plan: CopyPlan, { env, progress }: LabRun): AsyncIterable<LabResult> {
+  checkNames(tests, plan.cluster);
+  for (const [at, scenario] of tests.scenarios.entries()) {
+    const { name, line, steps } = scenario;
+    const repeats = steps.some((step) => referencesIn(step).nodes.some(({ kind }) => kind === 'each'));
+    const report = (text: string): void => progress?.(`Scenario ${at + 1} of ${tests.scenarios.length}: ${text}`);
+    const queue: (string | undefined)[] = [undefined];
+    for (const each of queue) {
+      const { failures, skipped, online, warnings } = await observeScenario(plan, scenario, {
+        env,
+        each,
+        progress: report,
+      });
+      if (repeats && each === undefined) queue.push(...online.slice(1));
+      const node = repeats ? (each ?? online[0]) : undefined;
+      yield {
+        ...{ name, file: tests.file, line, ...(node !== undefined && { node }) },
+        passed: failures.length === 0 && skipped === undefined,
+        ...(failures.length === 0 && skipped !== undefined && { skipped }),
+        ...{ failures, assumptions: plan.notes, ...(warnings.length > 0 && { warnings }) },
+      };
+    }
+  }
+}

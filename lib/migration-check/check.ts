@@ -1,0 +1,119 @@
+/** `crm cluster migrate --check`: evidence of how metronome would run a cluster. It changes nothing. */
+
+import { dcVersionOf } from '../../cib/document/release.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import { parseDocument } from '../../cib/xml/parse.js';
+import type { InstalledScheduler } from '../clients/cib/capabilities.js';
+import { configurationFindings, type Finding, unchecked } from './findings.js';
+import { type Disagreement, type Replay, replay } from './replay.js';
+import type { SavedInput, Source } from './sources.js';
+
+export const VERDICTS = ['ready', 'review', 'unsupported'] as const;
+
+export interface MigrationCheck {
+  /** Versions of the Pacemaker that was compared with, and of the one that ran the cluster. */
+  readonly installed?: string;
+  readonly cluster?: string;
+  /** `total` counts the current CIB, and `omitted` the saved inputs beyond the limit. */
+  readonly inputs: Readonly<Record<'total' | 'agree' | 'differ' | 'skipped' | 'omitted', number>>;
+  /** Newest first. */
+  readonly differences: readonly ({ readonly input: string; readonly time: string } & Disagreement)[];
+  readonly findings: readonly Finding[];
+  readonly verdict: (typeof VERDICTS)[number];
+}
+
+export interface CheckRequest {
+  readonly source: Source;
+  readonly installed: { readonly version: string; readonly scheduler: InstalledScheduler } | undefined;
+  /** Replay only this many saved inputs, the newest. */
+  readonly limit: number;
+  readonly now: number;
+  progress(done: number, total: number): void;
+}
+
+type Replayed = Replay & { readonly input: string; readonly now: number };
+
+const CURRENT = 'current CIB';
+/** Inputs that are fetched and replayed at once. */
+const BATCH_SIZE = 4;
+
+export async function checkMigration(request: CheckRequest): Promise<MigrationCheck> {
+  const { source, installed, limit, progress } = request;
+  const newestFirst = source.inputs.toSorted(
+    (a, b) => b.written - a.written || b.name.localeCompare(a.name, 'en', { numeric: true }),
+  );
+  const saved = newestFirst.slice(0, limit);
+  // A report's CIB was current when its last input was saved.
+  const now = (source.isReport && newestFirst[0]?.written) || request.now;
+  const current = await replayCib(CURRENT, source.cib, now, request);
+  const results = [current];
+  for (let at = 0; at < saved.length; at += BATCH_SIZE) {
+    progress(results.length, saved.length + 1);
+    results.push(...(await Promise.all(saved.slice(at, at + BATCH_SIZE).map((each) => replaySaved(each, request)))));
+  }
+  const differences = results.flatMap(({ input, now, ...result }) => {
+    if (result.kind !== 'differs') return [];
+    const { kind: _, ...disagreement } = result;
+    return { input, time: new Date(now).toISOString(), ...disagreement };
+  });
+  const agree = results.filter(({ kind }) => kind === 'agrees').length;
+  const [total, differ] = [results.length, differences.length];
+  const cluster = dcVersionOf(source.cib);
+  const findings = [
+    ...configurationFindings(source.cib),
+    ...interruptions(current),
+    ...source.findings,
+    ...replayFindings(results),
+  ];
+  if (newestFirst.length === 0) findings.push(unchecked('no saved scheduler inputs were found'));
+  if (installed && cluster && installed.version !== cluster)
+    findings.push(unchecked(`the cluster ran Pacemaker ${cluster}, but the comparison is with ${installed.version}`));
+  const isClean = findings.length === 0 && differ === 0;
+  return {
+    ...(installed && { installed: installed.version }),
+    ...(cluster && { cluster }),
+    inputs: { total, agree, differ, skipped: total - agree - differ, omitted: newestFirst.length - saved.length },
+    differences,
+    findings,
+    verdict: findings.some(({ level }) => level === 'error') ? 'unsupported' : isClean ? 'ready' : 'review',
+  };
+}
+
+async function replayCib(input: string, cib: Element, now: number, request: CheckRequest): Promise<Replayed> {
+  const sanitized = request.source.isReport;
+  return { input, now, ...(await replay(cib, { now, sanitized }, request.installed?.scheduler)) };
+}
+
+async function replaySaved({ name, written, read }: SavedInput, request: CheckRequest): Promise<Replayed> {
+  try {
+    const cib = parseDocument(await read());
+    return await replayCib(name, cib, 1000 * Number(cib.get('execution-date')) || written, request);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    return { input: name, now: written, kind: 'skipped', reason: error.message };
+  }
+}
+
+/** One finding for all inputs that failed for the same reason. Only the current CIB can stop a migration. */
+function replayFindings(results: readonly Replayed[]): Finding[] {
+  const failures = results.filter((result) => result.kind === 'rejected' || result.kind === 'skipped');
+  return [...new Set(failures.map(({ reason }) => reason))].map((reason) => {
+    const alike = failures.filter((failure) => failure.reason === reason);
+    const [{ input, kind }] = alike as [Replayed & (typeof alike)[number]];
+    const inputs = alike.length > 1 ? `${input} and ${alike.length - 1} more` : input;
+    if (kind === 'skipped') return unchecked(`not compared: ${inputs}: ${reason}`);
+    const level = input === CURRENT ? 'error' : 'warning';
+    return { level, code: 'scheduler', text: `metronome's scheduler rejects ${inputs}: ${reason}` };
+  });
+}
+
+/** A migration ends in maintenance mode if metronome would interrupt a resource as soon as it manages the cluster. */
+function interruptions(current: Replayed): Finding[] {
+  if (current.kind !== 'differs' || current.bySafeguard) return [];
+  const subjects = current.metronome
+    .filter(({ interrupts, blocked }) => interrupts && !blocked)
+    .map(({ subject }) => subject);
+  const text = `metronome would interrupt ${[...new Set(subjects)].join(', ')} at once: see the difference for the ${CURRENT}`;
+  return subjects.length > 0 ? [{ level: 'error', code: 'interruption', text }] : [];
+}

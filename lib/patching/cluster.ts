@@ -1,0 +1,108 @@
+/**
+ * Reads and changes the cluster with the commands of a node that is in it. So the driving node can be stopped, the
+ * patch can replace the cluster stack, and the stack can be Pacemaker.
+ */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import { serialize } from '../../cib/xml/serialize.js';
+import { scheduleConfigured } from '../editing/impact/predict.js';
+import { namesInConfiguration } from '../hosts/members.js';
+import { viewOf } from '../hosts/quorum.js';
+import type { Host } from '../hosts/runner.js';
+import { must, type Setup } from '../hosts/setup.js';
+import { essentialMembers, type VotingMember } from '../hosts/votes.js';
+import { membersOf } from './nodes.js';
+import { type PatchRecord, RECORD, recordXml } from './record.js';
+
+/** Undefined if the operation fails in an expected way. */
+export async function attempt<Value>(operation: Promise<Value>): Promise<Value | undefined> {
+  try {
+    return await operation;
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}
+
+export class ClusterAccess {
+  /** The node that answered last; at first this one. */
+  private witness: Host;
+  private members: readonly string[];
+
+  constructor(private readonly setup: Setup) {
+    this.members = namesInConfiguration(setup.context);
+  }
+
+  /**
+   * Prefers a node with quorum, since one that has just started may have an old CIB.
+   * @returns undefined if no node has a DC
+   */
+  async read(): Promise<Cluster | undefined> {
+    let best: { host: Host; cib: Element } | undefined;
+    for (const host of new Set([this.witness, ...this.members])) {
+      const cib = await attempt(must(this.setup, host, ['cibadmin', '--query']).then((text) => parseXml(text)));
+      if (!cib?.get('dc-uuid')) continue;
+      const isQuorate = ['1', 'true'].includes(cib.get('have-quorum') ?? '');
+      if (isQuorate || !best) best = { host, cib };
+      if (isQuorate) break;
+    }
+    if (!best) return undefined;
+    const cluster = await scheduleConfigured(best.cib, this.setup.context.now().getTime());
+    this.witness = best.host;
+    this.members = membersOf(cluster).map(({ name }) => name);
+    return cluster;
+  }
+
+  /**
+   * The nodes without which there is no quorum, and those that lack the quorum device's vote while others have it.
+   * @throws CibError unless Corosync runs on the node that answered last
+   */
+  async votes(cluster: Cluster): Promise<{ essential: string[]; withoutDeviceVote: string[] }> {
+    const view = await viewOf(this.setup, this.witness ?? this.setup.context.host);
+    if (!view) throw new CibError('ENOTCONN', 'Corosync does not report the votes');
+    const names = (members: readonly VotingMember[]): string[] =>
+      membersOf(cluster).flatMap((node) => (members.some(({ id }) => id === Number(node.id)) ? node.name : []));
+    const lacking = view.members.filter(({ hasDeviceVote }) => !hasDeviceVote);
+    return {
+      essential: names(essentialMembers(view)),
+      withoutDeviceVote: lacking.length < view.members.length ? names(lacking) : [],
+    };
+  }
+
+  async save(record: PatchRecord): Promise<void> {
+    const xml = serialize(new Element('crm_config', {}, [recordXml(record)]));
+    await must(this.setup, this.witness, ['cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe'], xml);
+  }
+
+  async removeRecord(): Promise<void> {
+    const xml = serialize(new Element('cluster_property_set', { id: RECORD }));
+    await must(this.setup, this.witness, ['cibadmin', '--delete', '--scope', 'crm_config', '--xml-text', xml]);
+  }
+
+  async changeConstraints(change: '--create' | '--delete', constraints: readonly Element[]): Promise<void> {
+    for (const constraint of constraints)
+      await must(
+        this.setup,
+        this.witness,
+        ['cibadmin', change, '--scope', 'constraints', '--xml-pipe'],
+        serialize(constraint),
+      );
+  }
+
+  /** @param value null deletes the attribute */
+  async setStandby(node: string, lifetime: 'forever' | 'reboot', value: string | null): Promise<void> {
+    const attribute = [`--node=${node}`, `--lifetime=${lifetime}`, '--name=standby'];
+    await must(this.setup, this.witness, ['crm_attribute', ...attribute, value ? `--update=${value}` : '--delete']);
+  }
+
+  /** @param role null deletes the meta attribute */
+  async setTargetRole(resource: string, role: string | null): Promise<void> {
+    const change = role
+      ? ['--set-parameter=target-role', `--parameter-value=${role}`]
+      : ['--delete-parameter=target-role'];
+    // --force keeps it from changing the group that the resource may be in.
+    await must(this.setup, this.witness, ['crm_resource', `--resource=${resource}`, '--meta', '--force', ...change]);
+  }
+}

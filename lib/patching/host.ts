@@ -1,0 +1,63 @@
+/** The services and the power of a node that is patched. */
+import type { Node } from '../../cib/cluster/model/node.js';
+import { CibError } from '../../cib/result/error.js';
+import { parseLeniently } from '../corosync/document.js';
+import { COMPONENTS, unitsToStart } from '../corosync/stack.js';
+import type { SetupContext } from '../hosts/context.js';
+import { must, type Setup } from '../hosts/setup.js';
+import { isLab } from '../os/lab.js';
+import { HostError } from '../os/processes/host-error.js';
+import { isStopped } from '../os/processes/services.js';
+import type { HostState } from './machine.js';
+import { addressOf } from './nodes.js';
+
+const REMOTE = 'pacemaker_remote';
+/** The nodes of a lab share the kernel of their host, which must never be rebooted. */
+const REBOOT = '[ -z "$METRONOME_DIR$METRONOME_NODE" ] && [ -d /run/systemd/system ] && systemctl reboot';
+const IDENTIFY = 'id -u; uname -n; [ -d /run/systemd/system ]; echo $?; command -v flock && command -v setsid';
+
+/** On loopback, or on machines of their own. */
+export const runsInLab = ({ env }: SetupContext): boolean =>
+  isLab(env) || Boolean(env['METRONOME_LAB'] && env['METRONOME_FENCE_AGENTS']);
+
+/**
+ * Checks that a node can be patched with the caller's own rights.
+ * @returns its host name @throws CibError
+ */
+export async function checkHost({ context, runner }: Setup, node: Node, isReboot: boolean): Promise<string> {
+  const { status, stdout } = await runner.run(addressOf(node), ['sh', '-c', IDENTIFY]);
+  const [uid, hostname = '', lacksSystemd] = stdout.split('\n');
+  if (uid !== '0' && !isLab(context.env))
+    throw new HostError('EPERM', node.name, `patching requires root, but commands run there as user ${uid}`);
+  if (status !== 0) throw new HostError('ENOENT', node.name, 'flock or setsid not found: install util-linux');
+  if (isReboot && lacksSystemd !== '0' && !runsInLab(context))
+    throw new HostError('ENOTSUP', node.name, '--reboot requires systemd');
+  return hostname;
+}
+
+export async function stackState({ services, hosts }: Setup, node: Node): Promise<HostState['stack']> {
+  const host = addressOf(node);
+  const units = node.remote ? [REMOTE] : unitsToStart(parseLeniently(await hosts.readConfiguration(host)));
+  const states = await Promise.all(units.map((unit) => services.state(host, unit)));
+  if (states.every(({ active }) => active === 'active')) return 'running';
+  return states.every(isStopped) ? 'stopped' : 'partial';
+}
+
+export async function stopStack({ services, hosts }: Setup, node: Node): Promise<void> {
+  if (node.remote) return services.stop(addressOf(node), REMOTE);
+  for (const component of COMPONENTS) await hosts.stop(node.name, component);
+}
+
+export const startStack = ({ services, hosts }: Setup, node: Node): Promise<void> =>
+  node.remote ? services.start(addressOf(node), REMOTE) : hosts.start(node.name);
+
+/** Returns once the reboot is requested. */
+export async function reboot(setup: Setup, node: Node): Promise<void> {
+  try {
+    if (runsInLab(setup.context)) await must(setup, undefined, ['fence_lab', '--action=reboot', `--plug=${node.name}`]);
+    else await must(setup, addressOf(node), ['sh', '-c', REBOOT]);
+  } catch (error) {
+    // The node may close the connection before it answers.
+    if (!(error instanceof CibError) || error.code !== 'ENOTCONN') throw error;
+  }
+}

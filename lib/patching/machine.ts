@@ -1,0 +1,266 @@
+/**
+ * One node's turn, as a state machine. Each decision follows from the record and from what is observed, so a turn can
+ * be resumed at any point: drain, stop, run the command, reboot, start, restore standby, wait for health.
+ */
+import assert from 'node:assert/strict';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { isYes } from '../editing/boolean.js';
+import { isSettled } from '../editing/live/pending.js';
+import { absentMembers, attributePair, isUp, obstacle, pairIn } from './nodes.js';
+import { simulateTurn } from './plan.js';
+import type { FormerState } from './record.js';
+import { bansOn, missingBans } from './replicas/bans.js';
+import { isPrimaryOn, NOT_PROBED, type Readiness, replicatedIn, unready } from './replicas/readiness.js';
+import { baselineOf, isDisabled, missingInstances, outages, scoreDelayMs, servicesOf, shortfalls } from './services.js';
+
+/** The result of the command in this run: `none` also if it was killed. */
+export type JobState = 'none' | 'running' | { readonly status: number };
+
+export interface HostState {
+  /** The cluster's services on the node. */
+  readonly stack: 'running' | 'partial' | 'stopped';
+  readonly job: JobState;
+  /** The node has not booted since the command succeeded. */
+  readonly awaitsReboot: boolean;
+  /** As by `shutdown -r +1`. The node would leave during another node's turn. */
+  readonly isShutdownScheduled?: boolean;
+}
+
+/** Whatever cannot be reached is undefined. */
+export interface Observation {
+  readonly now: number;
+  readonly readiness?: Readiness | undefined;
+  readonly cluster: Cluster | undefined;
+  readonly host: HostState | undefined;
+  /** The nodes without which there is no quorum. */
+  readonly essential: readonly string[] | undefined;
+  /** The quorum device votes for other nodes, but not for this one. */
+  readonly lacksDeviceVote?: boolean;
+}
+
+/** `disconnect` and `reconnect` disable and enable the connection of a remote node. `ban` forbids promotion. */
+export type Action =
+  'drain' | 'disconnect' | 'stop' | 'run' | 'reboot' | 'start' | 'reconnect' | 'ban' | 'restore' | 'unban';
+
+export type Effect =
+  | { readonly kind: 'begin'; readonly former: FormerState }
+  | { readonly kind: 'act'; readonly action: Action }
+  | { readonly kind: 'wait'; readonly reason: string }
+  /** The node is back in its former state, unpatched if there is a failure. */
+  | { readonly kind: 'end'; readonly failure: string | undefined }
+  /** The node stays as it is. */
+  | { readonly kind: 'fail'; readonly failure: string };
+
+export interface TurnState {
+  readonly node: string;
+  readonly isReboot: boolean;
+  /** For each step but the command. */
+  readonly timeoutMs: number;
+  /** Undefined until the turn begins. */
+  readonly former: FormerState | undefined;
+  /** The node is to return without being patched. */
+  readonly isAborted: boolean;
+  readonly failure?: string;
+  /** An action is not repeated: the machine waits for its result. */
+  readonly lastAction?: Action;
+  /** The command was seen running, or was started, by this process. An older failure is retried. */
+  readonly hasRun?: boolean;
+  /** When the timeout began. */
+  readonly stepSince?: number;
+  /** Since when the present `hold` has been decided without a break. */
+  readonly heldSince?: number | undefined;
+}
+
+type Decision =
+  | Exclude<Effect, { kind: 'wait' }>
+  | { readonly kind: 'wait'; readonly reason: string; readonly isDraining?: boolean }
+  | { readonly kind: 'roll back'; readonly failure: string }
+  | { readonly kind: 'hold'; readonly ms: number; readonly reason: string; readonly next: Decision };
+
+const AWAITED: Readonly<Record<Action, string>> = {
+  drain: 'standby to take effect',
+  disconnect: 'the connection to stop',
+  stop: 'the cluster services to stop',
+  run: 'the command to finish',
+  reboot: 'the reboot',
+  start: 'the cluster services to start',
+  reconnect: 'the connection to start',
+  ban: 'the ban on promotion to take effect',
+  unban: 'the ban on promotion to end',
+  restore: 'the former standby state to take effect',
+};
+
+const act = (action: Action): Decision => ({ kind: 'act', action });
+const wait = (reason: string): Decision => ({ kind: 'wait', reason });
+
+export function advance(state: TurnState, seen: Observation): { state: TurnState; effect: Effect } {
+  if (seen.host?.job === 'running' && state.former) {
+    const running = { ...state, hasRun: true, stepSince: seen.now };
+    return { state: running, effect: { kind: 'wait', reason: AWAITED.run } };
+  }
+  return apply({ stepSince: seen.now, ...state }, decide(state, seen), seen);
+}
+
+function apply(given: TurnState, decision: Decision, seen: Observation): { state: TurnState; effect: Effect } {
+  const { now } = seen;
+  const state = { ...given, heldSince: undefined };
+  switch (decision.kind) {
+    case 'begin':
+      return { state: { ...state, former: decision.former, stepSince: now }, effect: decision };
+    case 'act': {
+      const { action } = decision;
+      if (action === state.lastAction) return apply(state, wait(AWAITED[action]), seen);
+      assertSafe(action, state, seen);
+      const hasRun = state.hasRun || action === 'run';
+      return { state: { ...state, lastAction: action, hasRun, stepSince: now }, effect: decision };
+    }
+    case 'hold': {
+      const { heldSince = now } = given;
+      if (now - heldSince >= decision.ms) return apply(state, decision.next, seen);
+      return { state: { ...state, heldSince }, effect: { kind: 'wait', reason: decision.reason } };
+    }
+    case 'roll back':
+      return advance({ ...state, isAborted: true, failure: decision.failure, stepSince: now }, seen);
+    case 'wait': {
+      const { reason, isDraining } = decision;
+      if (now - (state.stepSince ?? now) < state.timeoutMs) return { state, effect: { kind: 'wait', reason } };
+      const timeout = `timed out after ${state.timeoutMs / 1000} s waiting for ${reason}`;
+      const failure = state.failure ? `${state.failure}; then ${timeout}` : timeout;
+      return apply(state, { kind: isDraining ? 'roll back' : 'fail', failure }, seen);
+    }
+    default:
+      return { state, effect: decision };
+  }
+}
+
+function assertSafe(action: Action, { node: name, former }: TurnState, { cluster, host }: Observation): void {
+  const node = cluster?.nodes.find((each) => each.name === name);
+  assert(former && node, 'a node is changed only after its former state is recorded');
+  if (action === 'stop' || action === 'disconnect') assert(node.running.length === 0, 'only a drained node stops');
+  if (action === 'run' || action === 'reboot') assert(!node.online && host?.stack === 'stopped', 'it has left');
+}
+
+/** An observation in which everything could be reached. */
+interface View {
+  readonly cluster: Cluster;
+  readonly node: Node;
+  readonly readiness: Readiness;
+  readonly host: HostState;
+  readonly essential: readonly string[] | undefined;
+}
+
+function decide(state: TurnState, seen: Observation): Decision {
+  const { readiness = NOT_PROBED, cluster, host, essential, lacksDeviceVote } = seen;
+  if (!cluster) return wait('a node that answers for the cluster');
+  const node = cluster.nodes.find(({ name }) => name === state.node);
+  if (!node) return { kind: 'fail', failure: 'it is no longer a node of the cluster' };
+  if (!host) return wait(state.lastAction === 'reboot' ? AWAITED.reboot : 'the node to answer by ssh');
+  const view = { cluster, node, host, essential, readiness };
+  const { former, isAborted, isReboot } = state;
+  if (!former) return check(view);
+  const hasSucceeded = typeof host.job === 'object' && host.job.status === 0;
+  if (isAborted) return bringBack(view, former, state);
+  if (hasSucceeded && !(isReboot && host.awaitsReboot)) {
+    if (host.isShutdownScheduled) return wait("the scheduled reboot or shutdown ('shutdown -c' cancels it)");
+    if (host.stack === 'running' && lacksDeviceVote) return wait("the quorum device's vote");
+    return bringBack(view, former, state);
+  }
+  // A node that shuts down for its reboot may not report its services truthfully.
+  if (state.lastAction === 'reboot') return wait(AWAITED.reboot);
+  if (state.lastAction === 'run' && host.job === 'none') return { kind: 'fail', failure: 'the command was killed' };
+  if (state.hasRun && typeof host.job === 'object' && !hasSucceeded)
+    return { kind: 'fail', failure: `the command failed with exit status ${host.job.status}` };
+  return takeOut(view, former) ?? act(hasSucceeded ? 'reboot' : 'run');
+}
+
+const standbyOf = ({ cluster, node }: View, lifetime: 'forever' | 'reboot'): string | null =>
+  attributePair(cluster.cib, node.name, 'standby', lifetime)?.get('value') ?? null;
+
+function check(view: View): Decision {
+  const { cluster, node, essential } = view;
+  if (!essential) return wait('Corosync to report the votes');
+  const refusal = isUp(node) ? obstacle(cluster, node, essential) : 'it is offline';
+  if (!refusal && !isSettled(cluster)) return wait('the cluster to become idle');
+  const failure = refusal ?? simulateTurn(cluster, node.name).turn.obstacle;
+  if (failure) return { kind: 'fail', failure };
+  const behind = awaitSuccessors(view);
+  if (behind) return behind;
+  const transient = standbyOf(view, 'reboot');
+  const former = {
+    standby: standbyOf(view, 'forever'),
+    transientStandby: isYes(transient ?? '') ? transient : null,
+    targetRole: pairIn(node.remote?.originalXml, 'meta_attributes', 'target-role')?.get('value') ?? null,
+    baseline: baselineOf(servicesOf(cluster)),
+  };
+  return { kind: 'begin', former };
+}
+
+/** Any replica may be the one that the cluster promotes. Undefined if all are ready to take over from this node. */
+function awaitSuccessors({ cluster, node, readiness }: View): Decision | undefined {
+  const problem = unready(
+    replicatedIn(cluster).filter((each) => isPrimaryOn(each, node.name)),
+    readiness,
+  );
+  return problem ? wait(`the replicas: ${problem}`) : undefined;
+}
+
+/** Ends the ban on promotion once this node's replicas are ready. An aborted turn leaves it otherwise. */
+function liftBans(
+  { cluster, node, readiness }: View,
+  { baseline }: FormerState,
+  aborted: Decision | undefined,
+): Decision {
+  const services = replicatedIn(cluster);
+  // An instance that has not started yet would be promoted as soon as it does.
+  const missing = missingInstances(baseline, servicesOf(cluster)).filter((name) =>
+    services.some(({ service }) => service === name),
+  );
+  const problem = unready(services, readiness, node.name) ?? (missing[0] && `${missing.join(', ')} lacks an instance`);
+  const next = problem ? aborted : act('unban');
+  if (!next) return wait(`the replicas: ${problem}`);
+  return { kind: 'hold', ms: scoreDelayMs(cluster), reason: 'the monitors to confirm the replicas', next };
+}
+
+/** Undefined once the node has left the cluster. */
+function takeOut(view: View, { baseline }: FormerState): Decision | undefined {
+  const { cluster, node, host, essential } = view;
+  // The permanent attribute also keeps resources away if the cluster starts at boot.
+  if (!isYes(standbyOf(view, 'forever') ?? '') || !isYes(standbyOf(view, 'reboot') ?? 'on'))
+    return awaitSuccessors(view) ?? act('drain');
+  const isConnected = node.remote !== undefined && !isDisabled(node.remote);
+  if (host.stack === 'stopped' && !isConnected)
+    return node.online || node.unclean ? wait('the node to leave the cluster') : undefined;
+  const draining = (reason: string): Decision => ({ kind: 'wait', reason, isDraining: true });
+  if (!essential) return draining('Corosync to report the votes');
+  const failure = obstacle(cluster, node, essential);
+  if (failure) return { kind: 'roll back', failure };
+  if (!isSettled(cluster) || node.running.length > 0) return draining('its resources to move');
+  const lost = outages(baseline, servicesOf(cluster)).join(', ');
+  if (lost !== '') {
+    const next = { kind: 'roll back', failure: `no other node took over ${lost}` } as const;
+    return { kind: 'hold', ms: scoreDelayMs(cluster), reason: `another node to take over ${lost}`, next };
+  }
+  if (isConnected) return act('disconnect');
+  return node.remote && node.online ? wait(AWAITED.disconnect) : act('stop');
+}
+
+function bringBack(view: View, former: FormerState, { isAborted, failure }: TurnState): Decision {
+  const { cluster, node, host } = view;
+  if (host.stack !== 'running') return act('start');
+  if (node.remote && isDisabled(node.remote)) return act('reconnect');
+  if (!isUp(node)) return wait('the node to join the cluster');
+  const lacksTransient = former.transientStandby !== null && standbyOf(view, 'reboot') !== former.transientStandby;
+  if (lacksTransient || standbyOf(view, 'forever') !== former.standby)
+    return act(missingBans(cluster, node.name, view.readiness.commands).length > 0 ? 'ban' : 'restore');
+  if (!isSettled(cluster)) return wait('the cluster to become idle');
+  const end = { kind: 'end', failure } as const;
+  if (bansOn(cluster, node.name).length > 0) return liftBans(view, former, isAborted ? end : undefined);
+  if (isAborted) return end;
+  const absent = absentMembers(cluster, node);
+  if (absent) return { kind: 'fail', failure: absent };
+  const missing = shortfalls(former.baseline, servicesOf(cluster));
+  if (missing.length > 0) return wait(`the resources to recover: ${missing.join('; ')}`);
+  // A promotion score may date from before the node left.
+  return { kind: 'hold', ms: scoreDelayMs(cluster), reason: 'the monitors to confirm the replicas', next: end };
+}

@@ -1,0 +1,69 @@
+/** What a CIB says about the nodes: which can be patched, and whether one may be stopped. */
+import { parameters } from '../../cib/cluster/meta.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { isRemoteNode } from '../../cib/cluster/model/relations.js';
+import type { Element } from '../../cib/xml/element.js';
+import { nodesOf } from '../editing/workspace/nodes.js';
+import { isDisabled } from './services.js';
+
+export const membersOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ kind }) => kind === 'cluster');
+
+/** The scheduler counts a remote node as online even before its connection has started. */
+export const isUp = ({ online, unclean, pending, remote }: Node): boolean =>
+  online && !unclean && !pending && remote?.activeNodes.length !== 0;
+
+export const onlineMembers = (cluster: Cluster): string[] =>
+  membersOf(cluster).flatMap((node) => (isUp(node) ? node.name : []));
+
+/** The host to log in to. */
+export const addressOf = ({ name, remote }: Node): string =>
+  (remote && parameters(remote, undefined).get('server')) || name;
+
+/** Why a node is left out, if it is. */
+export function exemption(node: Node, isLab: boolean): string | undefined {
+  if (!node.remote) return undefined;
+  if (!isRemoteNode(node)) return 'it is a guest node';
+  if (isLab) return 'it is not a node of the lab';
+  return isDisabled(node.remote) ? 'its connection is disabled' : undefined;
+}
+
+/** Names the cluster nodes, other than this one, that are not online. */
+export function absentMembers(cluster: Cluster, node: Node): string | undefined {
+  const names = membersOf(cluster).flatMap((member) => (member === node || isUp(member) ? [] : member.name));
+  return names.length > 0 ? `all nodes must be online, and these are not: ${names.join(', ')}` : undefined;
+}
+
+/**
+ * Why the cluster cannot do without a node now, whatever runs on it.
+ * @param essential the nodes without which there is no quorum
+ */
+export function obstacle(cluster: Cluster, node: Node, essential: readonly string[]): string | undefined {
+  if (cluster.options.maintenanceMode) return 'the cluster is in maintenance mode';
+  if (node.maintenance) return 'it is in maintenance mode';
+  if (membersOf(cluster).every((member) => member === node)) return 'it is the only cluster node';
+  const absent = absentMembers(cluster, node);
+  if (absent || cluster.options.noQuorumPolicy === 'ignore') return absent;
+  return !cluster.quorate || essential.includes(node.name) ? 'the other nodes would not have quorum' : undefined;
+}
+
+/** The nvpair of a node attribute. @param lifetime as `crm_attribute` names it */
+export function attributePair(
+  cib: Element,
+  node: string,
+  name: string,
+  lifetime: 'forever' | 'reboot',
+): Element | undefined {
+  const isNode = (element: Element) => element.get('uname') === node;
+  const owner =
+    lifetime === 'forever'
+      ? nodesOf(cib).find(isNode)
+      : cib.child('status')?.elements('node_state').find(isNode)?.child('transient_attributes');
+  return pairIn(owner, 'instance_attributes', name);
+}
+
+export const pairIn = (owner: Element | undefined, sets: string, name: string): Element | undefined =>
+  owner
+    ?.elements(sets)
+    .flatMap((set) => set.elements('nvpair'))
+    .find((pair) => pair.get('name') === name);

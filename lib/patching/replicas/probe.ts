@@ -1,0 +1,82 @@
+/** Runs the readiness commands and the built-in queries on the replicas' hosts. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { bundleOf } from '../../../cib/cluster/model/relations.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Setup } from '../../hosts/setup.js';
+import { isCopy } from '../../os/lab.js';
+import { attempt } from '../cluster.js';
+import { addressOf } from '../nodes.js';
+import { type PatchRecord, recordIn } from '../record.js';
+import { type Instance, servicesOf } from '../services.js';
+import { signOf } from './agents.js';
+import {
+  isPrimaryOn,
+  type Readiness,
+  type ReadyCommands,
+  type Replicated,
+  readinessPlan,
+  replicaKey,
+  replicatedIn,
+  unready,
+} from './readiness.js';
+
+const PROBE_TIMEOUT_SECONDS = 30;
+
+function programFor({ service, primaries }: Replicated, replica: Instance, commands: ReadyCommands) {
+  const command = commands.get(service);
+  // A bundle's server is not reachable from its host.
+  if (command === undefined) return bundleOf(replica.resource) ? undefined : signOf(replica)?.query?.(replica);
+  return { argv: ['env', `PRIMARY=${primaries[0].node}`, 'sh', '-c', command], input: '' };
+}
+
+/** Probes the replicas on some nodes, and those that would take over from them. */
+export async function probeReplicas(
+  setup: Setup,
+  cluster: Cluster,
+  nodes: readonly string[],
+  commands: ReadyCommands,
+): Promise<Readiness> {
+  const results = new Map<string, { status: number; output: string }>();
+  const probe = async (service: Replicated, replica: Instance): Promise<void> => {
+    if (!nodes.some((node) => node === replica.node || isPrimaryOn(service, node))) return;
+    // A built-in query would run the client, and contact the server, that the resource names.
+    if (isCopy(setup.context.env) && !commands.has(service.service)) return;
+    const program = programFor(service, replica, commands);
+    const host = findNode(cluster, replica.node);
+    if (!program || !host) return;
+    const argv = ['timeout', '--kill-after=5', String(PROBE_TIMEOUT_SECONDS), ...program.argv];
+    const ran = await attempt(setup.runner.run(addressOf(host), argv, program.input));
+    if (ran) results.set(replicaKey(service.service, replica), { status: ran.status, output: ran.stdout + ran.stderr });
+  };
+  await Promise.all(replicatedIn(cluster).flatMap((each) => each.replicas.map((replica) => probe(each, replica))));
+  return { commands, results };
+}
+
+/**
+ * Says how replicas are judged, before a run starts or resumes.
+ * @throws CibError if a readiness command is misnamed or missing, or a replica is not ready before a turn has begun
+ */
+export async function checkReplicas(
+  setup: Setup,
+  cluster: Cluster,
+  record: PatchRecord,
+  commands: ReadyCommands,
+): Promise<void> {
+  const services = replicatedIn(cluster);
+  const names = services.map(({ service }) => service);
+  const required = (recordIn(cluster.cib)?.ready ?? []).filter((name) => servicesOf(cluster).has(name));
+  const unknown = [...commands.keys()].find((name) => !names.includes(name) && !required.includes(name));
+  if (unknown !== undefined) {
+    const expected = `a promoted primitive or bundle (${names.join(', ') || 'there is none'})`;
+    throw new CibError('EINVAL', `Invalid resource '${unknown}' in --ready: expected ${expected}`);
+  }
+  const missing = required.find((name) => !commands.has(name));
+  if (missing !== undefined)
+    throw new CibError('EINVAL', `The unfinished run has a readiness command: add --ready '${missing}=COMMAND' again`);
+  for (const line of readinessPlan(services, commands)) setup.note(line);
+  if (record.former) return;
+  const due = services.filter((each) => record.pending.some((node) => isPrimaryOn(each, node)));
+  const problem = unready(due, await probeReplicas(setup, cluster, record.pending, commands));
+  if (problem) throw new CibError('EBUSY', `Cannot patch, because a switchover could lose data: ${problem}`);
+}

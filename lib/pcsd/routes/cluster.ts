@@ -1,0 +1,95 @@
+import { mayBeRunning, processCommand, swapCommand } from '../../os/cluster-lock.js';
+import { destroyCluster, disableCluster, enableCluster, startCluster, stopCluster } from '../cluster.js';
+import type { Answer } from '../exchange.js';
+import { BadRequest, type ItemResult, result } from '../files.js';
+import { PATHS, type PcsdHost, type ServiceName } from '../host.js';
+import { type Form, itemsOf, json, type Routes, ran, refused, results } from './route.js';
+
+/** The cluster's services on this host, and whether it can become part of one. */
+
+const CHECKED: readonly ServiceName[] = [
+  'pacemaker',
+  'pacemaker_remote',
+  'corosync',
+  'pcsd',
+  'sbd',
+  'corosync-qdevice',
+  'booth',
+];
+
+/** What stands against making this host part of a new cluster. */
+async function checkHost(host: PcsdHost): Promise<Answer> {
+  const services: Record<string, unknown> = {};
+  for (const name of CHECKED) {
+    const version =
+      name === 'corosync' || name === 'pacemaker' || name === 'pcsd' ? await host.version(name) : undefined;
+    services[name === 'corosync-qdevice' ? 'qdevice' : name] = {
+      ...(await host.state(name)),
+      version: version ?? null,
+    };
+  }
+  const exists = host.read(PATHS.corosync) !== undefined || host.list(PATHS.state).includes('cib.xml');
+  return json({ services, cluster_configuration_exists: exists });
+}
+
+const COMMANDS = ['enable', 'disable', 'start', 'stop'] as const;
+
+async function manageServices(form: Form, host: PcsdHost): Promise<Answer> {
+  const actions = [...itemsOf(form)].map(([id, item]) => {
+    const { type, service, command } = item as { type?: unknown; service?: unknown; command?: unknown };
+    const verb = COMMANDS.find((each) => each === command);
+    if (type !== 'service_command' || service !== 'pacemaker_remote' || verb === undefined) {
+      throw new BadRequest(`action (key: ${id}): unsupported`);
+    }
+    return [id, verb] as const;
+  });
+  const done = new Map<string, ItemResult>();
+  for (const [id, verb] of actions) {
+    const { status, output } = await host.control('pacemaker_remote', verb);
+    done.set(id, status === 0 ? result('success') : result('fail', output.trim()));
+  }
+  return results('actions', done);
+}
+
+async function hostStatus(host: PcsdHost): Promise<Answer> {
+  const found = await Promise.all(CHECKED.map(async (name) => [name, await host.state(name)] as const));
+  const services = Object.fromEntries(found);
+  const marks = (['corosync', 'pacemaker'] as const).flatMap((name) => [
+    [name, services[name]?.running],
+    [`${name}_enabled`, services[name]?.enabled],
+  ]);
+  return json({ node: { ...Object.fromEntries(marks), services } });
+}
+
+async function versions(host: PcsdHost): Promise<Answer> {
+  const parts = await Promise.all((['pcsd', 'pacemaker', 'corosync'] as const).map((name) => host.version(name)));
+  const [pcs, pacemaker, corosync] = parts.map((version) => version?.split('.').map(Number) ?? null);
+  return json({ rhel: null, pcs, pacemaker, corosync });
+}
+
+/** With `pid`, reports whether that lock owner runs on this host. Otherwise swaps the owner `from` for `to`. */
+async function clusterLock(form: Form, host: PcsdHost): Promise<Answer> {
+  const [from = '', to = '', pid = '', start = ''] = ['from', 'to', 'pid', 'start'].map((name) => form.get(name));
+  if (!/^(\w[\w.:-]* \d+ \w+ \d+)?$/.test(to) || !/^\d*$/.test(pid + start) || /[^ -~]/.test(from))
+    throw new BadRequest('invalid lock owner');
+  const [program = '', ...args] = pid ? processCommand(pid, start) : swapCommand(from, to);
+  const { status, output, answer } = await host.run(program, args);
+  if (pid) return json(mayBeRunning(status));
+  return status === 0 && answer !== undefined ? json(answer.trim()) : refused(output);
+}
+
+export const CLUSTER_ROUTES: Routes = {
+  check_host: { needs: 'read', run: (_, host) => checkHost(host) },
+  cluster_destroy: { needs: 'full', run: async (form, host) => ran(await destroyCluster(host, form.get('reason'))) },
+  cluster_disable: { needs: 'write', run: async (_, host) => ran(await disableCluster(host)) },
+  cluster_enable: { needs: 'write', run: async (_, host) => ran(await enableCluster(host)) },
+  cluster_lock: { needs: 'full', run: clusterLock },
+  cluster_start: { needs: 'write', run: async (_, host) => ran(await startCluster(host)) },
+  cluster_stop: {
+    needs: 'write',
+    run: async (form, host) => ran(await stopCluster(host, form.get('component')?.toLowerCase())),
+  },
+  get_sw_versions: { needs: 'read', run: (_, host) => versions(host) },
+  manage_services: { needs: 'write', run: manageServices },
+  status: { needs: 'read', run: (_, host) => hostStatus(host) },
+};

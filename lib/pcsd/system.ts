@@ -1,0 +1,92 @@
+import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { PACEMAKER_VERSION } from '../../cib/document/product.js';
+import { CibError, fromFileError } from '../../cib/result/error.js';
+import { STOP_TIMEOUT_SECONDS } from '../corosync/stack.js';
+import { systemAccounts } from '../os/accounts.js';
+import { writeDurably } from '../os/fs/write.js';
+import { isLab, nodeFile, withheld } from '../os/lab.js';
+import type { Log } from '../os/logging/log.js';
+import { startProgram } from '../os/processes/program.js';
+import { type Services, servicesBy } from '../os/processes/services.js';
+import { ON_BEHALF, type PcsdHost, type RunOptions, type ServiceName } from './host.js';
+
+/** Milliseconds that a program may take; a cluster may need long to stop. */
+const COMMAND_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
+/** The pcsd whose interface this is. Hosts of one cluster have to say the same: older ones need PCSD_VERSION. */
+const VERSION = '0.12.3';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+const namesIn = (directory: string): string[] =>
+  readdirSync(directory, { withFileTypes: true }).map((entry) => entry.name + (entry.isDirectory() ? '/' : ''));
+
+/** This host, or to the environment of a lab's node that one. */
+export function systemHost(env: Environment, now: () => number, log: Log): PcsdHost {
+  const runApart = async (program: string, args: readonly string[], { input, user }: RunOptions = {}) => {
+    const problem = withheld(env, program);
+    if (problem !== undefined) return { status: 127, stdout: '', stderr: problem };
+    const own = { ...env, LC_ALL: 'C', ...(user !== undefined && { CIB_user: user, [ON_BEHALF]: 'true' }) };
+    const end = await startProgram(program, args, { env: own, timeout: COMMAND_TIMEOUT_MS, input }).ended;
+    if (end.kind === 'exited') return end;
+    const reason = end.kind === 'refused' ? `${program}: ${end.code}` : `${program}: ${end.kind}`;
+    return { status: 127, stdout: end.stdout, stderr: `${end.stderr}${reason}` };
+  };
+  const run: PcsdHost['run'] = async (program, args, options) => {
+    const { status, stdout, stderr } = await runApart(program, args, options);
+    return { status, output: `${stdout}${stderr}`, answer: stdout };
+  };
+  const tried = <T>(action: () => T): T => {
+    try {
+      return action();
+    } catch (error) {
+      throw fromFileError(error as Error);
+    }
+  };
+  const at = (path: string): string => nodeFile(env, path);
+  const exists = (path: string): boolean => existsSync(at(path));
+  return {
+    read: (path) => (exists(path) ? tried(() => readFileSync(at(path))) : undefined),
+    write: (path, content, mode, owner) =>
+      tried(() => {
+        const place = at(path);
+        mkdirSync(dirname(place), { recursive: true, mode: 0o750 });
+        writeDurably(place, content, mode);
+        const account = owner === undefined || isLab(env) ? undefined : systemAccounts().byName(owner);
+        if (account) chownSync(place, account.uid, account.gid);
+      }),
+    remove: (path) => tried(() => rmSync(at(path), { force: true, recursive: true })),
+    kind: (path) => (exists(path) ? (statSync(at(path)).isBlockDevice() ? 'device' : 'other') : undefined),
+    list: (directory) => (exists(directory) ? tried(() => namesIn(at(directory))) : []),
+    ...servicesOf(servicesBy({ run: (_, [program = '', ...args]) => runApart(program, args) })),
+    run,
+    async version(service) {
+      if (service === 'pcsd') return env['PCSD_VERSION'] ?? VERSION;
+      if (service === 'pacemaker') return PACEMAKER_VERSION;
+      return /version '([\d.]+)/.exec((await run('corosync', ['-v'])).output)?.[1];
+    },
+    now,
+    log,
+  };
+}
+
+/** How `PcsdHost` sees the services of this host. @param run runs a program */
+function servicesOf(services: Services): Pick<PcsdHost, 'state' | 'control'> {
+  return {
+    async state(service) {
+      const { active, enabled } = await services.state(undefined, unitOf(service));
+      return { installed: active !== 'unknown', enabled: enabled === 'enabled', running: active === 'active' };
+    },
+    async control(service, verb) {
+      try {
+        await services[verb](undefined, unitOf(service));
+        return { status: 0, output: '' };
+      } catch (error) {
+        if (!(error instanceof CibError)) throw error;
+        return { status: 1, output: error.message };
+      }
+    },
+  };
+}
+
+const unitOf = (service: ServiceName): string => (service === 'booth' ? 'booth@booth' : service);

@@ -1,0 +1,229 @@
+/** The text of `crm audit`: a summary that leads with the outages, or every consequence of every failure. */
+import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { groupOf, primitivesOf } from '../../cib/cluster/model/relations.js';
+import { type Consequence, causesOutage, harmsOnlyPinned, isHarmful } from './audit.js';
+import { downtimeText } from './downtime.js';
+
+const MAX_NAMES = 8;
+const NODE_EVENTS = { node: 'fails', isolation: 'is isolated' };
+
+/** A verb phrase in the singular and in the plural. */
+type Predicate = readonly [one: string, many: string];
+type Statement = readonly [subject: string, predicate: Predicate];
+
+const is = (rest: string): Predicate => [`is ${rest}`, `are ${rest}`];
+const has = (rest: string): Predicate => [`has ${rest}`, `have ${rest}`];
+const does = (verb: string, rest: string): Predicate => [`${verb}s ${rest}`, `${verb} ${rest}`];
+
+const outageStatements = ({ down, unpromoted, twice }: Consequence): Statement[] => [
+  ...twice.map(({ resource, nodes }): Statement => {
+    const text = `would run twice, on ${nodes.join(' and ')}`;
+    return [resource, [text, text]];
+  }),
+  ...down.map((resource): Statement => [resource, is('not recovered')]),
+  ...unpromoted.map((resource): Statement => [resource, has('no promoted instance')]),
+];
+
+/** The short form leaves out what goes without saying: where resources come from, and what a failed node takes along. */
+function recoveryStatements(
+  { failure, promoted, fewer, moved, restarted, fenced }: Consequence,
+  isFull: boolean,
+): Statement[] {
+  const origin = (word: string, from: readonly string[]): string =>
+    isFull && from.length > 0 ? ` ${word} ${from.join(', ')}` : '';
+  const showsAll = isFull || failure.kind === 'resource';
+  return [
+    ...promoted.map(
+      ({ resource, from, to }): Statement => [
+        resource,
+        is(`promoted on ${to.join(', ')}${origin('instead of', from)}`),
+      ],
+    ),
+    ...fewer
+      .filter(({ before, after }) => showsAll || before - after > 1)
+      .map(({ resource, before, after }): Statement => [resource, has(`${after} of ${before} instances`)]),
+    ...moved.map(
+      ({ resource, from, to }): Statement => [
+        resource,
+        does('move', `${origin('from', from)} to ${to.join(', ')}`.trim()),
+      ],
+    ),
+    ...restarted.map(({ resource, nodes }): Statement => [resource, does('restart', `on ${nodes.join(', ')}`)]),
+    ...fenced.filter((node) => showsAll || node !== failure.node).map((node): Statement => [node, is('fenced')]),
+  ];
+}
+
+const remarksOf = ({
+  failure,
+  condition,
+  stalled,
+  losesQuorum,
+  losesAllNodes,
+  twice,
+  detection,
+}: Consequence): string[] => [
+  ...(condition === undefined ? [] : [`at worst, ${condition}`]),
+  ...(losesAllNodes
+    ? [failure.kind === 'isolation' ? 'both sides would be fenced' : 'all remaining nodes would self-fence']
+    : []),
+  ...new Set(twice.map(({ cause }) => cause)),
+  ...(losesQuorum && !losesAllNodes ? ['the cluster has no quorum'] : []),
+  ...(stalled === undefined ? [] : [stalled]),
+  ...(detection === undefined ? [] : [`with max-fail-ignore, detection takes up to ${detection}s`]),
+];
+
+/** A line for what fails, and one for each consequence. */
+export function consequenceText(consequence: Consequence): string {
+  const { failure, downtime } = consequence;
+  const what =
+    failure.kind !== 'resource'
+      ? `node ${failure.node} ${NODE_EVENTS[failure.kind]}`
+      : `resource ${failure.resource} keeps failing on ${failure.node}`;
+  const statements = [...outageStatements(consequence), ...recoveryStatements(consequence, true)];
+  const lines = [
+    ...remarksOf(consequence),
+    ...statements.map(([subject, [one]]) => `${subject} ${one}`),
+    ...downtime.map(downtimeText),
+  ];
+  return `If ${what}:\n${(lines.length > 0 ? lines : ['no resource is affected']).map((line) => `  ${line}\n`).join('')}`;
+}
+
+export function auditSummary(consequences: readonly Consequence[], faults: readonly string[] = []): string {
+  if (consequences.length === 0) return 'No failure was simulated: no node is online, or no resource is active.\n';
+  const [harmful, pinned] = [consequences.filter(causesOutage).length, consequences.filter(harmsOnlyPinned).length];
+  const count = `${consequences.length} ${consequences.length === 1 ? 'failure' : 'failures'} simulated`;
+  const doubled = consequences.filter(({ twice }) => twice.length > 0).length;
+  const verdicts = [
+    ...(doubled > 0 ? [`after ${doubled} of them a resource would run twice`] : []),
+    ...(harmful > 0
+      ? [`${harmful} of them would cause a lasting outage${pinned > 0 ? ` (${pinned} only of pinned resources)` : ''}`]
+      : []),
+  ];
+  if (verdicts.length > 0) return `${count}: ${verdicts.join('; ')}.\n`;
+  return `${count}: ${faults.length > 0 ? 'the errors above need attention' : 'no single point of failure'}.\n`;
+}
+
+/** Names resources briefly: a group stands for all its members. */
+export class ResourceNames {
+  private readonly groups = new Map<string, { readonly id: string; readonly members: readonly string[] }>();
+
+  constructor(cluster: Cluster) {
+    for (const primitive of primitivesOf(cluster)) {
+      const group = groupOf(primitive);
+      if (group)
+        this.groups.set(primitive.xml.id ?? '', {
+          id: group.xml.id ?? '',
+          members: group.children.map(({ xml }) => xml.id ?? ''),
+        });
+    }
+  }
+
+  groupOf = (resource: string): string | undefined => this.groups.get(resource)?.id;
+
+  shorten(resources: readonly string[]): string[] {
+    const given = new Set(resources);
+    const names = resources.map((resource) => {
+      const group = this.groups.get(resource);
+      return group?.members.every((member) => given.has(member)) ? group.id : resource;
+    });
+    return [...new Set(names)];
+  }
+}
+
+const listText = (names: readonly string[]): string =>
+  names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '');
+
+function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): [Item, ...Item[]][] {
+  const groups = new Map<string, [Item, ...Item[]]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
+  }
+  return [...groups.values()];
+}
+
+function briefText(consequence: Consequence, names: ResourceNames): string {
+  const statements = isHarmful(consequence) ? outageStatements(consequence) : recoveryStatements(consequence, false);
+  const clauses = groupBy(statements, ([, [one]]) => one).map((alike) => {
+    const subjects = names.shorten(alike.map(([subject]) => subject));
+    const [[, [one, many]]] = alike;
+    return `${listText(subjects)} ${subjects.length === 1 ? one : many}`;
+  });
+  const [longest] = isHarmful(consequence) ? [] : consequence.downtime.toSorted((a, b) => b.seconds - a.seconds);
+  const downtime = longest?.seconds
+    ? [`downtime ${longest.unrecorded.length > 0 ? 'at least' : 'about'} ${longest.seconds}s`]
+    : [];
+  return [...remarksOf(consequence), ...clauses, ...downtime].join('; ') || 'no service is interrupted';
+}
+
+const subjectOf = ({ failure }: Consequence): string =>
+  failure.kind !== 'resource' ? failure.node : withoutInstance(failure.resource);
+
+/** The members of a group share a line. If they cause outages, it shows the largest. Isolation shows if it differs. */
+function briefLines(consequences: readonly Consequence[], names: ResourceNames): string[] {
+  const keyOf = (each: Consequence): string => {
+    const group = each.failure.kind === 'resource' && names.groupOf(subjectOf(each));
+    return `${each.failure.kind} ${group && isHarmful(each) ? group : briefText(each, names)}`;
+  };
+  const isLikeFailure = (each: Consequence): boolean =>
+    each.failure.kind === 'isolation' &&
+    consequences.some(
+      (other) =>
+        other.failure.kind === 'node' &&
+        other.failure.node === each.failure.node &&
+        briefText({ ...other, downtime: [] }, names) === briefText(each, names),
+    );
+  return groupBy(
+    consequences.filter((each) => !isLikeFailure(each)),
+    keyOf,
+  ).map((alike) => {
+    const worst = alike.reduce((a, b) => (outageStatements(b).length > outageStatements(a).length ? b : a));
+    const subjects = names.shorten(alike.map(subjectOf)).join(' or ');
+    const { kind } = worst.failure;
+    const instances = alike.filter(
+      ({ failure }) => failure.kind === 'resource' && withoutInstance(failure.resource) !== failure.resource,
+    );
+    const place =
+      instances.length === alike.length
+        ? ` on ${[...new Set(alike.map(({ failure }) => failure.node))].sort().join(' or ')}`
+        : '';
+    const what =
+      kind === 'resource' ? `resource ${subjects} keeps failing${place}` : `node ${subjects} ${NODE_EVENTS[kind]}`;
+    const text = briefText(worst, names);
+    return `If ${what}: ${alike.every((each) => briefText(each, names) === text) ? '' : 'at worst, '}${text}`;
+  });
+}
+
+function pinnedLines(consequences: readonly Consequence[], names: ResourceNames): string[] {
+  const failures = consequences.filter(({ failure }) => failure.kind !== 'isolation');
+  return groupBy(failures, ({ failure }) => failure.node).map(
+    (alike) => `Only on ${alike[0].failure.node}: ${listText(names.shorten(alike.flatMap(({ pinned }) => pinned)))}`,
+  );
+}
+
+const section = (title: string, lines: readonly string[]): string =>
+  lines.length === 0 ? '' : `\n${title}\n${lines.join('\n')}\n`;
+
+export const assumptionsText = (assumptions: readonly string[]): string =>
+  section(
+    'Assumptions:',
+    [...new Set(assumptions)].map((text) => `  ${text}`),
+  );
+
+export function auditDetails(consequences: readonly Consequence[], cluster: Cluster, isFull: boolean): string {
+  const doubled = consequences.filter(({ twice }) => twice.length > 0);
+  const outages = consequences.filter((each) => each.twice.length === 0 && isHarmful(each) && !harmsOnlyPinned(each));
+  const pinned = consequences.filter(harmsOnlyPinned);
+  const recovered = consequences.filter((each) => !isHarmful(each));
+  const assumptions = assumptionsText(consequences.flatMap((each) => each.assumptions));
+  if (isFull) return [...doubled, ...outages, ...pinned, ...recovered].map(consequenceText).join('') + assumptions;
+  const names = new ResourceNames(cluster);
+  return [
+    section('Split brain:', briefLines(doubled, names)),
+    section('Lasting outages:', briefLines(outages, names)),
+    section('Pinned resources, which are not recovered on another node:', pinnedLines(pinned, names)),
+    section('Recovered:', briefLines(recovered, names)),
+    assumptions,
+  ].join('');
+}

@@ -1,0 +1,200 @@
+/** Predicts single failures of nodes and resources, and reports the consequences of each. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Location } from '../../cib/cluster/model/constraint.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { bundleOf, primitivesOf } from '../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../cib/cluster/model/resource.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import { toleratingMonitors } from '../../cib/cluster/operations/tolerance.js';
+import { existingOutages, governorsOf, outagesIn } from '../../cib/cluster/placement/services.js';
+import { INFINITY_SCORE } from '../../cib/number/score.js';
+import type { Element } from '../../cib/xml/element.js';
+import { constraintOf } from '../scheduler/explain/edit.js';
+import { orderingCycles } from '../scheduler/orderings/cycles.js';
+import { type Downtime, predictDowntime, type Timing } from './downtime.js';
+import { blockageOf, doubleRunCause, type Effects, effectsOf } from './engine/effects.js';
+import { failPermanently, failureByParts } from './engine/parts.js';
+import { type Outcome, predict } from './engine/predict.js';
+import { isolate } from './engine/split.js';
+import type { DoubleRun } from './engine/strays.js';
+
+/** What one failure would lead to. */
+export interface Consequence extends Effects {
+  readonly failure:
+    | { readonly kind: 'node'; readonly node: string }
+    | { readonly kind: 'isolation'; readonly node: string }
+    | { readonly kind: 'resource'; readonly resource: string; readonly node: string };
+  /** Those of `down` that location constraints allow on one node only. */
+  readonly pinned: readonly string[];
+  /** Nodes that would be fenced. */
+  readonly fenced: readonly string[];
+  /** Nodes that would have to be fenced, and cannot be. */
+  readonly unfenced: readonly string[];
+  readonly losesQuorum: boolean;
+  /** Fencing or self-fencing would leave no cluster node. */
+  readonly losesAllNodes: boolean;
+  readonly twice: readonly (DoubleRun & { readonly cause: string })[];
+  /** Set if this is the worst of several possible results. */
+  readonly condition?: string;
+  /** Why the recovery would not complete, if so. */
+  readonly stalled?: string;
+  /** Of the resources that are recovered after a node fails. */
+  readonly downtime: readonly Downtime[];
+  /** Seconds until the failure of a resource counts, if its monitor has `max-fail-ignore`. */
+  readonly detection?: number;
+  readonly assumptions: readonly string[];
+}
+
+export interface AuditOptions {
+  /** Fail all nodes, none, or the named ones. */
+  readonly nodes: boolean | readonly string[];
+  /** Also isolate those nodes. */
+  readonly isolation?: boolean;
+  readonly resources: boolean;
+  /** Simulate the whole cluster for each resource, as a reference for tests. */
+  readonly isPlain?: boolean;
+  /** Without it no downtime is predicted. */
+  readonly timing?: Timing;
+}
+
+/** The nodes that can fail. The containers of a bundle fail as resources. */
+export const onlineNodes = ({ nodes }: Cluster): Node[] =>
+  nodes.filter(
+    ({ online, unclean, remote }) =>
+      online && !unclean && (!remote || (remote.activeNodes.length > 0 && !bundleOf(remote))),
+  );
+
+function subjectsOf(
+  { cluster, members }: Outcome,
+  { nodes, isolation, resources }: AuditOptions,
+): { failing: Node[]; isolated: Node[]; primitives: Primitive[] } {
+  const failing = onlineNodes(cluster).filter(({ name }) =>
+    typeof nodes === 'boolean' ? nodes : nodes.includes(name),
+  );
+  const isolated = failing.filter(
+    ({ kind }) => isolation && (kind === 'remote' || (kind === 'cluster' && members.length > 1)),
+  );
+  return { failing, isolated, primitives: resources ? activePrimitives(cluster) : [] };
+}
+
+/** How many consequences `audit` will yield. */
+export const auditSize = (start: Outcome, options: AuditOptions): number =>
+  Object.values(subjectsOf(start, options)).flat().length;
+
+/** Fails and isolates each node, and fails each active instance permanently on its node, one at a time. */
+export function* audit(start: Outcome, options: AuditOptions): IterableIterator<Consequence> {
+  const { timing, isPlain } = options;
+  const { failing, isolated, primitives } = subjectsOf(start, options);
+  for (const node of failing) {
+    const outcome = predict(start, [{ kind: 'node-fails', node }]);
+    // The time to detect the loss of another kind of node is not that of the membership layer.
+    const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
+    yield {
+      ...consequenceOf({ kind: 'node', node: node.name }, outcome),
+      downtime: own ? predictDowntime(outcome, own) : [],
+    };
+  }
+  for (const { name } of isolated) yield isolationOf(start, name);
+  if (primitives.length === 0) return;
+  const fail = isPlain ? (primitive: Primitive) => failPermanently(start, primitive) : failureByParts(start);
+  for (const primitive of primitives) {
+    const failure = { kind: 'resource', resource: primitive.id, node: primitive.activeNodes[0]?.name ?? '' } as const;
+    const consequence = consequenceOf(failure, fail(primitive));
+    const bounds = toleratingMonitors(primitive).map(({ detectionMs }) => detectionMs / 1000);
+    yield bounds.length > 0 ? { ...consequence, detection: Math.max(...bounds) } : consequence;
+  }
+}
+
+/** A connection fails with its node. */
+const activePrimitives = (cluster: Cluster): Primitive[] =>
+  primitivesOf(cluster).filter(
+    (each) => !each.removed && !each.failed && !each.isRemoteConnection && each.activeNodes[0]?.online,
+  );
+
+/** The worst result of the race between the sides. */
+function isolationOf(start: Outcome, node: string): Consequence {
+  const harm = (each: Consequence): number =>
+    Number(each.losesAllNodes) +
+    Number(isHarmful(each)) +
+    each.twice.length +
+    outagesIn(each).length -
+    each.pinned.length / 2;
+  const results = isolate(start, [node]).map(({ whole, conditions }) => ({
+    ...consequenceOf({ kind: 'isolation', node }, whole),
+    ...(conditions.length > 0 && { condition: conditions.join(' and ') }),
+  }));
+  return results.reduce((worst, each) => (harm(each) > harm(worst) ? each : worst));
+}
+
+function consequenceOf(failure: Consequence['failure'], outcome: Outcome): Consequence {
+  const { fenced, unfenced, hasQuorum, assumptions, before } = outcome;
+  const effects = effectsOf(outcome);
+  const stalled = blockageOf(outcome);
+  const pinned = effects.down.filter((service) =>
+    before
+      .get(service)
+      ?.every(
+        ({ primitive, node }) =>
+          (node === failure.node || (failure.kind === 'isolation' && fenced.includes(node))) && isPinned(primitive),
+      ),
+  );
+  return {
+    failure,
+    ...effects,
+    pinned,
+    fenced,
+    unfenced,
+    losesQuorum: !hasQuorum,
+    losesAllNodes: outcome.members.length === 0 && fenced.length > 0,
+    twice: outcome.twice.map((each) => ({ ...each, cause: doubleRunCause(outcome) })),
+    ...(stalled !== undefined && { stalled }),
+    downtime: [],
+    assumptions,
+  };
+}
+
+function isPinned(primitive: Primitive): boolean {
+  const { nodes, options, cib } = primitive.cluster;
+  const scores = governorsOf(primitive)
+    .flatMap(({ locations }) => locations)
+    .filter((location) => location.role !== Role.promoted && isDeliberate(cib, location))
+    .flatMap((location) => location.nodes);
+  const allowed = nodes.filter((node) => {
+    const own = scores.filter((each) => each.node === node);
+    const isHost = !node.remote || !bundleOf(node.remote);
+    return isHost && own.every(({ score }) => score > -INFINITY_SCORE) && (options.symmetric || own.length > 0);
+  });
+  return scores.length > 0 && allowed.length === 1;
+}
+
+/** False for what `move`, `ban` and DRBD leave behind, and for rules on the time or on attributes, which change. */
+function isDeliberate(cib: Element, { id }: Location): boolean {
+  const constraint = constraintOf(cib, id);
+  if (!constraint || /^(?:cli-|drbd-fence-)/.test(constraint.id ?? '')) return false;
+  return !constraint.some((each) => each.name.endsWith('expression') && each.get('attribute') !== '#uname');
+}
+
+export const causesOutage = (consequence: Consequence): boolean =>
+  outagesIn(consequence).length > 0 || consequence.stalled !== undefined || consequence.losesAllNodes;
+
+export const isHarmful = (consequence: Consequence): boolean =>
+  causesOutage(consequence) || consequence.twice.length > 0;
+
+/** The only harm is to resources that are meant to run on that node alone. */
+export const harmsOnlyPinned = (consequence: Consequence): boolean =>
+  consequence.pinned.length > 0 &&
+  outagesIn(consequence).length === consequence.pinned.length &&
+  consequence.stalled === undefined &&
+  consequence.twice.length === 0 &&
+  !consequence.losesAllNodes;
+
+/** Outages and faults that need no failure. */
+export function existingFaults(start: Outcome): string[] {
+  const { down, unpromoted } = existingOutages(start.cluster, start.placement);
+  return [
+    ...orderingCycles(start.cluster).map(({ text }) => text),
+    blockageOf(start),
+    down.length > 0 ? `already down: ${down.join(', ')} (see \`resource why\`)` : undefined,
+    unpromoted.length > 0 ? `no promoted instance: ${unpromoted.join(', ')} (see \`resource why\`)` : undefined,
+  ].filter((text) => text !== undefined);
+}

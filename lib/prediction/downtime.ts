@@ -1,0 +1,149 @@
+/** Predicts how long resources are down after a node fails, from the critical path of the recovery transition. */
+import type { Action } from '../../cib/cluster/model/action.js';
+import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
+import { primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../cib/cluster/model/resource.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import { promotedOf, servesClients, serviceOf } from '../../cib/cluster/placement/services.js';
+import type { Outcome } from './engine/predict.js';
+
+export interface FencingTime {
+  readonly ms: number;
+  /** False if the device's own switching time is missing from it. */
+  readonly isKnown: boolean;
+}
+
+/** Durations in the real cluster; undefined where there is no record. */
+export interface Timing {
+  readonly detectionMs: number | undefined;
+  /** Undefined if the target cannot be fenced. */
+  fencing(target: string, requestedDelayMs: number): FencingTime | undefined;
+  operationMs(resource: string, action: string): number | undefined;
+}
+
+/** Seconds from the failure until the resource is started or promoted again, and their parts. */
+export interface Downtime {
+  readonly resource: string;
+  readonly seconds: number;
+  readonly detection: number;
+  readonly fencing: number;
+  readonly recovery: number;
+  /** Steps without a recorded duration, which make `seconds` a lower bound. */
+  readonly unrecorded: readonly string[];
+}
+
+/** The longest chain of actions up to the end of one. */
+interface CriticalPath {
+  readonly ms: number;
+  readonly fencingMs: number;
+  /** Of all actions that it waits for: any of them could be the slowest. */
+  readonly unrecorded: readonly string[];
+}
+
+const INSTANT: CriticalPath = { ms: 0, fencingMs: 0, unrecorded: [] };
+const ROLE_CHANGES: ReadonlySet<string> = new Set(['start', 'stop', 'promote', 'demote']);
+const MAX_UNRECORDED = 8;
+
+/** A service is down from the failure until its first instance is back in service, unless one stays in service. */
+export function predictDowntime({ before, placement, transitions }: Outcome, timing: Timing): Downtime[] {
+  const interrupted = new Set<string>();
+  const downtimes = new Map<string, Downtime>();
+  let elapsed = INSTANT;
+  for (const { cluster, operations } of transitions) {
+    const paths = criticalPaths(cluster.graph ?? { synapses: [] }, timing, elapsed);
+    const instances = new Map<string | undefined, Primitive[]>();
+    for (const each of primitivesOf(cluster).filter(servesClients))
+      instances.set(serviceOf(each), [...(instances.get(serviceOf(each)) ?? []), each]);
+    const succeeded = new Set(
+      operations.flatMap(({ primitive, task, fault }) => (fault ? [] : `${primitive.id} ${task}`)),
+    );
+    for (const [service, earlier] of before) {
+      const all = instances.get(service) ?? [];
+      const task = promotedOf(earlier).length > 0 ? 'promote' : 'start';
+      const serving = all.filter((each) =>
+        task === 'promote' ? each.role === Role.promoted : each.activeNodes.length > 0,
+      );
+      if (earlier.length > 0 && placement.get(service)?.length && serving.every(isInterrupted))
+        interrupted.add(service);
+      const [first] = all
+        .filter(({ id }) => succeeded.has(`${id} ${task}`))
+        .flatMap(({ actions }) => actions.filter((action) => action.task === task && !action.pseudo))
+        .flatMap((action) => paths.get(action) ?? [])
+        .sort((a, b) => a.ms - b.ms);
+      if (first && interrupted.has(service) && !downtimes.has(service))
+        downtimes.set(service, downtimeOf(service, first, timing));
+    }
+    elapsed = [...paths.values()].reduce((a, b) => (b.ms >= a.ms ? b : a), elapsed);
+  }
+  return [...downtimes.values()];
+}
+
+const isInterrupted = ({ actions }: Primitive): boolean =>
+  actions.some(({ task, optional }) => !optional && (task === 'stop' || task === 'demote'));
+
+/**
+ * Actions that would never run, since they wait for impossible fencing, are left out.
+ * @param elapsed the earlier transitions
+ */
+function criticalPaths({ synapses }: Graph, timing: Timing, elapsed: CriticalPath): Map<Action, CriticalPath> {
+  const dependants = new Map<Action, Synapse[]>(synapses.map(({ action }) => [action, []]));
+  for (const synapse of synapses) for (const input of synapse.inputs) dependants.get(input)?.push(synapse);
+  const waiting = new Map(synapses.map((synapse) => [synapse, synapse.inputs.length]));
+  const ready = synapses.filter(({ inputs }) => inputs.length === 0);
+  const paths = new Map<Action, CriticalPath>();
+  for (const { action, inputs } of ready) {
+    const own = durationOf(action, timing);
+    if (!own) continue;
+    const before = [elapsed, ...inputs.flatMap((input) => paths.get(input) ?? [])];
+    const longest = before.reduce((a, b) => (b.ms > a.ms ? b : a), INSTANT);
+    const unrecorded = new Set([...before, own].flatMap((path) => path.unrecorded));
+    paths.set(action, {
+      ms: longest.ms + own.ms,
+      fencingMs: longest.fencingMs + own.fencingMs,
+      unrecorded: [...unrecorded].slice(0, MAX_UNRECORDED),
+    });
+    for (const next of dependants.get(action) ?? []) {
+      waiting.set(next, (waiting.get(next) ?? 0) - 1);
+      if (waiting.get(next) === 0) ready.push(next);
+    }
+  }
+  return paths;
+}
+
+function durationOf({ pseudo, task, node, resource, meta }: Action, timing: Timing): CriticalPath | undefined {
+  if (pseudo) return INSTANT;
+  if (task === 'stonith' && node && meta.get('stonith_action') !== 'on') {
+    const time = timing.fencing(node.name, 1000 * Number(meta.get('priority-fencing-delay') ?? 0));
+    return time && { ms: time.ms, fencingMs: time.ms, unrecorded: time.isKnown ? [] : ['fencing'] };
+  }
+  if (!resource) return INSTANT;
+  const ms = timing.operationMs(resource.id, task);
+  const isMissing = ms === undefined && ROLE_CHANGES.has(task);
+  return { ms: ms ?? 0, fencingMs: 0, unrecorded: isMissing ? [`${printableId(resource)} ${task}`] : [] };
+}
+
+const inSeconds = (ms: number): number => Math.round(ms / 100) / 10;
+
+function downtimeOf(resource: string, path: CriticalPath, { detectionMs }: Timing): Downtime {
+  const detection = inSeconds(detectionMs ?? 0);
+  const fencing = inSeconds(path.fencingMs);
+  const recovery = inSeconds(path.ms - path.fencingMs);
+  return {
+    resource,
+    seconds: inSeconds(1000 * (detection + fencing + recovery)),
+    detection,
+    fencing,
+    recovery,
+    unrecorded: detectionMs === undefined ? ['detection', ...path.unrecorded] : path.unrecorded,
+  };
+}
+
+export function downtimeText({ resource, seconds, detection, fencing, recovery, unrecorded }: Downtime): string {
+  if (seconds === 0 && unrecorded.length > 0) {
+    return `${resource} is down for an unknown time (not recorded: ${unrecorded.join(', ')})`;
+  }
+  const parts = `detection ${detection}s, fencing ${fencing}s, recovery ${recovery}s`;
+  return unrecorded.length === 0
+    ? `${resource} is down for about ${seconds}s (${parts})`
+    : `${resource} is down for at least ${seconds}s (${parts}; not recorded: ${unrecorded.join(', ')})`;
+}

@@ -1,0 +1,150 @@
+/** Keeps the resource history as a controller does, so that the next scheduler run reads what a real one would. */
+
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { entryIds } from '../../../cib/cluster/history/entry.js';
+import { instanceName } from '../../../cib/cluster/history/instance-name.js';
+import { expectedExit, intervalOf } from '../../../cib/cluster/history/operation.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
+import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
+import { int } from '../../../cib/number/int.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { resourceXml } from '../../scheduler/graph/graph-xml.js';
+import { nextCallId, recordResult } from '../../simulation/result.js';
+import { type Fault, transientPairs, type World } from './world.js';
+
+export interface Operation {
+  readonly primitive: Primitive;
+  readonly node: Node;
+  readonly task: string;
+  readonly intervalMs: number;
+}
+
+const historyName = (resource: Resource): string => resourceXml(resource).id ?? resource.id;
+
+function historyOf(world: World, primitive: Primitive, node: Node): Element {
+  const state = world.stateOf(node);
+  const numbered = primitive.historyId ?? primitive.id;
+  const name = instanceName(historyName(primitive), numbered, (id) => {
+    const isActive = id === numbered && primitive.activeNodes.includes(node);
+    return world.simulated.history(state, id) && (isActive ? 'active' : 'stopped');
+  });
+  return world.simulated.history(state, name) ?? world.simulated.addHistory(state, name, {});
+}
+
+export function record(
+  world: World,
+  { primitive, node, task, intervalMs }: Operation,
+  exit: number,
+  expected: number,
+): void {
+  const history = historyOf(world, primitive, node);
+  for (const [name, value] of Object.entries(primitive.agent)) {
+    if (value === undefined) history.unset(name);
+    else history.set(name, value);
+  }
+  // Old entries lack the node, and would not be ordered by their call IDs.
+  for (const entry of history.elements()) entry.set('on_node', node.name);
+  const resource = history.id ?? '';
+  recordResult(
+    history,
+    { resource, task, intervalMs, exit, expected, node: node.name, reason: 'simulated failure' },
+    world.simulated.now,
+  );
+  for (const id of entryIds({ resource, task, interval: intervalMs, failed: exit !== expected })) {
+    const entry = history.child('lrm_rsc_op', id);
+    if (entry) setDigest(entry, { primitive, node, task, intervalMs });
+  }
+}
+
+/** An entry is reused for later operations. An old digest on it would read as a change of the parameters. */
+function setDigest(entry: Element, { primitive, node, task, intervalMs }: Operation): void {
+  entry.set('op-digest', calculateDigests(primitive, node, { task, intervalMs }).all);
+  for (const name of ['op-restart-digest', 'op-secure-digest']) entry.unset(name);
+}
+
+/** The agent has taken up the current parameters, and has kept its role. */
+export function recordReload(world: World, operation: Operation): void {
+  for (const entry of historyOf(world, operation.primitive, operation.node).elements()) {
+    if (intervalOf(entry) === 0) setDigest(entry, { ...operation, task: entry.get('operation') ?? 'start' });
+  }
+}
+
+export function eraseHistory(
+  world: World,
+  primitive: Primitive,
+  node: Node,
+  matches: (entry: Element) => boolean = () => true,
+): void {
+  const history = historyOf(world, primitive, node);
+  for (const entry of history.elements()) if (matches(entry)) entry.remove();
+  if (history.children.length === 0) history.unset('shutdown-lock');
+}
+
+export const isFailureEntry = ({ id }: Element): boolean => id?.endsWith('_last_failure_0') === true;
+
+/** @param least the fail count is at least this afterwards */
+export function raiseFailCount(world: World, { primitive, node, task, intervalMs }: Operation, least = 1): void {
+  const suffix = `${historyName(primitive)}#${task}_${intervalMs}`;
+  const text = world.simulated.attribute(world.stateOf(node), `fail-count-${suffix}`);
+  const count = Math.max(least, text === 'INFINITY' ? INFINITY_SCORE : int(text, 0) + 1);
+  world.setAttribute(node, `fail-count-${suffix}`, count >= INFINITY_SCORE ? 'INFINITY' : String(count));
+  world.setAttribute(node, `last-failure-${suffix}`, String(world.simulated.now));
+}
+
+export function clearFailures(world: World, primitive: Primitive, node: Node): void {
+  const nameOf = (id: string): string => (primitive.unique ? id : withoutInstance(id));
+  world.deleteAttributes(
+    node,
+    (name) => nameOf(/^(?:fail-count|last-failure)-([^#]+)/.exec(name)?.[1] ?? '') === nameOf(primitive.id),
+  );
+  const hasFailed = (entry: Element): boolean => entry.get('operation') !== 'monitor' && entry.get('rc-code') !== '0';
+  eraseHistory(world, primitive, node, (entry) => isFailureEntry(entry) || hasFailed(entry));
+}
+
+/** Lets the operations in progress succeed. @returns whether there were any */
+export function completePending({ cib, simulated, assumptions }: World): boolean {
+  const isPending = (entry: Element): boolean => entry.name === 'lrm_rsc_op' && entry.get('op-status') === '-1';
+  const status = cib.child('status');
+  if (!status?.some(isPending)) return false;
+  for (const entry of [...status.walk()].filter(isPending)) {
+    entry.set('op-status', '0').set('rc-code', String(expectedExit(entry)));
+    entry.set('call-id', String(nextCallId(entry.parent as Element))).set('last-rc-change', String(simulated.now));
+  }
+  assumptions.add('the operations in progress succeed');
+  return true;
+}
+
+export function setShutdownLock(world: World, { primitive, node }: Operation, since: number): void {
+  const history = historyOf(world, primitive, node);
+  if (since > 0) history.set('shutdown-lock', String(since));
+  else history.unset('shutdown-lock');
+}
+
+/** The OCF results for invalid parameters, and for a missing feature, privilege or program. */
+const HARD_ERRORS: ReadonlySet<number> = new Set([2, 3, 4, 5, 6]);
+
+/** The failures in a status that no reboot or cleanup cures. */
+export function hostFaults({ cib }: World): Fault[] {
+  return (cib.child('status')?.elements('node_state') ?? []).flatMap((state) =>
+    (state.child('lrm')?.child('lrm_resources')?.elements() ?? []).flatMap((history) =>
+      history.elements().flatMap((entry) => {
+        const exit = int(entry.get('rc-code'), 0);
+        if (!HARD_ERRORS.has(exit)) return [];
+        const task = entry.get('operation') === 'monitor' && intervalOf(entry) === 0 ? 'monitor' : 'start';
+        return { resource: withoutInstance(history.id ?? ''), task, node: state.get('uname'), exit };
+      }),
+    ),
+  );
+}
+
+/** The transient attributes that rules read. */
+export function attributesInRules({ cib }: World): string[] {
+  const pairs = cib.child('status')?.elements('node_state').flatMap(transientPairs) ?? [];
+  const transient = new Set(pairs.map((pair) => pair.get('name')));
+  const read = [...(cib.child('configuration')?.child('constraints')?.walk() ?? [])].flatMap(
+    (element) => element.get('attribute') ?? element.get('score-attribute') ?? [],
+  );
+  return [...new Set(read)].filter((name) => transient.has(name));
+}

@@ -1,0 +1,179 @@
+/**
+ * Executes one transition as the DC, the fencer and the executors would. `crm_simulate` (../../simulation/transition.ts) has to
+ * write what Pacemaker's does instead: there, all fencing succeeds, and cancellations and cleanups have no effect.
+ */
+
+import { Exit, intervalOf } from '../../../cib/cluster/history/operation.js';
+import type { Action } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { hostOf } from '../../../cib/cluster/placement/instances.js';
+import { servesClients } from '../../../cib/cluster/placement/services.js';
+import { int } from '../../../cib/number/int.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { eventKind } from '../../scheduler/graph/graph-xml.js';
+import { type ActionResult, execute } from '../../simulation/execute.js';
+import { updateAttribute } from './attributes.js';
+import {
+  clearFailures,
+  eraseHistory,
+  isFailureEntry,
+  type Operation,
+  raiseFailCount,
+  record,
+  recordReload,
+  setShutdownLock,
+} from './history.js';
+import { isImpossibleFencing, performOnNode } from './node-actions.js';
+import { forgetRemote, probeFinds } from './reconnection.js';
+import { endStray, keepUnstopped } from './strays.js';
+import { type Fault, instanceKey, type World } from './world.js';
+
+export interface PlayedOperation extends Operation {
+  readonly action: Action;
+  /** The reason why it failed. */
+  readonly fault: Fault | undefined;
+}
+
+export interface PlayedTransition {
+  /** As the scheduler saw it before the transition. */
+  readonly cluster: Cluster;
+  readonly operations: PlayedOperation[];
+  /** A node was fenced, unfenced or shut down. */
+  changesNodes: boolean;
+  /** A probe has found an instance. */
+  hasNewState?: boolean;
+  /** With the least and the most seconds until each target is hit. */
+  readonly fencings: { readonly target: string; readonly min: number; readonly max: number }[];
+}
+
+export function play(world: World, cluster: Cluster): PlayedTransition {
+  const played: PlayedTransition = { cluster, operations: [], changesNodes: false, fencings: [] };
+  if (world.controllers.length === 0) return played;
+  const all = cluster.graph?.synapses ?? [];
+  // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
+  const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
+  execute({ synapses }, ({ action }) => perform(world, action, played), true);
+  return played;
+}
+
+function perform(world: World, action: Action, played: PlayedTransition): ActionResult {
+  const { task, node, resource, meta } = action;
+  if (!node) return 'done';
+  if (task === 'stonith' || task === 'do_shutdown') return performOnNode(world, node, action, played);
+  if (eventKind(action) === 'pseudo_event' || !isPrimitive(resource) || task === 'notify') return 'done';
+  if (node.kind === 'cluster' && world.facts.off.has(node.name)) return 'failed';
+  const operation = { primitive: resource, node, task, intervalMs: int(meta.get('interval'), 0) };
+  const fault = faultOf(world, operation);
+  played.operations.push({ ...operation, action, fault });
+  const expected = Math.max(0, int(meta.get('op_target_rc'), 0));
+  if (fault?.exit)
+    world.assumptions.add(`${fault.resource} fails on ${node.name} with status ${fault.exit} again, as it did before`);
+  if (!fault && probeFinds(world, operation)) {
+    played.hasNewState = true;
+    return 'failed';
+  }
+  if (!fault) succeed(world, operation, expected);
+  else if (task === 'monitor' && operation.intervalMs === 0)
+    record(world, operation, fault.exit ?? Exit.error, expected);
+  else fail(world, operation, fault);
+  return fault || updateAttribute(world, operation) || forgetRemote(world, operation, played.operations)
+    ? 'failed'
+    : 'done';
+}
+
+function faultOf({ facts }: World, { primitive, node, task, intervalMs }: Operation): Fault | undefined {
+  if (intervalMs > 0) {
+    // A monitor that resumes after maintenance mode finds what has crashed meanwhile.
+    const isDown = task === 'monitor' && facts.crashed.has(instanceKey(primitive, node));
+    return isDown ? { resource: primitive.id, task, node: node.name } : undefined;
+  }
+  const starts = task === 'start' || task === 'migrate_from';
+  if (starts && primitive.isRemoteConnection && facts.off.has(primitive.id))
+    return { resource: primitive.id, task, node: undefined };
+  const places = [undefined, node.name, hostOf(node, starts ? 'assigned' : 'current').name];
+  return facts.faults.find(
+    (fault) =>
+      fault.resource === primitive.xml.id && fault.task === (starts ? 'start' : task) && places.includes(fault.node),
+  );
+}
+
+function fail(world: World, given: Operation, { exit = Exit.error }: Fault): void {
+  const operation = given.task === 'migrate_from' ? { ...given, task: 'start' } : given;
+  const { task, primitive, node } = operation;
+  const { migrationThreshold, cluster } = primitive;
+  record(world, operation, exit, 0);
+  if (task === 'start') world.facts.crashed.add(instanceKey(primitive, node));
+  if (task === 'stop') keepUnstopped(world, primitive, node);
+  // Endless attempts to start a connection or a fence device keep no service down.
+  const isFatal =
+    task === 'stop' || (task === 'start' && (cluster.options.startFailureIsFatal || !servesClients(primitive)));
+  // Each retry would fail too, until the threshold is reached.
+  raiseFailCount(
+    world,
+    operation,
+    isFatal ? INFINITY_SCORE : task !== 'monitor' && migrationThreshold < INFINITY_SCORE ? migrationThreshold : 1,
+  );
+}
+
+function succeed(world: World, operation: Operation, expected: number): void {
+  const { primitive, node, task, intervalMs } = operation;
+  const isSameRecurring = (entry: Element): boolean =>
+    intervalOf(entry) === intervalMs &&
+    !isFailureEntry(entry) &&
+    (task === 'cancel' || entry.get('operation') === task);
+  switch (task) {
+    case 'cancel':
+      eraseHistory(world, primitive, node, isSameRecurring);
+      break;
+    case 'delete':
+    case 'lrm_delete':
+      eraseHistory(world, primitive, node);
+      break;
+    case 'clear_failcount':
+      clearFailures(world, primitive, node);
+      break;
+    case 'reload':
+    case 'reload-agent':
+      recordReload(world, operation);
+      break;
+    // The scheduler orders the halves of a migration by time, which stands still here. A start and a stop say the same.
+    case 'migrate_to':
+      break;
+    case 'migrate_from':
+    case 'start':
+      record(world, { ...operation, task: 'start' }, expected, expected);
+      noteStart(world, operation);
+      break;
+    case 'stop':
+      // It supersedes all earlier results but a failure, which counts until it is cleaned up.
+      eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry));
+      record(world, operation, expected, expected);
+      noteStop(world, operation);
+      break;
+    default:
+      if (intervalMs > 0) eraseHistory(world, primitive, node, isSameRecurring);
+      record(world, operation, expected, expected);
+  }
+}
+
+function noteStop(world: World, operation: Operation): void {
+  const { primitive, node } = operation;
+  endStray(world, primitive, node);
+  if (primitive.lockNode === node) setShutdownLock(world, operation, primitive.lockTime);
+  const remote = primitive.isRemoteConnection && world.nodes.find(({ name }) => name === primitive.id);
+  if (!remote || !Number(world.simulated.attribute(world.stateOf(remote), 'shutdown'))) return;
+  world.confirmDown(remote);
+  world.stateOf(remote).set('node_fenced', '0');
+}
+
+function noteStart(world: World, operation: Operation): void {
+  const { primitive, node } = operation;
+  setShutdownLock(world, operation, 0);
+  world.facts.crashed.delete(instanceKey(primitive, node));
+  const remote = primitive.isRemoteConnection && world.nodes.find(({ name }) => name === primitive.id);
+  if (!remote) return;
+  world.stateOf(remote).set('in_ccm', 'true').set('node_fenced', '0');
+  world.endStrays(remote);
+}

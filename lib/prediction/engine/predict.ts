@@ -1,0 +1,217 @@
+/** The prediction: applies events to a cluster, then plays transitions until it is idle. No input is changed. */
+
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import {
+  nodesOf,
+  type Placement,
+  placementOf,
+  promotedOf,
+  serviceOf,
+} from '../../../cib/cluster/placement/services.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { defaultVotes } from '../../corosync/votes.js';
+import { stallOf } from '../../scheduler/graph/stall.js';
+import { attributeOf } from './attributes.js';
+import { applyEvent, type ClusterEvent } from './events.js';
+import { attributesInRules, completePending, hostFaults } from './history.js';
+import { repeatedAction, whyIdle } from './idle.js';
+import { type PlayedTransition, play } from './play.js';
+import { assumeScores, updateScores } from './promotion.js';
+import { type DoubleRun, doubleRunsIn, unionOf } from './strays.js';
+import { type Infrastructure, instanceKey, World, type WorldState } from './world.js';
+
+/** A start that fails everywhere takes a transition for each node in addition. */
+const MAX_TRANSITIONS = 16;
+
+export const NO_STATUS = 'all nodes are online, since the CIB has no status';
+
+export const hasNeverRun = (cib: Element): boolean => !cib.child('status')?.child('node_state');
+
+/** An idle cluster, and how it got there. It is the starting point for further events. */
+export interface Outcome extends WorldState {
+  readonly cluster: Cluster;
+  /** Before the events. */
+  readonly before: Placement;
+  readonly placement: Placement;
+  /** The instances that may be active, such as after a blocked stop. `placement` does not have them. */
+  doubtful(): Placement;
+  readonly transitions: readonly PlayedTransition[];
+  readonly fenced: readonly string[];
+  /** Nodes that must be fenced, and cannot be. */
+  readonly unfenced: readonly string[];
+  /** Why fencing left these nodes running. */
+  readonly fencingProblems: ReadonlyMap<string, string>;
+  /** At any time since the events. */
+  readonly twice: readonly DoubleRun[];
+  /** The cluster nodes that run. */
+  readonly members: readonly string[];
+  /** False if the lack of quorum restricts the cluster. */
+  readonly hasQuorum: boolean;
+  /** Why the cluster never becomes idle. */
+  readonly stalled: string | undefined;
+}
+
+/**
+ * The cluster after the actions that are due anyway. If it has never run, all its nodes start first.
+ * @param cluster the result of a scheduler run
+ */
+export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outcome {
+  const { cib, safeguards, configurationCache, nodes } = cluster;
+  const members = nodes.filter(({ kind }) => kind === 'cluster');
+  const votes = infrastructure.votes ?? defaultVotes(members.map(({ name }) => name));
+  const quorum = { votes, isQuorate: cluster.quorate, isDeviceDown: false, deviceVote: 'granted' as const };
+  const facts = {
+    faults: [],
+    off: new Map(),
+    crashed: new Set<string>(),
+    strays: [],
+    isolated: [],
+    connectivity: new Map(),
+    quorum,
+  };
+  const run = { now: cluster.run.now, safeguards, configurationCache, noCounts: true };
+  const world = new World({ cib, run, infrastructure, facts, assumptions: [] }, nodes);
+  const isNew = hasNeverRun(cib);
+  if (isNew) {
+    world.assumptions.add(NO_STATUS);
+    for (const node of members) world.powerOn(node);
+    world.updateQuorum();
+  }
+  const present = world.members;
+  for (const node of members) if (!present.includes(node) && node.running.length === 0) world.powerOff(node);
+  world.facts.faults = hostFaults(world);
+  if (!isNew && cluster.changes.some((change) => change.kind === 'node' || !change.blocked))
+    world.assumptions.add('the pending actions complete first');
+  const maintained = new Set(primitivesOf(cluster).map((primitive) => attributeOf(primitive)));
+  for (const name of attributesInRules(world))
+    if (!maintained.has(name)) world.assumptions.add(`agents do not change the node attribute ${name}`);
+  const before = placementOf(cluster, (primitive) =>
+    instancesWithin(primitive).filter(({ state, place }) => state !== 'failed' && isRunning(world, place)),
+  );
+  return playUntilIdle(world, cluster, before, completePending(world) || isNew ? world.schedule() : cluster);
+}
+
+/**
+ * @param events happen at the same time
+ * @param isFencingPending predicts only what the cluster does before any fencing completes
+ */
+export function predict(from: Outcome, events: readonly ClusterEvent[], isFencingPending = false): Outcome {
+  const cluster = from.cluster;
+  const world = new World(from, cluster.nodes);
+  for (const event of events) applyEvent(world, cluster, event);
+  world.updateQuorum();
+  world.isFencingPending = isFencingPending;
+  const dead = [...world.facts.off.keys()].filter((name) => !world.facts.isolated.includes(name));
+  const outcome = playUntilIdle(world, cluster, from.placement, world.schedule());
+  const fencesLiving = outcome.transitions.some(({ fencings }) =>
+    fencings.some(({ target }) => !dead.includes(target)),
+  );
+  if (isFencingPending || !fencesLiving) return outcome;
+  // A resource that does not require fencing starts while its old node still runs.
+  const early = predict(from, events, true).twice.filter(({ resource }) => !world.twice.has(resource));
+  return { ...outcome, twice: [...outcome.twice, ...early] };
+}
+
+function playUntilIdle(world: World, origin: Cluster, before: Placement, first: Cluster): Outcome {
+  const transitions: PlayedTransition[] = [];
+  // Each start and stop of these can abort a transition, as can each fault.
+  const aborts =
+    primitivesOf(first).filter(({ agent }) => agent.type === 'attribute').length + world.facts.faults.length;
+  for (let cluster = first; ; cluster = world.schedule()) {
+    for (const last of transitions.slice(-1)) noteDoubleRuns(world, cluster, last);
+    if (transitions.length > MAX_TRANSITIONS + world.nodes.length + 2 * aborts) {
+      return outcomeOf(world, cluster, {
+        before,
+        transitions,
+        stalled: `the cluster does not become idle: it repeats the ${repeatedAction(transitions)}`,
+      });
+    }
+    const reason = whyIdle(transitions, cluster, hasNeverRun(origin.cib) || world.facts.strays.length > 0);
+    if (reason !== undefined) {
+      world.assumptions.add(reason);
+      return outcomeOf(world, cluster, { before, transitions, stalled: undefined });
+    }
+    const played = play(world, cluster);
+    if (played.operations.length === 0 && !played.changesNodes) {
+      return outcomeOf(world, cluster, { before, transitions, stalled: stallText(cluster) });
+    }
+    transitions.push(played);
+    for (const operation of played.operations) if (!operation.fault) updateScores(world, origin, operation);
+  }
+}
+
+/** A transition can be left with the monitors of resources that do not start. That alone does no harm. */
+function stallText(cluster: Cluster): string | undefined {
+  const stall = stallOf(cluster);
+  return [...(stall?.actions ?? [])].some(({ pseudo, task }) => !pseudo && task !== 'monitor')
+    ? stall?.text
+    : undefined;
+}
+
+/** Resources on a remote node go on running while no cluster node is connected to it. */
+function isRunning(world: World, node: Node): boolean {
+  if (world.facts.off.has(node.name)) return false;
+  if (!isGuest(node)) return node.online || (node.kind === 'remote' && node.remote?.failed === false);
+  const { container } = node.remote;
+  return container.activeNodes.some((host) => isAlive(world, container, host));
+}
+
+const isAlive = (world: World, resource: Resource, node: Node): boolean =>
+  isRunning(world, node) && (world.facts.crashed.size === 0 || !world.facts.crashed.has(instanceKey(resource, node)));
+
+/** Unlike the cluster, the prediction knows what runs on an unreachable node. */
+function reallyActive(world: World, cluster: Cluster, counts: (instance: Instance) => boolean): Placement {
+  const known = placementOf(cluster, (primitive) =>
+    instancesWithin(primitive).filter((instance) => counts(instance) && isAlive(world, primitive, instance.place)),
+  );
+  const strays = world.facts.strays.filter(counts);
+  if (strays.length === 0) return known;
+  const straysOf = (service: string): Instance[] => strays.filter(({ primitive }) => serviceOf(primitive) === service);
+  return unionOf([known, new Map([...known.keys()].map((id) => [id, straysOf(id)]))]);
+}
+
+/** @param cluster as it is after the transition */
+function noteDoubleRuns(world: World, cluster: Cluster, { operations }: PlayedTransition): void {
+  const raised = operations.filter(({ task, fault }) => !fault && (task === 'start' || task === 'promote'));
+  for (const { resource, nodes } of raised.length > 0 ? doubleRunsIn(reallyActive(world, cluster, () => true)) : [])
+    if (raised.some(({ primitive }) => serviceOf(primitive) === resource)) world.twice.set(resource, nodes);
+}
+
+function outcomeOf(
+  world: World,
+  cluster: Cluster,
+  course: Pick<Outcome, 'before' | 'transitions' | 'stalled'>,
+): Outcome {
+  const placement = reallyActive(world, cluster, ({ state }) => state !== 'failed');
+  for (const [service, instances] of course.before) {
+    const lost = instances.find(
+      ({ node, isPromoted }) => isPromoted && !nodesOf(promotedOf(placement.get(service))).includes(node),
+    );
+    if (lost) assumeScores(world, lost.primitive, 'switchover');
+  }
+  const { cib, run, infrastructure, facts } = world;
+  const { quorate, options, nodes } = cluster;
+  return {
+    cib,
+    run,
+    infrastructure,
+    facts,
+    ...course,
+    cluster,
+    placement,
+    doubtful: () => reallyActive(world, cluster, ({ state }) => state === 'failed'),
+    assumptions: [...world.assumptions],
+    fenced: [...world.fenced],
+    fencingProblems: world.fencingProblems,
+    twice: [...world.twice].map(([resource, nodes]) => ({ resource, nodes })),
+    members: world.members.map(({ name }) => name),
+    unfenced: nodes
+      .filter(({ unclean, kind }) => unclean && kind !== 'guest' && options.fencingEnabled)
+      .map(({ name }) => name),
+    hasQuorum: quorate || (options.noQuorumPolicy === 'ignore' && world.members.length > 0),
+  };
+}

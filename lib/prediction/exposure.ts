@@ -1,0 +1,48 @@
+/** Finds the lasting outages that the loss of a node would cause after a change, but not before it. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { outagesIn } from '../../cib/cluster/placement/services.js';
+import { unpack } from '../../cib/cluster/unpack.js';
+import type { QuorumVotes } from '../corosync/votes.js';
+import type { Exposure, ScheduledChange } from '../editing/impact/impact.js';
+import { audit, type Consequence, isHarmful } from './audit.js';
+import { ResourceNames } from './audit-text.js';
+import { baseline, type Outcome } from './engine/predict.js';
+import { relatedIds, restrictedTo } from './engine/related.js';
+import { infrastructureOf } from './infrastructure.js';
+
+export function addedExposures({ base, before, after }: ScheduledChange, votes: QuorumVotes | undefined): Exposure[] {
+  // Suspending all recovery is the purpose of maintenance mode.
+  if (after.options.maintenanceMode) return [];
+  const ids = after.options.placementStrategy === 'default' ? relatedIds(base, after.cib) : undefined;
+  const lose = (cluster: Cluster, nodes: true | readonly string[]): Consequence[] => [
+    ...audit(startOf(cluster, votes, ids), { nodes, resources: false }),
+  ];
+  const harmful = lose(after, true).filter(isHarmful);
+  if (harmful.length === 0) return [];
+  const earlier = lose(
+    before(),
+    harmful.map(({ failure }) => failure.node),
+  );
+  const names = new ResourceNames(after);
+  return harmful.flatMap((consequence) => {
+    const { failure, stalled, losesQuorum } = consequence;
+    const old = earlier.find((each) => each.failure.node === failure.node);
+    // Nothing could be recovered from the loss of this node before either.
+    if (losesQuorum && old?.losesQuorum) return [];
+    const resources = outagesIn(consequence).filter((service) => !old || !outagesIn(old).includes(service));
+    // A restricted cluster without resources needs no fencing, so it says nothing about that.
+    const isNewStall = !ids && stalled !== undefined && old?.stalled === undefined;
+    const reason = stalled ?? (losesQuorum ? 'the cluster has no quorum' : undefined);
+    return resources.length > 0 || isNewStall
+      ? { node: failure.node, resources: names.shorten(resources), ...(reason !== undefined && { reason }) }
+      : [];
+  });
+}
+
+/** The pending actions are played on the whole cluster, since unrelated resources break ties between nodes. */
+function startOf(cluster: Cluster, votes: QuorumVotes | undefined, ids: ReadonlySet<string> | undefined): Outcome {
+  const whole = baseline(cluster, infrastructureOf(cluster, votes));
+  if (!ids) return whole;
+  const part = unpack(restrictedTo(whole.cib, ids), whole.run);
+  return { ...whole, cib: part.cib, cluster: part, infrastructure: infrastructureOf(part, votes) };
+}

@@ -1,0 +1,81 @@
+import { unpack } from '../../cib/cluster/unpack.js';
+import { SNAPSHOT_ELEMENT, snapshotElement } from '../../cib/document/snapshot.js';
+import { CibError } from '../../cib/result/error.js';
+import { upgradeConfigured } from '../../cib/upgrade/configured.js';
+import { Element } from '../../cib/xml/element.js';
+import { installedAgents } from '../agents/list.js';
+import { type AgentName, agentText, type Environment } from '../agents/name.js';
+import { readMetadata } from '../agents/read.js';
+import { agentOf } from '../editing/checks/agents.js';
+import { configuredSecrets } from '../editing/crm-conf.js';
+import { maskedCib } from '../editing/masked-cib.js';
+import type { SetupContext } from '../hosts/context.js';
+import { votesOf } from './start.js';
+
+const PARALLEL_AGENTS = 4;
+
+export interface SnapshotRequest {
+  /** Leave out the installed agents that no resource uses. */
+  readonly onlyConfigured: boolean;
+  progress(text: string): void;
+}
+
+export interface TakenSnapshot {
+  readonly cib: Element;
+  readonly agents: number;
+  readonly masked: number;
+  readonly warnings: readonly string[];
+}
+
+export async function takeSnapshot(
+  context: SetupContext,
+  { onlyConfigured, progress }: SnapshotRequest,
+): Promise<TakenSnapshot> {
+  const { env } = context;
+  const now = context.now().getTime();
+  const { output } = await (await context.cib()).call({ operation: 'query' });
+  if (!output) throw new CibError('EACCES');
+  const votes = await votesOf(context, unpack((await upgradeConfigured(output)).root, { now }));
+  const resources = [...(output.child('configuration')?.child('resources')?.walk() ?? [])];
+  const configured = resources
+    .filter((each) => ['primitive', 'template'].includes(each.name) && each.has('class'))
+    .map(agentOf);
+  const agents = await metadataOfAll([...configured, ...(onlyConfigured ? [] : installedAgents(env))], env, progress);
+  const { cib, count } = await maskedCib(output, configuredSecrets(env), now);
+  const status = cib.child('status') ?? cib.append(new Element('status'));
+  status.child(SNAPSHOT_ELEMENT)?.remove();
+  status.append(snapshotElement({ agents, votes: votes && JSON.stringify(votes) }));
+  const missing = new Set(configured.map(agentText).filter((name) => !agents.has(name)));
+  const warnings = [
+    ...[...missing].map(
+      (name) => `cannot read the metadata of ${name} on this host, so its resources will fail verification`,
+    ),
+    ...(votes ? [] : ['cannot read the votes, so predictions will assume one for each node']),
+  ];
+  return { cib, agents: agents.size, masked: count, warnings };
+}
+
+/** Sorted by name, without the agents that do not answer. */
+async function metadataOfAll(
+  agents: readonly AgentName[],
+  env: Environment,
+  progress: SnapshotRequest['progress'],
+): Promise<Map<string, string>> {
+  const wanted = new Map(agents.map((agent) => [agentText(agent), agent]));
+  const queue = wanted.entries();
+  const found: [string, string][] = [];
+  const work = async (): Promise<void> => {
+    for (const [name, agent] of queue) {
+      progress(`Reading metadata: ${found.length} of ${wanted.size} agents`);
+      try {
+        // XML cannot hold control characters, and one faulty agent must not spoil the file.
+        found.push([name, (await readMetadata(agent, env)).replace(/[^\P{Cc}\t\n]/gu, '')]);
+      } catch (error) {
+        if (!(error instanceof CibError)) throw error;
+      }
+    }
+  };
+  await Promise.all(Array.from({ length: PARALLEL_AGENTS }, work));
+  progress('');
+  return new Map(found.sort(([a], [b]) => (a < b ? -1 : 1)));
+}

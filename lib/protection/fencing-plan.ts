@@ -1,0 +1,122 @@
+/** How the surviving nodes would fence a target, by the fencer's own reading of the CIB and by the rehearsal. */
+import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
+import type { FencingDevice } from '../clients/fencer/fencer.js';
+import {
+  type Device,
+  delaysOf,
+  hostCheck,
+  includesName,
+  limited,
+  listsStatically,
+  makeDevice,
+  UNKNOWN_AGENT,
+} from '../fencing/device.js';
+import { Topology } from '../fencing/topology.js';
+import type { Protection } from './protection.js';
+import { SBD_AGENTS } from './sbd-devices.js';
+
+/** A device that a survivor can use against the target. Times are in seconds. */
+export interface FencingStep {
+  readonly device: Device;
+  /** Survivors on which the rehearsal succeeded; empty if only the configuration says that it works. */
+  readonly provenOn: readonly string[];
+  /** The fencer's delay, at least and at most. */
+  readonly delay: { readonly base: number; readonly max: number };
+  /** The agent's own `delay` parameter, which counts against its timeout. */
+  readonly agentDelay: number;
+  readonly msgwait: number;
+  readonly statusTime: number;
+}
+
+export interface FencingPlan {
+  readonly target: string;
+  /** Topology levels whose devices all work, in order. Without a topology each device is a level. */
+  readonly levels: readonly (readonly FencingStep[])[];
+  /** The first of them that cuts off any failed node. */
+  readonly effective: readonly FencingStep[] | undefined;
+  readonly hasTopology: boolean;
+  /** Seconds that the cluster waits for the target to self-fence, if it does. */
+  readonly watchdog: number | undefined;
+}
+
+export const QUERY_ACTIONS: ReadonlySet<string> = new Set(['monitor', 'list', 'list-status', 'status', 'metadata']);
+
+/** These devices report success without touching the target. */
+export const isHeuristic = ({ agent, parameters }: FencingDevice): boolean =>
+  agent.startsWith('fence_heuristics_') ||
+  ['reboot', 'off'].some((action) => QUERY_ACTIONS.has(parameters[`pcmk_${action}_action`] ?? ''));
+
+/** fence_kdump succeeds only for a node that writes a crash dump. */
+export const isolates = (device: FencingDevice): boolean => !isHeuristic(device) && device.agent !== 'fence_kdump';
+
+export const usesSbd = ({ agent }: Pick<FencingDevice, 'agent'>): boolean => SBD_AGENTS.includes(agent);
+
+export const canFence = ({ effective, watchdog }: FencingPlan): boolean =>
+  effective !== undefined || watchdog !== undefined;
+
+type Fencers = Pick<Protection, 'fencers' | 'rehearsals' | 'sbd'>;
+
+export function fencingPlan(protection: Fencers, target: string): FencingPlan {
+  const [configuration] = protection.fencers.values();
+  const topology = new Topology();
+  for (const level of configuration?.levels ?? []) topology.add(level);
+  const configured = configuration && topology.levelsOf(target, configuration.hasAttribute);
+  const steps = usableSteps(protection, target);
+  const levels = (configured ? [...configured.values()] : [...steps.keys()].map((id) => [id]))
+    .filter((ids) => ids.every((id) => steps.has(id)))
+    .map((ids) => ids.flatMap((id) => steps.get(id) ?? []));
+  const watchdog = configuration?.watchdog;
+  return {
+    target,
+    levels,
+    effective: levels.find((level) => level.some(({ device }) => isolates(device))),
+    hasTopology: configured !== undefined,
+    watchdog: watchdog && includesName(watchdog.nodes, target) ? watchdog.timeout / 1000 : undefined,
+  };
+}
+
+function usableSteps({ fencers, rehearsals, sbd }: Fencers, target: string): Map<string, FencingStep> {
+  const disks = [...sbd.values()].flatMap(({ headers }) => headers);
+  const steps = new Map<string, FencingStep>();
+  for (const [survivor, { devices }] of fencers) {
+    if (survivor === target) continue;
+    const rehearsal = rehearsals.get(survivor);
+    for (const configured of devices.filter(({ id }) => id !== WATCHDOG_ID)) {
+      const device = makeDevice(configured, { ...UNKNOWN_AGENT, actions: ['reboot'] });
+      const result = rehearsal
+        ?.find((each) => each.device === device.id)
+        ?.targets.find((each) => each.target === target);
+      const works = rehearsal
+        ? result !== undefined && result.answer !== 'failed'
+        : hostCheck(device) !== 'static-list' || listsStatically(device, target);
+      if (!works) continue;
+      const known = steps.get(device.id);
+      steps.set(device.id, {
+        device,
+        provenOn: [...(known?.provenOn ?? []), ...(result && result.answer !== 'untested' ? [survivor] : [])],
+        delay: limited(delaysOf(device, 'off', target)),
+        agentDelay: Number.parseFloat(device.parameters['delay'] ?? '') || 0,
+        msgwait: usesSbd(device) ? Math.max(0, ...disks.map(({ msgwait }) => msgwait)) : 0,
+        statusTime: Math.max(known?.statusTime ?? 0, (result?.ms ?? 0) / 1000),
+      });
+    }
+  }
+  return steps;
+}
+
+/** The levels that report success and fence nothing. */
+export const heuristicLevels = ({ levels }: FencingPlan): FencingPlan['levels'] =>
+  levels.filter((steps) => steps.every(({ device }) => isHeuristic(device)));
+
+/** For a plan that cannot fence. */
+export function whyImpossible({ fencers }: Fencers, { target, hasTopology }: FencingPlan): string {
+  if (hasTopology) return 'none of its topology levels works from another node';
+  const available = [...fencers].flatMap(([node, { devices }]) => (node === target ? [] : devices.map(({ id }) => id)));
+  return available.length === 0
+    ? 'no other node may use a fence device'
+    : `no working device has it as a target (tried ${[...new Set(available)].join(', ')})`;
+}
+
+/** A time summed over the devices that would fence the target. */
+export const total = ({ effective = [] }: FencingPlan, seconds: (step: FencingStep) => number): number =>
+  effective.reduce((sum, step) => sum + seconds(step), 0);

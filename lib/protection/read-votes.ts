@@ -1,0 +1,67 @@
+/** Reads a cluster's votes from a snapshot or from the running membership engine. */
+import type { Node } from '../../cib/cluster/model/node.js';
+import { snapshotIn } from '../../cib/document/snapshot.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { Administration, Votes } from '../clients/membership/administration.js';
+import { deviceAlgorithmOf, type QuorumVotes, tieBreakersOf } from '../corosync/votes.js';
+import { isFlag, isNumber, isText, listOf, oneOf, optional, record } from '../ipc/shape.js';
+
+export type Engine = Pick<Administration, 'self' | 'get' | 'keys' | 'votes' | 'quorum'>;
+export type Member = Pick<Node, 'id' | 'name'>;
+
+export const QUORUM_VOTES = record({
+  nodes: listOf(record({ name: isText, votes: isNumber, lacksDeviceVote: optional(isFlag) })),
+  expected: isNumber,
+  device: isNumber,
+  twoNode: isFlag,
+  waitForAll: isFlag,
+  tieBreaker: optional(isText),
+  tieBreakers: optional(listOf(isText)),
+  deviceAlgorithm: optional(oneOf('ffsplit', 'lms')),
+  lastManStanding: optional(isFlag),
+});
+
+/** The votes in a snapshot. */
+export function savedVotes(cib: Element): QuorumVotes | undefined {
+  const json = snapshotIn(cib)?.votes;
+  if (json === undefined) return undefined;
+  try {
+    const votes: unknown = JSON.parse(json);
+    if (QUORUM_VOTES(votes)) return votes as QuorumVotes;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  throw new CibError('EINVAL', 'invalid votes in the snapshot: save it again with `crm snapshot`');
+}
+
+/** It ignores the quorum that the engine reports, which can be stale from a reload until the next membership change. */
+export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Promise<QuorumVotes | undefined> {
+  const own = await engine.votes(engine.self);
+  if (!own) return undefined;
+  const { members } = await engine.quorum();
+  const option = async (name: string): Promise<string | undefined> => (await engine.get(`quorum.${name}`))?.value;
+  const numbered = nodes.map(({ id, name }) => ({ id: Number(id), name }));
+  const present = numbered.filter(({ id }) => members.includes(id)).map(({ name }) => name);
+  const tieBreakers = own.flags.includes('AutoTieBreaker')
+    ? tieBreakersOf(await option('auto_tie_breaker_node'), numbered)
+    : undefined;
+  const views = new Map<number, Votes | undefined>();
+  for (const id of members) views.set(id, await engine.votes(id));
+  // A member's total includes the device only if the device votes for that member.
+  const best = Math.max(own.total, ...[...views.values()].map((view) => view?.total ?? 0));
+  return {
+    nodes: nodes.map(({ id, name }) => {
+      const { votes = 1, total = best } = views.get(Number(id)) ?? {};
+      return { name, votes, ...(total < best && { lacksDeviceVote: true }) };
+    }),
+    expected: own.highestExpected,
+    device: [...views.values()].reduce((rest, view) => rest - (view?.votes ?? 0), best),
+    twoNode: own.flags.includes('2Node') && members.length <= 2,
+    waitForAll: own.flags.includes('WaitForAll'),
+    tieBreaker: tieBreakers?.find((name) => present.includes(name)),
+    ...(tieBreakers && { tieBreakers }),
+    ...((await option('device.model')) && { deviceAlgorithm: deviceAlgorithmOf(await option('device.net.algorithm')) }),
+    ...(own.flags.includes('LastManStanding') && { lastManStanding: true }),
+  };
+}

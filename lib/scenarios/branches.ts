@@ -1,0 +1,133 @@
+/** Applies an event to one possible course of a scenario. A race between the sides of a split yields several. */
+import { onlineNodes } from '../prediction/audit.js';
+import type { ClusterEvent } from '../prediction/engine/events.js';
+import type { Outcome } from '../prediction/engine/predict.js';
+import { heal, isolate, predictSides, type Situation, split, undivided } from '../prediction/engine/split.js';
+import type { Fault } from '../prediction/engine/world.js';
+import { type Resolved, resolveEvent, type SideEvent } from './events.js';
+import { nodeNames, type Progress, StepFailure } from './progress.js';
+import type { NodeReference, ScenarioEvent } from './scenario.js';
+
+export interface Branch extends Progress {
+  /** How the races so far have ended. */
+  readonly conditions: readonly string[];
+  /** From `isolate` or `split` until `heal`, even if only one side is left. */
+  readonly isSplit: boolean;
+  /** The events so far, with the faults that each has added. */
+  readonly faults: ReadonlyMap<ScenarioEvent, readonly Fault[]>;
+}
+
+export const firstBranch = (start: Outcome, each?: string): Branch => ({
+  current: start,
+  outcomes: [start],
+  each,
+  that: [],
+  situation: undivided(start),
+  conditions: [],
+  isSplit: false,
+  faults: new Map(),
+});
+
+/** @throws StepFailure */
+export function advance(branch: Branch, event: ScenarioEvent): Branch[] {
+  const { situations, nodes = branch.that, events = [] } = apply(branch, event);
+  const faults = events.flatMap((each) => (each.kind === 'fault' ? each.fault : []));
+  return situations.map((situation) => ({
+    current: situation.whole,
+    outcomes: [...(branch.faults.size > 0 ? branch.outcomes : []), situation.whole],
+    each: branch.each,
+    that: nodes,
+    situation,
+    conditions: [...branch.conditions, ...situation.conditions],
+    isSplit: event.kind === 'isolate' || event.kind === 'split' || (branch.isSplit && event.kind !== 'heal'),
+    faults: new Map([...branch.faults, [event, faults]]),
+  }));
+}
+
+type Applied = Partial<Resolved> & { readonly situations: readonly Situation[] };
+
+function apply(branch: Branch, event: ScenarioEvent): Applied {
+  const { current, situation, isSplit } = branch;
+  if (event.kind === 'heal') {
+    if (!isSplit) throw new StepFailure('the network is not split');
+    return { situations: [undivided(heal(situation))] };
+  }
+  const addsDevice = event.kind === 'quorum-device' && event.change !== 'fail' && event.change !== 'return';
+  if (isSplit && (addsDevice || ['isolate', 'split', 'return'].includes(event.kind)))
+    throw new StepFailure("the network is still split: add 'heal' before this event");
+  if (event.kind === 'split') {
+    const sides = sidesOf(branch, event.sides);
+    return { nodes: sides[0], situations: split(current, sides) };
+  }
+  if (event.kind !== 'isolate') return applyToSides(branch, event);
+  const nodes = nodeNames(branch, event.node);
+  const cut = onlineNodes(current.cluster).filter(({ name, kind }) => nodes.includes(name) && kind !== 'guest');
+  if (cut.length === 0) throw new StepFailure(`${nodes.join(', ')}: not an online cluster node or remote node`);
+  if (current.members.length > 1 && current.members.every((name) => nodes.includes(name)))
+    throw new StepFailure("these nodes would stay together: use 'split NODE from NODE'");
+  return {
+    nodes,
+    situations: isolate(
+      current,
+      cut.map(({ name }) => name),
+    ),
+  };
+}
+
+function sidesOf(branch: Branch, references: readonly NodeReference[]): string[][] {
+  const { members } = branch.current;
+  const named = references.map((reference) => {
+    const names = nodeNames(branch, reference);
+    const side = members.filter((name) => names.includes(name));
+    if (side.length === 0) throw new StepFailure(`${names.join(', ')}: not an online cluster node`);
+    return side;
+  });
+  const repeated = named.flat().find((name, at, all) => all.indexOf(name) < at);
+  if (repeated !== undefined) throw new StepFailure(`${repeated} is on two sides`);
+  const sides = [...named, members.filter((name) => !named.flat().includes(name))].filter((side) => side.length > 0);
+  if (sides.length < 2) throw new StepFailure('all online nodes are on one side');
+  return sides;
+}
+
+/** A failure happens on the side that it concerns. A command runs on the first side. */
+const ON_ANY_SIDE: ReadonlySet<string> = new Set([
+  'fail-node',
+  'shutdown',
+  'attribute',
+  'crash',
+  'fault',
+  'fail-device',
+  'quorum-device',
+  'time',
+]);
+
+function applyToSides(branch: Branch, given: SideEvent): Applied {
+  const { current, situation } = branch;
+  const names = 'node' in given && given.node ? nodeNames(branch, given.node) : undefined;
+  const event = names
+    ? { ...given, node: { kind: 'list', items: names.map((name) => ({ kind: 'name', name }) as const) } as const }
+    : given;
+  const refusals: StepFailure[] = [];
+  const concerned = situation.sides.slice(0, ON_ANY_SIDE.has(event.kind) ? undefined : 1);
+  const resolved = concerned.map((side): Resolved => {
+    try {
+      return resolveEvent({ ...branch, current: side }, event);
+    } catch (error) {
+      if (!(error instanceof StepFailure)) throw error;
+      refusals.push(error);
+      return { events: [] };
+    }
+  });
+  if (refusals.length === concerned.length) throw refusals[0];
+  const eventsAt = (at: number): readonly ClusterEvent[] => resolved[at]?.events ?? [];
+  const sides = situation.sides.map((side, at) => ({
+    from: { ...side, assumptions: current.assumptions },
+    members: side.members,
+    events: eventsAt(at),
+  }));
+  return {
+    situations: predictSides(current, sides),
+    nodes: resolved.find(({ nodes }) => nodes)?.nodes,
+    events: resolved.flatMap(({ events }) => events),
+  };
+}

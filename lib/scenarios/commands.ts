@@ -1,0 +1,95 @@
+/** Applies an operator's command to a copy of the configuration, with the code of the real command. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { within } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { Cib } from '../../cib/document/cib.js';
+import { performNow } from '../../cib/operations/perform.js';
+import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
+import { RESOURCES } from '../editing/elements.js';
+import { withStatus } from '../editing/impact/edits.js';
+import { planBan, planClear, planMove } from '../editing/locations/plan.js';
+import { assign, holderOf } from '../editing/settings/assign.js';
+import { clearCloned, freeId, membersWith, removePairs, setAttribute } from '../editing/workspace/meta.js';
+import { StepFailure } from './progress.js';
+import type { OperatorEvent, ResourceReference } from './scenario.js';
+
+/** @returns the changed configuration @throws StepFailure if the command would be refused */
+export function configurationAfter(cluster: Cluster, event: OperatorEvent, nodes: readonly Node[]): Element {
+  const cib = withStatus(cluster.cib, new Element('status')).clone();
+  const used = new Set([...cib.walk()].flatMap(({ id }) => id ?? []));
+  switch (event.kind) {
+    case 'cluster-maintenance':
+      setProperty(cib, 'maintenance-mode', String(event.isOn), used);
+      break;
+    case 'node-mode':
+      for (const node of nodes)
+        setAttribute(entryOf(cib, node), 'instance_attributes', [event.name, event.value], used, `nodes-${node.id}`);
+      break;
+    case 'resource-maintenance':
+      setMeta(cib, event.resource.id, ['maintenance', String(event.isOn)], used);
+      break;
+    case 'start':
+    case 'stop':
+      setMeta(cib, event.resource.id, ['target-role', event.kind === 'start' ? 'Started' : 'Stopped'], used);
+      break;
+    default:
+      if (event.kind === 'move' && nodes.length > 1) throw new StepFailure('a resource can move to one node only');
+      for (const node of nodes.length > 0 ? nodes : [undefined])
+        relocate(cluster, cib, event.kind, event.resource, node);
+  }
+  return cib.child('configuration') as Element;
+}
+
+/** A remote or guest node has no entry until it gets an attribute. */
+function entryOf(cib: Element, { id, name }: Node): Element {
+  const nodes = cib.child('configuration')?.child('nodes') as Element;
+  return nodes.child('node', id) ?? nodes.append(new Element('node', { id, type: 'remote', uname: name }));
+}
+
+function setProperty(cib: Element, name: string, value: string, used: Set<string>): void {
+  assign(cib.child('configuration')?.child('crm_config') as Element, 'cluster_property_set', name, value, {
+    set: () => new Element('cluster_property_set', { id: freeId('cib-bootstrap-options', used) }),
+    pair: (set) => new Element('nvpair', { id: freeId(`${set.id}-${name}`, used), name, value }),
+    position: 0,
+  });
+}
+
+function setMeta(cib: Element, id: string, pair: readonly [string, string], used: Set<string>): void {
+  const resource = [...cib.walk()].find((each) => each.id === id && RESOURCES.has(each.name));
+  if (!resource) throw new StepFailure(`${id} is not a resource in the configuration`);
+  const holder = holderOf(resource);
+  clearCloned(holder, pair[0]);
+  for (const member of membersWith(holder, pair[0])) removePairs(member, pair[0]);
+  setAttribute(holder, 'meta_attributes', pair, used);
+}
+
+const PLANS = { move: planMove, ban: planBan, clear: planClear };
+
+function relocate(
+  cluster: Cluster,
+  cib: Element,
+  kind: keyof typeof PLANS,
+  { id, role }: ResourceReference,
+  node: Node | undefined,
+): void {
+  const top = cluster.resources.find((each) => [...within(each)].some(({ xml }) => xml.id === id)) as Resource;
+  // A constraint cannot name what is inside a clone or a bundle.
+  const resource = top.xml.name === 'group' ? (top.children.find((each) => each.id === id) ?? top) : top;
+  const { now } = cluster.run;
+  if (role === 'unpromoted') throw new StepFailure('only the promoted role can be moved or banned by itself');
+  try {
+    const target = { id: resource.id, resource, node, promoted: role === 'promoted' };
+    const { requests } = PLANS[kind]({ cluster, cib }, target, new Date(now));
+    // The only requests by XPath, which are asynchronous, delete a move that has a lifetime.
+    if (kind !== 'ban')
+      cib.child('configuration')?.child('constraints')?.child('rsc_location', `cli-prefer-${resource.id}`)?.remove();
+    const document = new Cib(cib);
+    for (const request of requests.filter(({ xpath }) => xpath === undefined))
+      void performNow(document, request, { now });
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    throw new StepFailure(error.code === 'already' ? `${id} already runs on ${node?.name}` : error.message);
+  }
+}

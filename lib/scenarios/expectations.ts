@@ -1,0 +1,142 @@
+/** Judges an expectation. One about a group holds if it holds for every member. */
+import type { Action } from '../../cib/cluster/model/action.js';
+import type { Graph } from '../../cib/cluster/model/graph.js';
+import { nodesOf, serviceOf } from '../../cib/cluster/placement/services.js';
+import { doubleRunTexts } from '../prediction/engine/effects.js';
+import { doubleRunsIn } from '../prediction/engine/strays.js';
+import {
+  doubtfulIn,
+  instancesIn,
+  nodeNames,
+  type Progress,
+  placesOf,
+  StepFailure,
+  servicesNamed,
+  stateText,
+} from './progress.js';
+import { checkRestarts } from './restarts.js';
+import type { Condition, OperationReference, ResourceReference, ScenarioExpectation } from './scenario.js';
+
+/** @throws StepFailure */
+export function checkExpectation(progress: Progress, expectation: ScenarioExpectation): void {
+  const fenced = [...new Set(progress.outcomes.flatMap((outcome) => outcome.fenced))];
+  switch (expectation.kind) {
+    case 'order':
+      checkOrder(progress, expectation.first, expectation.second);
+      break;
+    case 'fenced': {
+      const odd = nodeNames(progress, expectation.node).find((node) => fenced.includes(node) !== expectation.is);
+      if (odd !== undefined) throw new StepFailure(`${odd} is ${expectation.is ? 'not ' : ''}fenced`);
+      break;
+    }
+    case 'one-fenced':
+      if (fenced.length !== 1)
+        throw new StepFailure(fenced.length > 1 ? `${fenced.join(', ')} are fenced` : 'no node is fenced');
+      break;
+    case 'none-twice':
+      checkDoubleRuns(progress, [...progress.current.placement.keys()], false);
+      break;
+    case 'twice':
+      checkDoubleRuns(progress, servicesNamed(progress, expectation.resource.id), expectation.is);
+      break;
+    case 'restarted':
+      checkRestarts(progress, expectation);
+      break;
+    default:
+      checkPlacement(progress, expectation);
+  }
+}
+
+function checkDoubleRuns({ outcomes }: Progress, services: readonly string[], isWanted: boolean): void {
+  const texts = new Map(
+    outcomes.flatMap((outcome) => {
+      const twice = [...[outcome.before, outcome.placement].flatMap(doubleRunsIn), ...outcome.twice];
+      return doubleRunTexts({ ...outcome, twice }).map((text, at) => [twice[at]?.resource, text] as const);
+    }),
+  );
+  const odd = services.find((service) => texts.has(service) !== isWanted);
+  if (odd !== undefined) throw new StepFailure(texts.get(odd) ?? `${odd} does not run twice`);
+}
+
+function checkPlacement(
+  progress: Progress,
+  expectation: Extract<ScenarioExpectation, { kind: 'active' | 'stopped' }>,
+): void {
+  const { id, role } = expectation.resource;
+  if (expectation.kind === 'stopped') {
+    const named = expectation.node && nodeNames(progress, expectation.node);
+    const active = servicesNamed(progress, id).find((service) =>
+      [...instancesIn(progress, service, role), ...doubtfulIn(progress, service, role)].some(
+        ({ node }) => named?.includes(node) ?? true,
+      ),
+    );
+    if (active !== undefined) throw new StepFailure(stateText(progress, active), active);
+    return;
+  }
+  for (const { service, nodes } of placesOf(progress, expectation.resource)) {
+    const problems = expectation.conditions.map((condition) => violationOf(progress, condition, service, role, nodes));
+    const problem = problems.find((text) => text !== undefined);
+    if (problem !== undefined) throw new StepFailure(problem, service);
+  }
+}
+
+function violationOf(
+  progress: Progress,
+  condition: Condition,
+  service: string,
+  role: ResourceReference['role'],
+  nodes: readonly string[],
+): string | undefined {
+  const state = stateText(progress, service);
+  const possible = [...nodes, ...nodesOf(doubtfulIn(progress, service, role))];
+  switch (condition.kind) {
+    case 'on':
+      return nodeNames(progress, condition.node).every((node) => nodes.includes(node)) ? undefined : state;
+    case 'not-on':
+      return nodeNames(progress, condition.node).some((node) => possible.includes(node)) ? state : undefined;
+    case 'instances':
+      return nodes.length === condition.count && possible.length === condition.count ? undefined : state;
+    case 'with':
+    case 'apart': {
+      const odd = placesOf(progress, condition.resource).find((other) => {
+        if (condition.kind === 'with') return nodes.some((node) => !other.nodes.includes(node));
+        const doubtful = nodesOf(doubtfulIn(progress, other.service, condition.resource.role));
+        return [...other.nodes, ...doubtful].some((node) => possible.includes(node));
+      });
+      return odd && `${state}; ${stateText(progress, odd.service)}`;
+    }
+  }
+}
+
+/** The order has to be enforced: by a dependency in the transition, or by an earlier transition of that side. */
+function checkOrder(progress: Progress, first: OperationReference, second: OperationReference): void {
+  const actionsOf = ({ task, resource }: OperationReference) =>
+    servicesNamed(progress, resource.id).map((service) => {
+      const found = progress.current.transitions.flatMap((transition) =>
+        transition.operations
+          .filter((each) => !each.fault && each.task === task && serviceOf(each.primitive) === service)
+          .map(({ action }) => ({ action, transition })),
+      );
+      if (found.length === 0) throw new StepFailure(`the latest event causes no ${task} of ${service}`, service);
+      return found;
+    });
+  const firsts = actionsOf(first);
+  for (const { action, transition } of actionsOf(second).flat()) {
+    const awaited = prerequisitesOf(action, transition.cluster.graph);
+    const earlier = progress.situation.sides.flatMap(({ transitions }) =>
+      transitions.slice(0, Math.max(0, transitions.indexOf(transition))),
+    );
+    if (firsts.every((own) => own.some((each) => earlier.includes(each.transition) || awaited.has(each.action))))
+      continue;
+    throw new StepFailure(
+      `the ${second.task} of ${second.resource.id} does not wait for the ${first.task} of ${first.resource.id}`,
+    );
+  }
+}
+
+function prerequisitesOf(action: Action, graph: Graph | undefined): Set<Action> {
+  const inputs = new Map(graph?.synapses.map((synapse) => [synapse.action, synapse.inputs]));
+  const found = new Set(inputs.get(action));
+  for (const each of found) for (const input of inputs.get(each) ?? []) found.add(input);
+  return found;
+}

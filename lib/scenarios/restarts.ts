@@ -1,0 +1,107 @@
+/** Judges `restarted` and `not restarted`. */
+import type { Primitive } from '../../cib/cluster/model/resource.js';
+import { hostOf, type Instance } from '../../cib/cluster/placement/instances.js';
+import { nodesOf, promotedOf, serviceOf } from '../../cib/cluster/placement/services.js';
+import { agentSpec } from '../health/survey.js';
+import { effectsOf, startsOf } from '../prediction/engine/effects.js';
+import type { PlayedOperation } from '../prediction/engine/play.js';
+import type { Outcome } from '../prediction/engine/predict.js';
+import { nodeNames, type Progress, placesOf, StepFailure, stateText } from './progress.js';
+import type { ResourceReference, ScenarioExpectation } from './scenario.js';
+
+/** @throws StepFailure */
+export function checkRestarts(
+  progress: Progress,
+  { resource, node, is }: Extract<ScenarioExpectation, { kind: 'restarted' }>,
+): void {
+  const named = node && nodeNames(progress, node);
+  for (const { service, nodes } of placesOf(progress, resource)) {
+    if (named?.some((name) => !nodes.includes(name))) throw new StepFailure(stateText(progress, service), service);
+    for (const name of named ?? [undefined]) {
+      const found = progress.outcomes.find(
+        (outcome) =>
+          predecessorOf(outcome, service) !== undefined ||
+          (name === undefined && !resource.role
+            ? restarts(outcome, service)
+            : interrupts(outcome, service, resource.role, name)),
+      );
+      if ((found !== undefined) === is) continue;
+      const cause = found && causeOf(found, service);
+      const verb = resource.role === 'promoted' ? 'restarted or demoted' : 'restarted';
+      throw new StepFailure(
+        `${stateText(progress, service)}, and was ${is ? 'not ' : ''}${verb}${cause ? ` (${cause})` : ''}`,
+        service,
+      );
+    }
+  }
+}
+
+const operationsOf = ({ transitions }: Outcome): PlayedOperation[] =>
+  transitions.flatMap(({ operations }) => operations);
+
+/** An instance was restarted on its node, or no instance ran throughout. */
+export function restarts(outcome: Outcome, service: string): boolean {
+  if (!outcome.before.get(service)?.length) return false;
+  const starts = startsOf(outcome).get(service) ?? [];
+  const nodes = nodesOf(outcome.placement.get(service));
+  const areAllNew = starts.length >= nodes.length && nodes.every((node) => starts.includes(node));
+  // A resource that is started and then migrates has been interrupted, although not on its last node.
+  const isSingle = outcome.before.get(service)?.every(({ primitive }) => primitive.id === service);
+  return (
+    areAllNew ||
+    ((isSingle === true || outcome.twice.some(({ resource }) => resource === service)) && starts.length > 0) ||
+    nodesOf(outcome.before.get(service)).some((node) => starts.includes(node) && !nodes.includes(node)) ||
+    effectsOf(outcome).restarted.some(({ resource }) => resource === service)
+  );
+}
+
+/** An instance that had the role, or was on the node, has ended or was demoted; or one was started on the node. */
+function interrupts(
+  outcome: Outcome,
+  service: string,
+  role: ResourceReference['role'],
+  name: string | undefined,
+): boolean {
+  const isMeant = ({ node, isPromoted }: Instance): boolean =>
+    (name ?? node) === node && (!role || isPromoted === (role === 'promoted'));
+  const after = outcome.placement.get(service);
+  if (name !== undefined && outcome.before.get(service)?.length && startsOf(outcome).get(service)?.includes(name))
+    return true;
+  const kept = nodesOf(role === 'promoted' ? promotedOf(after) : after);
+  const touched = operationsOf(outcome)
+    .filter(
+      ({ primitive, task }) =>
+        serviceOf(primitive) === service && (task === 'stop' || (task === 'demote' && role === 'promoted')),
+    )
+    .map(({ node }) => hostOf(node, 'current').name);
+  const restarted = effectsOf(outcome).restarted.find(({ resource }) => resource === service)?.nodes ?? [];
+  return nodesOf(outcome.before.get(service)?.filter(isMeant)).some(
+    (node) => !kept.includes(node) || touched.includes(node) || restarted.includes(node),
+  );
+}
+
+/** To the cluster, a renamed resource is a new one that starts, and a deleted one with the same agent that stops. */
+function predecessorOf(outcome: Outcome, service: string): Primitive | undefined {
+  const [instance] = outcome.placement.get(service) ?? [];
+  if (!instance || outcome.before.get(service)?.length) return undefined;
+  return operationsOf(outcome).find(
+    ({ primitive, task }) =>
+      task === 'stop' &&
+      !outcome.placement.has(serviceOf(primitive) ?? service) &&
+      agentSpec(primitive) === agentSpec(instance.primitive),
+  )?.primitive;
+}
+
+/** The scheduler's reason, as `crm_simulate` shows it. */
+function causeOf(outcome: Outcome, service: string): string | undefined {
+  const predecessor = predecessorOf(outcome, service);
+  if (predecessor) return `it replaces ${predecessor.xml.id}`;
+  for (const { cluster, operations } of outcome.transitions) {
+    const ids = operations.flatMap(({ primitive }) => (serviceOf(primitive) === service ? primitive.id : []));
+    const change = cluster.changes.find(
+      (each) => each.kind === 'resource' && each.reason && ids.includes(each.resource),
+    );
+    if (change) return `due to ${change.reason}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,143 @@
+/** Runs the scenarios of a test file, each from the same predicted cluster. */
+import { CibError } from '../../cib/result/error.js';
+import { onlineNodes } from '../prediction/audit.js';
+import { blockageOf, doubleRunTexts } from '../prediction/engine/effects.js';
+import type { Outcome } from '../prediction/engine/predict.js';
+import { explain } from '../scheduler/explain/explain.js';
+import { explanationText } from '../scheduler/explain/text.js';
+import { schedule } from '../scheduler/schedule.js';
+import { advance, type Branch, firstBranch } from './branches.js';
+import { checkExpectation } from './expectations.js';
+import { checkNames } from './names.js';
+import { StepFailure, servicesNamed } from './progress.js';
+import { referencesIn, type Scenario, type ScenarioEvent, type ScenarioStep, type TestFile } from './scenario.js';
+
+export interface FailedStep {
+  readonly line: number;
+  readonly statement: string;
+  readonly problem: string;
+  /** What `resource why` would answer at that point. */
+  readonly why?: string;
+}
+
+export interface ScenarioResult {
+  readonly name: string;
+  readonly file: string;
+  readonly line: number;
+  /** What `each node` stood for. */
+  readonly node?: string;
+  readonly passed: boolean;
+  readonly failures: readonly FailedStep[];
+  readonly assumptions: readonly string[];
+  /** Double runs that no expectation asks about. */
+  readonly warnings?: readonly string[];
+}
+
+/** @throws CibError if the file has an unknown name, or the cluster has no online node */
+export function* runScenarios(tests: TestFile, start: Outcome): Iterable<ScenarioResult> {
+  checkNames(tests, start.cluster);
+  const online = onlineNodes(start.cluster).map(({ name }) => name);
+  if (online.length === 0) throw new CibError('ENXIO', 'cannot run the tests: the CIB has no online node');
+  for (const scenario of tests.scenarios) {
+    const repeats = scenario.steps.some((step) => referencesIn(step).nodes.some(({ kind }) => kind === 'each'));
+    for (const node of repeats ? online : [undefined]) {
+      const { name, line } = scenario;
+      const result = runScenario(scenario, start, node);
+      yield {
+        name,
+        file: tests.file,
+        line,
+        ...(node !== undefined && { node }),
+        passed: result.failures.length === 0,
+        ...result,
+      };
+    }
+  }
+}
+
+/** Each race multiplies the possible courses. */
+const MAX_BRANCHES = 256;
+
+function runScenario(
+  { steps }: Scenario,
+  start: Outcome,
+  each: string | undefined,
+): Pick<ScenarioResult, 'failures' | 'assumptions' | 'warnings'> {
+  let branches = [firstBranch(start, each)];
+  const failures: FailedStep[] = [];
+  for (const step of steps) {
+    const result = runStep(branches, step);
+    branches = result.branches;
+    if (result.failure) failures.push(result.failure);
+    // The later steps would be about another situation than their author meant.
+    if (result.failure && 'event' in step) break;
+  }
+  const warnings = branches.flatMap((branch) => unreportedDoubleRuns(branch, steps, failures));
+  return {
+    failures: failures.length > 0 ? failures : unusedFaults(steps, branches),
+    assumptions: [...new Set(branches.flatMap(({ current }) => current.assumptions))],
+    ...(warnings.length > 0 && { warnings: [...new Set(warnings)] }),
+  };
+}
+
+/** The double runs that the scenario neither expects nor fails for. */
+function unreportedDoubleRuns(
+  branch: Branch,
+  steps: readonly ScenarioStep[],
+  failures: readonly FailedStep[],
+): string[] {
+  const expected = steps
+    .flatMap((step) => ('expectation' in step ? step.expectation : []))
+    .flatMap((each) => (each.kind === 'twice' && each.is ? servicesNamed(branch, each.resource.id) : []));
+  return branch.outcomes
+    .flatMap((each) =>
+      doubleRunTexts({ ...each, twice: each.twice.filter(({ resource }) => !expected.includes(resource)) }),
+    )
+    .filter((text) => !failures.some(({ problem }) => problem.includes(text)));
+}
+
+/** A step has to succeed in every branch. */
+function runStep(before: Branch[], step: ScenarioStep): { branches: Branch[]; failure?: FailedStep | undefined } {
+  const branches: Branch[] = [];
+  for (const branch of before) {
+    try {
+      if ('expectation' in step) checkExpectation(branch, step.expectation);
+      branches.push(...('event' in step ? advance(branch, step.event) : [branch]));
+      if (branches.length > MAX_BRANCHES)
+        throw new StepFailure(`the races have more than ${MAX_BRANCHES} results: divide the scenario`);
+    } catch (error) {
+      if (!(error instanceof StepFailure)) throw error;
+      return { branches: before, failure: failureOf(step, error, branch) };
+    }
+  }
+  const stalled = branches.find(({ current }) => current.stalled !== undefined);
+  return { branches, failure: stalled && failureOf(step, new StepFailure(stalled.current.stalled ?? ''), stalled) };
+}
+
+/** A scenario whose faulty operation never ran has not tested what it says. */
+function unusedFaults(steps: readonly ScenarioStep[], branches: readonly Branch[]): FailedStep[] {
+  const hasRun = (event: ScenarioEvent): boolean =>
+    branches.some(({ outcomes, faults }) =>
+      outcomes
+        .flatMap(({ transitions }) => transitions)
+        .some(({ operations }) => operations.some(({ fault }) => fault && faults.get(event)?.includes(fault))),
+    );
+  const problem = 'the cluster never ran this operation: add a later event that causes it';
+  return steps
+    .filter((step) => 'event' in step && step.event.kind === 'fault' && !hasRun(step.event))
+    .map(({ line, text }) => ({ line, statement: text, problem }));
+}
+
+function failureOf(
+  { line, text }: ScenarioStep,
+  { message, resource }: StepFailure,
+  { current: outcome, conditions }: Branch,
+): FailedStep {
+  const premise = conditions.length > 0 ? `if ${conditions.join(' and ')}: ` : '';
+  const problem = premise + [...new Set([message, blockageOf(outcome) ?? message])].join('; ');
+  if (resource === undefined) return { line, statement: text, problem };
+  const cluster = schedule(outcome.cib, { ...outcome.run, explain: true });
+  // A suggested command would be meant for the predicted cluster, but would be run on the real one.
+  const why = explanationText(explain(cluster, resource, undefined, { remedy: false }), { remedy: false });
+  return { line, statement: text, problem, why };
+}

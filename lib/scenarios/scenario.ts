@@ -1,0 +1,110 @@
+/** A file of failover tests, as data. */
+import type { DeviceAlgorithm } from '../corosync/votes.js';
+import type { TicketChange } from '../prediction/engine/events.js';
+
+export interface ResourceReference {
+  readonly id: string;
+  readonly role?: 'promoted' | 'unpromoted' | undefined;
+}
+
+export type NodeReference =
+  | { readonly kind: 'name'; readonly name: string }
+  | { readonly kind: 'host'; readonly resource: ResourceReference }
+  | { readonly kind: 'list'; readonly items: readonly NodeReference[] }
+  /** The nodes whose attribute has this value. */
+  | { readonly kind: 'selection'; readonly name: string; readonly value: string }
+  /** `each` repeats the scenario for every node; `that` is the node of the latest event that had one. */
+  | { readonly kind: 'each' | 'all' | 'that' };
+
+/** What `crm resource`, `crm node` and `crm maintenance` do. */
+export type OperatorEvent =
+  | {
+      readonly kind: 'node-mode';
+      readonly node: NodeReference;
+      readonly name: 'standby' | 'maintenance';
+      readonly value: string;
+    }
+  | { readonly kind: 'move' | 'ban'; readonly resource: ResourceReference; readonly node: NodeReference | undefined }
+  | { readonly kind: 'clear' | 'stop' | 'start'; readonly resource: ResourceReference }
+  | { readonly kind: 'resource-maintenance'; readonly resource: ResourceReference; readonly isOn: boolean }
+  | { readonly kind: 'cluster-maintenance'; readonly isOn: boolean };
+
+export type ScenarioEvent =
+  | { readonly kind: 'fail-node' | 'return' | 'shutdown'; readonly node: NodeReference }
+  | { readonly kind: 'isolate'; readonly node: NodeReference }
+  /** The cluster nodes that no side names form one more. */
+  | { readonly kind: 'split'; readonly sides: readonly NodeReference[] }
+  | { readonly kind: 'heal' }
+  | { readonly kind: 'quorum-device'; readonly change: DeviceAlgorithm | 'fail' | 'return' }
+  | { readonly kind: 'fail-device'; readonly resource: ResourceReference }
+  | OperatorEvent
+  | { readonly kind: 'attribute'; readonly node: NodeReference; readonly name: string; readonly value: string }
+  | {
+      readonly kind: 'crash';
+      readonly resource: ResourceReference;
+      readonly node: NodeReference | undefined;
+      readonly isPermanent: boolean;
+    }
+  | {
+      readonly kind: 'fault';
+      readonly resource: ResourceReference;
+      readonly node: NodeReference | undefined;
+      readonly task: string;
+    }
+  | { readonly kind: 'cleanup'; readonly resource: ResourceReference }
+  | { readonly kind: 'ticket'; readonly ticket: string; readonly change: TicketChange }
+  /** Milliseconds: since 1970, or from the scenario's current time. */
+  | { readonly kind: 'time'; readonly ms: number; readonly isRelative: boolean };
+
+export type Condition =
+  | { readonly kind: 'on' | 'not-on'; readonly node: NodeReference }
+  | { readonly kind: 'with' | 'apart'; readonly resource: ResourceReference }
+  | { readonly kind: 'instances'; readonly count: number };
+
+export interface OperationReference {
+  readonly task: string;
+  readonly resource: ResourceReference;
+}
+
+export type ScenarioExpectation =
+  | { readonly kind: 'order'; readonly first: OperationReference; readonly second: OperationReference }
+  | { readonly kind: 'active'; readonly resource: ResourceReference; readonly conditions: readonly Condition[] }
+  | { readonly kind: 'stopped'; readonly resource: ResourceReference; readonly node: NodeReference | undefined }
+  | {
+      readonly kind: 'restarted';
+      readonly resource: ResourceReference;
+      readonly node?: NodeReference | undefined;
+      readonly is: boolean;
+    }
+  | { readonly kind: 'twice'; readonly resource: ResourceReference; readonly is: boolean }
+  | { readonly kind: 'none-twice' | 'one-fenced' }
+  | { readonly kind: 'fenced'; readonly node: NodeReference; readonly is: boolean };
+
+export type Statement = { readonly event: ScenarioEvent } | { readonly expectation: ScenarioExpectation };
+
+export type ScenarioStep = Statement & { readonly line: number; readonly text: string };
+
+export interface Scenario {
+  readonly name: string;
+  readonly line: number;
+  readonly steps: readonly ScenarioStep[];
+}
+
+export interface TestFile {
+  readonly file: string;
+  readonly scenarios: readonly Scenario[];
+}
+
+export function referencesIn(step: Statement): { nodes: NodeReference[]; resources: ResourceReference[] } {
+  const own = 'event' in step ? step.event : step.expectation;
+  const parts = [
+    own,
+    ...(own.kind === 'active' ? own.conditions : own.kind === 'order' ? [own.first, own.second] : []),
+  ];
+  const given = own.kind === 'split' ? own.sides : parts.flatMap((part) => ('node' in part && part.node) || []);
+  const nodes = given.flatMap((node) => (node.kind === 'list' ? node.items : node));
+  return { nodes, resources: [...parts, ...nodes].flatMap((part) => ('resource' in part ? part.resource : [])) };
+}
+
+export const referenceText = ({ id, role }: ResourceReference): string =>
+  role === undefined ? id : `${id}:${role === 'promoted' ? 'Promoted' : 'Unpromoted'}`;

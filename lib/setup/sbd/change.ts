@@ -1,0 +1,78 @@
+/** Runs a change of `crm sbd`. Its record lets a second run finish it although the settings have already changed. */
+
+import type { SbdReport } from '../../clients/sbd/node.js';
+import { parseLeniently } from '../../corosync/document.js';
+import { hasDevice } from '../../corosync/stack.js';
+import { type HostOperation, runOperation, type Step } from '../../hosts/driver.js';
+import { everywhere } from '../../hosts/fanout.js';
+import { startsNodes, stopsNodes } from '../../hosts/protection/effects.js';
+import { viewOf } from '../../hosts/quorum.js';
+import { type SbdChange, type SbdManner, sbdSteps } from '../../hosts/sbd/change.js';
+import { must, type Setup } from '../../hosts/setup.js';
+import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
+import { missingDeviceVote } from '../../hosts/steps/device.js';
+import { startStep, stopSteps } from '../../hosts/steps/stack.js';
+import { nodeFile } from '../../os/lab.js';
+
+export type SbdRecord = SbdChange & { readonly summary: string };
+
+export interface SbdOperation extends Pick<HostOperation, 'nodes' | 'tolerated'> {
+  /** Identifies the command and its arguments. */
+  readonly command: string;
+  readonly restarts: boolean;
+  /** Runs under the lock. @returns undefined if there is nothing to change */
+  plan(local: SbdReport, setup: Setup): Promise<SbdRecord | undefined>;
+}
+
+const RECORD = `${SETUP_DIRECTORY}/sbd.json`;
+
+async function unfinishedChange({ runner }: Setup, command: string): Promise<SbdRecord | undefined> {
+  const [recorded, json] = (await runner.read(undefined, RECORD))?.toString('utf8').split('\n') ?? [];
+  if (recorded !== command || !json) return undefined;
+  // Older builds recorded these three fields.
+  const { properties, propertiesAfterRestart, disables, ...change } = JSON.parse(json);
+  const setsWait = Boolean(properties ?? propertiesAfterRestart);
+  return { setsWait, ...(disables && { service: 'disable', fences: false }), ...change };
+}
+
+/** @returns the summary; undefined if there was nothing to change */
+export async function changeSbd(setup: Setup, operation: SbdOperation): Promise<string | undefined> {
+  const { command, nodes, restarts } = operation;
+  let change: SbdRecord | undefined;
+  const save = (): Promise<void> =>
+    setup.runner.write(undefined, RECORD, `${command}\n${JSON.stringify(change)}\n`, 0o600);
+  const clear = (): Promise<unknown> => must(setup, undefined, ['rm', '-f', nodeFile(setup.context.env, RECORD)]);
+  const plan = async (): Promise<Step[]> => {
+    const unfinished = await unfinishedChange(setup, command);
+    if (unfinished) setup.note('Resuming an interrupted change');
+    change = unfinished ?? (await operation.plan(await setup.hosts.readSbd(setup.context.host), setup));
+    if (!change) return [];
+    return [
+      ...(unfinished ? [] : [{ name: 'record', run: save, undo: clear }]),
+      ...(await sbdSteps(setup, nodes, change, { restart: restarts ? await restartSteps(setup, nodes) : undefined })),
+      { name: 'record', isIrreversible: true, run: clear },
+    ];
+  };
+  await runOperation(setup, { ...operation, name: 'sbd', plan });
+  return change?.summary;
+}
+
+async function restartSteps(setup: Setup, nodes: readonly string[]): Promise<SbdManner['restart']> {
+  const { hosts, context } = setup;
+  const root = parseLeniently(await hosts.readConfiguration(context.host));
+  // An interrupted restart must not leave the cluster down.
+  const undo = (): Promise<void> => everywhere(nodes, (node) => hosts.start(node));
+  const verify = async (): Promise<string | undefined> => {
+    if (!(await viewOf(setup, context.host))?.isQuorate) return 'The restarted cluster has no quorum';
+    if ((await context.coordinator()) === undefined) return 'No DC elected: see pacemaker.log';
+    return hasDevice(root) ? missingDeviceVote(setup, nodes) : undefined;
+  };
+  return {
+    stop: [
+      { title: 'Restarting cluster service', isIrreversible: true },
+      { undo, effect: stopsNodes(nodes) },
+      ...stopSteps(setup, nodes),
+    ],
+    start: [startStep(setup, nodes), { name: 'restart', verify, effect: startsNodes(nodes) }],
+  };
+}

@@ -1,0 +1,83 @@
+/** The steps that restart one group of nodes on another build. */
+
+import type { Step } from '../../hosts/driver.js';
+import { must, type Setup } from '../../hosts/setup.js';
+import { SYSTEM_RUN_DIRECTORY } from '../../ipc/location.js';
+import { RETAINED_BUILDS } from '../../os/processes/subdaemon.js';
+import { redirectCommands, restoreCommands } from '../migration/redirect.js';
+import { selectStack } from '../migration/service.js';
+import { type Stack, StackTools } from '../migration/stack.js';
+import { enterStep, finishNodes, leaveSteps, type Maintenance } from '../rolling/maintenance.js';
+import { DaemonRestart } from '../rolling/restart.js';
+import { FIRST_RELEASE, type NodeBuild, surveyNode } from './builds.js';
+
+/** The build to run, and the one that the last upgrade has replaced. */
+export interface Switch {
+  /** Where metronome is installed on every node. */
+  readonly prefix: string;
+  readonly target: NodeBuild;
+  readonly previous: NodeBuild | undefined;
+}
+
+export const stackOf = ({ id, commands }: NodeBuild): Stack => ({ name: id, folder: commands });
+
+/** The commands that match this node's daemons. */
+export async function localTools(setup: Setup, prefix: string): Promise<StackTools> {
+  const { running, installed } = await surveyNode(setup, setup.context.host, prefix);
+  return new StackTools(setup, stackOf(running[0] ?? installed));
+}
+
+/** Release 0.1.0 under another prefix, such as /usr/local, hides the package's commands. */
+const isInstalledBeside = (build: NodeBuild): boolean =>
+  build.id === FIRST_RELEASE && !build.commands.includes(RETAINED_BUILDS);
+
+/** Makes the node's services start the target, also after a reboot. */
+async function select(setup: Setup, node: string, { target, previous }: Switch): Promise<void> {
+  await selectStack(setup, node, stackOf(target));
+  if (isInstalledBeside(target)) await restoreCommands(setup, node, target.commands);
+  else if (previous && isInstalledBeside(previous))
+    await redirectCommands(setup, node, previous.commands, target.commands);
+  // Its tools refuse sockets in a directory of hacluster's
+  if (target.id === FIRST_RELEASE) await must(setup, node, ['rm', '-rf', SYSTEM_RUN_DIRECTORY]);
+}
+
+/** @param position such as `[1/3]` */
+export function batchSteps(
+  maintenance: Maintenance,
+  batch: readonly string[],
+  change: Switch,
+  position: string,
+): Step[] {
+  const { setup, isResumed } = maintenance;
+  const label = `${position} ${batch.join(', ')}`;
+  const restart = new DaemonRestart(setup);
+  const target = new StackTools(setup, stackOf(change.target));
+  const findTools: Step = {
+    name: 'daemons',
+    run: async () => (maintenance.tools = await localTools(setup, change.prefix)),
+  };
+  return [
+    ...(isResumed ? [] : [findTools, { name: 'maintenance', run: () => maintenance.tools.settled() }]),
+    enterStep(maintenance),
+    {
+      name: 'daemons',
+      title: `${label}: restarting the daemons in maintenance mode`,
+      // A stopped service would start the installed build, not the one that ran.
+      isIrreversible: true,
+      run: () => restart.stop(batch),
+    },
+    { name: 'daemons', run: () => restart.start(target, (node) => select(setup, node, change)) },
+    findTools,
+    ...finishSteps(maintenance, batch),
+    { run: async () => setup.note(`${label}: done; ${maintenance.record.services.length} resources kept running`) },
+  ];
+}
+
+export function finishSteps(maintenance: Maintenance, batch: readonly string[]): Step[] {
+  const { setup, nodes, isResumed } = maintenance;
+  // An interrupted run may have restarted the daemons of any node.
+  return [
+    ...leaveSteps(maintenance),
+    { name: 'pcsd', run: () => finishNodes(setup, nodes, isResumed ? nodes : batch) },
+  ];
+}

@@ -1,0 +1,53 @@
+import { blockWarnings } from '../../cib/cluster/blocks.js';
+import { IN_FLIGHT } from '../../cib/cluster/history/in-flight.js';
+import { MAY_BE_PROMOTED } from '../../cib/cluster/history/operation.js';
+import { unpack } from '../../cib/cluster/unpack.js';
+import { type RefusalNotice, readRefusals, readWaits } from '../../cib/document/blocks.js';
+import { FENCED_BOOT, isInFencedBoot } from '../../cib/document/boots.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../clients/cib/client.js';
+import { findElements } from '../clients/cib/find.js';
+
+const STATES = '/cib/status/node_state';
+const FENCED_BOOTS = `/cib/status/${FENCED_BOOT}`;
+const MARKS = [
+  `${STATES}/lrm[@${IN_FLIGHT}]`,
+  `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_PROMOTED}]`,
+];
+
+export interface BlockReport {
+  readonly warnings: readonly string[];
+  readonly refusals: readonly RefusalNotice[];
+}
+
+const NOTHING: BlockReport = { warnings: [], refusals: [] };
+
+const hasNotices = (states: readonly Element[], fencedBoots?: Element[]): boolean =>
+  states.some((state) => isInFencedBoot(state, fencedBoots)) ||
+  readWaits(states).length > 0 ||
+  readRefusals(states).length > 0;
+
+const isMarked = (element: Element): boolean => element.has(IN_FLIGHT) || element.has(MAY_BE_PROMOTED);
+
+/** What the safeguards are holding back. The CIB is unpacked only if its status shows a sign of that. */
+export function blocksIn(cib: Element, now: number): BlockReport {
+  const states = cib.child('status')?.elements('node_state') ?? [];
+  if (!hasNotices(states) && !states.some((state) => state.some(isMarked))) return NOTHING;
+  return { warnings: blockWarnings(unpack(cib, { now, noCounts: true })), refusals: readRefusals(states) };
+}
+
+/** The same, without reading the whole CIB unless there is such a sign. */
+export async function queryBlocks(client: CibClient, now: number): Promise<BlockReport> {
+  try {
+    const [states = [], fencedBoots, ...marks] = await Promise.all(
+      [STATES, FENCED_BOOTS, ...MARKS].map((path) => findElements(client, path, true)),
+    );
+    if (!hasNotices(states, fencedBoots) && marks.flat().length === 0) return NOTHING;
+    const { output } = await client.call({ operation: 'query' });
+    return output ? blocksIn(output, now) : NOTHING;
+  } catch (error) {
+    if (error instanceof CibError && error.code === 'EACCES') return NOTHING;
+    throw error;
+  }
+}

@@ -1,0 +1,63 @@
+import { formatDate } from '../../cib/time/format.js';
+import { localTime } from '../../cib/time/local.js';
+import { Element } from '../../cib/xml/element.js';
+import type { FencingAction } from '../clients/fencer/fencer.js';
+
+const WORDS: Readonly<Record<string, string>> = { on: 'unfencing', off: 'turning off' };
+const STATES = { pending: 'pending', success: 'successful', failed: 'failed' } as const;
+
+const timeText = (milliseconds: number): string =>
+  formatDate(localTime(new Date(milliseconds)), { zone: true, microseconds: (milliseconds % 1000) * 1000 });
+
+/** Who did what this one failed to do, if anybody has since. */
+export function laterSuccess(action: FencingAction, history: readonly FencingAction[]): string | undefined {
+  const later = history.filter(
+    (one) =>
+      one.state === 'success' &&
+      one.target.toLowerCase() === action.target.toLowerCase() &&
+      one.action === action.action &&
+      (one.completedAt ?? 0) > (action.completedAt ?? 0),
+  );
+  const same = later.find(({ delegate }) => action.delegate === undefined || delegate === action.delegate);
+  return later.length === 0 ? undefined : ((same ?? later[0])?.delegate ?? 'some node');
+}
+
+export interface FencingStyle {
+  /** Of a list of all; otherwise it is the last of its kind. */
+  readonly full: boolean;
+  /** With names before values, for who looks for something. */
+  readonly detailed: boolean;
+}
+
+/** One action for people. @param later who has done what this one failed to do */
+export function fencingText(action: FencingAction, { full, detailed }: FencingStyle, later?: string): string {
+  const { state, delegate, client, origin, completedAt, reason } = action;
+  const isOver = state !== 'pending';
+  const what = `${WORDS[action.action] ?? action.action} of ${action.target}`;
+  const why = state === 'failed' && reason !== undefined ? ` (${reason})` : '';
+  const since = state === 'failed' && later !== undefined ? ` (a later attempt from ${later} succeeded)` : '';
+  const time = isOver && completedAt !== undefined ? timeText(completedAt) : undefined;
+  if (!detailed) {
+    const by = isOver && delegate !== undefined ? ` by ${delegate}` : '';
+    const at = time === undefined ? '' : ` at ${time}`;
+    return `${what}${by} for ${client}@${origin}${full ? '' : ' last'} ${STATES[state]}${why}${at}${since}`;
+  }
+  const when = full ? 'completed' : state === 'failed' ? 'last-failed' : 'last-successful';
+  const details = [
+    ...(isOver && delegate !== undefined ? [`delegate=${delegate}`] : []),
+    `client=${client}`,
+    `origin=${origin}`,
+    ...(time === undefined ? [] : [`${when}='${time}'`]),
+  ];
+  return `${what} ${STATES[state]}${why}: ${details.join(', ')}${since}`;
+}
+
+export function fencingXml(action: FencingAction): Element {
+  const { target, client, origin, state, delegate, completedAt, reason } = action;
+  const event = new Element('fence_event', { action: action.action, target, client, origin, status: state });
+  if (state === 'failed' && reason !== undefined) event.set('exit-reason', reason);
+  if (state === 'pending') event.set('extended-status', '0');
+  if (delegate !== undefined) event.set('delegate', delegate);
+  if (state !== 'pending' && completedAt !== undefined) event.set('completed', timeText(completedAt));
+  return event;
+}

@@ -1,0 +1,52 @@
+import type { FencingAction } from '../clients/fencer/fencer.js';
+import { fencingText, laterSuccess } from './fencing-history.js';
+import { includes, type View } from './view.js';
+
+/** Fencing under a heading of its own. */
+export interface FencingList {
+  readonly title: string;
+  readonly lines: readonly string[];
+}
+
+/** Without what was done again since: of each target and action the last success, and the last failure of each node. */
+export function reduceHistory(history: readonly FencingAction[]): FencingAction[] {
+  const kept: FencingAction[] = [];
+  const isSame = (a: FencingAction, b: FencingAction) =>
+    a.target.toLowerCase() === b.target.toLowerCase() &&
+    a.action === b.action &&
+    a.state === b.state &&
+    (a.state === 'success' || a.delegate === b.delegate);
+  for (const action of history)
+    if (action.state === 'pending' || !kept.some((newer) => isSame(action, newer))) kept.push(action);
+  return kept;
+}
+
+/** What the view shows of fencing, in order; nothing if no fencer has told anything. */
+export const shownFencing = ({ fencing = [], onlyNodes }: View): readonly FencingAction[] =>
+  fencing.filter(({ target }) => includes(onlyNodes, target));
+
+function linesOf(actions: readonly FencingAction[], { fencing = [], sections, show }: View): string[] {
+  const full = (['fencing-failed', 'fencing-pending', 'fencing-succeeded'] as const).every((name) =>
+    sections.has(name),
+  );
+  return actions.map((action) =>
+    fencingText(action, { full, detailed: show.failedDetail === true }, laterSuccess(action, fencing)),
+  );
+}
+
+/** What has failed stands with what else has. */
+export function failedFencing(view: View): FencingList | undefined {
+  const failed = view.sections.has('fencing-failed')
+    ? shownFencing(view).filter(({ state }) => state === 'failed')
+    : [];
+  return failed.length === 0 ? undefined : { title: 'Failed Fencing Actions', lines: linesOf(failed, view) };
+}
+
+/** The rest: all that did not fail, or only what is under way. */
+export function otherFencing(view: View): FencingList | undefined {
+  const whole = view.sections.has('fencing-succeeded');
+  if (!whole && !view.sections.has('fencing-pending')) return undefined;
+  const shown = shownFencing(view).filter(({ state }) => state === 'pending' || (whole && state === 'success'));
+  const title = whole ? 'Fencing History' : 'Pending Fencing Actions';
+  return shown.length === 0 ? undefined : { title, lines: linesOf(shown, view) };
+}

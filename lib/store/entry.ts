@@ -1,0 +1,57 @@
+import type { Version } from '../../cib/operations/request.js';
+
+/** Where a cluster's configuration comes from. It travels with the CIB, and decides what happens at a merge. */
+export interface Lineage {
+  /** By node name, the sequence of the last change made there that this configuration includes. */
+  readonly lastChanges: Readonly<Record<string, number>>;
+  /** Present while the latest changes are provisional (made without quorum): the epoch before the first of them. */
+  readonly quorateEpoch?: number;
+}
+
+export interface HistoryRange {
+  /** At most this many entries, the newest. */
+  readonly last?: number;
+  /** Only changes of the configuration: a cluster at work changes the status all the time. */
+  readonly configuration?: boolean;
+  /** Only changes after this version, `admin_epoch.epoch.num_updates`. */
+  readonly since?: string;
+  /** Instead of the journal, the changes that merges have dropped on this node. */
+  readonly dropped?: boolean;
+}
+
+/** One accepted change. */
+export interface JournalEntry {
+  /** Milliseconds since 1970-01-01 UTC. */
+  readonly time: number;
+  readonly user: string;
+  readonly client: string;
+  readonly command?: string;
+  readonly comment?: string;
+  /** Name of the shadow copy that was committed. */
+  readonly shadow?: string;
+  /** The objects that it renamed and deleted, if its front end recorded them (`cib/merge/recorded.ts`). */
+  readonly renames?: string;
+  /** Where it was made. */
+  readonly node?: string;
+  /** The number of changes that it stands for, if more than one. Only in Pacemaker's archive, which has gaps. */
+  readonly revisions?: number;
+  readonly from: Version;
+  readonly to: Version;
+  /** v2 patchset as XML text. */
+  readonly patch: string;
+  /** The patchset that takes it back; it cannot be made of the other, which does not say what it overwrites. */
+  readonly undo?: string;
+  /** The configuration's term and lineage after this change, if it affects them. */
+  readonly configurationTerm?: number;
+  readonly lineage?: Lineage;
+}
+
+/** Only known options are skipped: the word after an unknown one may be its value, and a secret. */
+const CRM_OPTIONS =
+  /(?<=^crm)(?: (?:-[FwndR]+|--(?:force|wait|no|debug)|(?:-[cDo] ?|--(?:cib|display|opt)[ =])[\w.=-]+)(?= ))+/;
+
+/** `crm configure load`: what follows may hold secrets, which go into no log. The journal has the whole line. */
+export const verbOf = (command = ''): string =>
+  /^\S*(?: [a-z][a-z_-]*){0,2}(?= |$)/.exec(
+    command.replace(CRM_OPTIONS, '').replace(/ (?:-F|--force)(?= )/, ''),
+  )?.[0] ?? '';

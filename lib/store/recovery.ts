@@ -1,0 +1,395 @@
+import { diskDigest } from '../../cib/digest/digest.js';
+import { FENCED_BOOT } from '../../cib/document/boots.js';
+import { emptyCib } from '../../cib/document/empty.js';
+import { applyPatch } from '../../cib/patch/apply.js';
+import { type VersionTriple, versionOf } from '../../cib/patch/patchset.js';
+import { CibError } from '../../cib/result/error.js';
+import { backupsNewestFirst, CIB_FILE, readSeries, SERIES_FILE, signatureOf } from '../../cib/store/disk.js';
+import { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import { serializePretty } from '../../cib/xml/serialize.js';
+import type { Files } from '../os/fs/files.js';
+import type { Log } from '../os/logging/log.js';
+import { type CheckpointState, decodeState, type StateName, statesNewestFirst } from './checkpoint-state.js';
+import { endMarksIn, markedEnd } from './end-mark.js';
+import type { JournalEntry, Lineage } from './entry.js';
+import { type ReadSegment, readSegments } from './journal.js';
+import { decodeEntry, RECORD, readTerm } from './record.js';
+
+/** The document as it was when the daemon last stopped, however it stopped. */
+export interface Recovered {
+  readonly root: Element;
+  /** Highest sequence seen in the directory: later ones must be above it. */
+  readonly sequence: number;
+  readonly terms: Terms;
+  /** Digest of the CIB file that is on disk, if it is the one the document began with. */
+  readonly digest: string | undefined;
+  /** The files do not hold the document yet: a checkpoint is due. */
+  readonly unsaved: boolean;
+}
+
+/** In a cluster, the present term, and that in which the configuration was last changed; 0 if there never was one. */
+export interface Terms {
+  readonly term: number;
+  readonly configurationTerm: number;
+  readonly lineage?: Lineage | undefined;
+}
+
+interface Candidate {
+  readonly root: Element;
+  readonly digest: string;
+  /** It is byte by byte what was written. */
+  readonly intact: boolean;
+  readonly state: CheckpointState | undefined;
+  /** There was a state, but it is damaged. */
+  readonly lost: StateName | undefined;
+}
+
+/** Where in the journal a document continues. */
+interface Start extends Omit<CheckpointState, 'status' | 'attributes' | 'digest'> {
+  /** What the status was is not known. */
+  readonly configurationOnly?: boolean;
+}
+
+/**
+ * Load the newest file of a CIB directory that is sound, and the journal after it.
+ *
+ * `cib.xml` counts if its digest is that in `cib.xml.sig`, if it has none (an administrator removed
+ * it to edit the file), or if the daemon itself has noted that digest (it stopped between renaming
+ * the one and the other). Otherwise it is put aside, and backups are tried.
+ */
+export async function recover(files: Files, directory: string, boot: string, log: Log): Promise<Recovered> {
+  const names = await files.list(directory);
+  const folder: Folder = { files, directory, names, states: statesNewestFirst(names), log };
+  const segments = await readSegments(files, directory, names);
+  for (const segment of segments) await tolerating(folder, () => repair(folder, segment));
+  const sequence = Math.max(
+    0,
+    ...folder.states.map((state) => state.sequence),
+    ...segments.map(({ after, changes }) => changes.at(-1)?.sequence ?? after),
+  );
+  await tolerating(folder, () => reportTruncation(folder, sequence));
+  const current = await readCurrent(folder);
+  const candidate = current ?? (await readBackup(folder));
+  if (!candidate) {
+    log(sequence > 0 ? 'warning' : 'notice', `No usable CIB in ${directory}: starting with an empty CIB`);
+    return { root: emptyCib(), sequence, terms: NO_TERMS, digest: undefined, unsaved: true };
+  }
+  const digest = current?.intact ? current.digest : undefined;
+  const reached = await continued(folder, candidate, segments);
+  if (!reached) {
+    const { root } = candidate;
+    if (sequence > 0) log('warning', 'Journal does not match the loaded CIB; skipping replay');
+    section(root, 'status');
+    return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
+  }
+  const { root, replayed, boot: last, term, configurationTerm, lineage, isCut } = reached;
+  if (last !== boot && dropStatus(root)) log('info', 'Daemons have restarted; discarding the status section');
+  log('info', `loaded version ${versionOf(root, ZERO).join('.')} (${replayed} changes from the journal)`);
+  const unsaved = replayed > 0 || isCut || digest === undefined || !candidate.state || last !== boot;
+  return { root, sequence, terms: { term, configurationTerm, lineage }, digest, unsaved };
+}
+
+/** `cib.xml` with the journal applied, without repairing anything; undefined if the journal adds nothing to it. */
+export async function peek(files: Files, directory: string): Promise<Element | undefined> {
+  const current = async (): Promise<Folder> => {
+    const names = await files.list(directory);
+    return { files, directory, names, states: statesNewestFirst(names), log: () => {} };
+  };
+  const candidate = await readCandidate(await current(), CIB_FILE).catch(ignoringDamage);
+  if (!candidate) return undefined;
+  // Listed again: a running daemon may have started another segment.
+  const folder = await current();
+  const reached = await continued(folder, candidate, await readSegments(files, directory, folder.names));
+  return reached && reached.replayed > 0 ? reached.root : undefined;
+}
+
+async function reportTruncation({ files, directory, names, log }: Folder, sequence: number): Promise<void> {
+  const end = markedEnd(names);
+  if (end <= sequence) return;
+  const loss = 'acknowledged changes are lost unless another node has them';
+  log('error', `The journal in ${directory} is truncated: it ends at record ${sequence} instead of ${end}; ${loss}`);
+  for (const name of endMarksIn(names)) await files.remove(`${directory}/${name}`);
+}
+
+/** A CIB directory that is being read. */
+interface Folder {
+  readonly files: Files;
+  readonly directory: string;
+  readonly names: readonly string[];
+  readonly states: readonly StateName[];
+  readonly log: Log;
+}
+
+const NO_TERMS: Terms = { term: 0, configurationTerm: 0 };
+
+const ZERO: VersionTriple = [0, 0, 0];
+
+/** A disk that cannot be written is no reason not to serve what it holds. */
+async function tolerating({ log, directory }: Folder, mend: () => Promise<void>): Promise<void> {
+  try {
+    await mend();
+  } catch (error) {
+    log('error', `cannot write to ${directory}: ${(error as Error).message}`);
+  }
+}
+
+/** A torn tail is cut off; a segment that has lost acknowledged changes is kept for inspection. */
+async function repair({ files, directory, log }: Folder, segment: ReadSegment): Promise<void> {
+  const { damage, name, end, size } = segment;
+  if (!damage) return;
+  const path = `${directory}/${name}`;
+  if (damage.acknowledged) {
+    log('error', `${path} is corrupt at byte ${end}: acknowledged changes are lost`);
+    await files.remove(`${path}.damaged`);
+    await files.link(path, `${path}.damaged`);
+    return;
+  }
+  log('notice', `${path} ends with an incomplete write: discarding the last ${size - end} bytes`);
+  const file = await files.append(path, end);
+  await file.sync();
+  await file.close();
+}
+
+async function readCurrent(folder: Folder): Promise<Candidate | undefined> {
+  const { names, directory, log } = folder;
+  if (!names.includes(CIB_FILE)) return undefined;
+  try {
+    return await readCandidate(folder, CIB_FILE);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    log('error', `${directory}/${CIB_FILE} cannot be used: ${error.located}`);
+    await tolerating(folder, async () => log('notice', `Archived the unusable CIB as ${await putAside(folder)}`));
+    return undefined;
+  }
+}
+
+async function putAside({ files, directory, names }: Folder): Promise<string> {
+  let number = 1;
+  while (names.includes(`cib.auto.${number}`)) number++;
+  const aside = `${directory}/cib.auto.${number}`;
+  await files.makeDirectory(aside);
+  for (const name of [CIB_FILE, signatureOf(CIB_FILE)]) {
+    if (names.includes(name)) await files.rename(`${directory}/${name}`, `${aside}/${name}`);
+  }
+  await files.syncDirectory(directory);
+  return aside;
+}
+
+async function readBackup(folder: Folder): Promise<Candidate | undefined> {
+  const { directory, log } = folder;
+  for (const name of await backups(folder)) {
+    try {
+      const candidate = await readCandidate(folder, name);
+      log('warning', `using the backup ${directory}/${name}`);
+      return candidate;
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      log('error', `${directory}/${name} cannot be used: ${error.located}`);
+    }
+  }
+  return undefined;
+}
+
+async function backups({ files, directory, names }: Folder): Promise<string[]> {
+  const series = names.includes(SERIES_FILE) ? (await files.read(`${directory}/${SERIES_FILE}`)).toString() : '0';
+  return backupsNewestFirst(names, readSeries(series));
+}
+
+/** @throws CibError `bad_xml`, or `cib_modified` for one whose digest does not match */
+async function readCandidate(folder: Folder, name: string): Promise<Candidate> {
+  const { files, directory, names, log } = folder;
+  const text = (await files.read(`${directory}/${name}`)).toString();
+  const root = parseXml(text);
+  if (root.name !== 'cib') throw new CibError('cib_corrupt', `unexpected root element '${root.name}'`);
+  const digest = diskDigest(root);
+  const { state, lost } = await readState(folder, digest);
+  const signature = signatureOf(name);
+  if (!state && names.includes(signature)) {
+    const expected = (await files.read(`${directory}/${signature}`)).toString().trim();
+    if (expected.toLowerCase() !== digest) {
+      throw new CibError(
+        'cib_modified',
+        `digest mismatch: calculated ${digest}, ${signature} has ${expected.slice(0, 40)}`,
+      );
+    }
+  }
+  // The digest is Pacemaker's, which knows nothing of the white space between elements.
+  const intact = !state || serializePretty(root) === text;
+  if (!intact) log('warning', `Whitespace in ${directory}/${name} has changed since it was written; check the disk`);
+  return { root, digest, intact, state, lost };
+}
+
+/** The newest sound one that belongs to a file of this digest; or else the newest. */
+async function readState(
+  { files, directory, states, log }: Folder,
+  digest: string,
+): Promise<Pick<Candidate, 'state' | 'lost'>> {
+  const own = states.filter((item) => item.digest === digest);
+  for (const { name } of own) {
+    const state = decodeState(await files.read(`${directory}/${name}`));
+    if (state) return { state, lost: undefined };
+    log('error', `Ignoring corrupt file ${directory}/${name}`);
+  }
+  return { state: undefined, lost: own[0] };
+}
+
+/** A document that the journal has been applied to. */
+interface Reached extends Terms {
+  readonly root: Element;
+  readonly replayed: number;
+  /** In which the last of the changes was made. */
+  readonly boot: string;
+  /** Of the last record that counted. */
+  readonly sequence: number;
+  /** The journal has more, which does not follow on this. */
+  readonly isCut: boolean;
+}
+
+/** What has become of a document since it was written; undefined if the journal does not tell. */
+async function continued(
+  folder: Folder,
+  { root, digest, state, lost }: Candidate,
+  segments: readonly ReadSegment[],
+): Promise<Reached | undefined> {
+  if (state) return replay(restored(root, state), state, segments, folder.log);
+  for (const name of segments.length > 0 ? await backups(folder) : []) {
+    const older = await readCandidate(folder, name).catch(ignoringDamage);
+    const reached = older?.state && through(older.root, older.state, digest, segments, folder.log);
+    if (reached) return reached;
+  }
+  if (!lost) return undefined;
+  folder.log('error', 'Status section lost; recovering the configuration from the journal');
+  section(root, 'status');
+  return replay(root, { ...lost, boot: '', configurationOnly: true }, segments, folder.log);
+}
+
+/**
+ * What became of an older document, if it became the one with this digest on the way. CIB files are
+ * written where a segment of the journal ends, so it is enough to look there.
+ */
+function through(
+  older: Element,
+  state: CheckpointState,
+  digest: string,
+  segments: readonly ReadSegment[],
+  log: Log,
+): Reached | undefined {
+  let reached: Reached = replay(restored(older, state), state, [], log);
+  let met = false;
+  for (const segment of segments) {
+    const next = replay(older, { ...state, ...reached }, [segment], log);
+    reached = { ...next, replayed: reached.replayed + next.replayed };
+    met ||= digestOfFile(older) === digest;
+  }
+  return met ? reached : undefined;
+}
+
+function ignoringDamage(error: unknown): undefined {
+  if (!(error instanceof CibError)) throw error;
+}
+
+/** Digest of the file that would hold this document. */
+function digestOfFile(root: Element): string {
+  const stored = root.cloneShallow().set('num_updates', '0');
+  for (const child of root.children) if (child !== root.child('status')) stored.children.push(child);
+  return diskDigest(stored);
+}
+
+function restored(root: Element, { attributes, status }: CheckpointState): Element {
+  root.flat.length = 0;
+  root.flat.push(...attributes);
+  section(root, 'status').remove();
+  // One that was deleted is not made up: the journal may go on to create it.
+  if (status !== '') root.append(parseXml(status));
+  return root;
+}
+
+function section(root: Element, name: string): Element {
+  return root.child(name) ?? root.append(new Element(name));
+}
+
+/** Apply what the journal holds after a checkpoint, as far as it goes without a gap. */
+function replay(
+  root: Element,
+  { sequence, boot, term = 0, configurationTerm = 0, lineage, configurationOnly = false }: Start,
+  segments: readonly ReadSegment[],
+  log: Log,
+): Reached {
+  const state = { root, replayed: 0, boot, term, configurationTerm, lineage, sequence, isCut: false };
+  const cut = (at: string, problem: string): Reached => {
+    log('error', `Could not replay the journal from ${at}: ${problem}`);
+    return { ...state, isCut: true };
+  };
+  for (const { header, changes, name } of segments) {
+    const later = changes.filter((record) => record.sequence > sequence);
+    // In a cluster, the disk may have failed for a while. What follows is of another document, even if its version fits.
+    if (later.length > 0 && header && header.after > state.sequence) return cut(name, 'earlier changes are missing');
+    if (later.length > 0 && header && header.boot !== state.boot) {
+      dropStatus(root);
+      state.boot = header.boot;
+    }
+    for (const record of later) {
+      state.sequence = record.sequence;
+      if (record.kind === RECORD.term) state.term = readTerm(record.payload);
+      if (record.kind !== RECORD.change) continue;
+      const entry = decodeEntry(record.payload);
+      const problem = entry ? apply(root, entry, configurationOnly) : 'invalid record';
+      if (problem !== undefined) return cut(`change ${record.sequence} in ${name}`, problem);
+      state.replayed++;
+      state.lineage = entry?.lineage ?? state.lineage;
+      if (entry) state.configurationTerm = configurationTermAfter(entry, state);
+    }
+  }
+  return state;
+}
+
+/** When the configuration was last changed, once this has been done to it. */
+function configurationTermAfter({ configurationTerm, undo, from, to }: JournalEntry, before: Terms): number {
+  if (configurationTerm !== undefined) return configurationTerm;
+  const isChanged = undo !== undefined || from.epoch !== to.epoch || from.adminEpoch !== to.adminEpoch;
+  return isChanged ? before.term : before.configurationTerm;
+}
+
+/**
+ * What a change says. Characters that XML has no place for may be in what an older daemon wrote: they
+ * are left out, as all that came after the change would be lost with it.
+ */
+function readPatch(patch: string): Element {
+  try {
+    return parseXml(patch);
+  } catch (error) {
+    const readable = patch.replace(IMPOSSIBLE, '');
+    if (readable === patch) throw error;
+    return parseXml(readable);
+  }
+}
+
+const IMPOSSIBLE = /&#x0*(?:[0-8bcef]|1[0-9a-f]);|[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/gi;
+
+/** @returns what is wrong, if anything; then nothing was changed */
+function apply(root: Element, { from, patch }: JournalEntry, configurationOnly: boolean): string | undefined {
+  // Changes of the status alone count here, and are not in the file.
+  if (configurationOnly) root.set('num_updates', String(from.numUpdates));
+  const at = versionOf(root, ZERO).join('.');
+  const expected = `${from.adminEpoch}.${from.epoch}.${from.numUpdates}`;
+  if (at !== expected) return `the change applies to version ${expected}, but the CIB is at ${at}`;
+  try {
+    const diff = readPatch(patch);
+    if (configurationOnly) for (const change of [...diff.elements()]) if (isOfStatus(change)) change.remove();
+    applyPatch(root, diff);
+    return undefined;
+  } catch (error) {
+    if (error instanceof CibError) return error.message;
+    throw error;
+  }
+}
+
+const isOfStatus = (change: Element): boolean => /^\/cib\/status(?![^/[])/.test(change.get('path') ?? '');
+
+function dropStatus(root: Element): boolean {
+  const status = section(root, 'status');
+  const count = status.children.length;
+  status.children.splice(0, count, ...status.elements(FENCED_BOOT));
+  return status.children.length < count;
+}

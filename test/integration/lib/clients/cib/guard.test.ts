@@ -1,0 +1,100 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import t from 'tap';
+import { parseXml } from '../../../../../cib/xml/parse.js';
+import { equivalentRequests as attributes } from '../../../../../daemon/attributes/permission.js';
+import { equivalentRequests as controller } from '../../../../../daemon/controller/clients/permission.js';
+import { equivalentRequests as fencer } from '../../../../../daemon/fencer/permission.js';
+import { type Equivalent, guarded } from '../../../../../lib/clients/cib/guard.js';
+import type { Caller } from '../../../../../lib/ipc/service.js';
+import { DaemonProcess } from '../../../../daemon/cib/process.js';
+import { cibWith } from '../../../../harness/cib.js';
+
+const grant = (user: string, kind: string, xpath: string) =>
+  `<acl_role id="${user}-role"><acl_permission id="${user}-p" kind="${kind}" xpath="${xpath}"/></acl_role>` +
+  `<acl_target id="${user}"><role id="${user}-role"/></acl_target>`;
+
+const CIB = cibWith({
+  crm_config: '<cluster_property_set id="o"><nvpair id="acl" name="enable-acl" value="true"/></cluster_property_set>',
+  acls: [
+    grant('reader', 'read', '/cib'),
+    grant('node1-admin', 'write', "//node_state[@uname='node1']"),
+    grant('admin', 'write', '/cib'),
+  ].join(''),
+  status:
+    '<node_state id="1" uname="node1"><transient_attributes id="1"><instance_attributes id="status-1">' +
+    '<nvpair id="status-1-ping" name="ping" value="1"/><nvpair id="status-1-load" name="load" value="1"/>' +
+    '</instance_attributes></transient_attributes></node_state>' +
+    '<node_state id="2" uname="node2"><transient_attributes id="2"><instance_attributes id="status-2">' +
+    '<nvpair id="status-2-load" name="load" value="1"/></instance_attributes></transient_attributes></node_state>',
+});
+
+const ATTRIBUTES: Equivalent = (body) =>
+  attributes(
+    body,
+    (node) => (node === 'localhost' ? '1' : node.slice(-1)),
+    (name) => (name === 'load' ? ['node1', 'node2'] : ['node1']),
+  );
+const update = (name: string, node?: string) => ({ kind: 'update', wait: 'no', updates: [{ name, value: '1', node }] });
+const fence = (target: string) => ({ kind: 'fence', request: { target, action: 'off', timeout: 1000 } });
+
+/** Who may ask what, where ACLs are on; root and `admin` may ask anything but the last. */
+const TABLE: readonly (readonly [service: Equivalent, body: object, others: readonly string[]])[] = [
+  [ATTRIBUTES, { kind: 'query', name: 'ping' }, ['reader', 'node1-admin']],
+  [ATTRIBUTES, update('ping'), ['node1-admin']],
+  [ATTRIBUTES, update('ping', 'node2'), []],
+  [ATTRIBUTES, { kind: 'clear-failures', filter: { node: 'node1' } }, ['node1-admin']],
+  [ATTRIBUTES, { kind: 'clear-failures', filter: {} }, []],
+  [ATTRIBUTES, { kind: 'query', name: 'load' }, ['reader']],
+  [ATTRIBUTES, { kind: 'update', wait: 'no', updates: [{ name: 'ping|.*', pattern: true }] }, []],
+  [ATTRIBUTES, { kind: 'forget-node', node: 'node2', purge: false }, []],
+  [fencer, { kind: 'history' }, ['reader', 'node1-admin']],
+  [fencer, fence('node1'), ['node1-admin']],
+  [fencer, fence('node2'), []],
+  [fencer, { kind: 'confirm', target: 'node2' }, []],
+  [controller, { kind: 'nodes' }, ['reader', 'node1-admin']],
+  [controller, { kind: 'forget', resource: 'db', node: 'node1' }, ['node1-admin']],
+  [controller, { kind: 'forget', resource: 'db' }, []],
+];
+
+t.test('daemons are no way around the ACLs', { timeout: 60_000 }, async (t) => {
+  // The path of a socket must be short.
+  const directory = mkdtempSync(join(tmpdir(), 'metronome-guard-'));
+  const daemon = await DaemonProcess.start(directory);
+  t.teardown(async () => {
+    await daemon.kill('SIGTERM');
+    rmSync(directory, { recursive: true });
+  });
+  const cib = await daemon.connect();
+  await cib.call({ operation: 'replace', input: parseXml(CIB) });
+  const env = { METRONOME_DIR: directory };
+  const ask = async (equivalent: Equivalent, body: object, user: string): Promise<unknown> => {
+    const caller = { user, privileged: user === 'root' } as Caller;
+    return guarded({ request: () => 'done' }, equivalent, env, 'test').request(body, caller);
+  };
+  const may = (equivalent: Equivalent, body: object, user: string) =>
+    ask(equivalent, body, user).then(
+      () => true,
+      () => false,
+    );
+  const users = ['root', 'admin', 'node1-admin', 'reader', 'nobody-in-particular'];
+  for (const [equivalent, body, others] of TABLE) {
+    const allowed: string[] = [];
+    for (const user of users) if (await may(equivalent, body, user)) allowed.push(user);
+    t.same(allowed.sort(), ['root', 'admin', ...others].sort(), JSON.stringify(body));
+  }
+  await t.rejects(ask(controller, { kind: 'shutdown' }, 'admin'), { code: 'EACCES' });
+  await t.rejects(ask(fencer, { kind: 'nonsense' }, 'admin'), { code: 'EPROTO' });
+  const unwritable = { kind: 'update', wait: 'no', updates: [{ name: 'ping', value: '\u0001' }] };
+  await t.rejects(ask(ATTRIBUTES, unwritable, 'admin'), { code: 'EPROTO' });
+  const service = guarded({ request: () => 'done' }, fencer, env, 'test');
+  const history = async (user: string) => service.request({ kind: 'history' }, { user } as Caller);
+  const flood = Promise.allSettled(Array.from({ length: 257 }, () => history('nobody-in-particular')));
+  t.equal(await history('reader'), 'done', 'who asks for much waits alone');
+  t.match((await flood).at(-1), { reason: { code: 'EBUSY' } });
+  const input = parseXml('<nvpair id="acl" name="enable-acl" value="false"/>');
+  await cib.call({ operation: 'modify', section: 'crm_config', input });
+  t.ok(await may(fencer, fence('node2'), 'nobody-in-particular'), 'without ACLs');
+  await cib.close();
+});

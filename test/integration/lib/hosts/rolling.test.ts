@@ -1,0 +1,226 @@
+/** `patch`, `upgrade` and `migrate` are interrupted after each change, in each of three ways, and then run again. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import t from 'tap';
+import { CibError } from '../../../../cib/result/error.js';
+import type { Setup } from '../../../../lib/hosts/setup.js';
+import { patchCluster } from '../../../../lib/patching/patch.js';
+import { migrate } from '../../../../lib/setup/migration/migrate.js';
+import { upgrade } from '../../../../lib/setup/upgrade/upgrade.js';
+import { interruptible } from '../../../../shell/interruption.js';
+import { setupFor } from '../../../../shell/levels/cluster/manner.js';
+import { repository } from '../../../harness/repository.js';
+import { scaled } from '../../../harness/scale.js';
+import { type FakeNode, LOCK } from '../../../lib/hosts/fake.js';
+import { type Layout, NAMES } from '../../../lib/hosts/site.js';
+import { INSTALLED, PACEMAKER, PREVIOUS, REDIRECTION, RunningSite, SCHEDULED_SHUTDOWN } from './running-site.js';
+
+const PAIR: Layout = { members: ['host', 'beta'], hasDevice: true };
+const LAYOUTS = [PAIR, { members: NAMES }, { members: PAIR.members }].slice(0, scaled(1));
+const FAULTS = ['Ctrl-C', 'death', 'peer loss'] as const;
+
+interface Operation {
+  readonly name: string;
+  /** The stack that runs before it. */
+  readonly initial: string;
+  run(setup: Setup): Promise<void>;
+}
+
+const patching = (isReboot: boolean): Operation => ({
+  name: 'patch',
+  initial: INSTALLED,
+  run: (setup) => patchCluster(setup, { patch: { command: 'true', isReboot }, timeoutSeconds: 3 }),
+});
+const PATCH = patching(true);
+const ABORT: Operation = { ...PATCH, run: (setup) => patchCluster(setup, { patch: undefined, timeoutSeconds: 3 }) };
+const UPGRADE: Operation = {
+  name: 'upgrade',
+  initial: PREVIOUS,
+  run: (setup) => upgrade(setup, { prefix: '/opt/metronome', nodes: [], isBack: false }),
+};
+const MIGRATE: Operation = {
+  name: 'migrate',
+  initial: PACEMAKER,
+  run: (setup) =>
+    migrate(setup, { name: 'Pacemaker', folder: PACEMAKER }, { name: 'metronome', folder: INSTALLED }, false),
+};
+const OPERATIONS = [PATCH, UPGRADE, MIGRATE];
+
+const directory = t.testdir();
+const clusterFor = ({ initial }: Operation, layout = PAIR): RunningSite => new RunningSite(directory, layout, initial);
+const isLocked = ({ members }: RunningSite): boolean => members.some(({ files }) => files.has(LOCK));
+
+/** @returns the error, if there is one */
+async function run({ site }: RunningSite, operation: Operation, dryRun = false): Promise<string | undefined> {
+  try {
+    await operation.run(await setupFor(site.shell.session, { yes: true, quiet: false, dryRun }));
+    return undefined;
+  } catch (error) {
+    if (error instanceof CibError) return [error.message, ...error.details].join('\n');
+    if (site.isDead) return 'killed';
+    throw error;
+  }
+}
+
+/** @param isDue asked after each change @returns whether the command got as far as the fault */
+async function interrupt(
+  cluster: RunningSite,
+  operation: Operation,
+  fault: (typeof FAULTS)[number],
+  isDue: () => boolean,
+): Promise<boolean> {
+  const { site } = cluster;
+  const peer = site.shell.node('beta');
+  let isReached = false;
+  const { result, leave } = interruptible(() => run(cluster, operation));
+  site.onChange = () => {
+    if (isReached || !isDue()) return;
+    isReached = true;
+    if (fault === 'Ctrl-C') void leave();
+    site.isDead = fault === 'death';
+    if (fault === 'peer loss') site.crash(peer);
+  };
+  const error = await result;
+  assert(isReached || !error, error);
+  // Parallel requests of a dead command must end before the next command begins.
+  await new Promise(setImmediate);
+  site.onChange = () => {};
+  site.isDead = false;
+  if (peer.down) cluster.boot(peer);
+  assert(fault === 'death' || !isLocked(cluster), 'the lock is released');
+  site.orphanLocks();
+  return isReached;
+}
+
+function checkResult(cluster: RunningSite, operation: Operation): void {
+  const { site, members, rebooted } = cluster;
+  const names = members.map(({ name }) => name).sort();
+  assert.deepEqual([...site.losses, ...cluster.harm, ...cluster.standby], []);
+  assert.deepEqual(site.withQuorum(), names);
+  assert(!isLocked(cluster), 'no lock is left');
+  assert(!cluster.isInMaintenance && cluster.holder, 'the resource runs and is managed');
+  assert(!cluster.options.has('migration') && !cluster.options.has('cluster-patch'), 'no record is left');
+  assert.deepEqual(cluster.patched.toSorted(), operation === PATCH ? names : []);
+  for (const member of members) {
+    const { name, files } = member;
+    const { total, expected } = site.shell.votes.count(member);
+    assert.equal(total, expected, `${name} has all votes`);
+    assert.deepEqual([cluster.daemons.get(name), cluster.pcsd.get(name)], [INSTALLED, INSTALLED]);
+    assert(rebooted.includes(name) || cluster.scored.has(name), `${name} has rebooted or kept its attribute`);
+    assert.equal(files.has(REDIRECTION), operation === MIGRATE, `the commands of ${name} reach its daemons`);
+  }
+  const settings = members.map(({ files }) => String([...files].filter(([path]) => path.startsWith('/etc/')).sort()));
+  assert.equal(new Set(settings).size, 1, 'equal files');
+}
+
+for (const layout of LAYOUTS)
+  for (const operation of OPERATIONS)
+    t.test(`${operation.name} on ${JSON.stringify(layout)}`, async (t) => {
+      for (const fault of FAULTS) {
+        let at = 1;
+        for (let isReached = true; isReached; at++) {
+          const cluster = clusterFor(operation, layout);
+          let changes = 0;
+          try {
+            isReached = await interrupt(cluster, operation, fault, () => ++changes === at);
+            // After its end, the same patch command would begin a new run.
+            const isOver = cluster.patched.length > 0 && !cluster.options.has('cluster-patch');
+            const error = await run(cluster, isOver ? ABORT : operation);
+            assert(!error || error === 'metronome is already running', error);
+            checkResult(cluster, operation);
+          } catch (error) {
+            t.fail(`${fault} after change ${at}: ${(error as Error).message}\n${cluster.site.shell.output()}`);
+            break;
+          }
+        }
+        t.ok(at > 15, `${fault} at ${at - 2} points`);
+      }
+    });
+
+t.test('Ctrl-C returns the cluster to the former daemons, unless new ones may start', async (t) => {
+  const hasStopped = ({ services }: FakeNode): boolean => !services.get('pacemaker')?.active;
+  const cases: [Operation, (cluster: RunningSite) => boolean][] = [
+    [UPGRADE, ({ isInMaintenance }) => isInMaintenance],
+    [MIGRATE, ({ isInMaintenance }) => isInMaintenance],
+    [MIGRATE, ({ members }) => members.some(hasStopped)],
+    [MIGRATE, ({ members }) => members.every(hasStopped)],
+  ];
+  for (const [operation, isDue] of cases) {
+    const cluster = clusterFor(operation);
+    await interrupt(cluster, operation, 'Ctrl-C', () => isDue(cluster));
+    t.same(
+      [[...cluster.daemons.values()], [...cluster.options.keys()], cluster.scored.size, [...cluster.harm]],
+      [[operation.initial, operation.initial], ['stonith-enabled'], 2, []],
+    );
+  }
+});
+
+t.test('a dry run changes nothing', async (t) => {
+  for (const operation of [PATCH, UPGRADE]) {
+    const cluster = clusterFor(operation);
+    cluster.site.onChange = () => t.fail(`${operation.name} changed a host`);
+    t.equal(await run(cluster, operation, true), undefined);
+    t.match(cluster.site.shell.output(), /Plan: .*beta.*host/s);
+  }
+});
+
+t.test('none of them begins during a patch run', async (t) => {
+  for (const operation of OPERATIONS) {
+    const cluster = clusterFor(operation);
+    cluster.site.shell.node('beta').files.set(LOCK, Buffer.from('beta 77 patch 1'));
+    cluster.site.onChange = () => t.fail(`${operation.name} changed a host`);
+    for (const isDryRun of [false, true])
+      t.equal(await run(cluster, operation, isDryRun), 'Another patch is running on beta (process 77)');
+  }
+});
+
+t.test('the next node is not patched before a scheduled reboot', async (t) => {
+  const cluster = clusterFor(PATCH);
+  const beta = cluster.site.shell.node('beta');
+  beta.files.set(SCHEDULED_SHUTDOWN, Buffer.from('MODE=reboot'));
+  t.match(await run(cluster, patching(false)), /^Cannot patch beta: .* waiting for the scheduled reboot.*--abort/s);
+  t.same([cluster.patched, cluster.site.withQuorum()], [['beta'], ['host']]);
+  cluster.boot(beta);
+  t.same([await run(cluster, patching(false)), cluster.patched], [undefined, ['beta', 'host']]);
+});
+
+t.test('--reboot does not begin if the successor depends on a forwarded SSH agent', async (t) => {
+  const cluster = clusterFor(PATCH);
+  cluster.hostname = hostname();
+  cluster.override = (argv) =>
+    argv.join(' ').startsWith('env -u SSH_AUTH_SOCK ') ? { status: 1, stderr: 'Permission denied\n' } : undefined;
+  t.match(await run(cluster, PATCH), /^beta: .* without an SSH agent\nPermission denied$/);
+  t.same([cluster.patched, [...cluster.options.keys()]], [[], ['stonith-enabled']]);
+});
+
+/** What a command had left on these simulated hosts when it was killed. */
+interface Remains {
+  readonly options: Record<string, string>;
+  readonly standby: string[];
+  readonly patched: string[];
+  readonly nodes: Record<string, { readonly stopped: string[]; readonly files: Record<string, string> }>;
+}
+
+for (const release of ['7bf8c117', 'd352b256'])
+  t.test(`what release ${release} began is finished`, async (t) => {
+    const fixture = join(repository(import.meta.dirname), `test/golden/stores/operations-${release}.json`);
+    for (const operation of OPERATIONS) {
+      const { options, standby, patched, nodes }: Remains = JSON.parse(readFileSync(fixture, 'utf8'))[operation.name];
+      const cluster = clusterFor(operation);
+      const { node, output } = cluster.site.shell;
+      for (const [name, value] of Object.entries(options)) cluster.options.set(name, value);
+      for (const name of standby) cluster.standby.add(name);
+      cluster.patched.push(...patched);
+      cluster.react();
+      cluster.writeCib(node('host'));
+      for (const [name, { stopped, files }] of Object.entries(nodes)) {
+        for (const unit of stopped) node(name).services.set(unit, { active: false, enabled: true });
+        for (const [path, text] of Object.entries(files)) node(name).files.set(path, Buffer.from(text));
+      }
+      t.equal(await run(cluster, operation), undefined);
+      t.match(output(), 'Resuming');
+      t.doesNotThrow(() => checkResult(cluster, operation), operation.name);
+    }
+  });

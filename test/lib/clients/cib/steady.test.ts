@@ -1,0 +1,39 @@
+import t from 'tap';
+import { CibError } from '../../../../cib/result/error.js';
+import type { LiveClient } from '../../../../lib/clients/cib/client.js';
+import { SteadyClient } from '../../../../lib/clients/cib/steady.js';
+
+/** A daemon that answers with its own name until it ends. */
+function daemon(location: string): { readonly client: LiveClient; end(): void } {
+  const listeners: (() => void)[] = [];
+  let isOver = false;
+  const queryText = async (): Promise<string> => {
+    if (isOver) throw new CibError('ENOTCONN');
+    return location;
+  };
+  const client = { location, queryText, onClosed: (listener: () => void) => listeners.push(listener) };
+  return {
+    client: client as unknown as LiveClient,
+    end() {
+      isOver = true;
+      for (const listener of listeners) listener();
+    },
+  };
+}
+
+t.test('who asks on finds another daemon when theirs has ended', async (t) => {
+  const [one, two] = [daemon('node1'), daemon('node2')];
+  const left = [two.client];
+  const client = new SteadyClient(one.client, async () => {
+    const next = left.shift();
+    if (!next) throw new CibError('ENOTCONN');
+    return next;
+  });
+  const ask = () => client.queryText({ operation: 'query' });
+  t.equal(await ask(), 'node1');
+  one.end();
+  t.equal(await ask(), 'node2');
+  t.equal(client.location, 'node2');
+  two.end();
+  await t.rejects(ask(), { code: 'ENOTCONN' });
+});

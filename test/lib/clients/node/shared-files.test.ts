@@ -1,0 +1,26 @@
+/** Secrets on real files, between two nodes of a lab. */
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { SecretStore } from '../../../../lib/agents/secrets.js';
+import { installSharedFiles, isSharedPath, readSharedFiles } from '../../../../lib/clients/node/shared-files.js';
+import { nodeFile } from '../../../../lib/os/lab.js';
+import { accessTo } from '../../../../lib/pcsd/host.js';
+import { systemHost } from '../../../../lib/pcsd/system.js';
+
+const directory = t.testdir();
+
+function nodeOf(name: string) {
+  const env = { PATH: process.env['PATH'], METRONOME_DIR: join(directory, name) };
+  return { env, secrets: SecretStore.of(env), access: accessTo(systemHost(env, Date.now, () => {})) };
+}
+
+const [member, node] = [nodeOf('member'), nodeOf('new')];
+member.secrets.set('db', 'password', 'two words');
+await installSharedFiles(node.access, await readSharedFiles(member.access, (path) => nodeFile(member.env, path)));
+t.same([node.secrets.get('db', 'password'), node.secrets.check('db', 'password')], ['two words', 'good']);
+t.same(
+  ['', 'db', 'db/password'].map((path) => statSync(join(node.secrets.directory, path)).mode & 0o777),
+  [0o700, 0o700, 0o600],
+);
+t.same(['/etc/booth/a.key', '/etc/booth/../other', '/etc/booth2/a', ''].map(isSharedPath), [true, false, false, false]);

@@ -1,0 +1,37 @@
+import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { clusterFindings } from '../../../lib/editing/verification.js';
+
+const primitive = (id: string, name: string, value: string): string =>
+  `<primitive id="${id}" class="lsb" type="x"><meta_attributes id="${id}-meta">
+    <nvpair id="${id}-${name}" name="${name}" value="${value}"/>
+  </meta_attributes></primitive>`;
+
+t.test('deprecations are marked, and no other finding is', async (t) => {
+  const cib = parseXml(`<cib validate-with="none" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+    <crm_config/><nodes/>
+    <resources>
+      ${primitive('a', 'target-role', 'default')}
+      ${primitive('b', 'is-managed', 'default')}
+      ${primitive('c', 'priority', '#default')}
+      ${primitive('d', 'target-role', 'is deprecated')}
+    </resources>
+    <constraints><rsc_order id="o" first="a" then="b" score="0"/></constraints>
+  </configuration><status/></cib>`);
+  const findings = await clusterFindings(cib, 0);
+  t.match(
+    findings
+      .filter(({ isDeprecation }) => isDeprecation)
+      .map(({ text }) => text)
+      .sort(),
+    [/'score' in rsc_order/, /setting is-managed/, /'#default'/, /setting target-role/, /validate-with='none'/],
+  );
+  t.same(
+    findings.filter(({ text, isDeprecation }) => text.startsWith('Support for') !== (isDeprecation ?? false)),
+    [],
+  );
+  t.ok(
+    findings.some(({ text }) => text.includes("'is deprecated'")),
+    'an error that quotes those words',
+  );
+});

@@ -1,0 +1,54 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { AgentRecords } from '../../../lib/fencing/agent-records.js';
+import { hostFenceAgents } from '../../../lib/fencing/agents.js';
+
+const METADATA = `echo '<resource-agent><actions><action name="reboot"/></actions></resource-agent>'`;
+const directory = t.testdir();
+const agents = hostFenceAgents(
+  { PATH: process.env['PATH'], METRONOME_FENCE_AGENTS: directory, XDG_CACHE_HOME: directory },
+  () => {},
+);
+
+function install(agent: string, script: string): string {
+  writeFileSync(join(directory, agent), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  return agent;
+}
+
+t.test('metadata is requested on standard input, or else by option', async (t) => {
+  const byInput = install('fence_input', `[ $# = 0 ] && grep -q action=metadata && ${METADATA}`);
+  const byOption = install('fence_option', `[ "$2" = metadata ] && ${METADATA}`);
+  for (const agent of [byInput, byOption]) t.match(await agents.describe(agent), { actions: ['reboot'] });
+});
+
+t.test('a blank line may precede the metadata', async (t) => {
+  const agent = install('fence_blank', `echo; echo '<?xml version="1.0"?>'; ${METADATA}`);
+  t.match(await agents.describe(agent), { actions: ['reboot'] });
+});
+
+t.test('an empty answer is not cached', async (t) => {
+  const agent = install('fence_mute', `[ ! -e $0.well ] || ${METADATA}`);
+  t.equal(await agents.describe(agent), undefined);
+  writeFileSync(join(directory, `${agent}.well`), '');
+  t.match(await agents.describe(agent), { actions: ['reboot'] });
+});
+
+t.test('an agent knows that the fencer runs it, and does not run without its secrets', async (t) => {
+  const agent = install('fence_echo', 'echo $PCMK_service; cat /dev/stdin');
+  const run = (plug: string) =>
+    agents.run({ kind: 'run', run: 1, device: 'd', agent, action: 'off', parameters: { plug }, timeout: 60_000 });
+  t.match(await run('a\nb'), { output: 'pacemaker-fenced\nplug=a b\n' });
+  t.match(await run('lrm://'), { status: 'noSecrets' });
+});
+
+t.test('an `on` is spared at shutdown under any name, and no other action is', async (t) => {
+  const records = new AgentRecords(join(directory, 'records'), () => {});
+  const added = t.capture(records, 'add', records.add);
+  const { run } = hostFenceAgents({ METRONOME_FENCE_AGENTS: directory }, () => {}, records);
+  const common = { kind: 'run', run: 1, device: 'd', agent: install('fence_renamed', ':'), timeout: 60_000 } as const;
+  await run({ ...common, action: 'on', parameters: { action: 'enable' } });
+  t.equal(added().length, 0, 'pcmk_on_action=enable');
+  await run({ ...common, action: 'off', parameters: { action: 'on' } });
+  t.equal(added().length, 1, 'pcmk_off_action=on');
+});

@@ -1,0 +1,73 @@
+import t from 'tap';
+import {
+  agentParameters,
+  delaysOf,
+  hostCheck,
+  listsStatically,
+  makeDevice,
+  ownTimeout,
+  readTargets,
+  UNKNOWN_AGENT,
+} from '../../../lib/fencing/device.js';
+
+const TRAITS = { ...UNKNOWN_AGENT, actions: ['on', 'off', 'list', 'status'], targetParameter: 'port' };
+const device = (parameters: Record<string, string>, traits = TRAITS) =>
+  makeDevice({ id: 'd', agent: 'fence_x', parameters }, traits);
+
+t.test('what a device can fence, and how that is found out', async (t) => {
+  const rows: [parameters: Record<string, string>, check: string, node2: boolean][] = [
+    [{ pcmk_host_list: 'node1, node2' }, 'static-list', true],
+    [{ pcmk_host_list: 'node1;NODE2' }, 'static-list', true],
+    [{ pcmk_host_map: 'node1:1;node2:2,3' }, 'static-list', true],
+    [{ pcmk_host_map: 'node1:1 node3=4' }, 'static-list', false],
+    [{ pcmk_host_check: 'none' }, 'none', false],
+    [{}, 'dynamic-list', false],
+  ];
+  for (const [parameters, check, node2] of rows) {
+    t.equal(hostCheck(device(parameters)), check, JSON.stringify(parameters));
+    t.equal(listsStatically(device(parameters), 'node2'), node2, JSON.stringify(parameters));
+  }
+  t.equal(hostCheck(device({}, { ...TRAITS, actions: ['status'] })), 'status');
+  t.same(readTargets('node1,on\nnode2,off\\nport 3;\nparameter x is invalid\n'), ['node1', 'node2', 'port', '3']);
+});
+
+t.test('what an agent is told', async (t) => {
+  const rows: [parameters: Record<string, string>, told: Record<string, string>][] = [
+    [
+      { ip: '::1', pcmk_host_list: 'n1', action: 'off' },
+      { action: 'off', nodename: 'n1', port: 'n1', ip: '::1' },
+    ],
+    [{ pcmk_host_map: 'n1:7' }, { action: 'reboot', nodename: 'n1', port: '7' }],
+    [{ action: 'status' }, { action: 'reboot', nodename: 'n1', port: 'n1' }],
+    [
+      { action: 'off', pcmk_reboot_action: 'cycle' },
+      { action: 'cycle', nodename: 'n1', port: 'n1' },
+    ],
+    [{ nodename: 'private' }, { action: 'reboot', nodename: 'private', port: 'n1' }],
+    [
+      { pcmk_host_argument: 'nodename', pcmk_host_map: 'n1:7' },
+      { action: 'reboot', nodename: '7' },
+    ],
+    [{ port: 'fixed' }, { action: 'reboot', nodename: 'n1', port: 'fixed' }],
+    [
+      { pcmk_host_argument: 'id', id: 'dynamic' },
+      { action: 'reboot', nodename: 'n1', id: 'n1' },
+    ],
+    [{ pcmk_host_argument: 'none' }, { action: 'reboot', nodename: 'n1' }],
+    [
+      { pcmk_reboot_action: 'cycle', provides: 'unfencing' },
+      { action: 'cycle', nodename: 'n1', port: 'n1' },
+    ],
+  ];
+  for (const [parameters, told] of rows) t.same(agentParameters(device(parameters), 'reboot', 'n1'), told);
+});
+
+t.test('times of its own', async (t) => {
+  const delays = device({ pcmk_delay_base: 'n1:10s;n2:5', pcmk_delay_max: '2min' });
+  t.same(delaysOf(delays, 'off', 'n1'), { base: 10, max: 120 });
+  t.same(delaysOf(delays, 'reboot', 'n2'), { base: 5, max: 120 });
+  t.same(delaysOf(delays, 'on', 'n1'), { base: 0, max: 0 });
+  // It cannot reboot: that will be an off.
+  const timeouts = device({ pcmk_off_timeout: '1500ms', pcmk_reboot_timeout: '99' });
+  t.same([ownTimeout(timeouts, 'reboot'), ownTimeout(timeouts, 'on')], [2, undefined]);
+});

@@ -1,0 +1,60 @@
+import t from 'tap';
+import { momentText, parseMoment } from '../../../lib/history/moment.js';
+
+const NOW = new Date(2026, 10, 22, 16, 30, 15);
+const local = (...parts: [number, number, number, number?, number?, number?]) => new Date(...parts).getTime();
+
+t.test('times as people write them', (t) => {
+  const hours = (count: number) => NOW.getTime() - count * 3_600_000;
+  for (const [text, time] of [
+    ['-12H', hours(12)],
+    ['75H', hours(75)],
+    ['2d', hours(48)],
+    ['1m', hours(30 * 24)],
+    ['10M', hours(1 / 6)],
+    ['2pm', local(2026, 10, 22, 14)],
+    ['12am', local(2026, 10, 22, 0)],
+    ['18:00', local(2026, 10, 22, 18)],
+    ['6:05:07 pm', local(2026, 10, 22, 18, 5, 7)],
+    ['2007/9/5 12:30', local(2007, 8, 5, 12, 30)],
+    ['2019-03-22', local(2019, 2, 22)],
+    ['2019-03-22T10:00:05.25', local(2019, 2, 22, 10, 0, 5)],
+    ['2019-03-22T10:00:05Z', Date.UTC(2019, 2, 22, 10, 0, 5)],
+    ['2019-03-22 10:00:05+02:00', Date.UTC(2019, 2, 22, 8, 0, 5)],
+    ['09sep07 2:00', local(2007, 8, 9, 2)],
+    ['09-sep-07 2:00', local(2007, 8, 9, 2)],
+    ['22 November 2026', local(2026, 10, 22)],
+    ['Aug 23 12:00', local(2026, 7, 23, 12)],
+    ['Dec 24 12:00', local(2025, 11, 24, 12)],
+    ['12:30 Aug 23', local(2026, 7, 23, 12, 30)],
+    ['Sun Aug 23 12:00:05 2026', local(2026, 7, 23, 12, 0, 5)],
+    ['23. August', local(2026, 7, 23)],
+    ['10:15', local(2026, 10, 22, 10, 15)],
+    ['10am', local(2026, 10, 22, 10)],
+    ['10h00m', local(2026, 10, 22, 10)],
+    ['10h', local(2026, 10, 22, 10)],
+    ['08/23/2026 9:05 pm', local(2026, 7, 23, 21, 5)],
+    ['23.8.2026', local(2026, 7, 23)],
+    ['20260823T120005', local(2026, 7, 23, 12, 0, 5)],
+    ['20260823', local(2026, 7, 23)],
+    ['2026-08-23_12:00', local(2026, 7, 23, 12)],
+    ['Aug 23 12:00 UTC', Date.UTC(2026, 7, 23, 12)],
+  ] as const)
+    t.equal(momentText(parseMoment(text, NOW)), momentText(time), text);
+  for (const text of [
+    '',
+    'now and then',
+    '25:00',
+    '12x',
+    '2019-03-22 nonsense',
+    '3',
+    '5xyz07',
+    '-',
+    '13pm',
+    '2026-02-30',
+    'Aug 40',
+    '10:15 and more',
+  ])
+    t.throws(() => parseMoment(text, NOW), { message: `parse_time ${text}: unknown string format` }, text);
+  t.end();
+});

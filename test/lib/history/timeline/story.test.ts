@@ -1,0 +1,64 @@
+/**
+ * The story of three nodes, as their daemons wrote it down: the coordinator, which ran the resources, was killed.
+ * The clock of node2 is four seconds behind. UPDATE_GOLDEN=1 writes it anew; read the difference before you keep it.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import t from 'tap';
+import { SECRET_NAMES } from '../../../../cib/options/secrets.js';
+import { tellStory } from '../../../../lib/history/timeline/story.js';
+import { readEvents } from '../../../../lib/history/timeline/timeline.js';
+import type { EventRecord } from '../../../../lib/os/logging/events.js';
+import { repository } from '../../../harness/repository.js';
+
+const folder = join(repository(dirname(fileURLToPath(import.meta.url))), 'test', 'golden', 'history');
+const logs = new Map<string, readonly EventRecord[]>(
+  ['node1', 'node2', 'node3'].map((node) => [node, readEvents(readFileSync(join(folder, `${node}.jsonl`), 'utf8'))]),
+);
+const all = { names: [], isDetailed: false, year: 2026, from: undefined, to: undefined };
+
+t.test('causes come before what follows from them, whatever the clocks say', async (t) => {
+  const { events, clocks } = tellStory(logs, [], all);
+  const found = events.map(({ time, nodes, text }) => `${time} ${nodes.join(',')}: ${text}\n`).join('');
+  const file = join(folder, 'story.txt');
+  if (process.env['UPDATE_GOLDEN']) writeFileSync(file, found);
+  t.equal(found, readFileSync(file, 'utf8'));
+  t.same(
+    [...clocks].map(([node, error]) => [node, Math.round(error / 1000)]),
+    [['node2', -4]],
+  );
+});
+
+t.test('what is asked for, and lines of the time before there were events', async (t) => {
+  const of = (kind: 'node' | 'resource', name: string) =>
+    new Set(
+      tellStory(logs, [], { ...all, kind, names: [name] }).events.map(
+        ({ event }) => event?.['resource'] ?? event?.['target'],
+      ),
+    );
+  t.same(of('resource', 'addr.*'), new Set(['address']));
+  t.same(of('node', 'node2'), new Set(['node2', undefined]));
+  const lines = [
+    'Dec 21 09:00:00.000 node1 pacemaker-controld  [1] (main) error: of yesterday',
+    'Dec 23 09:00:00.000 node1 pacemaker-controld  [1] (main) error: known as an event',
+    'Dec 23 09:00:00.000 old1 pacemaker-controld  [1] (main) error: of a node without events',
+  ];
+  const told = tellStory(logs, lines, all).events.map(({ text }) => text);
+  t.same([told[0], told.at(-1), told.includes(lines[1] as string)], [lines[0], lines[2], false]);
+});
+
+t.test("secrets in an agent's exit reason and output are masked", async (t) => {
+  const failures = [...logs.values()]
+    .flat()
+    .flatMap((event) =>
+      event.kind === 'action'
+        ? [{ ...event, failed: true, reason: 'bad password=hunter1', output: 'db://u:hunter2@h' }]
+        : [],
+    );
+  const shown = (secrets?: RegExp): string =>
+    JSON.stringify(tellStory(new Map([['node1', failures]]), [], { ...all, secrets }));
+  t.match(shown(), 'hunter1');
+  t.match(shown(SECRET_NAMES), '(bad password=******)');
+  t.notMatch(shown(SECRET_NAMES), 'hunter');
+});

@@ -1,0 +1,130 @@
+import { chmodSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { type SshSettings, sshRunner } from '../../../lib/hosts/ssh.js';
+import { shellLine } from '../../../lib/os/processes/shell-line.js';
+
+/** An ssh that logs what it is called with, and runs the line here in a noisy shell. Some host names select a fault. */
+function runner(directory: string, settings: Partial<SshSettings> = {}) {
+  const log = join(directory, 'log');
+  writeFileSync(
+    join(directory, 'ssh'),
+    `#!/bin/sh
+echo "$*" >> ${log}
+while [ "$1" = -o ]; do shift 2; done
+[ "$1" = -- ] && shift || exit 255
+case $1 in cloud) echo 'Please login as the user "admin" rather than the user "root".'; exit 142;; esac
+case $1 in rebuilt) printf '@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @\\nHost key verification failed.\\n' >&2; exit 255;; esac
+case $1 in prompt) exit 130;; esac
+case $1 in merged) exec 2>&1;; esac
+case $1 in *sh) exec "$1" -c "$2";; esac
+case $1 in down) echo 'ssh: connect to host down port 22: No route to host' >&2; exit 255;; esac
+case $1 in noroot) echo 'root@noroot: Permission denied (publickey).' >&2; exit 255;; esac
+case $1 in cut) head -c 2 | sh -c "$2"; exit 255;; esac
+printf Welcome; echo Banner >&2
+sh -xc "$2"
+printf 1; echo Goodbye >&2; exit 7
+`,
+  );
+  chmodSync(join(directory, 'ssh'), 0o755);
+  const sudo = `[ "$7" != forbidden ] || { echo 'sudo-rs: interactive authentication is required' >&2; exit 1; }; shift 2; exec "$@"`;
+  writeFileSync(join(directory, 'sudo'), `#!/bin/sh\n${sudo}\n`, { mode: 0o755 });
+  return {
+    log: () => readFileSync(log, 'utf8'),
+    at: sshRunner({
+      self: ['here'],
+      env: { PATH: `${directory}:/usr/bin:/bin`, SUDO_USER: 'a-sudoer' },
+      users: [],
+      disabled: false,
+      interactive: false,
+      ...settings,
+    }),
+  };
+}
+
+t.test('words reach the program as they are', async (t) => {
+  const { at } = runner(t.testdir());
+  const words = ["it's", 'a b', '$HOME', '', '*', '"', '--', 'ü', 'a!b', '\\\\', '\n\n#\\\n'];
+  const shells = ['bash', 'zsh', 'tcsh', 'fish'].filter((name) => existsSync(`/usr/bin/${name}`));
+  for (const host of [undefined, 'here', 'other', ...shells]) {
+    const { status, stdout } = await at.run(host, ['printf', '<%s>', ...words]);
+    t.match({ status, stdout }, { status: 0, stdout: words.map((word) => `<${word}>`).join('') }, String(host));
+  }
+  t.equal(shellLine(['ls', '-l', 'a b']), "ls -l 'a b'");
+});
+
+t.test('status, streams and input are those of the program', async (t) => {
+  const { at } = runner(t.testdir());
+  for (const host of [undefined, 'other']) {
+    const done = await at.run(host, ['sh', '-c', 'cat; echo no >&2; exit 3'], 'in');
+    t.same(done, { status: 3, stdout: 'in', stderr: 'no\n' }, String(host));
+    t.equal((await at.run(host, ['no-such-program'])).status, 127, String(host));
+  }
+  t.equal((await at.run(undefined, ['sh', '-c', 'kill -9 $$'])).status, 137);
+});
+
+t.test('a node that cannot be reached is named', async (t) => {
+  const { at, log } = runner(t.testdir());
+  const expected = { message: 'down: cannot be reached by ssh: ssh: connect to host down port 22: No route to host' };
+  await t.rejects(at.run('down', ['true']), expected);
+  await t.rejects(at.read('down', '/etc/motd'), expected);
+  await t.rejects(at.write('down', '/tmp/x', ''), expected);
+  t.match(log(), /BatchMode=yes/, 'nobody is asked for a password');
+  for (const address of ['-oX', '@-oX', 'bob@-oX', '-oX@other', 'bob@'])
+    await t.rejects(at.run(address, ['true']), { message: /invalid node name/ }, address);
+  await t.rejects(at.run('rebuilt', ['true']), { message: /ssh-keygen -R rebuilt$/ });
+});
+
+t.test('options of the user', async (t) => {
+  const off = runner(t.testdir(), { disabled: true });
+  await t.rejects(off.at.run('other', ['true']), { message: /core\.no_ssh/ });
+  t.equal((await off.at.run('here', ['true'])).status, 0);
+  const named = runner(t.testdir(), { users: ['bob@other'], interactive: true });
+  await named.at.run('other', ['true']);
+  t.match(named.log(), ' bob@other sudo -n -H sh -c ');
+  await t.rejects(named.at.run('other', ['forbidden']), { message: /bob needs sudo without a password/ });
+  t.notMatch(named.log(), /BatchMode/);
+});
+
+t.test('files, here and there', async (t) => {
+  const directory = t.testdir();
+  const { at } = runner(directory);
+  const bytes = Buffer.from('\x00\xff\n\x1ecrm-end\x1e0;\x1ecrm-begin\x1e\x80', 'latin1');
+  for (const host of [undefined, 'other']) {
+    const path = join(directory, `new/${host}`, 'secret');
+    t.equal(await at.read(host, path), undefined, `${host}: there is none yet`);
+    await at.write(host, path, bytes, 0o400);
+    t.same(await at.read(host, path), bytes, `${host}: read back`);
+    t.equal(statSync(path).mode & 0o777, 0o400, `${host}: permissions`);
+  }
+  writeFileSync(join(directory, 'from'), 'x', { mode: 0o640 });
+  await at.copy('other', join(directory, 'from'), join(directory, 'copies/to'));
+  t.equal(statSync(join(directory, 'copies/to')).mode & 0o777, 0o640);
+  await t.rejects(at.copy('other', join(directory, 'none'), '/tmp/none'), { message: /none: No such file/ });
+  await t.rejects(at.write('other', join(directory, 'from/x'), ''), { message: /^other: cannot write/ });
+  await t.rejects(at.read('other', directory), { message: /^other: cannot read/ });
+  t.same(readdirSync(join(directory, 'copies')), ['to']);
+});
+
+t.test("a program's status 255, a refused root login and a broken connection", async (t) => {
+  const directory = t.testdir({ file: 'former' });
+  const { at, log } = runner(directory);
+  t.same(await at.run('other', ['sh', '-c', 'exit 255']), { status: 255, stdout: '', stderr: '' });
+  t.match(await at.run('noroot', ['echo', 'in']), { stdout: 'in' });
+  t.match(log(), 'a-sudoer@noroot sudo');
+  await t.rejects(at.write('cut', join(directory, 'file'), 'new text'));
+  t.equal(readFileSync(join(directory, 'file'), 'utf8'), 'former');
+});
+
+t.test('a login that runs no command gives no answer', async (t) => {
+  const directory = t.testdir();
+  const { at, log } = runner(directory, { interactive: true });
+  await t.rejects(at.run('merged', ['true']), { message: /incomplete output/ });
+  t.same(await at.run('cloud', ['printf', 'in']), { status: 0, stdout: 'in', stderr: '' }, "as sudo's caller");
+  await t.rejects(at.run('prompt', ['true']), { code: 'ENOTCONN' });
+  t.notMatch(log(), 'BatchMode');
+  t.match((await at.run('other', ['printenv', 'PATH'])).stdout, ':/usr/local/sbin');
+  t.match(log(), 'BatchMode', 'there is no second prompt after Ctrl-C');
+  const root = runner(directory, { env: { PATH: directory } });
+  await t.rejects(root.at.run('cloud', ['true']), { code: 'EACCES', message: /did not run the command: Please login/ });
+});

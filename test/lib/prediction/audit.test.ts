@@ -1,0 +1,93 @@
+import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+import { audit, type Consequence } from '../../../lib/prediction/audit.js';
+import { auditSummary, consequenceText } from '../../../lib/prediction/audit-text.js';
+import { meta, primitive } from '../../harness/cib.js';
+import { cibOf, type Situation } from '../scheduler/placed.js';
+import { baselineOf } from './baseline.js';
+
+const FENCED = { 'fencing-enabled': 'true', 'have-watchdog': 'true', 'stonith-watchdog-timeout': '10s' };
+
+function consequences(situation: Situation, what: 'nodes' | 'resources'): Record<string, Consequence> {
+  const cib = parseXml(cibOf({ options: FENCED, ...situation }));
+  const before = serialize(cib);
+  const found = [...audit(baselineOf(cib), { nodes: what === 'nodes', resources: what === 'resources' })];
+  t.equal(serialize(cib), before, 'the CIB is only read');
+  return Object.fromEntries(
+    found.map((each) => [each.failure.kind !== 'resource' ? each.failure.node : each.failure.resource, each]),
+  );
+}
+
+const never = (rsc: string, node: string): string =>
+  `<rsc_location id="${rsc}-not-${node}" rsc="${rsc}" node="${node}" score="-INFINITY"/>`;
+
+t.test('a node fails', (t) => {
+  const clone = `<clone id="X">${primitive('c')}${meta('X', {})}</clone>`;
+  const lost = consequences(
+    {
+      resources: primitive('x') + primitive('y') + clone,
+      constraints: never('y', 'n2') + never('y', 'n3'),
+      active: { x: 'n1', y: 'n1', c: 'n1' },
+    },
+    'nodes',
+  );
+  t.same(Object.keys(lost), ['n1', 'n2', 'n3'], 'each of them');
+  t.match(lost['n1'], { down: ['y'], fenced: ['n1'], fewer: [{ resource: 'c', before: 3, after: 2 }] });
+  t.match(lost['n1']?.moved, [{ resource: 'x', from: ['n1'] }]);
+  t.match(lost['n2'], { down: [], moved: [] });
+  t.match(consequenceText(lost['n1'] as Consequence), /^If node n1 fails:\n {2}y is not recovered\n/);
+  t.match(
+    auditSummary(Object.values(lost)),
+    '3 failures simulated: 1 of them would cause a lasting outage (1 only of pinned resources).',
+  );
+  t.end();
+});
+
+t.test('quorum', (t) => {
+  const nodes = ['n1', 'n2', '!n3'];
+  const three = consequences({ resources: primitive('x'), nodes, active: { x: 'n1' } }, 'nodes');
+  t.match(three['n2'], { down: ['x'] }, 'one of three is not enough');
+  const two = consequences({ resources: primitive('x'), nodes: ['n1', 'n2'], active: { x: 'n1' } }, 'nodes');
+  t.match(two['n1'], { down: ['x'], losesAllNodes: true }, 'with diskless SBD, nor is one of two');
+  const resources = `${primitive('x')}<primitive id="power" class="stonith" type="fence_power"/>`;
+  const pair = consequences(
+    { resources, options: { 'fencing-enabled': 'true' }, nodes: ['n1', 'n2'], active: { x: 'n1' } },
+    'nodes',
+  );
+  t.match(pair['n1'], { down: [], moved: [{ resource: 'x', to: ['n2'] }] }, 'with a fence device, it is');
+  t.end();
+});
+
+t.test('a resource fails', (t) => {
+  const lost = consequences(
+    {
+      resources: primitive('x') + primitive('y'),
+      constraints: never('y', 'n2') + never('y', 'n3'),
+      active: { x: 'n1', y: 'n1' },
+    },
+    'resources',
+  );
+  t.match(lost['x'], { failure: { kind: 'resource', node: 'n1' }, down: [], moved: [{ resource: 'x', from: ['n1'] }] });
+  t.match(lost['y'], { down: ['y'], moved: [] });
+  const group = `<group id="g">${primitive('a')}${primitive('b')}</group>`;
+  const both = consequences({ resources: group, nodes: ['n1', 'n2'], active: { a: 'n1', b: 'n1' } }, 'resources');
+  t.match(both['a'], { moved: [{ resource: 'a' }, { resource: 'b' }] }, 'a group goes together');
+  t.end();
+});
+
+t.test('nothing lost', (t) => {
+  const lost = consequences({ resources: primitive('x'), active: { x: 'n1' } }, 'nodes');
+  t.equal(consequenceText(lost['n2'] as Consequence), 'If node n2 fails:\n  n2 is fenced\n');
+  t.match(auditSummary(Object.values(lost)), /no single point of failure/);
+  t.end();
+});
+
+t.test('a promotion elsewhere is reported', async (t) => {
+  const score = (node: string, value: number): string =>
+    `<rsc_location id="on-${node}" rsc="dbs" role="Promoted" node="${node}" score="${value}"/>`;
+  const resources = `<clone id="dbs">${primitive('db')}${meta('dbs', { promotable: 'true' })}</clone>`;
+  const lost = consequences({ resources, constraints: score('n1', 20) + score('n3', 10) }, 'nodes');
+  t.match(consequenceText(lost['n1'] as Consequence), 'db is promoted on n3 instead of n1');
+  t.same(lost['n2']?.promoted, []);
+});

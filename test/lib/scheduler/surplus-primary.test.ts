@@ -1,0 +1,45 @@
+import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { schedule } from '../../../lib/scheduler/schedule.js';
+
+const AGENT = 'class="ocf" provider="pacemaker" type="Stateful"';
+const pair = (name: string, value: string, id = name) => `<nvpair id="${id}" name="${name}" value="${value}"/>`;
+
+const state = (id: number, exit: number) => `
+  <node_state id="${id}" uname="node${id}" in_ccm="true" crmd="online" join="member" expected="member">
+    <transient_attributes id="${id}"><instance_attributes id="status-${id}">
+      ${pair('master-db', '10', `score-${id}`)}
+    </instance_attributes></transient_attributes>
+    <lrm id="${id}"><lrm_resources><lrm_resource id="db" ${AGENT}>
+      <lrm_rsc_op id="db_last_0" operation_key="db_monitor_0" operation="monitor" transition-key="1:1:7:a"
+        transition-magic="0:${exit};1:1:7:a" call-id="1" rc-code="${exit}" op-status="0" interval="0"
+        op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
+    </lrm_resource></lrm_resources></lrm>
+  </node_state>`;
+
+/** Three instances run where two are configured. The last one found is on node3, which is in maintenance. */
+function promotions(exitOnNode3: number): number {
+  const cib = parseXml(`<cib validate-with="pacemaker-4.0" epoch="1" have-quorum="1" dc-uuid="1">
+    <configuration>
+      <crm_config><cluster_property_set id="options">${pair('stonith-enabled', 'false')}</cluster_property_set></crm_config>
+      <nodes>
+        <node id="1" uname="node1"/>
+        <node id="2" uname="node2"/>
+        <node id="3" uname="node3"><instance_attributes id="n3">${pair('maintenance', 'on')}</instance_attributes></node>
+      </nodes>
+      <resources><clone id="databases">
+        <meta_attributes id="meta">${pair('promotable', 'true')}${pair('clone-max', '2')}</meta_attributes>
+        <primitive id="db" ${AGENT}/>
+      </clone></resources>
+      <constraints><rsc_location id="ban" rsc="databases" node="node3" score="-INFINITY"/></constraints>
+    </configuration>
+    <status>${state(1, 0)}${state(2, 0)}${state(3, exitOnNode3)}</status>
+  </cib>`);
+  const { graph } = schedule(cib, { now: Date.UTC(2026, 0, 1), safeguards: true });
+  return graph?.synapses.filter(({ action }) => action.task === 'promote' && !action.pseudo).length ?? 0;
+}
+
+t.test('a surplus instance in maintenance counts against promoted-max', async (t) => {
+  t.equal(promotions(8), 0, 'nothing is promoted beside it');
+  t.equal(promotions(0), 1, 'unless it is unpromoted');
+});

@@ -1,0 +1,41 @@
+import t from 'tap';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { CauseSearch, differencesBetween } from '../../../lib/simulation/causes/search.js';
+
+const ONLINE = 'in_ccm="true" crmd="online" join="member" expected="member"';
+const LOST = 'in_ccm="false" crmd="offline" join="down" expected="member"';
+
+const STARTED = `<lrm><lrm_resources><lrm_resource id="web" class="ocf" provider="test" type="Web">
+  <lrm_rsc_op id="web_last_0" operation="start" operation_key="web_start_0" interval="0" call-id="5" rc-code="0"
+    op-status="0" transition-key="1:1:0:term" transition-magic="0:0;1:1:0:term"
+    op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
+  </lrm_resource></lrm_resources></lrm>`;
+
+/** `web` prefers node a. */
+const input = (stateOfA: string, webOn: string) => ({
+  now: Date.UTC(2026, 0),
+  cib: parseXml(`<cib validate-with="pacemaker-3.9" have-quorum="1"><configuration><crm_config/>
+    <nodes><node id="a" uname="a"/><node id="b" uname="b"/></nodes>
+    <resources>
+      <primitive id="power" class="stonith" type="fence_test"/><primitive id="web" class="ocf" provider="test" type="Web"/>
+    </resources>
+    <constraints><rsc_location id="home" rsc="web" node="a" score="100"/></constraints></configuration>
+    <status>
+      <node_state id="a" uname="a" ${stateOfA}>${webOn === 'a' ? STARTED : ''}</node_state>
+      <node_state id="b" uname="b" ${ONLINE}>${webOn === 'b' ? STARTED : ''}</node_state>
+    </status></cib>`),
+});
+
+const actionsOf = ({ actions }: Cluster): Set<string> =>
+  new Set(
+    actions
+      .filter(({ optional }) => !optional)
+      .map(({ task, resource, node }) => `${task} ${resource?.id} ${node?.name}`),
+  );
+
+t.test('the return of a lost node causes a failback, also if no input shows the node as fenced', async (t) => {
+  const [before, after] = [input(LOST, 'a'), input(ONLINE, 'b')];
+  const search = new CauseSearch(after, differencesBetween(before, after), actionsOf, 20);
+  t.match(search.causesOf('stop web b'), [[{ kind: 'membership', node: 'a', presence: 'online' }]]);
+});

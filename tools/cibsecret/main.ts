@@ -1,0 +1,117 @@
+import { hostname } from 'node:os';
+import { isRemoteNode } from '../../cib/cluster/model/relations.js';
+import { unpack } from '../../cib/cluster/unpack.js';
+import { CibError } from '../../cib/result/error.js';
+import { Element, Text } from '../../cib/xml/element.js';
+import { SecretStore } from '../../lib/agents/secrets.js';
+import { type CommandResult, command } from '../../lib/command/command.js';
+import type { Context } from '../../lib/command/context.js';
+import { helpText } from '../../lib/command/help.js';
+import { configuredLogins } from '../../lib/editing/crm-conf.js';
+import { sshRunner } from '../../lib/hosts/ssh.js';
+import { flag } from '../../lib/os/arguments/option.js';
+import { UsageError } from '../../lib/os/arguments/parse.js';
+import { isLab } from '../../lib/os/lab.js';
+import { addressOf } from '../../lib/patching/nodes.js';
+import { listNodes } from '../../lib/status/node-list.js';
+import type { Embedder } from '../embedded.js';
+import { type Job, SUBCOMMANDS } from './commands.js';
+import { Peers } from './peers.js';
+
+interface Value {
+  /** What `get` was asked for. */
+  readonly secret?: string;
+  readonly notes: readonly string[];
+}
+
+export const cibsecret = command({
+  name: 'cibsecret',
+  actsLive: ['set', 'delete', 'stash', 'unstash', 'sync'],
+  summary: 'manage sensitive information in the CIB',
+  usage: '<subcommand> [options]',
+  description: `Stores sensitive resource parameters in root-owned files, with only a reference in the CIB. The files
+are not encrypted and must be identical on all nodes. Changes are copied to the other nodes with ssh;
+run "cibsecret sync" later for nodes that are offline. Restart the resource for a change to take effect.
+
+Sub-commands:
+
+  check <resource-id> <resource-parameter>        compare the secret with its checksum
+  delete <resource-id> <resource-parameter>       delete the secret and its CIB reference
+  get <resource-id> <resource-parameter>          show the secret
+  set <resource-id> <resource-parameter> [value]  set the secret (from standard input if not given)
+  stash <resource-id> <resource-parameter>        move a value from the CIB into a secret
+  sync                                            copy all secrets to the other nodes
+  unstash <resource-id> <resource-parameter>      put the secret back into the CIB`,
+  formats: ['text', 'xml', 'json', 'none'],
+  positional: { title: 'subcommand', many: true },
+  options: { 'no-cib': flag("Don't read or write the CIB", { short: 'C' }) },
+  examples: [{ text: 'Move the password of a fence device out of the CIB', command: 'cibsecret stash fence_a passwd' }],
+  async run(args, context): Promise<CommandResult<Value>> {
+    const [name, ...words] = args.positional;
+    if (name === undefined) throw new UsageError(`Must specify a command option\n\n${helpText(cibsecret, 'main')}`);
+    const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
+    if (!subcommand) {
+      throw new UsageError(`Invalid subcommand given; valid subcommands: ${Object.keys(SUBCOMMANDS).join(', ')}`);
+    }
+    if (!subcommand.counts.includes(words.length)) {
+      throw new UsageError(`Usage: ${name}${subcommand.arguments && ` ${subcommand.arguments}`}`);
+    }
+    for (const word of words.slice(0, 2)) checkName(word);
+    if (subcommand.needsCib && args.has('no-cib')) {
+      return { exit: 'USAGE', errors: [`No access to Pacemaker, ${name} not supported`] };
+    }
+    const notes: string[] = [];
+    try {
+      const job = await prepare(args.has('no-cib'), context, (line) => notes.push(line));
+      const secret = await subcommand.run(job, ...(words as [string, string, string?]));
+      return { value: { ...(secret === undefined ? {} : { secret }), notes } };
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      return { exit: exitOf(error), value: { notes }, errors: [error.message, ...error.details] };
+    }
+  },
+  render: {
+    text: ({ secret, notes }) =>
+      [...notes, ...(secret === undefined ? [] : [secret])].map((line) => `${line}\n`).join(''),
+    xml: ({ secret }) => (secret === undefined ? [] : [new Element('secret', {}, [new Text(secret)])]),
+  },
+});
+
+const exitOf = (error: CibError) => (error.code === 'ENOPKG' ? 'NOT_INSTALLED' : error.rc.exit);
+
+/** The names become parts of a path. */
+function checkName(name: string): void {
+  if (name === '' || name === '.' || name === '..' || name.includes('/'))
+    throw new UsageError(`Invalid name '${name}'`);
+}
+
+async function prepare(noCib: boolean, context: Context, note: (line: string) => void): Promise<Job> {
+  const { env } = context;
+  const client = noCib ? undefined : await context.cib();
+  const names = client ? (await listNodes(client, [])).map(({ name }) => name) : [];
+  // The nodes of a lab have one place for them.
+  const others = isLab(env) ? [] : names.filter((name): name is string => name !== undefined && name !== hostname());
+  const cib = others.length > 0 ? (await client?.call({ operation: 'query' }))?.output : undefined;
+  // Guest and bundle nodes rarely run sshd.
+  const online = cib
+    ? unpack(cib, { now: context.now().getTime() }).nodes.filter(
+        (node) => node.online && (!node.remote || isRemoteNode(node)),
+      )
+    : [];
+  const peers = others.map((name) => {
+    const node = online.find((each) => each.name === name);
+    return { name: node ? addressOf(node) : name, isOnline: node !== undefined };
+  });
+  const { runner: lent }: Context & Pick<Embedder, 'runner'> = context;
+  const runner =
+    (await lent?.()) ??
+    sshRunner({
+      self: [],
+      env,
+      users: configuredLogins(env),
+      withoutSudo: process.getuid?.() !== 0,
+      disabled: false,
+      interactive: false,
+    });
+  return { client, context, note, store: SecretStore.of(env), peers: new Peers(runner, peers, note) };
+}

@@ -1,0 +1,34 @@
+/** What crm_mon learns from daemons other than the CIB manager. The status is shown even if they are down or hang. */
+import { CibError } from '../../cib/result/error.js';
+import { connectLauncher, type LauncherState } from '../../lib/clients/launcher/launcher.js';
+import { askWithin } from '../../lib/command/ask.js';
+import type { Context } from '../../lib/command/context.js';
+import type { Section, View } from '../../lib/status/view.js';
+
+const REPLY_TIMEOUT_MS = 5000;
+
+function unavailable(error: unknown): undefined {
+  if (!(error instanceof CibError)) throw error;
+}
+
+export async function launcherState({ env, program }: Context): Promise<LauncherState | undefined> {
+  const asking = askWithin(REPLY_TIMEOUT_MS, connectLauncher(env, program), (client) => client.status());
+  return (await asking.catch(unavailable))?.state;
+}
+
+export async function liveFacts(
+  sections: ReadonlySet<Section>,
+  context: Context,
+): Promise<Pick<View, 'fencing' | 'localNode' | 'stackState'>> {
+  const showsSummary = sections.has('stack') || sections.has('times');
+  const showsFencing = [...sections].some((section) => section.startsWith('fencing'));
+  const nodes = () => askWithin(REPLY_TIMEOUT_MS, context.controller(), (client) => client.nodes());
+  const history = () => askWithin(REPLY_TIMEOUT_MS, context.fencer(), (client) => client.history());
+  const [state, known, fencing] = await Promise.all([
+    showsSummary ? launcherState(context) : undefined,
+    showsSummary ? nodes().catch(unavailable) : undefined,
+    showsFencing ? history().catch(unavailable) : undefined,
+  ]);
+  // A remote node has no cluster node id.
+  return { fencing, localNode: known?.self.name, stackState: known?.self.id === 0 ? 'remote' : state };
+}

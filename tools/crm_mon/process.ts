@@ -1,0 +1,80 @@
+import { spawn } from 'node:child_process';
+import { CibError, fromSystemError } from '../../cib/result/error.js';
+import type { LiveClient } from '../../lib/clients/cib/client.js';
+import type { Context } from '../../lib/command/context.js';
+import { modeOfOutput } from '../../lib/command/write.js';
+import type { Args } from '../../lib/os/arguments/parse.js';
+import { writeDurably } from '../../lib/os/fs/write.js';
+import type { Mode } from './mode.js';
+import type { Name } from './options.js';
+import { processTerminal } from './screen.js';
+import type { Outlet } from './watch.js';
+
+/** Set for the process that goes on in the background. */
+export const IN_BACKGROUND = 'METRONOME_MONITOR_DAEMON';
+
+/** This process as the outlet of a watch. */
+export function processOutlet({ format, to }: Mode, args: Args<Name>, { env, program }: Context): Outlet {
+  const agent = args.value('external-agent');
+  return {
+    async connect() {
+      const { openCib } = await import('../../lib/clients/cib/open.js');
+      const client = await openCib({ ...env }, program);
+      if (client.backend !== 'live') throw new CibError('ENOTCONN');
+      return client as LiveClient;
+    },
+    ...(format === 'console' && { terminal: processTerminal() }),
+    write: (text) => (to === undefined ? undefined : writePage(to, text, format)),
+    notify(environment) {
+      if (agent === undefined) return;
+      const child = spawn(agent, { env: { ...process.env, ...environment }, stdio: 'ignore' });
+      child.on('error', () => {});
+    },
+    after(milliseconds, callback) {
+      const timer = setTimeout(callback, milliseconds);
+      return () => clearTimeout(timer);
+    },
+    onEnd(callback) {
+      for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, callback);
+    },
+  };
+}
+
+/**
+ * Write a file that others read meanwhile.
+ * @throws CibError if it cannot be written
+ */
+export function writePage(file: string, text: string, format: Mode['format']): void {
+  try {
+    writeDurably(file, text, modeOfOutput(format));
+  } catch (error) {
+    throw fromSystemError(error);
+  }
+}
+
+/**
+ * Start this command again in the background.
+ * @param pidFile by which the agent ClusterMon finds the process, to watch it and to end it
+ * @returns its process id
+ * @throws CibError if the file cannot be written; then nothing runs
+ */
+export function goToBackground({ env, program, argv }: Context, pidFile?: string): number | undefined {
+  // A compiled executable is a program by itself; otherwise node is given the script
+  const script = process.argv[1] !== undefined && /\.[cm]?[jt]s$/.test(process.argv[1]) ? [process.argv[1]] : [];
+  const compiled = process.argv[1]?.startsWith('/$bunfs/') === true;
+  const words = [...(compiled ? [] : script), program, ...argv];
+  const child = spawn(process.execPath, words, {
+    argv0: 'metronome',
+    detached: true,
+    stdio: 'ignore',
+    env: { ...env, [IN_BACKGROUND]: '1' },
+  });
+  child.unref();
+  try {
+    if (pidFile !== undefined && child.pid !== undefined) writeDurably(pidFile, `${child.pid}\n`, 0o644);
+  } catch (error) {
+    child.kill('SIGKILL');
+    throw fromSystemError(error);
+  }
+  return child.pid;
+}

@@ -1,0 +1,57 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { topResource } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import { withoutScheduled } from '../../../lib/editing/settings/assign.js';
+import type { ResourceJob } from '../job.js';
+import { changeElement, findConfigured } from './element.js';
+import { endingHolds } from './holds.js';
+import { search } from './search.js';
+import { type AttributeChange, targetsOf } from './targets.js';
+
+export async function deleteCommand(job: ResourceJob): Promise<undefined> {
+  const { request, resource } = job;
+  const { attribute, force } = request;
+  if (attribute.set !== 'element') return endingHolds(job, (each) => deleteAttribute(each, resource));
+  if (attribute.pairId === undefined && !force) {
+    await search(job, topResource(resource).id, { name: attribute.name });
+  }
+  await changeElement(job, attribute.name, undefined);
+}
+
+/** Delete the attribute of the request. @throws CibError `ENXIO` if the last that should have it has it not */
+export async function deleteAttribute(
+  job: Pick<ResourceJob, 'client' | 'report' | 'request' | 'cib'>,
+  resource: Resource,
+): Promise<undefined> {
+  const { client, report, request } = job;
+  const { attribute, force } = request;
+  const { pairId, name } = attribute;
+  const change: AttributeChange = { client, report, attribute, asked: request.resource ?? '', force };
+  if (pairId === undefined && !force) await search(job, topResource(resource).id, { name });
+  const targets = attribute.set === 'meta_attributes' ? await targetsOf(resource, change, 'delete') : [resource];
+  let failure: CibError | undefined;
+  for (const target of targets) failure = await deleteOf(change, target, job.cib);
+  if (failure) throw failure;
+}
+
+/** @returns why it could not be deleted. @throws CibError `ENOTUNIQ` if there is more than one */
+async function deleteOf(change: AttributeChange, target: Resource, cib: Element): Promise<CibError | undefined> {
+  const { client, report, attribute } = change;
+  const { pairId, setId, name } = attribute;
+  const id = withoutInstance(target.id);
+  const matches = await search(change, id, attribute);
+  const [found, ...others] = matches.length > 1 ? withoutScheduled(findConfigured(cib, target), matches) : matches;
+  if (others.length > 0) throw new CibError('ENOTUNIQ');
+  if (!found) return new CibError('ENXIO');
+  const input = new Element('nvpair', { id: pairId ?? found.id ?? '', name });
+  try {
+    await client.call({ operation: 'delete', section: 'resources', input });
+  } catch (error) {
+    if (error instanceof CibError) return error;
+    throw error;
+  }
+  report.note(`Deleted '${id}' option: id=${found.id}${setId === undefined ? '' : ` set=${setId}`} name=${name}`);
+  return undefined;
+}

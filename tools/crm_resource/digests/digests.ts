@@ -1,0 +1,48 @@
+import { parameters } from '../../../cib/cluster/meta.js';
+import type { OperationDigest } from '../../../cib/cluster/model/digest.js';
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
+import { int } from '../../../cib/number/int.js';
+import { hashOrder } from '../../../cib/order/hash.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { element } from '../../../lib/status/xml/make.js';
+import type { ResourceJob } from '../job.js';
+import { lines } from '../report.js';
+import { bestOperation } from './best.js';
+
+/** Show the hashes of parameters by which changes of them are noticed. */
+export function showDigests({ resource, node, cluster, request, report }: ResourceJob): undefined {
+  if (!isPrimitive(resource) || !node) throw new CibError('ENOTSUP');
+  const { overrides = new Map<string, string>() } = request;
+  const operation = bestOperation(cluster, node.name, resource.id);
+  const task = operation?.get('operation') ?? 'start';
+  const recorded = operation?.has('operation') ? Math.max(0, int(operation.get('interval'), 0)) : 0;
+  const digest = calculateDigests(resource, node, { task, intervalMs: recorded, operation, secure: true, overrides });
+  // One that was overridden is the one that is shown, too.
+  const overridden = int(overrides.get('CRM_meta_interval'), undefined);
+  const interval = overridden !== undefined && overridden >= 0 ? overridden : recorded;
+  const order = [...hashOrder(overrides.keys()), ...hashOrder(parameters(resource, node).keys())];
+  const kinds = [
+    { type: 'all', text: 'all', hash: digest.all, values: digest.parameters },
+    { type: 'nonprivate', text: 'non-private', hash: digest.secure, values: digest.secureParameters },
+    { type: 'nonreloadable', text: 'non-reloadable', hash: digest.restart, values: digest.restartParameters },
+  ].filter(({ hash }) => hash !== undefined);
+  report.show({
+    text: () => lines(kinds.map(({ hash, text }) => `${hash} (${text} parameters)`)),
+    xml: () => [
+      element(
+        'digests',
+        { resource: resource.id, node: node.name, task, interval: `${interval}ms` },
+        kinds.map(({ type, hash, values }) => element('digest', { type, hash }, [parametersXml(values, order)])),
+      ),
+    ],
+  });
+}
+
+/** In the order in which Pacemaker comes by them. */
+function parametersXml(values: OperationDigest['parameters'] = new Map(), order: readonly string[]): Element {
+  const names = new Set([...order, ...values.keys()].filter((name) => !name.startsWith('CRM_meta_')));
+  for (const name of values.keys()) names.add(name);
+  return element('parameters', Object.fromEntries([...names].map((name) => [name, values.get(name)])));
+}

@@ -1,0 +1,129 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { CibError } from '../../../cib/result/error.js';
+import { parseInterval } from '../../../cib/time/interval.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
+import type { Attributes } from '../../../lib/clients/attributes/attributes.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+import type { ControllerClient } from '../../../lib/clients/controller/controller.js';
+import { Fault, type Report } from '../report.js';
+import { historyName, routeTo } from './route.js';
+
+/** The daemons of a running cluster that remember what happened to resources. */
+export interface Rememberers {
+  readonly client: CibClient;
+  readonly controller: ControllerClient;
+  readonly attributes: Attributes;
+}
+
+/** Which failures are to be forgotten; all, if it names no operation. */
+export interface Failures {
+  readonly operation?: string | undefined;
+  readonly interval?: string | undefined;
+}
+
+/** Has the daemons forget, and says what has become of it. */
+export class Cleaner {
+  private readonly replies: Promise<unknown>[] = [];
+
+  constructor(
+    private readonly daemons: Rememberers,
+    private readonly cluster: Cluster,
+    private readonly report: Report,
+  ) {}
+
+  /** Forget a primitive on a node; with `failures`, only where one of them is in its history. */
+  async forget(resource: Resource, node: Node, failures?: Failures): Promise<void> {
+    await this.forgetCounts(node.name, historyName(resource), failures);
+    if (!failures || failuresOn(this.cluster, node, failures, resource).length > 0) this.forgetHistory(resource, node);
+    this.report.note(`Cleaned up ${resource.id} on ${node.name}`);
+  }
+
+  /** Forget all failures, of whatever resources, on these nodes. */
+  async forgetFailures(nodes: readonly Node[], only: Node | undefined, failures: Failures): Promise<void> {
+    await this.forgetCounts(only?.name, undefined, failures);
+    for (const node of nodes)
+      for (const resource of new Set(failuresOn(this.cluster, node, failures))) this.forgetHistory(resource, node);
+    this.report.note(`Cleaned up all resources on ${only?.name ?? 'all nodes'}`);
+  }
+
+  /** Forget all that is known of resources on these nodes, so that they are looked for anew. */
+  async forgetAll(nodes: readonly Node[], only: Node | undefined): Promise<void> {
+    await this.forgetCounts(only?.name, undefined, undefined);
+    // A node that is lost cannot be probed, and its history is the only record of what may still run there.
+    for (const node of nodes.filter(isReachable))
+      for (const resource of this.cluster.resourcesById.values())
+        if (resource.children.length === 0 && resource.probed.has(node)) this.forgetHistory(resource, node);
+    // It is reported as one request, as by Pacemaker.
+    if (this.replies.length > 1) this.replies.push(Promise.all(this.replies.splice(0)));
+  }
+
+  /** Wait until the controllers have done it. @throws Fault */
+  async finish(): Promise<void> {
+    const count = this.replies.length;
+    if (count > 0) this.report.note(`Waiting for ${count} ${count === 1 ? 'reply' : 'replies'} from the controller`);
+    for (const [index, reply] of this.replies.entries()) {
+      try {
+        await reply;
+      } catch (error) {
+        if (!(error instanceof CibError)) throw error;
+        throw new Fault(error.rc.exit, `Error: bad reply from controller: ${error.message}`);
+      }
+      this.report.note(`... got reply${index === count - 1 ? ' (done)' : ''}`);
+    }
+  }
+
+  private forgetCounts(node: string | undefined, resource: string | undefined, failures: Failures = {}): Promise<void> {
+    const { operation, interval } = failures;
+    return this.daemons.attributes.clearFailures({ node, resource, operation, interval: intervalOf(interval) });
+  }
+
+  private forgetHistory(resource: Resource, node: Node): void {
+    const { client, controller } = this.daemons;
+    const name = historyName(resource);
+    const xpath = `//node_state[@uname=${xpathLiteral(node.name)}]//lrm_resource[@id=${xpathLiteral(name)}]`;
+    // Nobody on a node that is off can be asked: its history is but in the CIB.
+    const reply = node.online
+      ? controller.forget(name, { ...routeTo(node), failureOnly: keepsNodeOnline(resource, node) })
+      : client.call({ operation: 'delete', xpath }).then(() => undefined);
+    // Looked at when all have been asked.
+    reply.catch(() => undefined);
+    this.replies.push(reply);
+  }
+}
+
+/** In maintenance mode, a remote node stays online although the host of its connection is lost. */
+const isReachable = ({ online, remote }: Node): boolean =>
+  online && (!remote || remote.activeNodes.some((host) => host.online));
+
+/**
+ * Whether a resource is the working connection, container or virtual machine of a remote or guest node. Without its
+ * history the scheduler would take that node for lost, and recover everything on it.
+ */
+export const keepsNodeOnline = (resource: Resource, host: Node): boolean =>
+  !resource.failed &&
+  resource.activeNodes.includes(host) &&
+  resource.cluster.nodes.some(
+    ({ online, remote }) => online && (remote === resource || remote?.container === resource),
+  );
+
+const intervalOf = (text: string | undefined): number | undefined =>
+  text === undefined ? undefined : parseInterval(text);
+
+/** Resources whose history on a node holds such a failure. */
+export function failuresOn(
+  { failedOperations, resourcesById }: Cluster,
+  node: Node,
+  { operation, interval }: Failures,
+  only?: Resource,
+): Resource[] {
+  return failedOperations.flatMap((entry) => {
+    const resource = resourcesById.get(entry.get('rsc-id') ?? '');
+    const isMeant =
+      entry.get('uname')?.toLowerCase() === node.name.toLowerCase() &&
+      (operation === undefined ||
+        (entry.get('operation') === operation && Number(entry.get('interval') ?? 0) === (intervalOf(interval) ?? 0)));
+    return resource && isMeant && (!only || resource === only) ? [resource] : [];
+  });
+}

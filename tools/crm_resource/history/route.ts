@@ -1,0 +1,22 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { whereActive } from '../../../cib/cluster/kinds/status.js';
+import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
+import { cloneOf } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import type { ResourceRoute } from '../../../lib/clients/controller/controller.js';
+import { Fault } from '../report.js';
+
+/** The way to the resources of a node. @throws Fault if it is a remote one that nobody is connected to */
+export function routeTo(node: Node): ResourceRoute {
+  const { name, remote } = node;
+  if (!isRemote(node)) return { node: name };
+  const connected = remote && whereActive(remote).node;
+  if (!connected) throw new Fault('NOSUCH', `No cluster connection to Pacemaker Remote node ${name} detected`);
+  return { node: connected.name, remote: name };
+}
+
+/** The name by which the daemons know a resource. Instances of an anonymous clone have no number there. */
+export function historyName(resource: Resource): string {
+  const clone = cloneOf(resource);
+  return resource.historyId ?? (clone && !clone.unique ? withoutInstance(resource.id) : resource.id);
+}

@@ -1,0 +1,128 @@
+import type { Node } from '../../cib/cluster/model/node.js';
+import { isClone } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { EXIT } from '../../cib/result/codes.js';
+import { CibError } from '../../cib/result/error.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { CommandResult } from '../../lib/command/command.js';
+import type { Context } from '../../lib/command/context.js';
+import { exitCode } from '../../lib/command/run.js';
+import { lookup, type Match } from '../../lib/editing/resource-lookup.js';
+import type { Args } from '../../lib/os/arguments/parse.js';
+import { type Command, type Exit, TABLE } from './commands.js';
+import { connectDaemons, type Job, readState } from './job.js';
+import type { Name } from './options.js';
+import { Fault, Report } from './report.js';
+import { type Request, requestOf } from './request.js';
+
+/** Do what a command line asks for. */
+export async function perform(args: Args<Name>, context: Context): Promise<CommandResult<Report>> {
+  const report = new Report(args.has('quiet'));
+  let exit: Exit;
+  let reason: string | undefined;
+  try {
+    exit = await attempt(requestOf(args), withFile(args, context), report);
+  } catch (error) {
+    if (error instanceof CibError) exit = error.rc.exit;
+    else if (error instanceof Fault) ({ exit, reason } = error);
+    else throw error;
+  }
+  const errors = [...report.errors, ...closingLines(exit, reason, context.program)];
+  return { value: report, errors, ...(exit === undefined ? {} : { exit }) };
+}
+
+/** Last words: why it failed, and what the exit status means; misuse is told without the latter. */
+function closingLines(exit: Exit, reason: string | undefined, program: string): string[] {
+  const { number, description } = exitCode(exit);
+  if (number === EXIT.USAGE.number || number === EXIT.OK.number) {
+    return reason === undefined ? [] : [`${program}: ${reason}`];
+  }
+  const verdict = `Error performing operation: ${description}`;
+  return [`${program}: ${reason === undefined ? '' : `${reason}\n`}${verdict}`];
+}
+
+/** A file that is named on the command line is the CIB, in a way that older scripts know. */
+function withFile(args: Args<Name>, context: Context): Context {
+  const file = args.value('xml-file');
+  if (file === undefined) return context;
+  const env = { ...context.env, CIB_file: file };
+  let client: Promise<CibClient> | undefined;
+  const open = async () => (await import('../../lib/clients/cib/open.js')).openCib(env, context.program);
+  return { ...context, env, cib: () => (client ??= open()) };
+}
+
+async function attempt(request: Request, context: Context, report: Report): Promise<Exit> {
+  const command = TABLE[request.command];
+  const { agent, node: nodeName } = request;
+  if (agent) {
+    const { checkAgent } = await import('./agents/describe.js');
+    checkAgent(request, agent, context.env);
+  } else if (request.parameters.size > 0) {
+    throw new Fault('USAGE', '--option must be used with --validate and without -r');
+  }
+  if (command.named && !agent && !request.expired && request.resource === undefined) {
+    throw new Fault('USAGE', 'Must supply a resource ID with -r/--resource');
+  }
+  if (command.node && nodeName === undefined) throw new Fault('USAGE', 'Must supply a node name with -N/--node');
+  const job: Job = { request, context, report, node: undefined };
+  if (agent) {
+    if (nodeName !== undefined) throw missing(`Node '${nodeName}'`);
+    const { executeDescribed } = await import('./agents/execute.js');
+    return executeDescribed(job, agent);
+  }
+  return dispatch(command, job);
+}
+
+const missing = (what: string): Fault => new Fault('NOSUCH', `${what} not found`);
+
+async function dispatch(command: Command, job: Job): Promise<Exit> {
+  const { request, context, report } = job;
+  if (command.sees === 'nothing' || command.sees === 'cib') {
+    const client = command.sees === 'cib' ? await connect(context) : undefined;
+    // Nodes are not known to these.
+    if (request.node !== undefined) throw missing(`Node '${request.node}'`);
+    if (command.sees === 'nothing') return (await command.load())(job);
+    return (await command.load())({ ...job, client: client as CibClient });
+  }
+  const client = await connect(context);
+  const state = await readState({ client, context, report });
+  const isLive = command.controller && client.backend === 'live';
+  const daemons = isLive ? await connectDaemons(client, context) : undefined;
+  const { findNode } = await import('../../cib/cluster/nodes.js');
+  let node: Node | undefined;
+  if (request.node !== undefined) {
+    node = findNode(state.cluster, request.node);
+    if (!node) throw missing(`Node '${request.node}'`);
+  }
+  const resource =
+    command.match && find(request, command, command.match, (id, match) => lookup(state.cluster, id, match));
+  const known = { ...job, client, ...state, node, daemons };
+  if (command.sees === 'cluster') return (await command.load())({ ...known, resource });
+  if (!resource) throw new Fault('USAGE', 'Must supply a resource ID with -r/--resource');
+  return (await command.load())({ ...known, resource });
+}
+
+async function connect(context: Context): Promise<CibClient> {
+  try {
+    return await context.cib();
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    const lines = [`Could not connect to the CIB: ${error.rc.description}`, ...error.details];
+    throw new Fault(error.rc.exit, lines.join('\n'));
+  }
+}
+
+function find(
+  { resource: id }: Request,
+  command: Command,
+  match: Match,
+  search: (id: string, match: Match) => Resource | undefined,
+): Resource | undefined {
+  if (id === undefined) return undefined;
+  const found = search(id, match);
+  if (!found) throw missing(`Resource '${id}'`);
+  if (command.whole && isClone(found.parent) && id.includes(':')) {
+    throw new Fault('INVALID_PARAM', `Cannot operate on clone resource instance '${id}'`);
+  }
+  return found;
+}

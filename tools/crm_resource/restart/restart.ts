@@ -1,0 +1,104 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { bundleOf, cloneOf, isCollective, isGroup, within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { CibError } from '../../../cib/result/error.js';
+import { busyAmong } from '../../../lib/editing/live/pending.js';
+import { type Phase, type RestartRequest, restartResources } from '../../../lib/editing/live/restart.js';
+import { WaitTimeout } from '../../../lib/editing/live/wait.js';
+import { endOf } from '../../../lib/editing/locations/lifetime.js';
+import type { ResourceJob } from '../job.js';
+import { isRunningOn } from '../why/why.js';
+import { byBan } from './ban.js';
+import { phaseTimeout, toSeconds } from './timeout.js';
+
+/** `crm_resource --restart`. @throws CibError `ETIME` if a resource does not stop or start again */
+export async function restart(job: ResourceJob): Promise<undefined> {
+  const { client, cluster, context, report, request } = job;
+  const part = runningPart(job);
+  if (client.backend !== 'live') {
+    report.error('A restart needs a running cluster, not a CIB file or shadow copy');
+    throw new CibError('ETIME');
+  }
+  const target = targetOf(job, part);
+  // As in Pacemaker.
+  if (target.on) report.hush();
+  const deadline = context.now().getTime() + toSeconds(request.timeoutMs) * 1000;
+  let awaited: { phase: Phase; ids: readonly string[] } | undefined;
+  const announce = (phase: Phase, ids: readonly string[]): number => {
+    awaited = { phase, ids };
+    const names = listedNames(cluster.resources, ids);
+    report.note(`Waiting for ${names.length} resources to ${phase === 'stop' ? 'stop' : 'start again'}:`);
+    for (const name of names) report.note(` * ${name}`);
+    report.flush(context);
+    return request.timeoutMs ? Math.max(1, deadline - context.now().getTime()) : phaseTimeout(cluster, ids, phase);
+  };
+  const fail = (phase: Phase, ids: readonly string[]): never => {
+    const names = listedNames(cluster.resources, ids);
+    const step = phase === 'stop' ? 'shutdown' : 'restart';
+    report.error(`Could not complete ${step} of ${part.id}, ${names.length} resources remaining`);
+    for (const name of names) report.note(` * ${name}`);
+    throw new CibError('ETIME');
+  };
+  const result = await restartResources(client, context, { ...target, announce }).catch((error: unknown) => {
+    if (awaited && error instanceof WaitTimeout) return fail(awaited.phase, busyAmong(error.cluster, awaited.ids));
+    if (error instanceof CibError) {
+      const { description, number } = error.rc;
+      report.error(awaited ? error.message : `Could not set target-role for ${part.id}: ${description} (${number})`);
+    }
+    throw error;
+  });
+  for (const text of result.warnings) report.error(`warning: ${text}`);
+  for (const { text } of result.problems) report.error(text);
+  if (result.problems.length > 0)
+    fail(
+      result.phase,
+      result.problems.map(({ id }) => id),
+    );
+}
+
+function targetOf({ node, request, context }: ResourceJob, part: Resource): RestartRequest {
+  const whole = isCollective(part) ? part : cloneOf(part);
+  if (!node || !whole) return { ids: [part.xml.id ?? part.id] };
+  const { promoted, lifetime } = request;
+  const method = byBan({ resource: whole.id, node: node.name, until: endOf(lifetime, context.now()), promoted });
+  return { ids: [whole.id], on: { node: node.name, method, promoted } };
+}
+
+/** Pacemaker lists the members of a group, but a clone or bundle as a whole. */
+const listedNames = (resources: readonly Resource[], ids: readonly string[]): string[] =>
+  resources.flatMap((resource) => {
+    const members = isGroup(resource) ? listedNames(resource.children, ids) : [];
+    if (members.length > 0) return members;
+    return [...within(resource)].some(({ xml }) => ids.includes(xml.id ?? '')) ? [resource.id] : [];
+  });
+
+/** What is to be restarted. @throws CibError if it cannot be, after saying why */
+function runningPart({ resource, node, report }: ResourceJob): Resource {
+  const host = node?.name;
+  const clone = cloneOf(resource);
+  let part: Resource | undefined = bundleOf(resource) ?? resource;
+  if (clone && !isRunningOn(part, host)) {
+    // Another instance of it may run there
+    const name = clone.unique ? part.id : withoutInstance(part.id);
+    part = node && lookupOn(clone, name, host);
+  }
+  if (!part || !isRunningOn(part, host)) {
+    const id = resource.historyId ?? resource.id;
+    report.error(`${id} is not running ${host === undefined ? 'anywhere' : `on ${host}`} and so cannot be restarted`);
+    throw new CibError('ENXIO');
+  }
+  if (!part.managed) {
+    report.error('Unmanaged resources cannot be restarted.');
+    throw new CibError('EAGAIN');
+  }
+  return part;
+}
+
+function lookupOn(resource: Resource, name: string, host: string | undefined): Resource | undefined {
+  for (const child of resource.children) {
+    if ((child.id === name || withoutInstance(child.id) === name) && isRunningOn(child, host)) return child;
+    const inside = lookupOn(child, name, host);
+    if (inside) return inside;
+  }
+  return undefined;
+}

@@ -1,0 +1,24 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { findConfig } from '../../../cib/cluster/operations/config.js';
+import { operationMeta } from '../../../cib/cluster/operations/meta.js';
+import type { Phase } from '../../../lib/editing/live/restart.js';
+import { instancesNamed } from '../../../lib/editing/state.js';
+
+/** For the scheduler, and for a transition that is in progress. */
+const ALLOWANCE_MS = 60_000;
+
+const TASKS: Readonly<Record<Phase, readonly string[]>> = { stop: ['demote', 'stop'], start: ['start', 'promote'] };
+
+/** Milliseconds that a phase may take if its actions run one after another, each up to its timeout. */
+export function phaseTimeout(cluster: Cluster, ids: readonly string[], phase: Phase): number {
+  const parts = new Set(ids.flatMap((id) => instancesNamed(cluster, id)).flatMap((each) => [...within(each)]));
+  return [...parts]
+    .filter(isPrimitive)
+    .flatMap((part) => TASKS[phase].map((task) => operationMeta(part, undefined, task, 0, findConfig(part, task, 0))))
+    .reduce((sum, meta) => sum + (Number(meta.get('timeout')) || 0), ALLOWANCE_MS);
+}
+
+/** Rounded, but never to nothing. */
+export const toSeconds = (milliseconds: number): number =>
+  milliseconds > 0 && milliseconds < 1000 ? 1 : Math.round(milliseconds / 1000);

@@ -1,0 +1,124 @@
+import { spawnSync } from 'node:child_process';
+import { setTimeout as pause } from 'node:timers/promises';
+import { CibError } from '../../cib/result/error.js';
+import { type CommandResult, command } from '../../lib/command/command.js';
+import type { Context } from '../../lib/command/context.js';
+import { CHANGES, serviceOf, writeTable } from '../../lib/ipvs/commands.js';
+import { ipvsEngine } from '../../lib/ipvs/ipvs.js';
+import type { NftablesEngine } from '../../lib/ipvs/nftables.js';
+import { findIpvs, openNftables, PROBE } from '../../lib/ipvs/open.js';
+import { CHANGE_OPTIONS } from '../../lib/ipvs/options.js';
+import { changesBetween, serviceKey } from '../../lib/ipvs/table.js';
+import { flag, value } from '../../lib/os/arguments/option.js';
+import type { Args } from '../../lib/os/arguments/parse.js';
+import { readChange, readChanges, resolved } from './changes.js';
+import { differences, elementOf, type Listing, sorted, textOf } from './listing.js';
+
+const SECOND = 1000;
+
+/** Exit statuses of the command of IPVS. */
+const STATUS = { absent: 1, misused: 2, refused: 255 } as const;
+
+const group = 'ipvs';
+/** Rules of nftables have nothing like these. */
+const IPVS_ONLY = {
+  connection: flag('With --list: the connections', { short: 'c', group }),
+  'persistent-conn': flag('With --list: persistent connection counts', { group }),
+  'tun-info': flag('With --list: the tunnels', { group }),
+  timeout: flag('With --list: idle connection timeouts', { group }),
+  set: flag('Set idle connection timeouts in seconds: TCP TCPFIN UDP', { group }),
+  daemon: flag('With --list: status of the sync daemon', { group }),
+  'start-daemon': value('ROLE', 'Start the sync daemon, as master or backup', { group }),
+  'stop-daemon': value('ROLE', 'Stop the sync daemon', { group }),
+  syncid: value('NUMBER', 'Sync ID of this group of directors', { group }),
+  'sync-maxlen': value('BYTES', 'Maximum length of a sync message', { group }),
+  'mcast-interface': value('NAME', 'Multicast interface for sync messages', { group }),
+  'mcast-group': value('ADDRESS', 'Multicast group for sync messages', { group }),
+  'mcast-port': value('PORT', 'Port for sync messages', { group }),
+  'mcast-ttl': value('HOPS', 'TTL of sync messages', { group }),
+};
+
+export const ipvsadm = command({
+  name: 'ipvsadm',
+  summary: 'show and edit the virtual server table',
+  description: 'Manages IPVS, the kernel load balancer, or equivalent nftables rules if IPVS is not available.',
+  formats: ['text', 'xml', 'json'],
+  groups: [
+    { id: 'service', title: 'Services:', help: 'Show virtual service options' },
+    { id: 'server', title: 'Servers:', help: 'Show real server options' },
+    { id: group, title: 'Only with IPVS:', help: 'Show IPVS-only options' },
+  ],
+  script: { misuse: 'INVALID_PARAM' },
+  options: {
+    list: flag('List virtual services and their real servers', { short: 'L', aliases: ['l'] }),
+    save: flag('Print the table as commands for --restore', { short: 'S' }),
+    restore: flag('Read commands from standard input, one per line', { short: 'R' }),
+    clear: flag('Remove all services', { short: 'C' }),
+    zero: flag('Reset the counters', { short: 'Z' }),
+    ...CHANGE_OPTIONS,
+    numeric: flag('Show numeric addresses and ports (always the case without IPVS)', { short: 'n' }),
+    stats: flag('With --list: statistics'),
+    rate: flag('With --list: rates per second'),
+    thresholds: flag('With --list: connection thresholds'),
+    exact: flag('Do not shorten large numbers', { short: 'X' }),
+    sort: flag('Sort the output (the default)', { hidden: true }),
+    nosort: flag('Allow unsorted output', { hidden: true }),
+    ...IPVS_ONLY,
+    version: flag('Display version information, then exit', { short: 'v' }),
+  },
+  async run(args, context): Promise<CommandResult<Listing>> {
+    const { env, format, argv, program } = context;
+    if (env[PROBE.variable]) return { exit: PROBE.status };
+    const ipvs = await findIpvs(env);
+    try {
+      if (ipvs === undefined) return await withNftables(openNftables(env), args, context);
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      return {
+        exit: error.code === 'EINVAL' ? STATUS.misused : STATUS.refused,
+        errors: [`${program}: ${error.located}`],
+      };
+    }
+    if (format !== 'text' && args.has('list'))
+      return { value: { table: await ipvsEngine(ipvs, env).read(), traffic: {}, view: 'connections' } };
+    // The command that belongs to IPVS knows best
+    return { exit: spawnSync(ipvs, argv, { env, stdio: 'inherit' }).status ?? 'ERROR' };
+  },
+  render: { text: textOf, xml: ({ table }) => table.map(elementOf) },
+});
+
+/** @throws CibError */
+async function withNftables(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
+  const foreign = args.last('pe', ...Object.keys(IPVS_ONLY));
+  if (foreign)
+    throw new CibError('EINVAL', `--${foreign.name} requires IPVS, but this host uses the nftables fallback`);
+  if (args.last(...CHANGES)) await engine.apply([await readChange(args)]);
+  else if (args.has('restore')) await engine.apply(await readChanges(await context.stdin()));
+  else if (args.has('clear')) await engine.apply(changesBetween(await engine.read(), []));
+  else return withServices(engine, args, context);
+  return {};
+}
+
+/** What is done with the service that is named, or else with all. */
+async function withServices(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
+  const named = serviceOf(await resolved(args));
+  const table = sorted(await engine.read()).filter((service) => !named || serviceKey(service) === serviceKey(named));
+  if (named && table.length === 0) return { exit: STATUS.absent, errors: [`${context.program}: No such service`] };
+  if (args.has('zero')) {
+    await engine.zero(table);
+    return {};
+  }
+  if (args.has('save'))
+    return {
+      printed: writeTable(table)
+        .map((words) => `${words.join(' ')}\n`)
+        .join(''),
+    };
+  const view = args.last('stats', 'rate', 'thresholds')?.name ?? 'connections';
+  let traffic = await engine.traffic();
+  if (view === 'rate') {
+    await (context.sleep ?? pause)(SECOND);
+    traffic = differences(traffic, await engine.traffic());
+  }
+  return { value: { table, view, traffic, exact: args.has('exact'), single: named !== undefined } };
+}

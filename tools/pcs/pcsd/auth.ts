@@ -1,0 +1,200 @@
+import { createInterface } from 'node:readline/promises';
+import { Writable } from 'node:stream';
+import { changedHosts, type KnownHost } from '../../../lib/clients/pcsd/known-hosts.js';
+import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
+import { ask, type Destination, problemOf } from '../../../lib/clients/pcsd/request.js';
+import { readWhole } from '../../../lib/os/fs/read.js';
+import { isTerminal, writeAll } from '../../../lib/os/stdio.js';
+import { PORT } from '../../../lib/pcsd/host.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { pair } from '../cli/words.js';
+import { membersOf } from '../corosync/facts.js';
+import { hasConfiguration, localNodeNames, readCorosync } from '../corosync/file.js';
+import { listed } from '../output/text.js';
+import { isPort } from '../validation/values.js';
+import { askHosts, demand, requestTimeoutOf } from './client.js';
+import { writeKnownHosts } from './known.js';
+import { labOf } from './lab.js';
+
+/** `n1 addr=10.0.0.1 n2 addr=[::1]:2225 n3`; a host without an address is reached by its name. */
+function hostsIn(words: readonly string[]): ReadonlyMap<string, Destination> {
+  const hosts = new Map<string, Destination>();
+  let current = '';
+  for (const word of words) {
+    if (word.includes('=')) {
+      const [name, value] = pair(word);
+      if (current === '') throw new CommandLineError(`Invalid character '=' in host name '${word}'`);
+      if (name !== 'addr') throw new CommandLineError(`Unknown options ${listed([name])} for host '${current}'`);
+      hosts.set(current, destinationIn(value));
+    } else {
+      if (hosts.has(word)) throw new CommandLineError(`Host name '${word}' defined multiple times`);
+      current = word;
+      hosts.set(word, destinationIn(word));
+    }
+  }
+  return hosts;
+}
+
+function destinationIn(text: string): Destination {
+  const isBare = text.split(':').length > 2 && !text.startsWith('[');
+  const [, addr = text, port] = isBare ? [] : (/^\[?([^\]]*?)\]?(?::([^:\]]*))?$/.exec(text) ?? []);
+  if (port !== undefined && !isPort(port)) {
+    throw new CommandLineError(`Invalid port number in address '${text}', use 1..65535`);
+  }
+  return { addr, port: Number(port ?? PORT) };
+}
+
+/** `pcs host auth` */
+export async function auth(words: readonly string[], context: PcsContext): Promise<void> {
+  if (words.length === 0) throw new CommandLineError('No host specified');
+  const hosts = hostsIn(words);
+  if (labOf(context)) return sayKnown(context, [...hosts.keys()]);
+  const file = context.value('token');
+  const added = file === undefined ? await logIn(context, hosts) : withToken(hosts, file);
+  if (Object.keys(added).length > 0) {
+    writeKnownHosts(context, changedHosts(readKnownHosts(context), added, []));
+    if (file === undefined) await tellMembers(context, added);
+  }
+  // What went wrong was said of each host.
+  context.reports.check('');
+}
+
+/** Guides begin with a log-in. */
+async function sayKnown(context: PcsContext, names: readonly string[]): Promise<void> {
+  await askHosts(context, names, 'check_auth');
+  context.reports.info('Lab nodes are already authenticated; continue with the next step');
+}
+
+function withToken(hosts: ReadonlyMap<string, Destination>, file: string): Record<string, KnownHost> {
+  try {
+    const token = readWhole(file).toString('base64');
+    return Object.fromEntries([...hosts].map(([name, destination]) => [name, { dest_list: [destination], token }]));
+  } catch (error) {
+    throw new Refused(`Unable to read file '${file}': ${(error as Error).message}`);
+  }
+}
+
+async function logIn(context: PcsContext, hosts: ReadonlyMap<string, Destination>): Promise<Record<string, KnownHost>> {
+  const { reports } = context;
+  const [username, password] = await credentials(context);
+  const seconds = requestTimeoutOf(context);
+  const added: Record<string, KnownHost> = {};
+  const { known_hosts: known } = readKnownHosts(context);
+  const logins = [...hosts].map(async ([name, destination]) => {
+    const pinned = known[name]?.fingerprints;
+    const reply = await ask(destination, 'auth', { username, password }, { seconds, fingerprints: pinned });
+    const token = reply.kind === 'answered' && reply.status === 200 ? reply.body.trim() : undefined;
+    if (token === undefined) reports.error(problemOf(name, reply) ?? `Unable to communicate with ${name}`);
+    else if (token === '') reports.error(`${name}: Username and/or password is incorrect`);
+    else {
+      const shown = reply.kind === 'answered' && reply.fingerprint ? [reply.fingerprint] : undefined;
+      added[name] = { dest_list: [destination], token, fingerprints: pinned ?? shown };
+      reports.info(`${name}: Authorized`);
+    }
+  });
+  await Promise.all(logins);
+  return added;
+}
+
+/** The other hosts of this cluster get to know them, too. */
+export async function tellMembers(context: PcsContext, added: Readonly<Record<string, KnownHost>>): Promise<void> {
+  if (!hasConfiguration(context)) return;
+  const { known_hosts: known } = readKnownHosts(context);
+  const members = localNodeNames(context);
+  const change = { known_hosts_add: added, known_hosts_remove: {} };
+  const reachable = members.filter((name) => Object.hasOwn(known, name));
+  await demand(context, reachable, 'known_hosts_change', { data_json: JSON.stringify(change) });
+}
+
+/** As given by -u and -p, or asked for. */
+async function credentials(context: PcsContext): Promise<readonly [string, string]> {
+  let [user, password] = [context.value('u'), context.value('p')];
+  if (user !== undefined && password !== undefined) return [user, password];
+  if (!isTerminal(0)) {
+    const lines = (await context.world.stdin()).split('\n');
+    user ??= lines.shift() ?? '';
+    return [user, password ?? lines.shift() ?? ''];
+  }
+  user ??= await question('Username: ', isTerminal(2) ? process.stderr : plainErrors());
+  if (password === undefined) {
+    context.world.warn('Password: ');
+    password = await question('', new Writable({ write: (_chunk, _encoding, done) => done() }));
+    context.world.warn('\n');
+  }
+  return [user, password];
+}
+
+const plainErrors = (): Writable =>
+  new Writable({
+    write(chunk: Uint8Array, _encoding, done) {
+      writeAll(2, chunk);
+      done();
+    },
+  });
+
+/** Not readline-sync: on Bun it prompts through a script that needs Perl and ignores Backspace and Ctrl-C. */
+async function question(text: string, output: NodeJS.WritableStream): Promise<string> {
+  const lines = createInterface({ input: process.stdin, output, terminal: true });
+  try {
+    return await lines.question(text);
+  } finally {
+    lines.close();
+  }
+}
+
+/** `pcs cluster auth`: hosts that are named, as in older guides, or all nodes of this cluster. */
+export async function authMembers(words: readonly string[], context: PcsContext): Promise<void> {
+  if (words.length > 0) {
+    context.reports.deprecation("Use 'pcs host auth' to authenticate hosts.");
+    return auth(words, context);
+  }
+  const all = membersOf(readCorosync(context));
+  const authorized = await authorizedOf(
+    context,
+    all.flatMap(({ name }) => name ?? []),
+  );
+  for (const name of Object.keys(authorized)) context.reports.info(`${name}: Already authorized`);
+  const members = all.filter(({ name = '' }) => !Object.hasOwn(authorized, name));
+  if (members.length > 0 || all.length === 0)
+    await auth(
+      members.flatMap(({ name, addresses }) => {
+        const [address] = addresses.values();
+        return name === undefined ? [] : [name, ...(address === undefined ? [] : [`addr=${address}`])];
+      }),
+      context,
+    );
+  // The nodes that were not authorized may also lack the others' tokens.
+  if (members.length < all.length) await tellMembers(context, authorized);
+  context.reports.check('');
+}
+
+/** The hosts whose stored token works. They keep their pcsd address and port, which may differ from Corosync's. */
+async function authorizedOf(context: PcsContext, names: readonly string[]): Promise<Record<string, KnownHost>> {
+  const known = Object.entries(readKnownHosts(context).known_hosts).filter(([name]) => names.includes(name));
+  const replies = await askHosts(
+    context,
+    known.map(([name]) => name),
+    'check_auth',
+  );
+  const working = [...replies].filter(([name, reply]) => problemOf(name, reply) === undefined).map(([name]) => name);
+  return Object.fromEntries(known.filter(([name]) => working.includes(name)));
+}
+
+/** `pcs client local-auth`: users other than root keep hosts that they know in their home. */
+export async function authLocally([port = String(PORT), ...others]: readonly string[], context: PcsContext) {
+  if (process.getuid?.() === 0) throw new Refused('This command cannot be run as superuser');
+  if (others.length > 0 || !isPort(port)) throw new CommandLineError();
+  const added = await logIn(context, new Map([['localhost', { addr: 'localhost', port: Number(port) }]]));
+  context.reports.check('');
+  writeKnownHosts(context, changedHosts(readKnownHosts(context), added, []));
+}
+
+/** `pcs host deauth`: forget hosts, all of them if none is named. */
+export function deauth(words: readonly string[], context: PcsContext): void {
+  const hosts = readKnownHosts(context);
+  const known = Object.keys(hosts.known_hosts);
+  const unknown = words.filter((name) => !known.includes(name));
+  if (unknown.length > 0) throw new Refused(`Following hosts were not found: ${listed(unknown)}`);
+  writeKnownHosts(context, changedHosts(hosts, {}, words.length > 0 ? words : known));
+}

@@ -1,0 +1,30 @@
+import { CibError, fromSystemError } from '../../../cib/result/error.js';
+import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { PcsContext } from '../cli/context.js';
+import { placeOf } from '../system/settings.js';
+
+/** Undefined if the cluster does not run on this host. */
+export async function liveCib(context: PcsContext): Promise<Element | undefined> {
+  try {
+    return (await (await context.cib()).call({ operation: 'query' })).output;
+  } catch (error) {
+    if (error instanceof CibError && error.code === 'ENOTCONN') return undefined;
+    throw error;
+  }
+}
+
+/** pcsd does not serve the CIB, so this host's is used: the stored one if the cluster does not run here. */
+export async function localCib(context: PcsContext): Promise<Element | undefined> {
+  const live = await liveCib(context);
+  if (live) return live;
+  const { readStoredCib } = await import('../../../lib/store/stored.js');
+  const directory = placeOf(context.env, 'cib_dir', CIB_DIRECTORY);
+  try {
+    return parseXml(await readStoredCib(directory));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error instanceof CibError ? error : fromSystemError(error, directory);
+  }
+}

@@ -1,0 +1,108 @@
+import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
+import { ask, type Form, problemOf, type Reply } from '../../../lib/clients/pcsd/request.js';
+import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
+import type { LabLayout } from '../../../lib/lab/layout.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { checkKnown } from './known.js';
+import { askNode, labOf } from './lab.js';
+
+/** Requests to pcsd on several hosts, with pcs's options and reports. */
+
+/** The default of --request-timeout. A request may also have to wait for a membership change. */
+const REQUEST_TIMEOUT_SECONDS = 60;
+/** @throws Refused if --request-timeout is no number */
+export function requestTimeoutOf(context: PcsContext, seconds = REQUEST_TIMEOUT_SECONDS): number {
+  const given = context.value('request-timeout');
+  if (given === undefined) return seconds + Math.ceil(longestStallMs(context.env) / 1000);
+  if (!/^[1-9]\d*$/.test(given)) {
+    throw new Refused(`'${given}' is not a valid --request-timeout value, use a positive integer`);
+  }
+  return Number(given);
+}
+
+/**
+ * Ask hosts for the same, all at once.
+ * @param defaultSeconds the timeout of each request, unless --request-timeout is given
+ * @returns their replies by name, in the order of the names
+ * @throws Refused if one is not known here
+ */
+export async function askHosts(
+  context: PcsContext,
+  names: readonly string[],
+  action: string,
+  form: Form = {},
+  defaultSeconds?: number,
+): Promise<ReadonlyMap<string, Reply>> {
+  const seconds = requestTimeoutOf(context, defaultSeconds);
+  checkKnown(context, names);
+  const lab = labOf(context);
+  if (lab) return askLab(context, lab, names, action, form, seconds);
+  const { known_hosts: known } = readKnownHosts(context);
+  const replies = names.map(async (name) => {
+    const { dest_list: destinations = [], token = '', fingerprints } = known[name] ?? {};
+    let reply: Reply = { kind: 'unreachable', reason: 'no address is known' };
+    for (const destination of destinations) {
+      reply = await (context.world.askPcsd ?? ask)(destination, action, form, { token, fingerprints, seconds });
+      if (reply.kind === 'answered' || reply.kind === 'untrusted') break;
+    }
+    return [name, reply] as const;
+  });
+  return new Map(await Promise.all(replies));
+}
+
+/** The same of nodes of a lab. */
+async function askLab(
+  context: PcsContext,
+  lab: LabLayout,
+  names: readonly string[],
+  action: string,
+  form: Form,
+  seconds: number,
+): Promise<ReadonlyMap<string, Reply>> {
+  const replies = names.map(async (name) => [name, await askNode(context, lab, name, action, form, seconds)] as const);
+  return new Map(await Promise.all(replies));
+}
+
+/**
+ * Ask hosts for the same, and report who does not do it.
+ * @returns what those said that did
+ */
+export async function demand(
+  context: PcsContext,
+  names: readonly string[],
+  action: string,
+  form: Form = {},
+): Promise<ReadonlyMap<string, string>> {
+  const done = new Map<string, string>();
+  for (const [name, reply] of await askHosts(context, names, action, form)) {
+    const problem = problemOf(name, reply);
+    if (problem === undefined && reply.kind === 'answered') done.set(name, reply.body);
+    else if (context.has('skip-offline') && reply.kind !== 'answered') context.reports.warning(problem ?? '');
+    else context.reports.error(problem ?? '');
+  }
+  return done;
+}
+
+/** The nodes that answer. @throws Refused if one does not, unless --skip-offline is given */
+export async function onlineNodes(context: PcsContext, names: readonly string[]): Promise<string[]> {
+  const online = await demand(context, names, 'check_auth', { check_auth_only: '1' });
+  context.reports.check();
+  return [...online.keys()];
+}
+
+interface ApiAnswer {
+  readonly status: string;
+  readonly status_msg: string | null;
+  readonly report_list?: readonly { readonly message?: { readonly message?: string } }[];
+}
+
+/** Have a host carry out a command of its API, and report what went wrong. @param command its name and version */
+export async function askApi(context: PcsContext, name: string, command: string, parameters: object): Promise<void> {
+  const [body] = (await demand(context, [name], `api/v1/${command}`, { json: JSON.stringify(parameters) })).values();
+  if (body === undefined) return;
+  const { status, status_msg: text, report_list: reports = [] } = JSON.parse(body) as ApiAnswer;
+  if (status === 'success') return;
+  const texts = reports.flatMap(({ message }) => message?.message ?? []);
+  context.reports.error(`${name}: ${[...(text ? [text] : []), ...texts].join('\n') || status}`);
+}

@@ -1,0 +1,40 @@
+import type { PcsdHost } from '../../../lib/pcsd/host.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+
+/**
+ * What pcsd does for others, done on this host without it. The pcsd of pcs runs `pcs` for these, and scripts
+ * have learned that from it.
+ * @returns what there is to print @throws Refused
+ */
+export async function onThisHost(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
+  const { status, body } = await askThisHost(context, name, form);
+  if (status !== 200) throw new Refused(body.trim());
+  return body.trimEnd();
+}
+
+/** The same, with the reply that pcsd would give. */
+export async function askThisHost(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
+  const [{ carryOut }, { ROUTES }, host] = await Promise.all([
+    import('../../../lib/pcsd/routes/route.js'),
+    import('../../../lib/pcsd/routes/table.js'),
+    localHost(context),
+  ]);
+  const route = ROUTES[name];
+  if (!route) throw new Error(`unknown route ${name}`);
+  const { status, body } = await carryOut(route, new Map(Object.entries(form)), host, {
+    name: 'hacluster',
+    groups: [],
+  });
+  return { kind: 'answered', status, body: String(body) } as const;
+}
+
+export async function localHost({ world }: PcsContext): Promise<PcsdHost> {
+  if (world.pcsdHost) return world.pcsdHost;
+  const { systemHost } = await import('../../../lib/pcsd/system.js');
+  return systemHost(
+    world.env,
+    () => world.now().getTime(),
+    () => {},
+  );
+}

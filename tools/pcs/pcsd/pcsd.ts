@@ -1,0 +1,147 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { existsSync, mkdirSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { dirname } from 'node:path';
+import { changedHosts, type KnownHost } from '../../../lib/clients/pcsd/known-hosts.js';
+import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
+import { fingerprintOf } from '../../../lib/clients/pcsd/pinning.js';
+import { writeDurably } from '../../../lib/os/fs/write.js';
+import { newToken, parseTokens, type Token } from '../../../lib/pcsd/access.js';
+import { selfSigned } from '../../../lib/pcsd/certificate.js';
+import { PATHS } from '../../../lib/pcsd/host.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { readBytes, readCorosync, reasonOf } from '../corosync/file.js';
+import { nodeNames } from '../corosync/save.js';
+import { listed } from '../output/text.js';
+import { placeOf } from '../system/settings.js';
+import { tellMembers } from './auth.js';
+import { demand } from './client.js';
+import { writeKnownHosts } from './known.js';
+
+/** What pcsd of this host keeps: its certificate and key, and the tokens of those who have logged in. */
+const filesOf = ({ env }: PcsContext) => ({
+  certificate: placeOf(env, 'pcsd_cert_location', PATHS.certificate),
+  key: placeOf(env, 'pcsd_key_location', PATHS.key),
+  tokens: placeOf(env, 'pcsd_users_conf_location', PATHS.tokens),
+});
+
+function write(path: string, content: string | Uint8Array): void {
+  try {
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    writeDurably(path, content, 0o600);
+  } catch (error) {
+    throw new Refused(`Unable to write file '${path}': ${reasonOf(error, path)}`);
+  }
+}
+
+const DEPRECATED = 'This command is deprecated and might be removed in a future release';
+
+/** `pcs pcsd certkey`: a certificate that somebody else has signed. */
+export function useCertificate(words: readonly string[], context: PcsContext): void {
+  context.reports.deprecation(DEPRECATED);
+  const [from, keyFrom] = words;
+  if (from === undefined || keyFrom === undefined || words.length > 2) throw new CommandLineError();
+  const [certificate, key] = [readBytes(from), readBytes(keyFrom)];
+  checkPair(certificate, key);
+  replaceCertificate(context, certificate, key);
+}
+
+/** `pcs client cert-key-gen`, as older guides have it: a new one that the host signs itself. */
+export async function makeCertificate(words: readonly string[], context: PcsContext): Promise<void> {
+  context.reports.deprecation("This command has been replaced by 'pcs pcsd certkey <certificate file> <key file>'.");
+  if (words.length > 0) throw new CommandLineError();
+  const { certificate, key } = await selfSigned(hostname(), context.world.now().getTime());
+  replaceCertificate(context, certificate, key);
+}
+
+/** @throws Refused if there is one and nobody forces it */
+function replaceCertificate(context: PcsContext, certificate: string | Uint8Array, key: string | Uint8Array): void {
+  const files = filesOf(context);
+  if (!context.has('force') && (existsSync(files.certificate) || existsSync(files.key))) {
+    throw new Refused('certificate and/or key already exists, use --force to overwrite');
+  }
+  write(files.certificate, certificate);
+  write(files.key, key);
+  pinAlso(context, [hostname(), 'localhost'], certificate);
+  context.reports.info('Certificate and key updated, you may need to restart pcsd for new settings to take effect');
+}
+
+/** @throws Refused if pcsd could not start with them */
+function checkPair(certificate: Buffer, key: Buffer): void {
+  let problem = 'key values mismatch';
+  try {
+    if (new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key))) return;
+  } catch (error) {
+    problem = (error as Error).message;
+  }
+  throw new Refused(`SSL certificate does not match the key: ${problem}`);
+}
+
+/** `pcs pcsd sync-certificates`: browsers that follow an address from node to node see one certificate. */
+export async function syncCertificates(words: readonly string[], context: PcsContext): Promise<void> {
+  const { reports } = context;
+  reports.deprecation(DEPRECATED);
+  if (words.length > 0) throw new CommandLineError();
+  const nodes = nodeNames(readCorosync(context));
+  const files = filesOf(context);
+  const form = {
+    ssl_cert: readBytes(files.certificate).toString('utf8'),
+    ssl_key: readBytes(files.key).toString('utf8'),
+  };
+  reports.info(`Synchronizing pcsd SSL certificates on node(s) ${listed(nodes)}...`);
+  const updated = [...(await demand(context, nodes, 'set_certs', form)).keys()];
+  for (const name of updated) reports.info(`${name}: Success`);
+  const repinned = pinAlso(context, updated, form.ssl_cert);
+  if (Object.keys(repinned).length > 0) await tellMembers(context, repinned);
+  reports.check('');
+}
+
+/** A pcsd shows its old certificate until it restarts, so both are accepted. @returns the changed entries */
+function pinAlso(
+  context: PcsContext,
+  names: readonly string[],
+  certificate: string | Uint8Array,
+): Record<string, KnownHost> {
+  const hosts = readKnownHosts(context);
+  const changed: Record<string, KnownHost> = {};
+  for (const name of names) {
+    const known = hosts.known_hosts[name];
+    if (!known?.fingerprints) continue;
+    const added = fingerprintOf(new X509Certificate(certificate).raw);
+    changed[name] = { ...known, fingerprints: [...new Set([...known.fingerprints, added])] };
+  }
+  if (Object.keys(changed).length > 0) writeKnownHosts(context, changedHosts(hosts, changed, []));
+  return changed;
+}
+
+const saveTokens = (context: PcsContext, tokens: readonly Token[]): void =>
+  write(filesOf(context).tokens, `${JSON.stringify(tokens, null, 2)}\n`);
+
+function readTokens(context: PcsContext): Token[] {
+  const { tokens } = filesOf(context);
+  return existsSync(tokens) ? parseTokens(readBytes(tokens).toString('utf8')) : [];
+}
+
+/** `pcs pcsd deauth`: who has these tokens has to log in again; everybody if none is named. */
+export function revokeTokens(words: readonly string[], context: PcsContext): void {
+  const tokens = words.length > 0 ? readTokens(context) : [];
+  const unknown = words.filter((word) => !tokens.some(({ token }) => token === word));
+  if (unknown.length > 0) throw new Refused(`Following tokens were not found: ${listed(unknown)}`);
+  saveTokens(
+    context,
+    tokens.filter(({ token }) => !words.includes(token)),
+  );
+}
+
+const LONGEST_TOKEN = 256;
+
+/** `pcs pcsd accept_token`: hosts that are given the same file need no password: `pcs host auth --token`. */
+export function acceptToken([path, ...others]: readonly string[], context: PcsContext): void {
+  if (path === undefined || others.length > 0) throw new CommandLineError('1 argument required');
+  const content = readBytes(path);
+  if (content.length === 0) throw new Refused(`File '${path}' is empty`);
+  if (content.length > LONGEST_TOKEN) throw new Refused(`Maximal token size of ${LONGEST_TOKEN} bytes exceeded`);
+  const accepted = { ...newToken('hacluster', context.world.now().getTime()), token: content.toString('base64') };
+  saveTokens(context, [...readTokens(context), accepted]);
+}

@@ -1,0 +1,55 @@
+/** Steps of the host engine that report each node's result in the words of pcs. */
+
+import type { Step } from '../../../lib/hosts/driver.js';
+import { isUnreachable, onEach } from '../../../lib/hosts/fanout.js';
+import type { Fanout } from '../../../lib/hosts/steps/stack.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { errorText, type Fields, type PcsdEngine } from './engine.js';
+
+export interface Wording {
+  /** Printed before the requests. */
+  readonly heading?: string;
+  /** Printed for each node that succeeded. */
+  readonly success?: string;
+  /** Heads one error that lists all failed nodes. Without it, each has its own error. */
+  readonly failure?: string;
+}
+
+/** The fanout throws Refused if a node failed. */
+export const reporting =
+  (context: PcsContext, { heading, success, failure }: Wording = {}): Fanout =>
+  async (nodes, task) => {
+    const { reports } = context;
+    if (heading !== undefined) reports.info(heading);
+    const problems: string[] = [];
+    for (const result of await onEach(nodes, task)) {
+      if (result.ok) {
+        if (success !== undefined) reports.info(`${result.node}: ${success}`);
+      } else if (context.has('skip-offline') && isUnreachable(result.error)) reports.warning(errorText(result));
+      else problems.push(errorText(result));
+    }
+    if (failure !== undefined && problems.length > 0) throw new Refused([failure, ...problems].join('\n'));
+    for (const problem of problems) reports.error(problem);
+    reports.check();
+  };
+
+const TITLES = {
+  cluster_destroy: 'Deleting the cluster configuration on',
+  cluster_disable: 'Disabling the cluster services on',
+  cluster_enable: 'Enabling the cluster services on',
+  set_corosync_conf: 'Copying corosync.conf to',
+} as const;
+
+/** One request to each node. These are safe to repeat, and are not undone. */
+export const requestStep = (
+  { pcs, request }: PcsdEngine,
+  nodes: readonly string[],
+  action: keyof typeof TITLES,
+  { form, ...wording }: Wording & { form?(node: string): Fields } = {},
+): Step => ({
+  name: action,
+  title: `${TITLES[action]} ${nodes.join(', ')}`,
+  isIrreversible: true,
+  run: () => reporting(pcs, wording)(nodes, (node) => request(node, action, form?.(node))),
+});

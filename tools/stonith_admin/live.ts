@@ -1,0 +1,227 @@
+import type { ErrorCode } from '../../cib/result/error.js';
+import { CibError } from '../../cib/result/error.js';
+import { ctime } from '../../cib/time/ctime.js';
+import { formatDate } from '../../cib/time/format.js';
+import { parseInterval } from '../../cib/time/interval.js';
+import { localTime } from '../../cib/time/local.js';
+import { Element, Text } from '../../cib/xml/element.js';
+import type { ExecutionStatus } from '../../lib/clients/executor/executor.js';
+import type {
+  DeviceResult,
+  Fencer,
+  FencingAction,
+  FencingActionName,
+  LevelTarget,
+} from '../../lib/clients/fencer/fencer.js';
+import type { CommandResult } from '../../lib/command/command.js';
+import type { Args } from '../../lib/os/arguments/parse.js';
+import { fencingText, fencingXml, laterSuccess } from '../../lib/status/fencing-history.js';
+import type { CommandName, OPTIONS } from './options.js';
+
+/** What the fencer has to say. */
+export type FencerReport =
+  | {
+      readonly kind: 'list';
+      readonly title: string;
+      readonly noun: string;
+      readonly item?: string;
+      readonly items: readonly string[];
+    }
+  | {
+      readonly kind: 'history';
+      readonly notes: readonly string[];
+      readonly actions: readonly FencingAction[];
+      readonly shown: 'all' | 'last' | 'time';
+    }
+  | { readonly kind: 'last'; readonly target: string; readonly at: number | undefined }
+  | { readonly kind: 'nothing'; readonly notes: readonly string[] };
+
+type Options = Args<keyof typeof OPTIONS>;
+
+export interface Asked {
+  readonly args: Options;
+  /** Milliseconds. */
+  readonly timeout: number;
+  readonly parameters: ReadonlyMap<string, string>;
+  readonly verbose: boolean;
+  /** The target's name, if the command line gives its Corosync ID. */
+  readonly nodeName?: string | undefined;
+}
+
+const NOTHING: CommandResult<FencerReport> = { value: { kind: 'nothing', notes: [] } };
+const ACTIONS: Readonly<Partial<Record<CommandName, FencingActionName>>> = {
+  fence: 'off',
+  reboot: 'reboot',
+  unfence: 'on',
+};
+
+/** Do what only a running fencer can. @throws CibError */
+export async function askFencer(fencer: Fencer, name: CommandName, asked: Asked): Promise<CommandResult<FencerReport>> {
+  const { args, timeout, parameters } = asked;
+  const about = args.value(name) ?? '';
+  const action = ACTIONS[name];
+  if (action) return fence(fencer, about, action, asked);
+  switch (name) {
+    case 'list-registered':
+    case 'list': {
+      const items = await fencer.devices(name === 'list' ? about : undefined);
+      return {
+        value: { kind: 'list', title: 'Registered fence devices', noun: 'fence device', item: 'device', items },
+      };
+    }
+    case 'list-targets': {
+      const result = await fencer.run(about, 'list', timeout);
+      if (!isGood(result)) return failed(`Couldn't list targets`, result);
+      const items = result.output.split(/[\s,;]+/).filter((entry) => entry !== '' && !/^(?:on|off)$/i.test(entry));
+      return { value: { kind: 'list', title: 'Fence Targets', noun: 'fence target', items } };
+    }
+    case 'query': {
+      const monitored = await fencer.run(about, 'monitor', timeout);
+      const result = isGood(monitored) ? monitored : await fencer.run(about, 'list', timeout);
+      return isGood(result) ? NOTHING : { ...NOTHING, exit: new CibError(codeOf(result.status)).rc.exit };
+    }
+    case 'register':
+      await fencer.register({
+        id: about,
+        agent: args.value('agent') ?? '',
+        parameters: Object.fromEntries(parameters),
+      });
+      return NOTHING;
+    case 'deregister':
+      await fencer.deregister(about);
+      return NOTHING;
+    case 'register-level':
+      await fencer.registerLevel({ target: levelTarget(about), index: indexOf(args), devices: args.values('device') });
+      return NOTHING;
+    case 'deregister-level':
+      await fencer.deregisterLevel(levelTarget(about), indexOf(args));
+      return NOTHING;
+    case 'confirm':
+      await fencer.confirm(about);
+      return NOTHING;
+    case 'last': {
+      const done = (await fencer.history(asked.nodeName ?? about)).find(
+        ({ state, action }) => state === 'success' && action !== 'on',
+      );
+      return { value: { kind: 'last', target: about, at: done?.completedAt } };
+    }
+    default:
+      return history(fencer, about === '*' ? undefined : about, asked);
+  }
+}
+
+const isGood = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
+const indexOf = (args: Options): number => Number(args.value('index') ?? 0);
+
+function levelTarget(text: string): LevelTarget {
+  const [, name, value] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
+  if (name !== undefined && value !== undefined) return { kind: 'attribute', name, value };
+  return text.startsWith('@') ? { kind: 'pattern', pattern: text.slice(1) } : { kind: 'name', name: text };
+}
+
+/** What scripts are told of how it went. */
+const CODES: Readonly<Partial<Record<ExecutionStatus, ErrorCode>>> = {
+  cancelled: 'ECANCELED',
+  timeout: 'ETIME',
+  notInstalled: 'ENOENT',
+  notSupported: 'ENOTSUP',
+  notConnected: 'ENOTCONN',
+  noFenceDevice: 'ENODEV',
+  noSecrets: 'EACCES',
+  invalid: 'EHOSTUNREACH',
+};
+const codeOf = (status: ExecutionStatus): ErrorCode => CODES[status] ?? 'ENODATA';
+
+function failed(
+  what: string,
+  { status, reason }: { status: ExecutionStatus; reason?: string | undefined },
+): CommandResult<never> {
+  const { rc } = new CibError(codeOf(status));
+  const why = reason === undefined || reason === '' || reason === rc.description ? '' : ` (${reason})`;
+  return { exit: rc.exit, errors: [`${what}: ${rc.description}${why}`] };
+}
+
+async function fence(
+  fencer: Fencer,
+  target: string,
+  action: FencingActionName,
+  { args, timeout }: Asked,
+): Promise<CommandResult<FencerReport>> {
+  const tolerance = parseInterval(args.value('tolerance') ?? '0');
+  const delay = Number(args.value('delay') ?? 0);
+  const done = await fencer.fence({ target, action, timeout, tolerance, delay: delay < 0 ? -1 : delay * 1000 });
+  if (done.state === 'success') return NOTHING;
+  const what = `stonith_admin: Couldn't ${action === 'on' ? 'unfence' : 'fence'} ${target}`;
+  return failed(what, { status: done.status ?? 'error', reason: done.reason });
+}
+
+async function history(
+  fencer: Fencer,
+  target: string | undefined,
+  { args, verbose }: Asked,
+): Promise<CommandResult<FencerReport>> {
+  const notes = [
+    ...(args.has('cleanup') ? [`cleaning up fencing-history${target === undefined ? '' : ` for node ${target}`}`] : []),
+    // All nodes hold the same history; asking for it is all right.
+    ...(args.has('broadcast') ? ['gather fencing-history from all nodes'] : []),
+  ];
+  if (args.has('cleanup')) {
+    await fencer.forgetHistory(target);
+    return { value: { kind: 'nothing', notes: args.has('quiet') ? [] : notes } };
+  }
+  const actions = await fencer.history(target);
+  const shown = args.has('quiet') ? 'time' : verbose ? 'all' : 'last';
+  const last = actions.filter(({ state }) => state === 'success').slice(0, 1);
+  return { value: { kind: 'history', notes, actions: shown === 'all' ? actions : last, shown } };
+}
+
+/** One line for each item, and their count, also if it is 0. */
+export const countedList = (items: readonly string[], noun: string): string =>
+  [...items, `${items.length} ${noun}${items.length === 1 ? '' : 's'} found\n`].join('\n');
+
+export function reportText(report: FencerReport): string {
+  switch (report.kind) {
+    case 'nothing':
+      return report.notes.map((note) => `${note}\n`).join('');
+    case 'list':
+      return countedList(report.items, report.noun);
+    case 'last':
+      return report.at === undefined
+        ? `Node ${report.target} has never been fenced\n`
+        : `Node ${report.target} last fenced at: ${ctime(Math.trunc(report.at / 1000)).trimEnd()}\n`;
+    case 'history': {
+      const { actions, shown, notes } = report;
+      if (shown === 'time') return actions.map(({ completedAt = 0 }) => `${Math.trunc(completedAt / 1000)}\n`).join('');
+      const lines = actions.map((action) =>
+        fencingText(action, { full: shown === 'all', detailed: true }, laterSuccess(action, actions)),
+      );
+      return [...notes, countedList(lines, 'event')].join('\n');
+    }
+  }
+}
+
+const list = (name: string, items: readonly Element[]): Element =>
+  new Element('list', { name, count: String(items.length) }, items);
+
+export function reportXml(report: FencerReport): Element[] {
+  switch (report.kind) {
+    case 'nothing':
+      return [];
+    case 'list': {
+      const { title, item, items } = report;
+      return [
+        list(
+          title,
+          items.map((text) => new Element('item', item === undefined ? {} : { name: item }, [new Text(text)])),
+        ),
+      ];
+    }
+    case 'last': {
+      const { target, at } = report;
+      if (at === undefined) return [];
+      return [new Element('last-fenced', { target, when: formatDate(localTime(new Date(at)), { zone: true }) })];
+    }
+    case 'history':
+      return [list('Fencing history', report.actions.map(fencingXml))];
+  }
+}

@@ -1,0 +1,111 @@
+import { flag, value } from '../../lib/os/arguments/option.js';
+
+const DEFINITION = { group: 'definition' } as const;
+const QUERIES = { group: 'queries' } as const;
+const FENCE = { group: 'fence' } as const;
+const ADDITIONAL = { group: 'additional' } as const;
+
+const whole = (text: string, option: string): string | undefined =>
+  /^[-+]?\d+$/.test(text) ? undefined : `Cannot parse integer value “${text}” for ${option}`;
+
+const nameAndValue = (text: string): string | undefined =>
+  /^[^=]+=./s.test(text) ? undefined : `Invalid option: -o ${text}: Bad name/value pair given`;
+
+export const OPTIONS = {
+  quiet: flag('Reduce output', { short: 'q' }),
+
+  register: value('DEVICE', 'Register a device; requires --agent, accepts --option and --env-option', {
+    short: 'R',
+    ...DEFINITION,
+  }),
+  deregister: value('DEVICE', 'Unregister a device', { short: 'D', ...DEFINITION }),
+  'register-level': value(
+    'TARGET',
+    'Register a fencing level for a node, @PATTERN or ATTRIBUTE=VALUE; requires --index and --device',
+    { short: 'r', ...DEFINITION },
+  ),
+  'deregister-level': value('TARGET', 'Unregister a fencing level; requires --index', {
+    short: 'd',
+    ...DEFINITION,
+  }),
+
+  list: value('HOST', 'List the devices that can fence a host', { short: 'l', complete: 'node', ...QUERIES }),
+  'list-registered': flag('List the registered devices', { short: 'L', ...QUERIES }),
+  'list-installed': flag('List the installed fence agents', { short: 'I', ...QUERIES }),
+  'list-targets': value('DEVICE', 'List the targets of a device', { short: 's', ...QUERIES }),
+  metadata: flag('Show the metadata of an agent; requires --agent', { short: 'M', ...QUERIES }),
+  query: value('DEVICE', 'Check the state of a device', { short: 'Q', ...QUERIES }),
+  history: value(
+    'NODE',
+    "Show the last fencing of a node, or of all ('*'); -V shows the full history and pending actions",
+    {
+      short: 'H',
+      complete: 'node',
+      ...QUERIES,
+    },
+  ),
+  last: value('NODE', 'Show when a node was last fenced', { short: 'h', complete: 'node', ...QUERIES }),
+  validate: flag('Validate device parameters; requires --agent, accepts --option and --env-option', {
+    short: 'K',
+    ...QUERIES,
+  }),
+
+  fence: value('HOST', 'Fence a host', { short: 'F', complete: 'node', ...FENCE }),
+  unfence: value('HOST', 'Unfence a host', { short: 'U', complete: 'node', ...FENCE }),
+  reboot: value('HOST', 'Reboot a host', { short: 'B', complete: 'node', ...FENCE }),
+  confirm: value('HOST', 'Manually confirm that a host is down', {
+    short: 'C',
+    complete: 'node',
+    ...FENCE,
+  }),
+
+  cleanup: flag('Clear the fencing history (with --history)', { short: 'c', ...ADDITIONAL }),
+  broadcast: flag('Synchronize the history from all nodes (with --history)', { short: 'b', ...ADDITIONAL }),
+  agent: value('AGENT', 'Fence agent to use, such as fence_ipmilan', { short: 'a', ...ADDITIONAL }),
+  option: value('NAME=VALUE', 'Device parameter; may be repeated', {
+    short: 'o',
+    check: nameAndValue,
+    ...ADDITIONAL,
+  }),
+  'env-option': value('NAME', 'Parameter whose value is in the environment as OCF_RESKEY_NAME', {
+    short: 'e',
+    ...ADDITIONAL,
+  }),
+  tag: value('TAG', 'Tag that identifies this request in the logs', { short: 'T', ...ADDITIONAL }),
+  device: value('DEVICE', 'Device of a level; with --validate, the one whose secrets to use', {
+    short: 'v',
+    ...ADDITIONAL,
+  }),
+  index: value('LEVEL', 'Level of the topology, 1 to 9', { short: 'i', check: whole, ...ADDITIONAL }),
+  timeout: value('SECONDS', 'Timeout in seconds (default: 120)', { short: 't', check: whole, ...ADDITIONAL }),
+  delay: value('SECONDS', 'Fencing delay; -1 disables the configured delays', {
+    short: 'y',
+    check: whole,
+    ...ADDITIONAL,
+  }),
+  'as-node-id': flag('Interpret the node as a Corosync node ID (with --last)', { short: 'n', ...ADDITIONAL }),
+  tolerance: value('SECONDS', 'Skip fencing if the same action succeeded within this time', ADDITIONAL),
+} as const;
+
+/** What can be asked for; of several, the one that is last here is done. */
+export const COMMANDS = [
+  'validate',
+  'list-installed',
+  'list-registered',
+  'register',
+  'query',
+  'deregister',
+  'list-targets',
+  'list',
+  'metadata',
+  'reboot',
+  'fence',
+  'unfence',
+  'confirm',
+  'last',
+  'history',
+  'register-level',
+  'deregister-level',
+] as const;
+
+export type CommandName = (typeof COMMANDS)[number];
