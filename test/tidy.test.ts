@@ -1,52 +1,28 @@
-/** Style as a test: import direction, function length, and what only the runtime may touch. */
+/** The rules of CONTRIBUTING.md for imports, function length, the clock and dead files. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
 
 const root = findRoot(dirname(fileURLToPath(import.meta.url)));
-const FOLDERS = ['cib', 'daemon', 'tools', 'shell', 'completions', 'web'];
+const FOLDERS = ['cib', 'lib', 'daemon', 'tools', 'shell', 'completions', 'web'];
 const MAX_FUNCTION_LINES = 70;
 
-/**
- * The floors of the house, from the ground up. A file belongs to the longest name that fits, and
- * imports only from its own floor and those above it in this list.
- */
-const FLOORS: readonly (readonly string[])[] = [
-  ['cib'],
-  ['cib/cluster'],
-  ['lib/os'],
-  // corosync.conf, which daemons read and tools write.
-  ['lib/corosync'],
-  ['daemon/protection'],
-  // The files of a CIB directory, which tools read too.
-  ['lib/store'],
-  ['lib/ipc'],
-  ['lib/clients'],
-  ['lib/agents'],
-  ['lib/scheduler'],
-  ['lib/simulation'],
-  // One daemon each: they never import each other.
-  [
-    ...['daemon/membership', 'daemon/cib', 'daemon/attributes', 'daemon/executor'],
-    ...['daemon/fencer', 'daemon/controller', 'daemon/scheduler', 'daemon/launcher', 'lib/pcsd', 'daemon/director'],
-  ],
-  ['lib/command'],
-  ['lib/protection'],
-  ['lib/editing'],
-  ['lib/hosts'],
-  ['lib/setup'],
-  ['lib/history'],
-  ['tools'],
-  ['shell'],
-  ['completions'],
-  ['web'],
-  // What runs in the browser.
-  ['web/page'],
-];
+/** A file imports only from its own layer and earlier ones. The last entry that matches a path is its layer. */
+const LAYERS = ['cib/', 'cib/cluster/', 'lib/', 'daemon/', 'tools/', 'shell/', 'completions/', 'web/', 'web/page/'];
 
-/** Places that are the edge to the world; everything else gets clock and randomness handed in. */
-const EDGES = ['lib/os/', 'lib/command/process.ts', 'shell/main.ts', 'shell/terminal/', 'lib/clients/', 'web/page/'];
+/** Besides main.ts, these start a daemon. */
+const DAEMON_ENTRY_POINTS = ['tools/ldirectord.ts', 'tools/pacemakerd.ts', 'web/main.ts'];
+
+/** The I/O modules. All others receive the clock and randomness as arguments. */
+const IO_MODULES = [
+  'lib/os/',
+  'lib/command/process.ts',
+  'shell/main.ts',
+  'shell/terminal/',
+  'lib/clients/',
+  'web/page/',
+];
 
 interface Source {
   readonly path: string;
@@ -75,7 +51,7 @@ const pathsOf = (found: readonly Source[]): string[] => found.map(({ path }) => 
 const matching = (found: readonly Source[], pattern: RegExp): string[] =>
   pathsOf(found.filter(({ text }) => pattern.test(text)));
 
-/** What a file imports by statements that a pattern finds: files by their paths from the root. */
+/** The targets of the import statements that match, as paths from the root. */
 const importedBy = ({ path, text }: Source, statements: RegExp): string[] =>
   [...text.matchAll(statements)].map(([, target]) =>
     relative(root, join(root, dirname(path), target as string))
@@ -84,49 +60,62 @@ const importedBy = ({ path, text }: Source, statements: RegExp): string[] =>
       .replace(/\.js$/, (_, at, file) => (existsSync(join(root, `${file.slice(0, at)}.tsx`)) ? '.tsx' : '.ts')),
   );
 
-/** All imports: of types too, and those that wait until they are needed. */
+/** All imports, including types and dynamic imports. */
 const imports = (source: Source): string[] => importedBy(source, /(?:from|import\()\s*'(\.[^']+)'/g);
 
-/** Imports that must be done before the file itself can run. */
-const imperative = (source: Source): string[] =>
+/** Static imports of values. */
+const staticImports = (source: Source): string[] =>
   importedBy(source, /^(?:import|export) (?!type )(?:[^;']*? from )?'(\.[^']+)'/gm);
 
-interface Room {
-  readonly name: string;
-  readonly floor: number;
-}
+const edges = all.flatMap((source) => imports(source).map((to) => ({ from: source.path, to })));
+const layerOf = (path: string): number => LAYERS.findLastIndex((layer) => path.startsWith(layer));
+/** A library, a daemon or a tool. */
+const partOf = (path: string): string => path.split('/', 2).join('/');
+const edgesInto = (folder: string) =>
+  edges.filter(({ from, to }) => to.startsWith(folder) && partOf(from) !== partOf(to));
 
-function roomOf(path: string): Room {
-  const fitting = FLOORS.flatMap((names, floor) =>
-    names.filter((name) => path.startsWith(`${name}/`)).map((name) => ({ name, floor })),
+t.test('imports follow the layers', async (t) => {
+  t.same(
+    edges.filter(({ from, to }) => layerOf(to) < 0 || layerOf(to) > layerOf(from)),
+    [],
   );
-  const [best] = fitting.sort((a, b) => b.name.length - a.name.length);
-  if (!best) throw new Error(`${path} is in no room: give it a floor`);
-  return best;
-}
-
-t.test('imports go one way', async (t) => {
-  const wrong = all.flatMap((source) => {
-    const room = roomOf(source.path);
-    const upward = imports(source).filter((target) => {
-      const to = roomOf(target);
-      return to.floor >= room.floor && to.name !== room.name;
-    });
-    return upward.map((target) => `${source.path} imports ${target}`);
-  });
-  t.same(wrong, []);
 });
 
-t.test('no files need each other to run', async (t) => {
-  const needs = new Map(all.map((source) => [source.path, imperative(source)]));
-  t.same(circlesOf(needs), []);
+t.test('the folders of lib/ form no cycle', async (t) => {
+  const needs = new Map<string, string[]>();
+  for (const { from, to } of edgesInto('lib/'))
+    needs.set(partOf(from), [...(needs.get(partOf(from)) ?? []), partOf(to)]);
+  t.same(cyclesOf(needs), []);
+});
+
+t.test('only entry points import a daemon', async (t) => {
+  t.same(
+    edgesInto('daemon/').filter(({ from }) => !DAEMON_ENTRY_POINTS.includes(from)),
+    [],
+  );
+});
+
+t.test("a tool's folder is private, except for its main.ts", async (t) => {
+  const isPrivate = (path: string): boolean => path !== partOf(path) && path !== `${partOf(path)}/main.ts`;
+  // The web UI runs pcs commands, and the completions describe them.
+  const usesPcs = (from: string, to: string): boolean =>
+    /^(?:web|completions)\//.test(from) && partOf(to) === 'tools/pcs';
+  t.same(
+    edgesInto('tools/').filter(({ from, to }) => isPrivate(to) && !usesPcs(from, to)),
+    [],
+  );
+});
+
+t.test('static imports form no cycle', async (t) => {
+  const needs = new Map(all.map((source) => [source.path, staticImports(source)]));
+  t.same(cyclesOf(needs), []);
 });
 
 /** Groups of files each of which can be reached from all others of the group (Tarjan's algorithm). */
-function circlesOf(needs: ReadonlyMap<string, readonly string[]>): string[][] {
+function cyclesOf(needs: ReadonlyMap<string, readonly string[]>): string[][] {
   const order = new Map<string, number>();
   const open: string[] = [];
-  const circles: string[][] = [];
+  const cycles: string[][] = [];
   const visit = (path: string): number => {
     order.set(path, order.size);
     let low = order.size - 1;
@@ -137,22 +126,21 @@ function circlesOf(needs: ReadonlyMap<string, readonly string[]>): string[][] {
     }
     if (low !== order.get(path)) return low;
     const group = open.splice(open.indexOf(path));
-    if (group.length > 1) circles.push(group.sort());
+    if (group.length > 1) cycles.push(group.sort());
     return low;
   };
   for (const path of needs.keys()) if (!order.has(path)) visit(path);
-  return circles;
+  return cycles;
 }
 
 t.test('kinds of resources are told apart in one place', async (t) => {
-  // Who has to know what a resource is, or is part of, asks there
   const answering = /\/kinds\/|^cib\/cluster\/model\/relations\.ts$/;
-  // A grammar, too, has groups, which are no resources
+  // A schema's groups are not resources.
   const others = all.filter(({ path }) => !answering.test(path) && !path.startsWith('cib/schema/'));
   t.same(matching(others, /\bkind [!=]== '(?:primitive|group|clone|bundle)'/), []);
 });
 
-t.test('no function is longer than a look', async (t) => {
+t.test('no function has more than 70 lines', async (t) => {
   t.same(all.flatMap(longFunctions), []);
 });
 
@@ -170,33 +158,30 @@ function longFunctions({ path, text }: Source): string[] {
   });
 }
 
-t.test('clock and randomness are handed in', async (t) => {
-  const inside = all.filter(({ path }) => !EDGES.some((edge) => path.startsWith(edge)));
+t.test('clock and randomness are injected', async (t) => {
+  const inside = all.filter(({ path }) => !IO_MODULES.some((edge) => path.startsWith(edge)));
   t.same(matching(inside, /Date\.now\(|new Date\(\)|Math\.random\(|\bBun\./), []);
 });
 
-/** Used by tests only for the moment, and why. */
-const AWAITED: Readonly<Record<string, string>> = {
-  'lib/scheduler/reschedule.ts': 'for who holds a live CIB; measured by bench/scheduler.mjs',
-};
-
 t.test('no file is dead', async (t) => {
-  // A test is no user: what only tests import is of no use to anyone
+  // An import by a test does not count.
   const main = { path: 'main.ts', text: readFileSync(join(root, 'main.ts'), 'utf8') };
   const used = new Set([main, ...all].flatMap(imports)).add('completions/main.ts').add('web/page/main.tsx');
-  const isAwaited = (path: string): boolean => Object.keys(AWAITED).some((begin) => path.startsWith(begin));
-  t.same(pathsOf(all.filter(({ path }) => !path.endsWith('.d.ts') && !used.has(path) && !isAwaited(path))), []);
+  t.same(pathsOf(all.filter(({ path }) => !path.endsWith('.d.ts') && !used.has(path))), []);
 });
 
-t.test('ARCHITECTURE.md names rooms that are there', async (t) => {
-  const text = readFileSync(join(root, 'ARCHITECTURE.md'), 'utf8');
-  const named = [...text.matchAll(/`((?:cib|daemon|tools|shell|test)\/[\w./-]+)`/g)].map(([, path]) => path as string);
+t.test('the paths in ARCHITECTURE.md and the design pages exist', async (t) => {
+  const design = readdirSync(join(root, 'docs/design')).map((page) => `docs/design/${page}`);
+  const text = ['ARCHITECTURE.md', ...design].map((page) => readFileSync(join(root, page), 'utf8')).join('\n');
+  const named = [...text.matchAll(/`((?:bench|build|cib|daemon|lib|shell|test|tools|web)\/[\w./-]+)`/g)].map(
+    ([, path]) => path as string,
+  );
   t.same(
     named.filter((path) => !existsSync(join(root, path))),
     [],
   );
 });
 
-t.test('nothing names a place of one machine', async (t) => {
+t.test('no machine-specific path appears', async (t) => {
   t.same(matching([...all, ...sources('test')], /['"`]\/(work|opt\/ref)\//), []);
 });

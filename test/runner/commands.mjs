@@ -27,7 +27,8 @@ export async function commandCoverage() {
   return assess([...lines].map((line) => JSON.parse(line)));
 }
 
-const RUNS_COMMANDS = /^(?:integration\/)?(?:docs|shell|tools|trials|web)\//;
+const RUNS_COMMANDS =
+  /^(?:integration\/)?(?:docs|lib\/(?:editing|health|history|hosts|lab|setup)|shell|tools|trials|web)\//;
 /** CI skips these too, so no command may depend on them. */
 const LACKS_FETCHED_DATA = /scheduler-cases/;
 

@@ -6,6 +6,12 @@ const isIn = (path, ...folders) => folders.some((folder) => path.startsWith(`${f
 const isSystem = (path) => isIn(path, 'system', 'companions');
 const isLong = (path) => isIn(path, 'long');
 const isSeeded = (source) => /from '[^']*\/(?:law|property|seeds)\.js'/.test(source);
+/** The unit tests that run commands. */
+const RUN_COMMANDS = [
+  'shell',
+  'tools',
+  ...['editing', 'history', 'hosts', 'migration-check', 'patching', 'scenarios', 'setup'].map((name) => `lib/${name}`),
+];
 const MUTANTS = 'integration/simulator/breaks.test.js';
 
 /** One more than there are processors: some tests wait more than they compute. */
@@ -22,7 +28,7 @@ export const SUITES = {
   integration: {
     command: 'npm run test:integration',
     // The simulations run with all their seeds, and the front ends' unit tests count for the check of commands.
-    includes: (path) => isIn(path, 'integration', 'simulator', 'shell', 'tools'),
+    includes: (path) => isIn(path, 'integration', 'simulator', ...RUN_COMMANDS),
     jobs: JOBS,
     fileTimeoutSeconds: 900,
     env: {},

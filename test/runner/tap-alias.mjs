@@ -1,5 +1,5 @@
 // @ts-check
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { at } from '../../build/bootstrap.mjs';
 
@@ -10,9 +10,10 @@ import { at } from '../../build/bootstrap.mjs';
 export function aliasTap() {
   const directory = at('dist', 'js', 'test', 'node_modules', 'tap');
   const target = relative(directory, at('test', 'runner', 'file.mjs'));
+  const index = join(directory, 'index.mjs');
   // Another run may be reading it.
-  if (existsSync(join(directory, 'package.json'))) return;
+  if (existsSync(join(directory, 'package.json')) && readFileSync(index, 'utf8').includes(target)) return;
   mkdirSync(directory, { recursive: true });
-  writeFileSync(join(directory, 'index.mjs'), `export * from '${target}';\nexport { default } from '${target}';\n`);
+  writeFileSync(index, `export * from '${target}';\nexport { default } from '${target}';\n`);
   writeFileSync(join(directory, 'package.json'), JSON.stringify({ exports: './index.mjs' }));
 }
