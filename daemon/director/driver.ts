@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { CibError } from '../../cib/result/error.js';
 import type { Engine } from '../../lib/ipvs/engine.js';
 import { systemNames } from '../../lib/ipvs/names.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
 import { startProgram } from '../../lib/os/processes/program.js';
 import type { Clock } from '../../lib/os/time/clock.js';
@@ -13,8 +14,6 @@ import { type Write, writeMoment } from './log.js';
 import { sendAlert } from './mail.js';
 import { isWithdrawn } from './maintenance.js';
 import { TableWriter } from './writer.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Milliseconds for commands of the configuration. */
 const COMMAND_TIMEOUT_MS = 60_000;

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { int } from '../../cib/number/int.js';
-import type { Environment } from '../../lib/agents/name.js';
 import type { AgentReference, ResourceAction } from '../../lib/clients/executor/executor.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { startOf } from '../../lib/os/processes/process.js';
 
 export interface AgentProcess {

@@ -12,12 +12,12 @@ import {
   serviceClass,
   startOperation,
 } from '../../lib/agents/execute.js';
-import type { Environment } from '../../lib/agents/name.js';
 import { agentName } from '../../lib/agents/name.js';
 import { readMetadata } from '../../lib/agents/read.js';
 import { revealSecrets } from '../../lib/agents/secrets.js';
 import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { type ProgramEnd, startProgram } from '../../lib/os/processes/program.js';
 import { commandFolder } from '../../lib/os/processes/subdaemon.js';
 import { logFacility } from '../../lib/os/settings.js';

@@ -2,8 +2,8 @@ import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlink
 import { uptime } from 'node:os';
 import { join } from 'node:path';
 import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
-import type { Environment } from '../../lib/agents/name.js';
 import type { ResourceAction } from '../../lib/clients/executor/executor.js';
+import type { Environment } from '../../lib/os/environment.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { nodeBootId, startOf } from '../../lib/os/processes/process.js';
 import { type AgentProcess, findAgentProcesses } from './agent-processes.js';

@@ -1,11 +1,12 @@
 /** The executor of a node in a copy of a cluster: it runs no program, and connects only to the lab's own nodes. */
 import { CibError } from '../../cib/result/error.js';
 import type { Execution } from '../../lib/agents/execute.js';
-import { agentName, type Environment } from '../../lib/agents/name.js';
+import { agentName } from '../../lib/agents/name.js';
 import { readMetadata } from '../../lib/agents/read.js';
 import { runStandIn } from '../../lib/agents/stand-ins/resource.js';
 import type { CopyStore } from '../../lib/agents/stand-ins/store.js';
 import { isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import type { OtherAgents } from './agents.js';
 import type { Agents, ExecutorDriver } from './driver.js';

@@ -4,6 +4,7 @@ import { openAdministration } from '../../lib/clients/membership/open.js';
 import { untilThere } from '../../lib/clients/retry.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../lib/ipc/location.js';
 import { type Account, daemonAccount } from '../../lib/os/accounts.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { isLogUnwanted, logFile, nodeDirectories } from '../../lib/os/fs/directories.js';
 import { isLab } from '../../lib/os/lab.js';
 import { EVENTS_FILE } from '../../lib/os/logging/events.js';
@@ -17,8 +18,6 @@ import {
 import { buildDirectory, isScript } from '../../lib/os/processes/subdaemon.js';
 import { writeAll } from '../../lib/os/stdio.js';
 import { systemClock } from '../../lib/os/time/clock.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The daemons that run no agents, and so do not need root. */
 const UNPRIVILEGED: Readonly<Record<string, { readonly needsCluster: boolean; readonly owns?: 'cib' | 'inputs' }>> = {

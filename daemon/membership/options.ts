@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path';
 import { readDaemonOptions, type Shown } from '../../lib/os/arguments/daemon.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { nodeFile } from '../../lib/os/lab.js';
 
 export interface CorosyncOptions {
@@ -8,8 +9,6 @@ export interface CorosyncOptions {
   readonly foreground: boolean;
   readonly file: string;
 }
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 const OPTIONS = {
   config: value('FILE', 'read this corosync.conf', { short: 'c' }),

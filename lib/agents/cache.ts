@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Environment } from './name.js';
+import type { Environment } from '../os/environment.js';
 
 /**
  * What agents have said, kept on disk: asking one means starting a shell script, which takes longer

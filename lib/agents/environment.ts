@@ -1,5 +1,5 @@
+import type { Environment } from '../os/environment.js';
 import type { ProgramOptions } from '../os/processes/program.js';
-import type { Environment } from './name.js';
 
 const DEFAULT_OPEN_FILES = 1024;
 

@@ -3,10 +3,10 @@ import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { AgentReference, ExecutionStatus } from '../clients/executor/executor.js';
+import type { Environment } from '../os/environment.js';
 import { type ProgramEnd, startProgram } from '../os/processes/program.js';
 import { agentLimits } from './environment.js';
 import { agentFile, ocfDirectory, unitFile } from './list.js';
-import type { Environment } from './name.js';
 import { CopyStore } from './stand-ins/store.js';
 
 /** What came of an operation of an agent. */

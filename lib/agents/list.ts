@@ -1,6 +1,7 @@
 import { readdirSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type AgentName, agentName, type Environment } from './name.js';
+import type { Environment } from '../os/environment.js';
+import { type AgentName, agentName } from './name.js';
 import { pluginFile, pluginNames } from './plugins.js';
 import { snapshotAgents, snapshotNames } from './snapshot.js';
 

@@ -6,8 +6,6 @@ export interface AgentName {
   readonly type: string;
 }
 
-export type Environment = Readonly<Record<string, string | undefined>>;
-
 export const agentText = ({ standard, provider, type }: AgentName): string =>
   [standard, ...(provider === undefined ? [] : [provider]), type].join(':');
 

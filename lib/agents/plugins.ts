@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Environment } from './name.js';
+import type { Environment } from '../os/environment.js';
 
 /**
  * Fence devices by the plugins of cluster-glue, which were there before fence agents: programs of

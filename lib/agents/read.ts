@@ -1,11 +1,12 @@
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import type { Environment } from '../os/environment.js';
 import { isCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
 import { keep, recall } from './cache.js';
 import { agentFile, ocfDirectory } from './list.js';
 import type { AgentMetadata } from './metadata.js';
-import { type AgentName, agentText, type Environment } from './name.js';
+import { type AgentName, agentText } from './name.js';
 import { parseMetadata } from './parse-metadata.js';
 import { pluginMetadata } from './plugins.js';
 import { scriptMetadata, unitMetadata } from './service-metadata.js';

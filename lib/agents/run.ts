@@ -1,10 +1,11 @@
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import type { Environment } from '../os/environment.js';
 import { isCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
 import { execute } from './execute.js';
 import { agentFile, ocfDirectory } from './list.js';
-import { type AgentName, agentText, type Environment } from './name.js';
+import { type AgentName, agentText } from './name.js';
 
 export interface AgentRun {
   /** Exit status of the agent; OCF's codes if it is an OCF agent. */

@@ -2,9 +2,9 @@ import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync }
 import { dirname, join } from 'node:path';
 import { md5 } from '../../cib/digest/md5.js';
 import { fromSystemError } from '../../cib/result/error.js';
+import type { Environment } from '../os/environment.js';
 import { nodeFile } from '../os/lab.js';
 import type { Execution } from './execute.js';
-import type { Environment } from './name.js';
 
 const DIRECTORY = '/var/lib/pacemaker/lrm/secrets';
 

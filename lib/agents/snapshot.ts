@@ -3,8 +3,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { SNAPSHOT_ELEMENT, type Snapshot, snapshotIn } from '../../cib/document/snapshot.js';
 import { inFile } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import type { Environment } from '../os/environment.js';
 import { MAX_INPUT_BYTES } from '../os/fs/read.js';
-import type { Environment } from './name.js';
 import { CopyStore } from './stand-ins/store.js';
 
 /** Edits of a file do not change its agents. */

@@ -1,3 +1,4 @@
+import type { Environment } from '../os/environment.js';
 import { LOG_LEVELS, type LogLevel } from './context.js';
 
 /** What is written to the log of a command line tool, and in which form. */
@@ -6,8 +7,6 @@ export interface LogPolicy {
   /** The line for a message, with its newline. */
   line(level: LogLevel, source: string, text: string): string;
 }
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 const TRACES = ['PCMK_trace_files', 'PCMK_trace_formats', 'PCMK_trace_functions', 'PCMK_trace_tags'];
 

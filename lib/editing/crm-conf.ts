@@ -1,13 +1,13 @@
 /** crm's preference files, and the preferences that other commands and the web UI follow too. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { secretNamesWith } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import { readValues, type Values, writeValues } from '../command/sections.js';
+import type { Environment } from '../os/environment.js';
 import { displacedHome } from '../os/sudo.js';
 import { glob } from './glob.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** crmsh used the second name before 2.2. */
 const SYSTEM_FILES = ['/etc/crm/crm.conf', '/etc/crm/crmsh.conf'];

@@ -1,12 +1,11 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { CibError } from '../../cib/result/error.js';
+import type { Environment } from '../os/environment.js';
 import { startProgram } from '../os/processes/program.js';
 import type { Engine } from './engine.js';
 import { ipvsEngine } from './ipvs.js';
 import { type NftablesEngine, nftablesEngine, type PacketFilter } from './nftables.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Milliseconds until a command is given up. */
 const COMMAND_TIMEOUT_MS = 10_000;

@@ -10,6 +10,7 @@ import { openAdministration } from '../clients/membership/open.js';
 import { valueIn } from '../corosync/document.js';
 import { readConfiguration } from '../hosts/corosync/file.js';
 import { nodeNamed } from '../hosts/corosync/nodes.js';
+import type { Environment } from '../os/environment.js';
 import { withDirectoryLock } from '../os/fs/directory-lock.js';
 import { NODE_MARK } from '../os/lab.js';
 import { commandFor, startDaemon } from '../os/processes/subdaemon.js';
@@ -22,8 +23,6 @@ import { Machines } from './machines.js';
 import { closePage, hasPage, openPage } from './page.js';
 import { freePort, takenPorts } from './ports.js';
 import { killNode, killNodes, processesOf, runsProgram, signalNode } from './processes.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 export interface LabNodeStatus {
   readonly node: string;

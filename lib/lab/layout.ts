@@ -16,6 +16,7 @@ import { CopyStore } from '../agents/stand-ins/store.js';
 import { foreignPart } from '../clients/listener.js';
 import { parseDocument, setAt, writeDocument } from '../corosync/document.js';
 import { addNode, nodeNamed } from '../hosts/corosync/nodes.js';
+import type { Environment } from '../os/environment.js';
 import { logFile } from '../os/fs/directories.js';
 import { COPY_FILES } from '../os/lab.js';
 import { checkStoreFormat, STORE_FORMAT } from '../os/versions.js';
@@ -35,8 +36,6 @@ export interface LabSettings extends LabKind {
   /** It is a copy of a cluster, with stand-ins instead of agents. */
   readonly isCopy?: true;
 }
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 const SYSTEM_OCF = '/usr/lib/ocf';
 /** Variables that would select another cluster or a CIB file. */

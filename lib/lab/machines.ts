@@ -2,14 +2,13 @@ import { spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import type { Environment } from '../os/environment.js';
 import { NODE_MARK } from '../os/lab.js';
 import { shellLine } from '../os/processes/shell-line.js';
 import { commandFor } from '../os/processes/subdaemon.js';
 import { CLIENT, type LabLayout } from './layout.js';
 import { insidersOf, processesOf } from './processes.js';
 import { type Link, partLinks, SWITCH } from './switches.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The required programs, with their packages. */
 const PROGRAMS = { ip: 'iproute2', unshare: 'util-linux', nsenter: 'util-linux', tar: 'tar' };

@@ -3,6 +3,7 @@ import { closeSync, mkdirSync, openSync, readdirSync, rmSync, writeFileSync } fr
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import type { Environment } from '../os/environment.js';
 import { NODE_MARK } from '../os/lab.js';
 import { startDaemon } from '../os/processes/subdaemon.js';
 import type { LabLayout } from './layout.js';
@@ -17,8 +18,6 @@ const MAX_KEYS = 8;
 
 const POLL_INTERVAL_MS = 25;
 const MAX_POLLS = 800;
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 const directoryOf = (lab: string): string => join(lab, 'page');
 const keysOf = (lab: string): string => join(directoryOf(lab), 'keys');

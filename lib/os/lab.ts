@@ -1,10 +1,9 @@
 import { dirname, join } from 'node:path';
 import { CIB_DIRECTORY } from '../../cib/store/disk.js';
+import type { Environment } from './environment.js';
 import { nodeDirectories } from './fs/directories.js';
 
 /** Nodes of a lab are processes of one host. What the host has is not theirs: they neither change it nor control it. */
-
-type Environment = { readonly [name: string]: string | undefined };
 
 /** Whether daemons are run by hand, each node in a directory of its own: no service and no setting of the host is theirs. */
 export const isLab = ({ METRONOME_DIR: own }: Environment): boolean => Boolean(own);

@@ -4,6 +4,7 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { daemonAccount } from './accounts.js';
 import { readDaemonOptions, type Shown } from './arguments/daemon.js';
 import { count, flag, value } from './arguments/option.js';
+import type { Environment } from './environment.js';
 import { logFile as defaultLog, isLogUnwanted } from './fs/directories.js';
 import { isLab } from './lab.js';
 import { EVENTS_FILE } from './logging/events.js';
@@ -28,8 +29,6 @@ export interface DaemonSettings extends NodeLog {
   /** TCP port to listen on, of daemons that do. */
   readonly port: number | undefined;
 }
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Milliseconds between two looks at the sizes of the logs. */
 const ROTATION = 600_000;

@@ -1,6 +1,5 @@
 import { systemAccounts } from './accounts.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
+import type { Environment } from './environment.js';
 
 /** The user who ran this command through sudo. */
 export const sudoerOf = ({ SUDO_USER: user }: Environment): string | undefined =>

@@ -4,6 +4,7 @@ import { PACEMAKER_VERSION } from '../../cib/document/product.js';
 import { CibError, fromFileError } from '../../cib/result/error.js';
 import { STOP_TIMEOUT_SECONDS } from '../corosync/stack.js';
 import { systemAccounts } from '../os/accounts.js';
+import type { Environment } from '../os/environment.js';
 import { writeDurably } from '../os/fs/write.js';
 import { isLab, nodeFile, withheld } from '../os/lab.js';
 import type { Log } from '../os/logging/log.js';
@@ -15,8 +16,6 @@ import { ON_BEHALF, type PcsdHost, type RunOptions, type ServiceName } from './h
 const COMMAND_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
 /** The pcsd whose interface this is. Hosts of one cluster have to say the same: older ones need PCSD_VERSION. */
 const VERSION = '0.12.3';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 const namesIn = (directory: string): string[] =>
   readdirSync(directory, { withFileTypes: true }).map((entry) => entry.name + (entry.isDirectory() ? '/' : ''));

@@ -4,12 +4,13 @@ import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { Element } from '../../cib/xml/element.js';
 import { installedAgents } from '../agents/list.js';
-import { type AgentName, agentText, type Environment } from '../agents/name.js';
+import { type AgentName, agentText } from '../agents/name.js';
 import { readMetadata } from '../agents/read.js';
 import { agentOf } from '../editing/checks/agents.js';
 import { configuredSecrets } from '../editing/crm-conf.js';
 import { maskedCib } from '../editing/masked-cib.js';
 import type { SetupContext } from '../hosts/context.js';
+import type { Environment } from '../os/environment.js';
 import { votesOf } from './start.js';
 
 const PARALLEL_AGENTS = 4;

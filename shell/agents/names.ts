@@ -1,5 +1,6 @@
 import { providersOf } from '../../lib/agents/list.js';
-import { type AgentName, agentName, type Environment } from '../../lib/agents/name.js';
+import { type AgentName, agentName } from '../../lib/agents/name.js';
+import type { Environment } from '../../lib/os/environment.js';
 
 /** The provider meant where none is named: heartbeat if it has the agent or nobody has, then pacemaker, then any. */
 export function pickProvider(providers: readonly string[]): string {

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { providers, standards, types } from '../../lib/agents/list.js';
-import type { Environment } from '../../lib/agents/name.js';
+import type { Environment } from '../../lib/os/environment.js';
 
 const directory = (env: Environment): string => `${env['OCF_ROOT'] ?? '/usr/lib/ocf'}/resource.d`;
 

@@ -1,6 +1,7 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { type NodeDirectories, nodeDirectories } from '../../lib/os/fs/directories.js';
 
 /** Something a user can set: what it is called, and what it may be. */
@@ -19,8 +20,6 @@ export interface Preference {
   /** A few words. */
   readonly summary: string;
 }
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 const BOOLEANS = ['yes', 'true', 'on', '1', 'no', 'false', 'off', '0'];
 

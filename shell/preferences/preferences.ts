@@ -2,10 +2,9 @@ import { CibError } from '../../cib/result/error.js';
 import { readValues, type Values } from '../../lib/command/sections.js';
 import { isYes } from '../../lib/editing/boolean.js';
 import { readUserValues, systemFile, writeUserValues } from '../../lib/editing/crm-conf.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
 import { PREFERENCES } from './table.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The user's options: of the user's file, else of the system's, else the defaults. */
 export class Preferences {

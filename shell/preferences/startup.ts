@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { userDirectory, userFile } from '../../lib/editing/crm-conf.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
+import type { Environment } from '../../lib/os/environment.js';
 
 /** Commands to run at the start, by who has no file of options. */
 export function startupFile(env: Environment): string | undefined {

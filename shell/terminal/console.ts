@@ -1,11 +1,10 @@
+import type { Environment } from '../../lib/os/environment.js';
 import { harmless } from '../../lib/os/logging/printable.js';
 import { progressLine } from '../../lib/os/progress.js';
 import { isTerminal, writeAll } from '../../lib/os/stdio.js';
 import type { Console } from '../session.js';
 import { isYesOrNo, yesOrNo } from './answers.js';
 import { DISPLAYS, type Display, paintFor, wantsColor } from './colors.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** This process's streams. Questions and editors need a terminal at both ends. */
 export function processConsole(env: Environment, display: Display | undefined): Console {

@@ -1,10 +1,9 @@
 import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { maskedLine } from '../../lib/editing/secrets.js';
+import type { Environment } from '../../lib/os/environment.js';
 
 const LENGTH = 1000;
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Lines typed in earlier sessions, newest first; a file that cannot be used is no hindrance. */
 export interface HistoryFile {

@@ -1,12 +1,12 @@
 import { CibError } from '../../cib/result/error.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { types } from '../../lib/agents/list.js';
-import type { Environment } from '../../lib/agents/name.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
 import { helpText } from '../../lib/command/help.js';
 import { nameOfNodeId } from '../../lib/command/node-id.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { askFencer, countedList, type FencerReport, reportText, reportXml } from './live.js';
 import { COMMANDS, type CommandName, OPTIONS } from './options.js';
 import { type Validation, validate, validationText, validationXml } from './validate.js';

@@ -1,8 +1,8 @@
 import { Element, Text } from '../../cib/xml/element.js';
 import { runFenceAgent } from '../../lib/agents/fence.js';
 import { agentFile } from '../../lib/agents/list.js';
-import type { Environment } from '../../lib/agents/name.js';
 import { revealSecrets } from '../../lib/agents/secrets.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { isCopy } from '../../lib/os/lab.js';
 
 /** What an agent says of the parameters of a device. */

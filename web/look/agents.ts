@@ -1,7 +1,8 @@
 import { CibError } from '../../cib/result/error.js';
 import { providers, standards, types } from '../../lib/agents/list.js';
-import { agentText, type Environment } from '../../lib/agents/name.js';
+import { agentText } from '../../lib/agents/name.js';
 import { readAgent } from '../../lib/agents/read.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { parseAgent } from '../../tools/pcs/agents/name.js';
 
 /** An agent as the form for a new resource needs it. */

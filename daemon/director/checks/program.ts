@@ -1,7 +1,6 @@
+import type { Environment } from '../../../lib/os/environment.js';
 import { type ProgramEnd, startProgram } from '../../../lib/os/processes/program.js';
 import type { Check } from '../configuration/check.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** @throws unless it ends well */
 async function run(file: string, words: readonly string[], timeout: number, env: Environment): Promise<string> {

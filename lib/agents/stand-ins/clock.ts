@@ -1,5 +1,5 @@
+import type { Environment } from '../../os/environment.js';
 import { type Clock, systemClock } from '../../os/time/clock.js';
-import type { Environment } from '../name.js';
 import { CopyStore } from './store.js';
 
 /** The system's clock or, in a copy, one that a scenario can set. */

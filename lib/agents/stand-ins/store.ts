@@ -1,10 +1,10 @@
 /** The files through which a copy's stand-ins, its daemons and `crm lab` communicate. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Environment } from '../../os/environment.js';
 import { withDirectoryLock } from '../../os/fs/directory-lock.js';
 import { readIfPresent } from '../../os/fs/read.js';
 import { COPY_FILES, copyNodeDirectory, copyOf } from '../../os/lab.js';
-import type { Environment } from '../name.js';
 import type { Conditions, CopiedCluster, InstanceRole, StandInRecord } from './model.js';
 
 const WATCH_INTERVAL_MS = 100;

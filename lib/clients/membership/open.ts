@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
+import type { Environment } from '../../os/environment.js';
 import type { Clock } from '../../os/time/clock.js';
 import { connectDaemon } from '../connection.js';
 import type { Administration } from './administration.js';
@@ -25,8 +26,6 @@ export async function openAdministration(env: Environment, program: string): Pro
   const { administerCorosync } = await import('./corosync/administration.js');
   return administerCorosync();
 }
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
  * The way to the cluster's membership, as the environment has it. `METRONOME_ENGINE` is `embedded`,

@@ -12,7 +12,7 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Environment } from '../../agents/name.js';
+import type { Environment } from '../../os/environment.js';
 import { crm } from '../../protection/fixes.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { ignoredAdvice } from '../crm-conf.js';

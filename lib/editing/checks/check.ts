@@ -1,4 +1,4 @@
-import type { Environment } from '../../agents/name.js';
+import type { Environment } from '../../os/environment.js';
 import type { ConfiguredObject } from '../objects.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { checkAliases } from './aliases.js';

@@ -5,8 +5,8 @@ import { exemptedNodes, selfFencingNodes, WATCHER_REMEDY, watchdogOption } from 
 import { fencingWatchdogSeconds, judgeWatchdogTimeout, selfFencingTime } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Environment } from '../../agents/name.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import type { Environment } from '../../os/environment.js';
 import type { Edits } from '../commit/conflicts.js';
 import type { CheckFinding } from './finding.js';
 

@@ -1,7 +1,7 @@
 import { isKnown } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Environment } from '../../agents/name.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import type { Environment } from '../../os/environment.js';
 import { changedObjects } from '../changes.js';
 import { type CheckFinding, warning, withHint } from '../checks/finding.js';
 import { heuristicsWarnings, newHeuristicsWarnings } from '../checks/heuristics.js';

@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { fromSystemError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, writeDocument } from '../../corosync/document.js';
+import type { Environment } from '../../os/environment.js';
 import { writeDurably } from '../../os/fs/write.js';
 import { nodeFile } from '../../os/lab.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 export const configurationFile = (env: Environment): string =>
   env['COROSYNC_MAIN_CONFIG_FILE'] || nodeFile(env, '/etc/corosync/corosync.conf');

@@ -2,8 +2,8 @@
 
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Environment } from '../../agents/name.js';
 import { matchesOperation, type OperationFilter } from '../../agents/stand-ins/model.js';
+import type { Environment } from '../../os/environment.js';
 import { systemClock } from '../../os/time/clock.js';
 import { checkNames } from '../../scenarios/names.js';
 import { referencesIn, type Scenario, type ScenarioStep, type TestFile } from '../../scenarios/scenario.js';

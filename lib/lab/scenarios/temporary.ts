@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import type { Environment } from '../../agents/name.js';
 import { withSignalCleanup } from '../../os/before-signal.js';
+import type { Environment } from '../../os/environment.js';
 import { Lab } from '../lab.js';
 
 /** Leaves room for the paths of the sockets. */

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
+import type { Environment } from '../environment.js';
 
 /** Where the daemons of a node keep their files, and who looks for them finds them. */
 export interface NodeDirectories {
@@ -10,8 +11,6 @@ export interface NodeDirectories {
   /** What can be had again at any time. */
   readonly cache: string;
 }
-
-type Environment = { readonly [name: string]: string | undefined };
 
 const SYSTEM: NodeDirectories = {
   cib: CIB_DIRECTORY,

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import type { Environment } from '../environment.js';
 import { copyOf, isLab } from '../lab.js';
 import type { Log } from '../logging/log.js';
 import type { Credentials } from '../net/credentials.js';
@@ -10,8 +11,6 @@ import { hostKernel, resetHost } from './reset.js';
 export const FATAL = 100;
 /** The same, and that the host be ended at once: what runs here may run elsewhere already. */
 export const PANIC = 101;
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** A file of proc(5) about a process; empty if that has ended. */
 function aboutProcess(pid: number, file: 'cmdline' | 'comm' | 'status'): string {

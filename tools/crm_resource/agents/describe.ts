@@ -1,5 +1,6 @@
 import { agentFile, standards, types, unitFile } from '../../../lib/agents/list.js';
-import type { AgentName, Environment } from '../../../lib/agents/name.js';
+import type { AgentName } from '../../../lib/agents/name.js';
+import type { Environment } from '../../../lib/os/environment.js';
 import { isCopy } from '../../../lib/os/lab.js';
 import { Fault } from '../report.js';
 import type { AgentSpec, Request } from '../request.js';
