@@ -62,8 +62,8 @@ async function main(): Promise<number> {
     return name === 'crm' ? 2 : 64;
   }
   if (DESCRIBED.test(name) && (TOLD.has(args[0] ?? '') || !DAEMONS.has(name))) {
-    const { runDescribed } = await import('./tools/daemon-metadata.js');
-    return runDescribed(name, args);
+    const { printDaemonInfo } = await import('./tools/daemon-metadata.js');
+    return printDaemonInfo(name, args);
   }
   const daemon = DAEMONS.get(name);
   if (daemon) {

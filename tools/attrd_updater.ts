@@ -1,7 +1,7 @@
 import { CibError } from '../cib/result/error.js';
 import { parseInterval } from '../cib/time/interval.js';
 import { Element } from '../cib/xml/element.js';
-import { meantNode } from '../lib/attributes/node.js';
+import { resolveNodeArgument } from '../lib/attributes/node.js';
 import type { Attributes, AttributeUpdate, AttributeValue, SyncPoint } from '../lib/clients/attributes/attributes.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
@@ -55,7 +55,7 @@ const OPTIONS = {
 
 type Name = keyof typeof OPTIONS;
 
-/** Attribute the command is about; undefined for --refresh, which is about all. */
+/** The attribute name or pattern; undefined for --refresh, which applies to all attributes. */
 function subject(args: Args<Name>, command: Name): string | undefined {
   const [name, pattern] = [args.value('name'), args.value('pattern')];
   if (pattern === undefined) {
@@ -126,12 +126,12 @@ const valueText = ({ name, node, value }: AttributeValue): string => `name="${na
 const valueXml = ({ name, node, value }: AttributeValue): Element =>
   new Element('attribute', { name, value, host: node });
 
-/** There is no manager without a cluster: sockets of daemons say so in their own words. */
+/** Pacemaker reports a stopped daemon as ECONNREFUSED. */
 const reasonOf = (error: CibError): string =>
   error.code === 'ENOTCONN' ? 'Connection refused (111)' : `${error.message} (${error.rc.number})`;
 
 async function query(name: string, args: Args<Name>, context: Context): Promise<CommandResult<Value>> {
-  const node = args.has('all') ? undefined : (meantNode(args.value('node'), context.env) ?? 'localhost');
+  const node = args.has('all') ? undefined : (resolveNodeArgument(args.value('node'), context.env) ?? 'localhost');
   let attributes: Attributes;
   try {
     attributes = await context.attributes();
@@ -165,7 +165,7 @@ function updateOf(
     name,
     pattern: args.has('pattern'),
     value: command === 'delete' || command === 'update-delay' ? undefined : value,
-    node: meantNode(args.value('node'), env),
+    node: resolveNodeArgument(args.value('node'), env),
     changes: ({ 'update-both': 'both', 'update-delay': 'dampening' } as const)[command as 'update-both'] ?? 'value',
     ...(delay !== undefined && { dampening: parseInterval(delay) }),
     private: args.has('private'),

@@ -2,14 +2,14 @@ import type { OptionList } from '../cib/options/option.js';
 import { attributeText, attributeXml } from '../lib/attributes/attribute.js';
 import { type AttributeReport, type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
 import { type CommandResult, command } from '../lib/command/command.js';
-import { shownAs } from '../lib/command/manner.js';
+import { withDisplayOptions } from '../lib/command/display-options.js';
 import { optionListText, optionListXml } from '../lib/command/option-list.js';
 import { flag, optional, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 
 interface Value extends Partial<AttributeReport> {
   readonly options?: OptionList;
-  /** The advanced and deprecated options too. */
+  /** Also list the advanced and deprecated options. */
   readonly all: boolean;
   readonly quiet: boolean;
 }
@@ -144,7 +144,7 @@ export const crmAttribute = command({
     { text: 'Show a cluster option', command: 'crm_attribute --name cluster-delay --query' },
   ],
   async run(args, context): Promise<CommandResult<Value>> {
-    const shape = { all: args.has('all'), quiet: args.has('quiet') };
+    const display = { all: args.has('all'), quiet: args.has('quiet') };
     const wait = args.value('wait');
     if (wait !== undefined && !OPTIONS.wait.values?.includes(wait)) {
       throw new UsageError("--wait= must be one of 'no', 'local', 'cluster'");
@@ -153,16 +153,16 @@ export const crmAttribute = command({
       const type = args.value('list-options');
       if (type !== 'cluster') throw new UsageError(`Invalid --list-options value '${type}'. Allowed values: cluster`);
       const { CLUSTER_OPTIONS } = await import('../cib/options/cluster.js');
-      return { value: shownAs({ options: CLUSTER_OPTIONS }, shape) };
+      return { value: withDisplayOptions({ options: CLUSTER_OPTIONS }, display) };
     }
     const { value: report, ...rest } = await performAttribute(requestOf(args, context.env), context);
-    return report ? { ...rest, value: shownAs({ ...report }, shape) } : rest;
+    return report ? { ...rest, value: withDisplayOptions({ ...report }, display) } : rest;
   },
   render: {
     text({ options, all, quiet, attributes = [], notes = [] }) {
       if (options) return optionListText(options, all, quiet);
-      const told = quiet ? '' : notes.map((note) => `${note}\n`).join('');
-      return told + attributes.map((attribute) => attributeText(attribute, quiet)).join('');
+      const messages = quiet ? '' : notes.map((note) => `${note}\n`).join('');
+      return messages + attributes.map((attribute) => attributeText(attribute, quiet)).join('');
     },
     xml: ({ options, attributes = [] }) => (options ? [optionListXml(options)] : attributes.map(attributeXml)),
   },

@@ -43,12 +43,11 @@ const OPTIONS = {
   stdin: flag('Read the original XML, or else the new XML, from standard input', { short: 's', hidden: true }),
 } as const;
 
-type Given = Args<keyof typeof OPTIONS>;
+type DiffArgs = Args<keyof typeof OPTIONS>;
 
-/** Text, or the file it is in. */
 type Source = { readonly text: string } | { readonly file: string };
 
-function originalOf(args: Given): Source {
+function originalOf(args: DiffArgs): Source {
   const text = args.value('original-string');
   const file = args.has('stdin') ? '-' : (args.value('original') ?? args.positional[0]);
   if (text !== undefined) return { text };
@@ -56,8 +55,8 @@ function originalOf(args: Given): Source {
   return { file };
 }
 
-/** Patches and new documents share one place, so that the last file given counts, whichever it is. */
-function otherOf(args: Given): Source {
+/** The second input. Of --new and --patch, the last one supplies the file. */
+function otherOf(args: DiffArgs): Source {
   const text = args.value('new-string');
   const position = args.has('original') || args.has('original-string') ? 0 : 1;
   const file = args.has('stdin') ? '-' : (args.last('new', 'patch')?.value ?? args.positional[position]);
@@ -76,7 +75,7 @@ async function load(source: Source, what: string, context: Context): Promise<Ele
   }
 }
 
-function patched(original: Element, patch: Element, args: Given, context: Context): CommandResult<Value> {
+function patched(original: Element, patch: Element, args: DiffArgs, context: Context): CommandResult<Value> {
   const warnings = args.has('no-version') ? ['Warning: -u/--no-version ignored with -p/--patch'] : [];
   try {
     const result = applyPatch(original, patch, { checkVersion: args.has('cib'), checkDigest: true });
@@ -92,7 +91,7 @@ function patched(original: Element, patch: Element, args: Given, context: Contex
 async function difference(
   original: Element,
   other: Element,
-  args: Given,
+  args: DiffArgs,
   context: Context,
 ): Promise<CommandResult<Value>> {
   const patch = diff(original, other, {

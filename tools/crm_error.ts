@@ -13,11 +13,11 @@ interface Code {
 interface Value {
   readonly codes: readonly Code[];
   readonly withNames: boolean;
-  /** A list of all codes shows their numbers too. */
+  /** All codes are listed, with their numbers. */
   readonly listed: boolean;
 }
 
-/** One family of codes: what a number means in it, and all that are known, in ascending order. */
+/** A family of result codes. `all` returns them in ascending order. */
 interface Family {
   lookup(code: number): Code;
   all(): Code[];
@@ -33,7 +33,7 @@ const systemError = (number: number): Code => ({
 const allSystemErrors = (): Code[] => [...systemErrors.keys()].sort((a, b) => a - b).map(systemError);
 const OK: Code = { code: 0, name: RC.ok.name, description: RC.ok.description };
 
-/** The older interfaces number Pacemaker's own errors from 201 on, of either sign. */
+/** Pacemaker's own legacy codes start at 201, and may have either sign. */
 const LEGACY_OWN = new Map<number, Code>(
   Object.values<ReturnCode>(RC)
     .filter(({ legacy }) => legacy <= -201 && legacy >= -217)
@@ -47,7 +47,7 @@ const LEGACY_OWN = new Map<number, Code>(
       },
     ]),
 );
-/** Described, but it has no name in this family, so that lists leave it out. */
+/** This legacy code has a description but no name, so lists omit it. */
 const UNNAMED_LEGACY = -RC.schema_unchanged.legacy;
 
 const FAMILIES: Record<'legacy' | 'rc' | 'exit', Family> = {
@@ -87,7 +87,7 @@ const FAMILIES: Record<'legacy' | 'rc' | 'exit', Family> = {
   },
 };
 
-/** As scripts write it: leading white space and trailing rubbish are ignored; no digits at all is the smallest code. */
+/** As in Pacemaker, leading white space and trailing text are ignored, and a non-number is INT_MIN. */
 function parseCode(word: string): number {
   const digits = /^\s*([-+]?\d+)/.exec(word)?.[1];
   return digits === undefined ? -(2 ** 31) : Number(digits);

@@ -10,14 +10,14 @@ import { findElements } from '../lib/clients/cib/find.js';
 import { isSameName } from '../lib/clients/membership/registry.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
-import { shownAs } from '../lib/command/manner.js';
+import { withDisplayOptions } from '../lib/command/display-options.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { parseArgs, UsageError } from '../lib/os/arguments/parse.js';
 
 interface Value {
-  /** Attribute the count was found in. */
+  /** The name of the fail count attribute. */
   readonly name?: string;
-  /** Empty if it could not be found out. */
+  /** Empty if the query failed. */
   readonly count?: string;
   readonly quiet: boolean;
   readonly notes?: readonly string[];
@@ -33,7 +33,7 @@ interface Target {
 }
 
 const IGNORED = { group: 'additional', hidden: true, deprecated: true };
-/** Options that warn of themselves. */
+/** The short forms of the deprecated options, for their warnings. */
 const SHORT: Readonly<Record<string, string>> = { 'attr-value': '-v', 'attr-id': '-i', lifetime: '-l' };
 const INFINITY = 1_000_000;
 
@@ -92,7 +92,7 @@ export const crmFailcount = command({
     };
     const quiet = args.has('quiet');
     const outcome =
-      commands.at(-1)?.name === 'query' ? await show(target, quiet, context) : await forget(target, quiet, context);
+      commands.at(-1)?.name === 'query' ? await show(target, quiet, context) : await cleanUp(target, quiet, context);
     return { ...outcome, errors: [...warnings, ...(outcome.errors ?? [])] };
   },
   render: {
@@ -104,10 +104,10 @@ export const crmFailcount = command({
   },
 });
 
-/** @throws UsageError where a file is in the place of the cluster: there is no local node then */
+/** @throws UsageError with CIB_file, which has no local node */
 function localNode(context: Context): Promise<string> {
-  const { CIB_file: file, OCF_RESKEY_CRM_meta_on_node: meant } = context.env;
-  if (file !== undefined && meant === undefined) throw new UsageError('node name required');
+  const { CIB_file: file, OCF_RESKEY_CRM_meta_on_node: agentNode } = context.env;
+  if (file !== undefined && agentNode === undefined) throw new UsageError('node name required');
   return targetNode(undefined, context);
 }
 
@@ -125,10 +125,10 @@ async function show(target: Target, quiet: boolean, context: Context): Promise<C
   try {
     const client = await connect(context, 'crm_failcount');
     const count = operation === undefined ? await sum(client, node, `${legacy}#`) : await single(name);
-    if (count !== '0') return { value: shownAs({ name, count }, { quiet }), errors };
-    // Counts of the whole resource are what clusters before 1.1.17 wrote.
+    if (count !== '0') return { value: withDisplayOptions({ name, count }, { quiet }), errors };
+    // Before 1.1.17, Pacemaker kept one fail count for the whole resource.
     const older = await single(legacy);
-    return { value: shownAs({ name: older === '0' ? name : legacy, count: older }, { quiet }), errors };
+    return { value: withDisplayOptions({ name: older === '0' ? name : legacy, count: older }, { quiet }), errors };
   } catch (error) {
     if (error instanceof Failure) return error.outcome;
     if (!(error instanceof CibError)) throw error;
@@ -144,7 +144,7 @@ function intervalOf(text: string): number | undefined {
   }
 }
 
-/** Sum of the fail counts whose names begin with a prefix; those that are no scores are not counted. */
+/** The sum of the fail counts whose names have this prefix. Invalid values are ignored. */
 async function sum(client: CibClient, node: string, prefix: string): Promise<string> {
   const names = (await findElements(client, '/cib/status/node_state', true)).flatMap(
     (state) => state.get('uname') ?? [],
@@ -161,8 +161,8 @@ async function sum(client: CibClient, node: string, prefix: string): Promise<str
   return total >= INFINITY ? 'INFINITY' : String(total);
 }
 
-/** What crm_resource does: cleaning up is the controller's work, and a file is left as it is. */
-async function forget({ node, resource, operation, interval }: Target, quiet: boolean, context: Context) {
+/** Delegates to `crm_resource --cleanup`, which does not change a CIB file. */
+async function cleanUp({ node, resource, operation, interval }: Target, quiet: boolean, context: Context) {
   const [{ crmResource }, { allOptions }] = await Promise.all([
     import('./crm_resource/main.js'),
     import('../lib/command/help.js'),
@@ -171,5 +171,5 @@ async function forget({ node, resource, operation, interval }: Target, quiet: bo
   const words = ['--cleanup', '--node', node, '--resource', resource, ...which, ...(quiet ? ['--quiet'] : [])];
   const args = parseArgs(allOptions(crmResource), words) as Parameters<typeof crmResource.run>[0];
   const { value, ...outcome } = await crmResource.run(args, { ...context, program: 'crm_resource' });
-  return { ...outcome, value: shownAs({ notes: value?.text ? [value.text.trimEnd()] : [] }, { quiet }) };
+  return { ...outcome, value: withDisplayOptions({ notes: value?.text ? [value.text.trimEnd()] : [] }, { quiet }) };
 }

@@ -1,5 +1,5 @@
 import { type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
-import { renderScript, type ScriptReport, together } from '../lib/attributes/script.js';
+import { combineResults, renderScript, type ScriptReport } from '../lib/attributes/script.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { UsageError } from '../lib/os/arguments/parse.js';
@@ -55,10 +55,10 @@ export const crmMaster = command({
       id: args.value('id'),
       quiet: args.has('quiet'),
       node: args.value('node'),
-      // Given even where it is the default, so that it is never taken for a cluster option.
+      // Always set, because a request without a type or node would address a cluster option.
       type: args.value('lifetime') ?? 'forever',
     };
-    return together([await performAttribute(request, context)], args.has('quiet'));
+    return combineResults([await performAttribute(request, context)], args.has('quiet'));
   },
   render: renderScript,
 });

@@ -46,7 +46,6 @@ const OPTIONS = {
   corosync: flag('Has no effect', { short: 'C', hidden: true, deprecated: true }),
 };
 
-/** All but the name, which an agent is told, has to be asked of the controller. */
 const REFUSED = 'Connection refused';
 
 export const crmNode = command({
@@ -75,11 +74,11 @@ export const crmNode = command({
       controller = await connectController(env, program);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      return { exit: 'DISCONNECT', errors: [refusal(program, given.name, given.value)] };
+      return { exit: 'DISCONNECT', errors: [connectionError(program, given.name, given.value)] };
     }
     if (given.name === 'remove') return remove(given.value ?? '', controller, context);
     const known = await controller.nodes();
-    if (given.name !== 'list') return pick(given, known);
+    if (given.name !== 'list') return answerQuery(given, known);
     return { value: { kind: 'list', nodes: withConfigured(known.nodes, await configuredNodes(context)) } };
   },
   render: {
@@ -149,8 +148,8 @@ function withConfigured(known: readonly KnownNode[], configured: readonly Listed
   return [...known, ...unseen].sort((a, b) => a.id - b.id);
 }
 
-/** What is asked for, of what the controller knows. */
-function pick(
+/** Answer a query from the controller's node list. */
+function answerQuery(
   { name, value }: { readonly name: string; readonly value?: string | undefined },
   { self, nodes, isQuorate }: KnownNodes,
 ): CommandResult<Value> {
@@ -164,11 +163,11 @@ function pick(
   return { exit: 'NOSUCH', errors: [`error: Node with ID ${id} is not known`] };
 }
 
-/** Forget a node that is gone for good. */
-async function remove(which: string, controller: ControllerClient, context: Context): Promise<CommandResult<Value>> {
+/** Purge a permanently removed node from the CIB and the daemons' caches. */
+async function remove(nameOrId: string, controller: ControllerClient, context: Context): Promise<CommandResult<Value>> {
   const { nodes } = await controller.nodes();
-  const node = nodes.find(({ id, name }) => isSameName(name, which) || String(id) === which);
-  const error = `${context.program}: Node ${which} is active: stop the cluster on it first`;
+  const node = nodes.find(({ id, name }) => isSameName(name, nameOrId) || String(id) === nameOrId);
+  const error = `${context.program}: Node ${nameOrId} is active: stop the cluster on it first`;
   const stillActive = { exit: 'ERROR', errors: [error] } as const;
   if (node?.isMember) return stillActive;
   const client = await context.cib();
@@ -177,8 +176,8 @@ async function remove(which: string, controller: ControllerClient, context: Cont
     ...(await findElements(client, '/cib/configuration/nodes/node', true)),
     ...(await findElements(client, '/cib/status/node_state', true)),
   ];
-  const entry = entries.find((each) => each.id === which || isSameName(each.get('uname') ?? '', which));
-  const name = entry?.get('uname') ?? node?.name ?? which;
+  const entry = entries.find((each) => each.id === nameOrId || isSameName(each.get('uname') ?? '', nameOrId));
+  const name = entry?.get('uname') ?? node?.name ?? nameOrId;
   if (nodes.some((each) => each.isMember && isSameName(each.name, name))) return stillActive;
   // A controller that remembers the node would write its state into the CIB again.
   for (const member of nodes.filter(({ isMember }) => isMember)) await controller.purge(name, member.name);
@@ -192,9 +191,9 @@ async function remove(which: string, controller: ControllerClient, context: Cont
   return { value: { kind: 'removed' } };
 }
 
-function refusal(program: string, command: keyof typeof OPTIONS, node?: string): string {
+function connectionError(program: string, command: keyof typeof OPTIONS, node?: string): string {
   if (command === 'list' || command === 'partition') return `${program}: Could not connect to controller: ${REFUSED}`;
   if (command !== 'remove') return `error: Could not connect to controller: ${REFUSED}`;
-  const who = /^\s*[+]?0*[1-9]\d*$/.test(node ?? '') ? 'by ID' : node;
-  return `${program}: Could not purge node ${who} from controller: ${REFUSED}`;
+  const label = /^\s*[+]?0*[1-9]\d*$/.test(node ?? '') ? 'by ID' : node;
+  return `${program}: Could not purge node ${label} from controller: ${REFUSED}`;
 }

@@ -20,7 +20,7 @@ interface Check {
   readonly code: ErrorCode;
 }
 
-/** What a rule that was judged is said to be; other codes are errors. */
+/** The message for each result of an evaluation; other codes are errors. */
 const SENTENCES: Partial<Record<ErrorCode, (rule: string) => string>> = {
   within_range: (rule) => `Rule ${rule} is still in effect`,
   ok: (rule) => `Rule ${rule} satisfies conditions`,
@@ -71,7 +71,7 @@ export const crmRule = command({
 
     const errors: string[] = [];
     const checks = rules.map((rule): Check => {
-      const result = judge(document, rule, {
+      const result = evaluateRule(document, rule, {
         now,
         clock,
         report: ({ level, source, message }) => context.log(level, source, message),
@@ -81,7 +81,7 @@ export const crmRule = command({
       }
       return { rule, code: result.code };
     });
-    // The last rule that is more than simply satisfied decides, even if it is in effect.
+    // The last code other than `ok` gives the exit status, even if it is `within_range`.
     const last = checks.findLast(({ code }) => code !== 'ok');
     return { value: checks, errors, exit: last ? returnCode(last.code).exit : 'OK' };
   },
@@ -124,22 +124,21 @@ async function givenXml(given: string, context: Context): Promise<Element> {
   }
 }
 
-/** The CIB in use, or why it cannot be had. */
+/** The CIB in use, or a failed result. */
 async function currentCib(context: Context): Promise<Element | CommandResult<never>> {
-  let doing = 'Could not connect to the CIB';
+  let errorPrefix = 'Could not connect to the CIB';
   try {
     const cib = await context.cib();
-    doing = 'CIB query failed';
+    errorPrefix = 'CIB query failed';
     const { output } = await cib.call({ operation: 'query' });
     return output ?? { exit: 'NOINPUT' };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    return { exit: error.rc.exit, errors: [`${doing}: ${error.rc.description}`] };
+    return { exit: error.rc.exit, errors: [`${errorPrefix}: ${error.rc.description}`] };
   }
 }
 
-/** Judge the rule that has this id. */
-function judge(document: Element, id: string, context: RuleContext): LifetimeResult {
+function evaluateRule(document: Element, id: string, context: RuleContext): LifetimeResult {
   const [rule, ...others] = [...document.walk()].filter((element) => element.name === 'rule' && element.id === id);
   if (!rule) return { code: 'ENXIO', reason: 'Rule not found' };
   if (others.length > 0) return { code: 'duplicate_id', reason: 'Found more than one rule with matching ID' };

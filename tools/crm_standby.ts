@@ -1,5 +1,5 @@
 import { type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
-import { renderScript, type ScriptReport, together } from '../lib/attributes/script.js';
+import { combineResults, renderScript, type ScriptReport } from '../lib/attributes/script.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 
@@ -64,18 +64,18 @@ export const crmStandby = command({
       type: args.value('lifetime'),
     };
     const perform = (change: Partial<AttributeRequest> = {}) => performAttribute({ ...request, ...change }, context);
-    if (request.type !== undefined) return together([await perform()], quiet);
+    if (request.type !== undefined) return combineResults([await perform()], quiet);
     switch (request.command) {
       case 'update':
-        return together([await perform({ type: 'forever' })], quiet);
+        return combineResults([await perform({ type: 'forever' })], quiet);
       case 'delete': {
         const outcomes = [await perform({ type: 'forever' }), await perform({ type: 'reboot' })];
-        return { ...together(outcomes, quiet), exit: 'OK' };
+        return { ...combineResults(outcomes, quiet), exit: 'OK' };
       }
       default: {
-        const lasting = await perform({ type: 'forever' });
-        if (lasting.exit === undefined) return together([lasting], quiet);
-        return together([await perform({ type: 'reboot', default: 'off' })], quiet);
+        const permanent = await perform({ type: 'forever' });
+        if (permanent.exit === undefined) return combineResults([permanent], quiet);
+        return combineResults([await perform({ type: 'reboot', default: 'off' })], quiet);
       }
     }
   },

@@ -5,9 +5,9 @@ import { localFromEpoch } from '../cib/time/local.js';
 import { Element } from '../cib/xml/element.js';
 import { type ControllerStatus, connectController } from '../lib/clients/controller/controller.js';
 import { connectLauncher, type LauncherStatus } from '../lib/clients/launcher/launcher.js';
-import { askWithin } from '../lib/command/ask.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
+import { requestWithTimeout } from '../lib/command/daemon-request.js';
 import { helpText } from '../lib/command/help.js';
 import { flag, optional, value } from '../lib/os/arguments/option.js';
 import { UsageError } from '../lib/os/arguments/parse.js';
@@ -61,16 +61,16 @@ export const crmadmin = command({
   async run(args, context): Promise<CommandResult<Value>> {
     const timeoutMs = parseTimeout(args.value('timeout') ?? DEFAULT_TIMEOUT);
     const command = args.last('status', 'pacemakerd', 'dc_lookup', 'nodes');
-    const misuse = [
+    const usageErrors = [
       ...(args.has('health') ? ['Cluster-wide health option not supported'] : []),
       ...(command ? [] : ['error: Must specify a command option']),
     ];
-    if (!command || misuse.length > 0) {
-      return { exit: 'USAGE', errors: [...misuse, helpText(crmadmin, 'main')] };
+    if (!command || usageErrors.length > 0) {
+      return { exit: 'USAGE', errors: [...usageErrors, helpText(crmadmin, 'main')] };
     }
     const quiet = args.has('quiet');
-    // Everything but the configured nodes is known to the daemons alone.
-    if (command.name !== 'nodes') return askDaemon(command, quiet, timeoutMs, context);
+    // Only --nodes is answered from the CIB.
+    if (command.name !== 'nodes') return queryDaemon(command, quiet, timeoutMs, context);
     const style = quiet ? 'names' : args.has('bash-export') ? 'exports' : 'lines';
     return showNodes(command.value, style, context);
   },
@@ -117,8 +117,8 @@ function nodesText({ nodes, style }: Extract<Value, { kind: 'nodes' }>): string 
   return nodes.map((node) => `${nodeText(node, style)}\n`).join('');
 }
 
-/** What the daemons say of themselves. */
-async function askDaemon(
+/** Query the status of pacemakerd or a controller. */
+async function queryDaemon(
   { name, value }: { readonly name: string; readonly value?: string | undefined },
   quiet: boolean,
   timeoutMs: number,
@@ -126,11 +126,15 @@ async function askDaemon(
 ): Promise<CommandResult<Value>> {
   try {
     if (name === 'pacemakerd') {
-      const status = await askWithin(timeoutMs, connectLauncher(env, program), (launcher) => launcher.status());
+      const status = await requestWithTimeout(timeoutMs, connectLauncher(env, program), (launcher) =>
+        launcher.status(),
+      );
       return { value: { kind: 'pacemakerd', status, quiet } };
     }
     const node = name === 'status' ? value : undefined;
-    const status = await askWithin(timeoutMs, connectController(env, program), (controller) => controller.status(node));
+    const status = await requestWithTimeout(timeoutMs, connectController(env, program), (controller) =>
+      controller.status(node),
+    );
     if (name === 'status') return { value: { kind: 'controller', status, quiet } };
     const found = { value: { kind: 'dc', dc: status.dc, quiet } } as const;
     if (status.dc !== undefined) return found;

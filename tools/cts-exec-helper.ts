@@ -13,7 +13,7 @@ import type { Context } from '../lib/command/context.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, parseArgs } from '../lib/os/arguments/parse.js';
 
-const TIME_LIMIT = 20_000;
+const DEFAULT_TIMEOUT_MS = 20_000;
 
 export const ctsExecHelper = command({
   name: 'cts-exec-helper',
@@ -48,14 +48,14 @@ export const ctsExecHelper = command({
     if (args.has('is-running')) return isRunning(args, context);
     const found = listed(args, context);
     if (found) return { value: found.map((name) => `${name}\n`).join(''), exit: found.length > 0 ? 'OK' : 'ERROR' };
-    const connection = await reach(args, context);
+    const connection = await connectExecutor(args, context);
     const limit = args.value('timeout');
     let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<CommandResult<string>>((resolve) => {
+    const timedOut = new Promise<CommandResult<string>>((resolve) => {
       if (limit !== undefined) timer = setTimeout(() => resolve({ exit: 'TIMEOUT' }), Number(limit));
     });
     try {
-      return await Promise.race([converse(connection, args, context), late]);
+      return await Promise.race([callAndWait(connection, args, context), timedOut]);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       return { exit: 'ERROR', errors: [`error: ${error.message}`] };
@@ -67,8 +67,8 @@ export const ctsExecHelper = command({
   render: { text: (text) => text, xml: () => [] },
 });
 
-/** The executor of this host, or the one that serves clusters from it. */
-async function reach(args: Options, { env, program }: Context): Promise<Connection> {
+/** Connect to the local executor or, with --tls, to the local pacemaker-remoted. */
+async function connectExecutor(args: Options, { env, program }: Context): Promise<Connection> {
   if (!args.has('tls')) return connectDaemon('executor', env, program);
   const key = readFileSync(env['PCMK_authkey_location'] || KEY_FILE);
   return connectRemote({ host: 'localhost', port: Number(env['PCMK_remote_port'] || REMOTE_PORT), key }, env, program);
@@ -78,7 +78,7 @@ type Options = Args<keyof typeof ctsExecHelper.options & string>;
 
 const RUNNING: ReadonlySet<unknown> = new Set(['OK', Exit.ok, Exit.runningPromoted]);
 
-/** Its agent says, with the parameters that are configured. */
+/** Run the agent's monitor action with the configured parameters. */
 async function isRunning(args: Options, context: Context): Promise<CommandResult<string>> {
   const { crmResource } = await import('./crm_resource/main.js');
   const words = ['--force-check', '--quiet', '--resource', args.value('rsc-id') ?? ''];
@@ -86,7 +86,7 @@ async function isRunning(args: Options, context: Context): Promise<CommandResult
   return RUNNING.has(exit) ? {} : { exit: 'ERROR', errors };
 }
 
-/** What can be answered without the executor. */
+/** Answer the list calls, which need no executor. */
 function listed(args: Options, { env }: Context): string[] | undefined {
   const [call, standard, type] = [args.value('api-call'), args.value('class'), args.value('type')];
   if (call === 'list_ocf_providers') return type === undefined ? providers(env) : providersOf(type, env);
@@ -95,43 +95,43 @@ function listed(args: Options, { env }: Context): string[] | undefined {
   return wanted.flatMap((name) => types(name, args.value('provider'), env));
 }
 
-async function converse(connection: Connection, args: Options, context: Context): Promise<CommandResult<string>> {
+async function callAndWait(connection: Connection, args: Options, context: Context): Promise<CommandResult<string>> {
   const wanted = args.value('listen');
   const call = args.value('api-call');
   const ask = <Reply>(request: ExecutorRequest) => connection.request<Reply>(request);
-  const heard: ReportedEvent[] = [];
-  let own: number | undefined;
+  const events: ReportedEvent[] = [];
+  let callId: number | undefined;
   let settle: (outcome: CommandResult<string>) => void;
   const settled = new Promise<CommandResult<string>>((resolve) => (settle = resolve));
-  const judge = () => {
-    const verdict = verdictOn(heard, wanted, own);
+  const checkEvents = () => {
+    const verdict = verdictOn(events, wanted, callId);
     if (verdict) settle({ exit: verdict });
   };
   connection.onEvent((event) => {
     if ((event as ExecutorEvent).kind === 'queued') return;
-    heard.push(event as ReportedEvent);
+    events.push(event as ReportedEvent);
     if (context.verbosity > 0) context.write(`${eventText(event as ReportedEvent)}\n`);
-    judge();
+    checkEvents();
   });
   await ask({ kind: 'listen' });
   const answer = call === undefined ? undefined : await perform(call, args, ask);
   if (typeof answer === 'string') return { value: answer };
   if (args.has('no-wait') || (wanted === undefined && call !== 'exec')) return {};
-  // The result may have come before the number of its call.
-  own = answer;
-  judge();
+  // The result may arrive before the reply with its call id.
+  callId = answer;
+  checkEvents();
   return settled;
 }
 
-/** Undefined as long as nothing has happened that decides it. */
+/** @returns undefined until an event determines the exit status */
 function verdictOn(
-  heard: readonly ReportedEvent[],
+  events: readonly ReportedEvent[],
   wanted: string | undefined,
-  own: number | undefined,
+  callId: number | undefined,
 ): 'OK' | 'ERROR' | undefined {
-  if (heard.some((event) => eventText(event).toLowerCase() === wanted?.toLowerCase())) return 'OK';
-  for (const event of heard) {
-    if (event.kind !== 'result' || event.result.call !== own) continue;
+  if (events.some((event) => eventText(event).toLowerCase() === wanted?.toLowerCase())) return 'OK';
+  for (const event of events) {
+    if (event.kind !== 'result' || event.result.call !== callId) continue;
     const { status, exitStatus } = event.result;
     if (status !== 'done' || exitStatus !== 0) return 'ERROR';
     if (wanted === undefined) return 'OK';
@@ -141,7 +141,7 @@ function verdictOn(
 
 type Ask = <Reply>(request: ExecutorRequest) => Promise<Reply>;
 
-/** @returns a text to be shown, or the number of an action. @throws CibError if it is refused */
+/** @returns text to print, or the call id of an action. @throws CibError if the request is refused */
 async function perform(call: string, args: Options, ask: Ask): Promise<string | number | undefined> {
   const resource = args.value('rsc-id') ?? '';
   const action = args.value('action') ?? '';
@@ -171,7 +171,7 @@ async function perform(call: string, args: Options, ask: Ask): Promise<string | 
       const known = await agentOf(resource, ask);
       const names = args.values('param-key');
       const parameters = Object.fromEntries(args.values('param-val').map((text, i) => [names[i] ?? '', text]));
-      const timeout = Number(args.value('timeout') ?? TIME_LIMIT);
+      const timeout = Number(args.value('timeout') ?? DEFAULT_TIMEOUT_MS);
       const startDelay = Number(args.value('start-delay') ?? 0);
       const common = { resource, agent: known, action, interval, timeout, startDelay, parameters, userData: '' };
       const options = { everyRun: !args.has('notify-changes'), private: args.has('notify-orig'), lasting: true };

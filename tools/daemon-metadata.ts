@@ -8,12 +8,12 @@ import { PRODUCT } from '../lib/command/version.js';
 import { writeAll } from '../lib/os/stdio.js';
 
 /**
- * `pacemaker-controld metadata` and its like: the cluster options that each daemon heeds, in the form
- * of an OCF agent. Clients such as pcs and crmsh read them so; crm_attribute --list-options is newer.
+ * `pacemaker-controld metadata` and similar commands print a daemon's cluster options as OCF metadata. pcs and crmsh
+ * use them; `crm_attribute --list-options` is the newer interface.
  */
 
-const OF_BASED: readonly string[] = ['enable-acl', 'cluster-ipc-limit'];
-const OF_CONTROLD: readonly string[] = [
+const BASED_OPTIONS: readonly string[] = ['enable-acl', 'cluster-ipc-limit'];
+const CONTROLD_OPTIONS: readonly string[] = [
   'dc-version',
   'cluster-infrastructure',
   'cluster-name',
@@ -39,32 +39,32 @@ const LISTS: Readonly<Record<string, () => OptionList>> = {
     agent: 'pacemaker-based',
     short: 'Options of the CIB manager',
     long: 'Cluster options that apply to the Cluster Information Base (CIB) manager',
-    options: clusterOptions((name) => OF_BASED.includes(name)),
+    options: clusterOptions((name) => BASED_OPTIONS.includes(name)),
   }),
   'pacemaker-controld': () => ({
     agent: 'pacemaker-controld',
     short: 'Options of the controller',
     long: 'Cluster options that apply to the controller',
-    options: clusterOptions((name) => OF_CONTROLD.includes(name)),
+    options: clusterOptions((name) => CONTROLD_OPTIONS.includes(name)),
   }),
   'pacemaker-fenced': () => ({ ...FENCING_PARAMETERS, agent: 'pacemaker-fenced' }),
   'pacemaker-schedulerd': () => ({
     agent: 'pacemaker-schedulerd',
     short: 'Options of the scheduler',
     long: 'Cluster options that apply to the scheduler',
-    options: clusterOptions((name) => !OF_BASED.includes(name) && !OF_CONTROLD.includes(name)),
+    options: clusterOptions((name) => !BASED_OPTIONS.includes(name) && !CONTROLD_OPTIONS.includes(name)),
   }),
 };
 
 const UNAVAILABLE = 69;
 const ANSWERS: Readonly<Record<string, string>> = {
-  // crmsh reads the third word
+  // crmsh reads the third word.
   version: `CRM Version: ${PACEMAKER_VERSION} (${PRODUCT_BUILD})\n`,
   '--version': PRODUCT.text,
 };
 
-/** Run a daemon as far as it can be run. Returns the exit status. */
-export function runDescribed(name: string, args: readonly string[]): number {
+/** Print a daemon's metadata or version without starting it. @returns the exit status */
+export function printDaemonInfo(name: string, args: readonly string[]): number {
   const answer = args[0] === 'metadata' ? daemonMetadata(name) : ANSWERS[args[0] ?? ''];
   if (answer !== undefined) {
     writeAll(1, answer);
@@ -74,7 +74,7 @@ export function runDescribed(name: string, args: readonly string[]): number {
   return UNAVAILABLE;
 }
 
-/** What a daemon of that name says of its options; undefined if there is no such daemon. */
+/** @returns undefined for an unknown daemon */
 export function daemonMetadata(name: string): string | undefined {
   const list = LISTS[name]?.();
   return list && serialize(agentXml(list), { pretty: true, text: true });
@@ -97,14 +97,14 @@ function agentXml({ agent, long, short, options }: OptionList): Element {
   ]);
 }
 
-/** Readers of this form know no marks: what is deprecated or for experts stands in the description. */
+/** The legacy format has no fields for deprecated or advanced options, so the description carries markers. */
 function parameterXml(option: Option, short: string, long: string | undefined, replacedWith?: string): Element {
   const marks = [
     ...(option.deprecated ? ['*** Deprecated ***'] : []),
     ...(replacedWith === undefined ? [] : [`*** Replaced with ${replacedWith} ***`]),
     ...(option.advanced ? ['*** Advanced Use Only ***'] : []),
   ];
-  // Where marks are all there is to say in short, the rest is said at length
+  // In these cases the short description has only the markers, and the long one has the text.
   const brief = marks.length > 0 && (long === undefined || option.values) ? [] : [short];
   const allowed = option.values ? `  Allowed values: ${option.values.join(', ')}` : '';
   const content = new Element('content', { type: TYPES[option.type] ?? option.type });
@@ -117,7 +117,7 @@ function parameterXml(option: Option, short: string, long: string | undefined, r
   ]);
 }
 
-/** Types that this form has other names for. */
+/** The type names of the legacy format. */
 const TYPES: Readonly<Partial<Record<Option['type'], string>>> = {
   duration: 'time',
   timeout: 'time',

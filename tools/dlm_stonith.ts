@@ -2,13 +2,12 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import { nameOfNodeId } from '../lib/command/node-id.js';
 import { value } from '../lib/os/arguments/option.js';
 
-/** Milliseconds that all devices together may take. */
-/** Enforced by the fencer, which does not count a stall of the cluster layer. */
+/** The limit for all devices together. The fencer enforces it, and excludes a stall of the cluster layer. */
 const FENCING_TIMEOUT_MS = 300_000;
 
 /**
- * How dlm_controld has a lost node fenced before others get its locks. The program of this name that comes
- * with DLM asks Pacemaker's own fencer, whose protocol ours does not speak.
+ * dlm_controld runs this to fence a lost node before it recovers that node's locks. DLM's own dlm_stonith uses
+ * Pacemaker's fencer protocol, which our fencer does not support.
  */
 export const dlmStonith = command({
   name: 'dlm_stonith',
@@ -22,15 +21,15 @@ export const dlmStonith = command({
     }),
   },
   async run(args, context): Promise<CommandResult<undefined>> {
-    const told = args.has('node') ? '' : await context.stdin();
-    const from = (name: string): string | undefined => new RegExp(`^${name}=(.*)$`, 'm').exec(told)?.[1]?.trim();
+    const input = args.has('node') ? '' : await context.stdin();
+    const from = (name: string): string | undefined => new RegExp(`^${name}=(.*)$`, 'm').exec(input)?.[1]?.trim();
     const id = args.value('node') ?? from('node');
     if (id === undefined) return { exit: 'USAGE', errors: ['dlm_stonith: no node specified: use --node ID'] };
     const failedAt = Number(args.value('time') ?? from('fail_time') ?? Number.NaN) * 1000;
     const target = await nameOfNodeId(id, context);
     const fencer = await context.fencer();
-    const past = await fencer.history(target);
-    const isDown = past.some(
+    const history = await fencer.history(target);
+    const isDown = history.some(
       ({ state, action, completedAt = 0 }) => state === 'success' && action !== 'on' && completedAt >= failedAt,
     );
     const done = isDown ? undefined : await fencer.fence({ target, action: 'reboot', timeout: FENCING_TIMEOUT_MS });

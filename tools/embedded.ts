@@ -10,7 +10,7 @@ import type { ToolRun } from '../lib/hosts/context.js';
 import type { Runner } from '../lib/hosts/runner.js';
 import { TOOLS } from './registry.js';
 
-/** What the caller lends to a tool. */
+/** The environment and connections that the caller shares with a tool. */
 export interface Embedder extends Daemons, Pick<Context, 'env' | 'now' | 'sleep' | 'cib'> {
   /** The tool's standard input. */
   readonly input?: string | undefined;
@@ -36,23 +36,23 @@ export async function capture(
   const warn = (text: string): void => {
     complaints += text;
   };
-  const make: MakeContext = (shape) => ({
+  const make: MakeContext = (invocation) => ({
     ...embedder,
-    ...shape,
-    invoked: shape.program,
+    ...invocation,
+    invoked: invocation.program,
     terminal: false,
     write,
     warn,
     log: () => {},
     stdin: async () => embedder.input ?? '',
-    cib: async () => lent(await embedder.cib()),
+    cib: async () => withoutClose(await embedder.cib()),
   });
   const status = await run(make, { stdout: write, stderr: warn, redirect: () => {} });
   return { status, output, complaints };
 }
 
 /** A tool closes its connection when it is done, but the caller still needs it. */
-const lent = (client: CibClient): CibClient =>
+const withoutClose = (client: CibClient): CibClient =>
   new Proxy(client, {
     get(target, name) {
       if (name === 'close') return async () => {};

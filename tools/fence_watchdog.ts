@@ -1,7 +1,7 @@
 import { CibError } from '../cib/result/error.js';
 import { fenceAgent } from '../lib/command/fence-agent.js';
 
-/** Configured as a device, it says which nodes end themselves. The fencer does what there is to do. */
+/** A device with this agent only lists the nodes that self-fence. The fencer implements its actions. */
 export const fenceWatchdog = fenceAgent({
   name: 'fence_watchdog',
   summary: 'configure watchdog self-fencing (fence agent)',

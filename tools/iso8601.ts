@@ -11,7 +11,7 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 
-/** What was asked for, as text; parts that were not asked for, or not reached, are absent. */
+/** The formatted results. A field is absent if it was not requested, or an earlier value was invalid. */
 interface Value {
   date?: string;
   /** The date is the current one. */
@@ -22,17 +22,17 @@ interface Value {
   ends?: string;
 }
 
-/** A date, duration or period that could not be understood: what the option wanted, and its value. */
-class Refused extends Error {}
+/** An invalid date, duration or period. */
+class InvalidValue extends Error {}
 
-/** The parsed text; a failure is logged, then reported as a bad value of an option. */
+/** Parse an option's value. A failure is logged, then reported as an invalid value. */
 function parsed<T>(what: string, text: string, context: Context, parse: (text: string, now: DateTime) => T): T {
   try {
     return parse(text, localTime(context.now()));
   } catch (error) {
     if (!(error instanceof TimeError)) throw error;
     context.log('error', error.step, error.message);
-    throw new Refused(`${context.program}: Invalid ${what} specified: ${text}`);
+    throw new InvalidValue(`${context.program}: Invalid ${what} specified: ${text}`);
   }
 }
 
@@ -101,7 +101,7 @@ export const iso8601 = command({
         result.period = { start: formatDate(start, format), end: formatDate(end, format) };
       }
     } catch (error) {
-      if (error instanceof Refused) return { value: result, exit: 'INVALID_PARAM', errors: [error.message] };
+      if (error instanceof InvalidValue) return { value: result, exit: 'INVALID_PARAM', errors: [error.message] };
       throw error;
     }
     if (date !== undefined && duration !== undefined) {

@@ -7,7 +7,7 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 
-/** What this build can do, by the names that Pacemaker has for it. */
+/** The supported features, by Pacemaker's names. */
 const FEATURES = ['cibsecrets', 'corosync-ge-2', 'monotonic', 'remote', 'systemd'];
 
 type Value = { readonly features: readonly string[] };

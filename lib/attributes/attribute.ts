@@ -3,7 +3,7 @@ import { Element } from '../../cib/xml/element.js';
 /** A name-value pair as the tools show it. */
 export interface Attribute {
   readonly scope?: string | undefined;
-  /** Shown only if it was asked for by id. */
+  /** Shown only if the attribute was selected by id. */
   readonly id?: string | undefined;
   readonly name?: string | undefined;
   readonly value?: string | undefined;

@@ -3,17 +3,14 @@ import type { CibClient } from '../clients/cib/client.js';
 import type { CommandResult } from '../command/command.js';
 import type { Context } from '../command/context.js';
 
-/** A tool's failure, with the lines and exit status that it ends with. */
+/** A tool's failure, with its error lines and exit status. */
 export class Failure extends Error {
   constructor(readonly outcome: CommandResult<never>) {
     super(outcome.errors?.join('\n') ?? '');
   }
 }
 
-/**
- * Open the CIB for a tool.
- * @throws Failure saying, in the name of `program`, why there is none to be had
- */
+/** Open the CIB for a tool. @throws Failure with `program` as the prefix of its message */
 export async function connect(context: Context, program: string): Promise<CibClient> {
   try {
     return await context.cib();

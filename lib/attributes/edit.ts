@@ -17,17 +17,14 @@ import {
   setElement,
 } from './place.js';
 
-/** Where a change of attributes tells what it did. */
+/** Receives the messages of an attribute change. */
 export interface Log {
-  /** For people: left out of XML, and with --quiet. */
+  /** An informational line, omitted from XML and with --quiet. */
   note(line: string): void;
   error(line: string): void;
 }
 
-/**
- * Pairs of a place, in document order.
- * @throws CibError `ENXIO` if there are none
- */
+/** The selected nvpairs, in document order. @throws CibError `ENXIO` if there are none */
 export async function findAttributes(
   client: CibClient,
   place: AttributeLocation,
@@ -39,8 +36,8 @@ export async function findAttributes(
 }
 
 /**
- * Set an attribute, or create it with the elements around it. A value `NAME++` or `NAME+=N` adds to the score there.
- * @throws CibError `ENOTUNIQ` if several match, and those of the request
+ * Update an attribute, or create it with its parent elements. `NAME++` and `NAME+=N` increment the current score.
+ * @throws CibError `ENOTUNIQ` if several match, or if the request fails
  */
 export async function updateAttribute(
   client: CibClient,
@@ -64,7 +61,7 @@ export async function updateAttribute(
     await client.call({ operation: 'modify', section, input, options: { scoreUpdate: true, ...optionsFor(place) } });
   } catch (error) {
     if (error instanceof CibError) {
-      // A set that was found by its attribute is not named.
+      // For an existing attribute, the message names the set only if the user did.
       const set = found[0] ? place.setId : (place.setId ?? setIdOf(input));
       const where = `section=${found[0] ? place.section : sectionOf(place)}, set=${set ?? '<null>'}`;
       log.error(`Error setting ${pair.name}=${pair.value} (${where}): ${error.rc.description}`);
@@ -73,8 +70,8 @@ export async function updateAttribute(
   }
   if (!owner || value.startsWith(`${name}+`) || value.startsWith('value+')) return;
   // The change adds no override, so most commands need no further query.
-  const hasRivals = definitionsOf(owner, kind, name).some((each) => each.pair.id !== found[0]?.id);
-  const changed = (hasRivals && (await readOwner(client, place))) || owner.cloneShallow();
+  const hasOtherDefinitions = definitionsOf(owner, kind, name).some((each) => each.pair.id !== found[0]?.id);
+  const changed = (hasOtherDefinitions && (await readOwner(client, place))) || owner.cloneShallow();
   for (const text of await overridesIn(client, { owner: changed, kind, name, value })) log.error(`warning: ${text}`);
 }
 
@@ -93,7 +90,7 @@ export async function preferUnconditional(
   return [pair];
 }
 
-/** The node or section, inside its configuration if it has references to that. */
+/** The node or section. If it has an id-ref, the whole configuration is read so that the reference resolves. */
 async function readOwner(client: CibClient, place: AttributeLocation): Promise<Element | undefined> {
   const path = configuredOwnerPath(place);
   const [owner] = path === undefined ? [] : await findReadable(client, path);
@@ -103,9 +100,9 @@ async function readOwner(client: CibClient, place: AttributeLocation): Promise<E
 }
 
 /**
- * Delete an attribute. Of several matches, those under a rule stay. If that leaves several, they are listed and
- * nothing is deleted, which is no error.
- * @throws CibError `ENXIO` if there is none, and those of the request
+ * Delete an attribute. Of several matches, those under a rule are kept. If several others match, they are listed and
+ * nothing is deleted, which is not an error.
+ * @throws CibError `ENXIO` if none matches, or if the request fails
  */
 export async function deleteAttribute(
   client: CibClient,
@@ -129,7 +126,7 @@ export async function deleteAttribute(
   const what = `${place.section} ${place.nodeId === undefined ? 'option' : 'attribute'}`;
   const set = place.setId === undefined ? '' : ` set=${place.setId}`;
   const name = selection.name === undefined ? '' : ` name=${selection.name}`;
-  // The id is told only if it had to be looked up.
+  // As in Pacemaker, the id is printed only if it had to be looked up.
   log.note(`Deleted ${what}: id=${selection.id === undefined ? id : '(null)'}${set}${name}`);
 }
 

@@ -8,17 +8,18 @@ import type { Context } from '../command/context.js';
 
 export interface NodeId {
   readonly id: string;
-  /** Is it a remote or guest node? */
+  /** True for a remote or guest node. */
   readonly remote: boolean;
 }
 
 const META = 'OCF_RESKEY_CRM_meta_';
 
 /**
- * Name of the node that attributes are about if none is named, or "auto" or "localhost": in an agent,
- * the node the scheduler means (for a container, perhaps its host). Undefined if that is the local one.
+ * Resolve a node argument. In an agent, a missing name, "auto" and "localhost" mean the node of the action, or its host
+ * with `container-attribute-target=host`.
+ * @returns undefined for the local node
  */
-export function meantNode(
+export function resolveNodeArgument(
   name: string | undefined,
   env: Readonly<Record<string, string | undefined>>,
 ): string | undefined {
@@ -28,10 +29,10 @@ export function meantNode(
   return env[`${META}on_node`];
 }
 
-/** The same, the local node by its name: the cluster may know it by another than the host's own. */
+/** Like `resolveNodeArgument`, but looks up the local node's name, which may differ from the host name. */
 export async function targetNode(name: string | undefined, context: Context): Promise<string> {
-  const meant = meantNode(name, context.env);
-  if (meant !== undefined) return meant;
+  const resolved = resolveNodeArgument(name, context.env);
+  if (resolved !== undefined) return resolved;
   try {
     if ((await context.cib()).backend !== 'live') return hostname();
     const controller = await context.controller();
@@ -44,10 +45,7 @@ export async function targetNode(name: string | undefined, context: Context): Pr
   }
 }
 
-/**
- * The id of a node by name, letter case ignored: of a cluster, remote or guest node.
- * @throws CibError `ENXIO`
- */
+/** The id of a cluster, remote or guest node, by case-insensitive name. @throws CibError `ENXIO` */
 export async function findNode(client: CibClient, name: string): Promise<NodeId> {
   const exact = await findElements(client, `/cib/configuration/nodes/node[@uname=${xpathLiteral(name)}]`, true);
   const found = identify(exact[0]) ?? identify(await search(client, name.toLowerCase()));
@@ -64,7 +62,7 @@ async function search(client: CibClient, name: string): Promise<Element | undefi
   );
 }
 
-/** Remote nodes are resources, guest nodes meta-attributes of them; in document order, as they are all names. */
+/** The first connection resource or `remote-node` meta-attribute that defines this node. */
 async function remoteNode(client: CibClient, name: string): Promise<Element | undefined> {
   for (const resource of await findElements(client, '/cib/configuration/resources/primitive')) {
     const agent = ['class', 'provider', 'type'].map((part) => resource.get(part)).join(':');

@@ -11,16 +11,16 @@ import { deleteAttribute, findAttributes, type Log, preferUnconditional, updateA
 import { findNode, targetNode } from './node.js';
 import type { AttributeLocation, Selection } from './place.js';
 
-/** What `crm_attribute` is asked to do; the tools built on it ask for the same. */
+/** A request of `crm_attribute`, or of a tool that wraps it. */
 export interface AttributeRequest {
   readonly command: 'query' | 'update' | 'delete';
   readonly name?: string | undefined;
   readonly id?: string | undefined;
-  /** POSIX extended regular expression of names, in place of a name. */
+  /** Selects names by POSIX extended regular expression, instead of `name`. */
   readonly pattern?: string | undefined;
   /** The new value; required by update. */
   readonly value?: string | undefined;
-  /** Found by a query if there is no such attribute. */
+  /** The result of a query if the attribute does not exist. */
   readonly default?: string | undefined;
   /** A query prints only the value, so its caller expects a single one. */
   readonly quiet?: boolean;
@@ -31,19 +31,19 @@ export interface AttributeRequest {
   readonly utilization?: boolean;
   /** The name is that of a promotion score. */
   readonly promotion?: boolean;
-  /** Of changes by way of the attribute manager. */
+  /** Applies only to changes that go through the attribute manager. */
   readonly wait?: SyncPoint | undefined;
 }
 
 export interface AttributeReport {
   readonly attributes: readonly Attribute[];
-  /** What was done, for people. */
+  /** Informational lines for text output. */
   readonly notes: readonly string[];
 }
 
 const PROGRAM = 'crm_attribute';
 
-/** Perform a request; failures are told in the name of crm_attribute. */
+/** Perform a request. Error messages have the prefix `crm_attribute`, also in its wrappers. */
 export async function performAttribute(
   request: AttributeRequest,
   context: Context,
@@ -56,7 +56,7 @@ export async function performAttribute(
     const client = await connect(context, PROGRAM);
     const job = await prepare(client, request, context);
     if (request.command === 'query') attributes.push(...(await find(job, log)));
-    else if (!(await tellManager(job, context)))
+    else if (!(await sendToAttributeManager(job, context)))
       await (request.command === 'update' ? update(job, log) : remove(job, log));
     return { value: { attributes, notes }, errors };
   } catch (error) {
@@ -76,11 +76,11 @@ export async function performAttribute(
 interface Job {
   readonly client: CibClient;
   readonly request: AttributeRequest;
-  /** Section as the user called it. */
+  /** The section as the user spelled it. */
   readonly scope: string;
   readonly place: AttributeLocation;
   readonly selection: Selection;
-  /** Name of the node, if it is about one. */
+  /** The node's name, for a node attribute. */
   readonly node?: string;
 }
 
@@ -93,12 +93,12 @@ async function prepare(client: CibClient, request: AttributeRequest, context: Co
     setType: request.utilization ? 'utilization' : undefined,
   };
   const job = { client, request, scope, selection: { id: request.id, name: request.name } };
-  if (section === 'tickets' || section.toLowerCase() === 'crm_config') return { ...checked(job), place };
+  if (section === 'tickets' || section.toLowerCase() === 'crm_config') return { ...checkOptions(job), place };
   const name = await targetNode(request.node, context);
   try {
     const node = await findNode(client, name);
     return {
-      ...checked(job),
+      ...checkOptions(job),
       place: { ...place, nodeId: node.id, remote: node.remote },
       node: node.remote ? node.id : name,
     };
@@ -109,10 +109,10 @@ async function prepare(client: CibClient, request: AttributeRequest, context: Co
 }
 
 /**
- * What lasts until reboot is the attribute manager's: it tells all nodes, and writes the CIB.
- * @returns whether there is one that does it
+ * Send a change of a transient attribute to the attribute manager, which replicates it and writes the CIB.
+ * @returns false if the caller has to write the CIB itself
  */
-async function tellManager({ client, request, place, node }: Job, context: Context): Promise<boolean> {
+async function sendToAttributeManager({ client, request, place, node }: Job, context: Context): Promise<boolean> {
   if (client.backend !== 'live' || place.section.toLowerCase() !== 'status') return false;
   try {
     const attributes = await context.attributes();
@@ -139,8 +139,8 @@ function scopeOf({ type, promotion, node }: AttributeRequest): string {
   return { reboot: 'status', forever: 'nodes' }[type.toLowerCase()] ?? type;
 }
 
-/** As in Pacemaker, a wrong combination of options is found only once the CIB and the node have been. */
-function checked<T extends { readonly request: AttributeRequest }>(job: T): T {
+/** As in Pacemaker, conflicting options are reported only after connecting to the CIB and looking up the node. */
+function checkOptions<T extends { readonly request: AttributeRequest }>(job: T): T {
   const { command, name, pattern } = job.request;
   if (command !== 'query' && name === undefined && pattern === undefined) {
     throw failure('USAGE', `Error: must specify attribute name or pattern to ${command}`);
@@ -163,7 +163,7 @@ async function find({ client, request, scope, place, selection }: Job, log: Log)
   if (request.quiet && request.name !== undefined) found = await preferUnconditional(client, place, found, log);
   const matches = pattern === undefined ? () => true : matcher(pattern);
   const pairs = found.filter((pair) => matches(pair.get('name')));
-  // A single attribute that does not match is no error, unlike several that do not.
+  // As in Pacemaker, a pattern without a match fails only if there are several attributes.
   if (pairs.length === 0 && found.length > 1) throw new CibError('ENXIO');
   return pairs.map((pair) => ({ scope, id, name: pair.get('name'), value: pair.get('value') }));
 }
@@ -188,7 +188,7 @@ async function remove({ client, request, place, selection }: Job, log: Log): Pro
       await deleteAttribute(client, place, { ...selection, name }, log);
     }
   } catch (error) {
-    // What is not there need not be deleted.
+    // Deleting a missing attribute succeeds.
     if (!(error instanceof CibError) || error.code !== 'ENXIO') throw error;
   }
 }

@@ -4,20 +4,20 @@ import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 
-/** Which set of name-value pairs is meant. */
+/** Identifies the attribute sets to work on. */
 export interface AttributeLocation {
   /** Section of the CIB, or `tickets`. */
   readonly section: string;
-  /** Id of the node whose attributes are meant; has a meaning in `nodes` and `status` only. */
+  /** Used only in the sections `nodes` and `status`. */
   readonly nodeId?: string | undefined;
   /** The node is a remote or guest node. */
   readonly remote?: boolean;
   readonly setType?: 'utilization' | undefined;
-  /** Only the set of this id. */
+  /** Restricts the location to this set. */
   readonly setId?: string | undefined;
 }
 
-/** Which pairs of a place; all of them if neither is given. */
+/** Selects nvpairs in a location; all of them if both fields are absent. */
 export interface Selection {
   readonly id?: string | undefined;
   readonly name?: string | undefined;
@@ -25,17 +25,13 @@ export interface Selection {
 
 const DEFAULTS = new Set(['op_defaults', 'rsc_defaults']);
 
-/** Is there one such set for the whole cluster, not one for each node? */
 const isClusterWide = ({ section }: AttributeLocation): boolean =>
   section === 'crm_config' || section === 'tickets' || DEFAULTS.has(section);
 
-/** Section that a request for a place names. */
+/** The section to use in a CIB request. */
 export const sectionOf = ({ section }: AttributeLocation): string => (section === 'tickets' ? 'status' : section);
 
-/**
- * XPath of pairs in a place.
- * @throws CibError `ENOMSG` if there is no such section, `EINVAL` if a node is needed
- */
+/** The XPath of the selected nvpairs. @throws CibError `ENOMSG` for an unknown section, `EINVAL` for a missing node */
 export function attributesPath(place: AttributeLocation, { id, name }: Selection): string {
   if (!isClusterWide(place) && place.nodeId === undefined) throw new CibError('EINVAL');
   const base = sectionPath(sectionOf(place));
@@ -70,7 +66,7 @@ export function setElement({ section, setType }: AttributeLocation): string {
   return setType ?? 'instance_attributes';
 }
 
-/** A pair that is not there yet, in the elements that are to hold it: the input of a modify request. */
+/** The input of a modify request that creates an nvpair and its parent elements. */
 export function newAttribute(
   place: AttributeLocation,
   pair: Selection & { readonly value: string },
@@ -78,9 +74,9 @@ export function newAttribute(
 ): Element {
   const { section, nodeId, remote, setType = 'instance_attributes' } = place;
   const setId = chosen?.id ?? place.setId ?? defaultSetId(place);
-  const made = sanitizeId(`${setId}-${pair.name}`);
+  const generatedId = sanitizeId(`${setId}-${pair.name}`);
   // Instances of clones have colons in their names, and the schema allows none in ids of the configuration.
-  const id = pair.id ?? (section === 'status' ? made : made.replaceAll(':', '.'));
+  const id = pair.id ?? (section === 'status' ? generatedId : generatedId.replaceAll(':', '.'));
   const nvpair = new Element('nvpair', { id, name: pair.name ?? id, value: pair.value });
   const set = (name: string) => new Element(name, chosen ?? { id: setId }, [nvpair]);
   if (section === 'tickets') {

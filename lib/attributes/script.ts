@@ -1,26 +1,26 @@
 import type { CommandResult } from '../command/command.js';
-import { shownAs } from '../command/manner.js';
+import { withDisplayOptions } from '../command/display-options.js';
 import { attributeText } from './attribute.js';
 import type { AttributeReport } from './perform.js';
 
-/** What a tool that Pacemaker wrote as a script around crm_attribute shows: text only. */
+/** The result of a wrapper of crm_attribute. Pacemaker's wrappers are shell scripts, and print only text. */
 export interface ScriptReport extends AttributeReport {
   readonly quiet: boolean;
 }
 
-export const NOTHING: AttributeReport = { attributes: [], notes: [] };
+export const EMPTY_REPORT: AttributeReport = { attributes: [], notes: [] };
 
-/** The outcome of one or more requests as one: what all of them show, and the exit status of the last. */
-export function together(
+/** Concatenate the output of several requests. The exit status is that of the last one. */
+export function combineResults(
   outcomes: readonly CommandResult<AttributeReport>[],
   quiet: boolean,
 ): CommandResult<ScriptReport> {
-  const values = outcomes.map(({ value }) => value ?? NOTHING);
+  const values = outcomes.map(({ value }) => value ?? EMPTY_REPORT);
   const exit = outcomes.at(-1)?.exit;
   return {
     ...(exit === undefined ? {} : { exit }),
     errors: outcomes.flatMap(({ errors }) => errors ?? []),
-    value: shownAs(
+    value: withDisplayOptions(
       {
         attributes: values.flatMap(({ attributes }) => attributes),
         notes: values.flatMap(({ notes }) => notes),

@@ -6,18 +6,18 @@ import type { Context, LogLevel } from './context.js';
 
 export type Format = 'text' | 'xml' | 'json' | 'html' | 'console' | 'none';
 
-/** What a command found out, before it is rendered. */
+/** A command's result, before it is rendered. */
 export interface CommandResult<Value> {
   /** Plain data: `--output-as=json` prints just this. */
   readonly value?: Value;
-  /** To be printed as it stands, in the place of a rendering. */
+  /** Printed verbatim, instead of rendering `value`. */
   readonly printed?: string;
   readonly exit?: ExitName | number;
-  /** To stderr, or the `<errors>` of XML output: whole lines, as printed. */
+  /** Complete lines for standard error, or for `<errors>` in XML output. */
   readonly errors?: readonly string[];
 }
 
-/** How a value looks; JSON needs no renderer, it is the value itself. */
+/** Formats a value. JSON output needs no renderer: it is the value itself. */
 export interface Renderer<Value> {
   /** Text with its newlines; '' prints nothing. */
   text(value: Value, context: Context): string;
@@ -38,16 +38,16 @@ export interface Command<Value = unknown, Options extends OptionTable = OptionTa
   readonly description?: string;
   /** Follows "[OPTION?]" in the usage line. */
   readonly usage?: string;
-  /** Help groups beside the main one, in order. */
+  /** Help groups other than the main one, in order. */
   readonly groups?: readonly HelpGroup[];
   readonly options: Options;
   /** Formats of --output-as; none if the tool has no such option. */
   readonly formats?: readonly Format[];
   readonly positional?: { readonly title: string; readonly complete?: ValueKind; readonly many?: boolean };
   readonly examples?: readonly Example[];
-  /** Least severe level of log lines that is shown before any -V asks for more; `error` if absent. */
+  /** The least severe log level that is shown without further -V options. Default: `error`. */
   readonly logs?: LogLevel;
-  /** Pacemaker is a shell script: misuse is reported as getopt(1) does, with the help, and this exit status. */
+  /** Set if Pacemaker's tool is a shell script: usage errors get getopt(1)'s wording, the help and this exit status. */
   readonly script?: { readonly misuse: ExitName };
   /** The options with which it changes the configuration: a shadow copy then counts as edited, even if it fails. */
   readonly edits?: readonly string[];
@@ -57,7 +57,7 @@ export interface Command<Value = unknown, Options extends OptionTable = OptionTa
   run(args: Args<keyof Options & string>, context: Context): Promise<CommandResult<Value>> | CommandResult<Value>;
 }
 
-/** Lets a table be written down with its option names inferred, so that `args.value('nam')` is a type error. */
+/** Infers the option names of a command table, so that `args.value('nam')` is a type error. */
 export function command<Value, const Options extends OptionTable>(
   spec: Command<Value, Options>,
 ): Command<Value, Options> {

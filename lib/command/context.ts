@@ -4,42 +4,39 @@ import type { ask } from '../clients/pcsd/request.js';
 import type { PcsdHost } from '../pcsd/host.js';
 import type { Daemons } from './daemons.js';
 
-/** What a command may know of the world: handed in, so that commands run in-process under test. */
+/** A command's environment and I/O. It is injected, so that tests and front ends can run commands in process. */
 export interface Context extends Daemons {
-  /** Name it was called by, for messages. */
+  /** The program name, for messages. */
   readonly program: string;
-  /** The same with the path that was given, if any. */
+  /** The program as it was invoked, if that included a path. */
   readonly invoked?: string;
-  /** Words as given, for the `request` of XML output. */
+  /** The original arguments, for the `request` of XML output. */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly format: 'text' | 'xml' | 'json' | 'html' | 'console' | 'none';
-  /** Times -V was given. */
+  /** The number of -V options. */
   readonly verbosity: number;
-  /** Standard output is a terminal: colours and tables are welcome. */
+  /** Whether standard output is a terminal, which enables colours and tables. */
   readonly terminal: boolean;
   now(): Date;
-  /** Let so many milliseconds pass; real ones, if this is absent. */
+  /** Default: sleep in real time. */
   sleep?: Sleep;
   /** Sends a request to pcsd; over HTTPS, if this is absent. */
   readonly askPcsd?: typeof ask | undefined;
   /** This host as pcsd's handlers see it; the real one, if this is absent. */
   readonly pcsdHost?: PcsdHost | undefined;
-  /** Replaces the line of progress; an empty text erases it. Absent unless standard error is a terminal. */
+  /** Replaces the progress line; an empty text erases it. Absent unless standard error is a terminal. */
   readonly progress?: ((text: string) => void) | undefined;
-  /** Command line of the program that runs this one, where that can be told. */
+  /** The command line of the parent process, if available. */
   caller?(): readonly string[];
   /** All of standard input. */
   stdin(): Promise<string>;
-  /** Immediate output, for what must appear before the outcome (progress, prompts, log lines). */
+  /** Immediate output that must precede the result: progress, prompts and log lines. */
   write(text: string): void;
   warn(text: string): void;
-  /**
-   * A log line on stderr, in Pacemaker's form `(SOURCE) 	LEVEL: TEXT`, shown when PCMK_stderr or -V ask for
-   * its level.
-   */
+  /** Log to standard error in Pacemaker's format, if PCMK_stderr or -V enables the level. */
   log(level: LogLevel, source: string, text: string): void;
-  /** The CIB this process is to work on: CIB_file, CIB_shadow or the live daemon. */
+  /** Open the CIB in use: CIB_file, CIB_shadow or the live one. */
   cib(): Promise<CibClient>;
 }
 

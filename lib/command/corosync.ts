@@ -3,10 +3,7 @@ import type { Administration } from '../clients/membership/administration.js';
 import type { CommandResult } from './command.js';
 import type { Context } from './context.js';
 
-/**
- * Ask the membership engine of this host something, and let go of it. That it cannot be reached, or
- * refuses, is the outcome.
- */
+/** Connect to the local membership engine, run `ask` and disconnect. A CibError becomes a failed result. */
 export async function withEngine<Value>(
   { env, program }: Context,
   ask: (engine: Administration) => Promise<CommandResult<Value>>,
@@ -24,11 +21,11 @@ export async function withEngine<Value>(
   }
 }
 
-/** A number of an option, such as a node's id. */
+/** Validates a numeric option, such as a node id. */
 export const checkNumber = (text: string, option: string): string | undefined =>
   /^\d{1,10}$/.test(text) ? undefined : `${option}: invalid number '${text}'`;
 
-/** Names of the configured nodes, by id; one without a name is missing. */
+/** The names of the configured nodes, by id. Nodes without a name are omitted. */
 export async function nodeNames(engine: Administration): Promise<ReadonlyMap<number, string>> {
   const names = new Map<number, string>();
   for (const key of await engine.keys('nodelist.node.')) {

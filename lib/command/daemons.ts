@@ -3,7 +3,7 @@ import type { ClientEnvironment } from '../clients/cib/client.js';
 import type { ControllerClient } from '../clients/controller/controller.js';
 import type { Fencer } from '../clients/fencer/fencer.js';
 
-/** The daemons of this host, for tools. @throws CibError `ENOTCONN` if one does not run */
+/** Connections to the local daemons. Each method throws CibError `ENOTCONN` if its daemon is not running. */
 export interface Daemons {
   attributes(): Promise<Attributes>;
   controller(): Promise<ControllerClient>;
@@ -11,7 +11,7 @@ export interface Daemons {
   fencer(tag?: string): Promise<Fencer>;
 }
 
-/** Each loads its client only when it is asked for. */
+/** Client modules are loaded lazily. */
 export const localDaemons = (env: ClientEnvironment, program: string): Daemons => ({
   attributes: async () => (await import('../clients/attributes/live.js')).connectAttributes(env, program),
   controller: async () => (await import('../clients/controller/controller.js')).connectController(env, program),

@@ -1,8 +1,8 @@
 import type { Element } from '../../cib/xml/element.js';
 
 /**
- * Elements as plain data: lists by name, with the attributes of each, and its text. If names take
- * turns, `order` has them as they come, with blanks between them: lists alone would not tell.
+ * Convert elements to JSON data: one array for each element name, with attributes, text and children. If the names are
+ * interleaved, `order` lists them in document order, separated by spaces.
  */
 export function asData(elements: readonly Element[]): Record<string, unknown> {
   const data: Record<string, unknown[]> = {};
@@ -18,12 +18,11 @@ export function asData(elements: readonly Element[]): Record<string, unknown> {
     data[element.name] = list;
   }
   const names = elements.map(({ name }) => name);
-  return takeTurns(names) ? { ...data, order: names.join(' ') } : data;
+  return areInterleaved(names) ? { ...data, order: names.join(' ') } : data;
 }
 
 const textIn = ({ children }: Element): string =>
   children.map((child) => (child.kind === 'text' ? child.text : '')).join('');
 
-/** One comes again after another has come. */
-const takeTurns = (names: readonly string[]): boolean =>
+const areInterleaved = (names: readonly string[]): boolean =>
   names.some((name, at) => at > 0 && names[at - 1] !== name && names.indexOf(name) < at);

@@ -5,22 +5,21 @@ import { value } from '../os/arguments/option.js';
 import { type CommandResult, command } from './command.js';
 import type { Context } from './context.js';
 
-/** What a fence agent prints. */
 export interface AgentOutput {
   readonly text: string;
 }
 
-/** A fence agent of ours. */
+/** The definition of a built-in fence agent. */
 export interface FenceAgent {
   readonly name: string;
   readonly summary: string;
-  /** What its metadata say of it, in short and at length. */
+  /** The short and long descriptions in its metadata. */
   readonly short: string;
   readonly long: string;
   readonly actions: readonly string[];
-  /** What is done if nothing is asked for. */
+  /** The default action. */
   readonly default: string;
-  /** @throws CibError which fails the action */
+  /** @throws CibError to fail the action */
   act(
     action: string,
     target: string,
@@ -29,7 +28,7 @@ export interface FenceAgent {
   ): CommandResult<AgentOutput> | Promise<CommandResult<AgentOutput>>;
 }
 
-/** The command that a fence agent is. Its parameters are options, or lines `name=value` on standard input. */
+/** Build the command of a fence agent. It takes options, or `name=value` lines on standard input. */
 export const fenceAgent = (agent: FenceAgent) =>
   command({
     name: agent.name,
@@ -41,7 +40,7 @@ export const fenceAgent = (agent: FenceAgent) =>
       plug: value('NODE', 'Name of the node, or of its port', { short: 'n' }),
     },
     async run(args, context): Promise<CommandResult<AgentOutput>> {
-      const given = context.argv.length > 0 ? new Map<string, string>() : pairsIn(await context.stdin());
+      const given = context.argv.length > 0 ? new Map<string, string>() : parseParameters(await context.stdin());
       const action = args.value('action') ?? given.get('action') ?? given.get('option') ?? agent.default;
       if (action === 'metadata') return { value: { text: metadataOf(agent) } };
       const target = args.value('plug') ?? given.get('plug') ?? given.get('port') ?? given.get('nodename') ?? '';
@@ -58,7 +57,7 @@ export const fenceAgent = (agent: FenceAgent) =>
     },
   });
 
-const pairsIn = (text: string): Map<string, string> =>
+const parseParameters = (text: string): Map<string, string> =>
   new Map([...text.matchAll(/^\s*([\w-]+)\s*=\s*(.*?)\s*$/gm)].map(([, name = '', content = '']) => [name, content]));
 
 function metadataOf(agent: FenceAgent): string {

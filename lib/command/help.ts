@@ -2,7 +2,6 @@ import { optionLine } from '../os/arguments/help.js';
 import type { HelpGroup, OptionSpec, OptionTable } from '../os/arguments/option.js';
 import type { Command } from './command.js';
 
-/** Options that every command has, in the group they are listed in. */
 export const OUTPUT_GROUP: HelpGroup = { id: 'output', title: 'Output Options:', help: 'Show output help' };
 
 export const COMMON_OPTIONS: OptionTable = {
@@ -40,7 +39,7 @@ export const groupsOf = (command: Command): readonly HelpGroup[] => [
   ...(command.groups ?? []),
 ];
 
-/** Everything the command line may hold, help options included. */
+/** The command's own options plus the common, help and output options. */
 export function allOptions(command: Command): OptionTable {
   const groups = groupsOf(command);
   const help: Record<string, OptionSpec> = {

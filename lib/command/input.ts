@@ -5,8 +5,8 @@ import { readText } from '../os/fs/text.js';
 import type { Context } from './context.js';
 
 /**
- * Read an XML file as a tool is given it: `-` is standard input. It may be compressed.
- * @throws CibError `bad_xml`, `compression`; or for the file, the system's error
+ * Read a possibly compressed XML file; `-` is standard input.
+ * @throws CibError `bad_xml`, `compression`, or a file system error
  */
 export async function readXml(file: string, context: Context): Promise<Element> {
   return parseDocument(file === '-' ? await context.stdin() : await read(file));

@@ -1,7 +1,7 @@
 import type { Environment } from '../os/environment.js';
 import { LOG_LEVELS, type LogLevel } from './context.js';
 
-/** What is written to the log of a command line tool, and in which form. */
+/** Filters and formats the log messages of a tool. */
 export interface LogPolicy {
   shows(level: LogLevel, source: string): boolean;
   /** The line for a message, with its newline. */
@@ -11,10 +11,9 @@ export interface LogPolicy {
 const TRACES = ['PCMK_trace_files', 'PCMK_trace_formats', 'PCMK_trace_functions', 'PCMK_trace_tags'];
 
 /**
- * Pacemaker's policy: silent unless PCMK_stderr is set or -V given; then errors (or what else is
- * `least`), and with each further -V the next level. PCMK_debug shows up to debug, and PCMK_trace_functions names sources
- * to show whatever the level. While anything is traced, lines tell the place in a source file too;
- * ours is always the same, since a source here is a step of the work and not a C function.
+ * Pacemaker's policy: nothing is logged without PCMK_stderr or -V. Logging starts at level `least`, and each further -V
+ * adds a level. PCMK_debug enables debug messages, and PCMK_trace_functions all messages of the listed sources. With
+ * tracing, the format includes a C file and line, for which we print a placeholder.
  */
 export function logPolicy(env: Environment, program: string, verbosity: number, least: LogLevel = 'error'): LogPolicy {
   const enabled = isEnabled(env['PCMK_stderr'], program);
@@ -29,7 +28,7 @@ export function logPolicy(env: Environment, program: string, verbosity: number, 
   };
 }
 
-/** A truth value, or a list of the programs that it is true for. */
+/** @param value a boolean, or a comma-separated list of programs */
 function isEnabled(value: string | undefined, program: string): boolean {
   if (value === undefined || /^(?:0|n|no|off|false)$/i.test(value)) return false;
   return /^(?:1|y|yes|on|true)$/i.test(value) || value.split(',').includes(program);

@@ -15,7 +15,7 @@ export async function nameOfNodeId(id: string, context: Context): Promise<string
   return name;
 }
 
-/** A node that has never joined is not in the CIB, and DLM may want it fenced all the same when it starts. */
+/** A node that has never joined is not in the CIB, but DLM may still request its fencing at startup. */
 async function configuredName(id: string, { env }: Context): Promise<string | undefined> {
   const membership = await openMembership(env, systemClock).catch(() => undefined);
   try {

@@ -11,7 +11,7 @@ function plain({ long, alias, ...rest }: Option): Option {
   return rest;
 }
 
-/** Options as people read them: the common ones and, if `all`, the advanced and deprecated ones after them. */
+/** List the common options and, if `all`, then the advanced and deprecated ones. */
 export function optionListText(list: OptionList, all: boolean, quiet: boolean): string {
   const { options } = list;
   const common = options.filter((option) => !option.advanced && !option.deprecated);
@@ -51,7 +51,7 @@ function valuesText(option: Option): string {
   return `${option.type} (${option.default === undefined ? 'no default' : `default: "${option.default}"`})`;
 }
 
-/** The same as metadata of a resource agent; always all of them. */
+/** List all options as OCF metadata. */
 export function optionListXml(list: OptionList): Element {
   const agent = new Element('resource-agent', { name: list.agent, version: PACEMAKER_VERSION });
   agent.append(new Element('version', {}, [new Text('1.1')]));

@@ -1,22 +1,22 @@
 export type Mark = 'rsc-ok' | 'rsc-failed' | 'rsc-managed' | 'rsc-multiple' | 'rsc-failure-ignored';
 
-/** Text as nested lists. Without a text of its own, an entry only indents what is below it. */
+/** An entry of a nested list. An entry without text only indents its children. */
 export interface Outline {
   readonly text?: string;
   readonly below?: readonly Outline[];
-  /** How well what it tells of is, for colours. */
+  /** The resource state, which selects the colour. */
   readonly mark?: Mark;
 }
 
 export const item = (text: string, mark?: Mark): Outline => (mark ? { text, mark } : { text });
 
-/** A list with a heading; none if there is nothing in it. */
+/** A list with a heading. */
 export const list = (title: string, below: readonly Outline[]): Outline => ({ text: `${title}:`, below });
 
-/** Line breaks of all kinds: in a name from the CIB they would begin what looks like a point of its own. */
+/** A line break in a name from the CIB would look like the start of another entry. */
 const BREAKS = /[\n\v\f\r\x85\u2028\u2029]/g;
 
-/** Lines with their newlines: headings at the margin, and below them points that are indented by level. */
+/** Render top-level entries as headings, and nested ones as indented bullets. */
 export function outlineText(entries: readonly Outline[], level = 0): string {
   let out = '';
   for (const { text, below } of entries) {

@@ -8,8 +8,8 @@ import { useSystemZone } from '../os/time/zone.js';
 import type { Context } from './context.js';
 import { localDaemons } from './daemons.js';
 import { type LogPolicy, logPolicy } from './log.js';
+import { outputFileMode } from './output-mode.js';
 import type { MakeContext, Streams } from './run.js';
-import { modeOfOutput } from './write.js';
 
 useSystemZone();
 
@@ -22,7 +22,7 @@ export const processStreams: Streams = {
   stderr: (text) => writeAll(2, text),
   redirect(file, format) {
     try {
-      const fd = openUnlessPlanted(file, OVERWRITE, modeOfOutput(format));
+      const fd = openUnlessPlanted(file, OVERWRITE, outputFileMode(format));
       if (output !== 1) closeSync(output);
       output = fd;
     } catch (error) {
@@ -40,21 +40,21 @@ function caller(): readonly string[] {
 }
 
 /** The context of a command that runs as this process. */
-export const processContext: MakeContext = (shape): Context => {
+export const processContext: MakeContext = (invocation): Context => {
   let client: Promise<CibClient> | undefined;
   let policy: LogPolicy | undefined;
   const log: Context['log'] = (level, source, text) => {
-    policy ??= logPolicy(process.env, shape.program, shape.verbosity, shape.logs);
+    policy ??= logPolicy(process.env, invocation.program, invocation.verbosity, invocation.logs);
     if (policy.shows(level, source)) processStreams.stderr(policy.line(level, source, text));
   };
   return {
-    ...shape,
-    ...localDaemons(process.env, shape.program),
+    ...invocation,
+    ...localDaemons(process.env, invocation.program),
     env: process.env,
-    ...(process.argv0.endsWith(`/${shape.program}`) && { invoked: process.argv0 }),
-    // Asked only by who cares: making process.stdout costs more than most tools' whole work.
+    ...(process.argv0.endsWith(`/${invocation.program}`) && { invoked: process.argv0 }),
+    // Lazy, because creating process.stdout takes longer than most tools run.
     get terminal() {
-      return (shape.format === 'text' || shape.format === 'console') && output === 1 && isTerminal(1);
+      return (invocation.format === 'text' || invocation.format === 'console') && output === 1 && isTerminal(1);
     },
     get progress() {
       return isTerminal(2) ? progressLine() : undefined;
@@ -67,6 +67,8 @@ export const processContext: MakeContext = (shape): Context => {
     warn: (text) => processStreams.stderr(text),
     log,
     cib: () =>
-      (client ??= import('../clients/cib/open.js').then(({ openCib }) => openCib(process.env, shape.program, log))),
+      (client ??= import('../clients/cib/open.js').then(({ openCib }) =>
+        openCib(process.env, invocation.program, log),
+      )),
   };
 };

@@ -1,9 +1,9 @@
-/** Words as one shell command line: those that a shell would split or read otherwise are quoted. */
+/** Join arguments into a command line for display, quoting those that a shell would not parse as one word. */
 export function quoteWords(words: readonly string[]): string {
   return words.map(quoteWord).join(' ');
 }
 
-/** One word to a shell, though perhaps not the same word: that much Pacemaker leaves as it is. */
+/** Matches text that a shell parses as one word. Pacemaker leaves it unquoted, even if the shell would alter it. */
 const ONE_WORD =
   /^[ \t\n]*(?!#)(?:[^ \t\n'"\\]|\\[\s\S]|'[^']*'|"(?:[^"\\]|\\[\s\S])*")+[ \t\n]*(?:[ \t\n]#[^\n]*\n?)?$/;
 

@@ -21,7 +21,7 @@ export function renderText(command: Renders, outcome: CommandResult<unknown>, co
   return { stderr, stdout: 'value' in outcome ? command.render.text(outcome.value, context) : '' };
 }
 
-/** `<pacemaker-result>`, or its JSON twin: the value with the same frame of request and status. */
+/** Render `<pacemaker-result>` or its JSON equivalent: the request, the value and the status. */
 export function renderXml(
   command: Renders,
   outcome: CommandResult<unknown>,
@@ -48,10 +48,7 @@ export function renderXml(
   return { stderr: '', stdout: resultXml(root, 0) };
 }
 
-/**
- * Result documents hold prose, so elements with text stay on one line, as libxml2 prints them:
- * white space inside them would change what they say.
- */
+/** Serialise a result. As in libxml2, elements with text are not indented inside, which would change the text. */
 export function resultXml(element: Element, depth: number): string {
   const indent = '  '.repeat(depth);
   let out = `${indent}<${element.name}`;
@@ -66,7 +63,7 @@ export function resultXml(element: Element, depth: number): string {
   return `${out}${indent}</${element.name}>\n`;
 }
 
-/** As libxml2 writes it, which is not how a CIB is written. */
+/** Escape as libxml2 does, which differs from the CIB's serialisation. */
 function escaped(text: string): string {
   return escapeText(text)
     .replace(/[\t\n]/g, (char) => `&#${char.charCodeAt(0)};`)

@@ -10,7 +10,7 @@ import { reportSuccess } from './success.js';
 import { suggest } from './suggest.js';
 import { PRODUCT } from './version.js';
 
-/** Where a run's output went. */
+/** The output streams of a command. */
 export interface Streams {
   stdout(text: string): void;
   stderr(text: string): void;
@@ -18,21 +18,21 @@ export interface Streams {
   redirect(file: string, format: Format): void;
 }
 
-/** Somebody in this process wants what a run finds as data, whether its command line can ask for that form or not. */
+/** Receives the result as data in an in-process call, even if the command has no option for that format. */
 export interface ResultReceiver {
   readonly format: Format;
   take(outcome: CommandResult<unknown>, context: Context): void;
 }
 
-/** What is known of a run from its command and options. */
-export type Shape = Pick<Context, 'program' | 'argv' | 'format' | 'verbosity'> & {
+/** The part of the context that depends on the command and its arguments. */
+export type Invocation = Pick<Context, 'program' | 'argv' | 'format' | 'verbosity'> & {
   readonly logs?: LogLevel | undefined;
 };
 
-/** Makes the context once the options that shape it are known. */
-export type MakeContext = (shape: Shape) => Context;
+/** Creates the context after the arguments are parsed. */
+export type MakeContext = (shape: Invocation) => Context;
 
-/** Run one command line and print what it found. Returns the exit status; throws only on bugs. */
+/** Run one command line and print its result. Throws only on bugs. @returns the exit status */
 export async function runCommand(
   command: Command,
   program: string,
@@ -50,7 +50,7 @@ export async function runCommand(
     });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    if (command.script) return misuse(command, `${program}: ${getoptMessage(error)}`, streams);
+    if (command.script) return reportScriptUsageError(command, `${program}: ${getoptMessage(error)}`, streams);
     streams.stderr(`${program}: ${error.message}${suggest(error, allOptions(command))}\n`);
     return EXIT.USAGE.number;
   }
@@ -90,7 +90,8 @@ export async function runCommand(
     receiver.take(outcome, context);
     return exitCode(outcome.exit).number;
   } catch (error) {
-    if (command.script && error instanceof UsageError) return misuse(command, `error: ${error.message}`, streams);
+    if (command.script && error instanceof UsageError)
+      return reportScriptUsageError(command, `error: ${error.message}`, streams);
     throw error;
   }
 }
@@ -111,7 +112,7 @@ async function noteUseOfCopy(
 const attachedText = (option: string, value: string): string =>
   `Deprecated argument format '${option}${value}' used.\nPlease use '${option} ${value}' instead.  Support will be removed in a future release.\n`;
 
-/** In the words of getopt(1), which Pacemaker's shell scripts use. */
+/** The wording of getopt(1), which Pacemaker's shell scripts use. */
 function getoptMessage(error: UsageError): string {
   if (!(error instanceof OptionError)) return error.message;
   const { fault, option, isLong } = error;
@@ -119,7 +120,7 @@ function getoptMessage(error: UsageError): string {
   return isLong ? `option '${option}' requires an argument` : `option requires an argument -- '${option.slice(1)}'`;
 }
 
-function misuse(command: Command, message: string, streams: Streams): number {
+function reportScriptUsageError(command: Command, message: string, streams: Streams): number {
   streams.stderr(`${message}\n`);
   streams.stdout(`\n${helpText(command, 'main')}`);
   return EXIT[command.script?.misuse ?? 'USAGE'].number;

@@ -1,17 +1,17 @@
 import type { OptionTable } from '../os/arguments/option.js';
 import { OptionError, type UsageError } from '../os/arguments/parse.js';
 
-/** ` (did you mean --update?)` for an option that is not known, or ''. */
+/** A hint such as ` (did you mean --update?)` for an unknown option, or ''. */
 export function suggest(error: UsageError, table: OptionTable): string {
   if (!(error instanceof OptionError) || error.fault !== 'unknown' || !error.isLong) return '';
   const near = nearest(error.option.slice(2), Object.keys(table));
   return near ? ` (did you mean --${near}?)` : '';
 }
 
-/** The candidate closest to a word, if any is close enough to be what was meant. Case counts for nothing. */
+/** The closest candidate, ignoring case, if the word could be a typo of it. */
 export function nearest(word: string, candidates: readonly string[]): string | undefined {
   let best: string | undefined;
-  // Replacing every letter is no correction.
+  // At least one letter must match.
   let least = Math.min(word.length, Math.max(1, Math.floor(word.length / 3)) + 1);
   for (const candidate of candidates) {
     if (Math.abs(candidate.length - word.length) >= least) continue;

@@ -2,10 +2,7 @@ import { directText, logLines } from '../../cib/upgrade/report.js';
 import type { UpgradeStep } from '../../cib/upgrade/step.js';
 import type { Context } from './context.js';
 
-/**
- * Tell what an upgrade did: in the log or, if -V is given, what it did to the configuration straight
- * on standard error.
- */
+/** Log the steps of a schema upgrade. With -V, configuration changes go directly to standard error. */
 export function reportUpgrade(steps: readonly UpgradeStep[], context: Context): void {
   const direct = context.verbosity > 0;
   const threshold = 1 + context.verbosity + (context.env['PCMK_stderr'] === undefined ? 0 : 1);

@@ -1,15 +1,15 @@
 import type { CibError } from '../../cib/result/error.js';
 import type { Context } from './context.js';
 
-/** What may come before the first element. */
+/** White space, comments and processing instructions before the root element. */
 const PROLOGUE = /^(?:\s|<!--[\s\S]*?-->|<\?[\s\S]*?\?>)*/;
 
 /**
- * Log why a text could not be parsed, as Pacemaker's XML library shows it: what and where, the line
- * of the text, and a mark below the place. The two commonest faults are worded as there.
+ * Log a parse error as libxml2 does: the message, the input line and a caret. The two most common errors use libxml2's
+ * wording.
  */
 export function logXmlError(context: Pick<Context, 'log'>, error: CibError, text: string): void {
-  const { message, line, column } = faultOf(error, text);
+  const { message, line, column } = describeError(error, text);
   const shown = text.split('\n')[line - 1] ?? '';
   const log = (part: string): void => context.log('error', 'pcmk__log_xmllib_err', `XML Error: ${part}`);
   log(`Entity: line ${line}: parser error : ${message}`);
@@ -17,7 +17,7 @@ export function logXmlError(context: Pick<Context, 'log'>, error: CibError, text
   log(`${shown.slice(0, column).replace(/[^\t]/g, ' ')}^`);
 }
 
-function faultOf(error: CibError, text: string): { message: string; line: number; column: number } {
+function describeError(error: CibError, text: string): { message: string; line: number; column: number } {
   if (text === '') return { message: 'Document is empty', line: 1, column: 0 };
   const before = (PROLOGUE.exec(text) as RegExpExecArray)[0];
   if (text[before.length] !== '<') {

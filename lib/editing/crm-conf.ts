@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { secretNamesWith } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
-import { readValues, type Values, writeValues } from '../command/sections.js';
+import { readValues, type Values, writeValues } from '../command/ini-file.js';
 import type { Environment } from '../os/environment.js';
 import { displacedHome } from '../os/sudo.js';
 import { glob } from './glob.js';

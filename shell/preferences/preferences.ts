@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { readValues, type Values } from '../../lib/command/sections.js';
+import { readValues, type Values } from '../../lib/command/ini-file.js';
 import { isYes } from '../../lib/editing/boolean.js';
 import { readUserValues, systemFile, writeUserValues } from '../../lib/editing/crm-conf.js';
 import type { Environment } from '../../lib/os/environment.js';

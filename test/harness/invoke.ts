@@ -7,7 +7,7 @@ import type { Command } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { logPolicy } from '../../lib/command/log.js';
-import { type MakeContext, runCommand, type Shape, type Streams } from '../../lib/command/run.js';
+import { type Invocation, type MakeContext, runCommand, type Streams } from '../../lib/command/run.js';
 
 export interface Ran {
   readonly code: number;
@@ -55,7 +55,7 @@ export async function inWorld(
   };
   const env = world.env ?? {};
   let client: Promise<CibClient> | undefined;
-  const make = (shape: Shape): Context => ({
+  const make = (shape: Invocation): Context => ({
     ...shape,
     env,
     terminal: world.terminal ?? false,

@@ -18,7 +18,7 @@ t.test('there is no attribute manager without a cluster', async (t) => {
   t.match(await run('-n a -B 1 -d 5'), { code: 102, stdout: '' });
 });
 
-t.test('misuse', async (t) => {
+t.test('usage errors', async (t) => {
   const cases: [string, string][] = [
     ['', 'Command requires --name or --pattern argument'],
     ['-U 1', 'Command requires --name or --pattern argument'],

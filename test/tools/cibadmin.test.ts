@@ -14,7 +14,7 @@ interface Case {
   readonly stdout?: string | RegExp;
   readonly stderr?: string;
   readonly stdin?: string;
-  /** What the file holds afterwards. */
+  /** The expected file content. */
   readonly file?: RegExp;
 }
 

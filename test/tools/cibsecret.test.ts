@@ -21,7 +21,7 @@ const world = { PCMK_secrets_dir: secrets, PATH: join(cib.directory, 'bin') };
 const run = (line: string | string[], stdin = '', env = world) => cib.run(cibsecret, line, { env, stdin });
 const done = { code: 0, stdout: '', stderr: '' };
 
-t.test('a value goes out of the CIB and back', async (t) => {
+t.test('stash and unstash', async (t) => {
   t.match(await run('get fence passwd'), { code: 78, stderr: /not set as secret, nothing to check\n$/ });
   t.same(await run('stash fence passwd'), done);
   t.match(cib.text, '<nvpair id="ia-passwd" name="passwd" value="lrm://"/>');
@@ -104,7 +104,7 @@ t.test('other nodes get a copy', async (t) => {
     t.match(readFileSync(log, 'utf8'), login, 'core.hosts names the user, and only root gets sudo');
   }
 
-  // Whoever may name nodes must not choose options for root's ssh.
+  // A node name must not inject options into root's ssh.
   const evil = '-oProxyCommand=reboot';
   cib.reset({ ...SECTIONS, nodes: `<node id="1" uname="up"/><node id="3" uname="${evil}"/>` });
   writeFileSync(log, '');
@@ -118,7 +118,7 @@ t.test('other nodes get a copy', async (t) => {
   t.ok(existsSync(file));
 });
 
-t.test('misuse', async (t) => {
+t.test('usage errors', async (t) => {
   const subcommands = 'check, delete, get, set, stash, sync, unstash';
   const cases: [string, RegExp | string][] = [
     ['', /^cibsecret: Must specify a command option\n\nUsage:/],

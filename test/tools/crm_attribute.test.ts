@@ -108,7 +108,7 @@ t.test('updates', async (t) => {
   });
 });
 
-t.test('scores are added to', async (t) => {
+t.test('score increments', async (t) => {
   await check(t, { line: '-n batch-limit -v value++', has: 'name="batch-limit" value="3"' });
   await check(t, { line: '-n batch-limit -v value+=10', has: 'name="batch-limit" value="13"' });
 });
@@ -131,7 +131,7 @@ t.test('deletions', async (t) => {
   await check(t, { line: '-n batch-limit -D -q' });
 });
 
-t.test('misuse', async (t) => {
+t.test('usage errors', async (t) => {
   const cases: [string | string[], string][] = [
     ['-D', 'Error: must specify attribute name or pattern to delete'],
     ['-v 1', 'Error: must specify attribute name or pattern to update'],
@@ -144,7 +144,7 @@ t.test('misuse', async (t) => {
   for (const [line, message] of cases) await check(t, { line, code: 64, stderr: said(message) });
 });
 
-t.test('what the environment decides', async (t) => {
+t.test('defaults from the environment', async (t) => {
   const agent = { OCF_RESKEY_CRM_meta_on_node: 'Alpha', OCF_RESOURCE_INSTANCE: 'db' };
   await check(t, { line: '-p -v 7', env: agent, has: '<nvpair id="status-1-master-db" name="master-db" value="7"/>' });
   await check(t, { line: '-l forever -n ram -q', env: agent, stdout: '8G\n' });
@@ -164,7 +164,7 @@ t.test('what the environment decides', async (t) => {
   });
 });
 
-t.test('what is set is what is found', async () => {
+t.test('a query returns the value that was set', async () => {
   // A colon gets into the id, which the schema then refuses.
   const named = fc.stringMatching(/^[ -9;-~äöü☃]+$/).filter((name) => !/^-/.test(name));
   const text = fc.stringMatching(/^[ -~äöü☃]+$/).filter((name) => !/^-/.test(name) && !/(\+\+|\+=)/.test(name));
@@ -184,6 +184,6 @@ t.test('what is set is what is found', async () => {
   );
 });
 
-t.test('an instance of a clone has a promotion score that lasts', (t) =>
+t.test('a clone instance can have a permanent promotion score', (t) =>
   check(t, { line: '-N beta -n master-db:0 -v 3', has: 'id="nodes-2-master-db.0" name="master-db:0"' }),
 );

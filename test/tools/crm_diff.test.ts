@@ -8,7 +8,7 @@ const OLD = '<cib admin_epoch="0" epoch="1" num_updates="0"><nodes><node id="1" 
 const NEW =
   '<cib admin_epoch="0" epoch="2" num_updates="0"><nodes><node id="1" b="2" a="1"/><node id="2"/></nodes></cib>';
 
-t.test('a difference, and back to the new document', async (t) => {
+t.test('applying a diff yields the new document', async (t) => {
   const dir = t.testdir({ 'old.xml': OLD, 'new.xml': NEW, 'broken.xml': '<cib>' });
   const [before, after] = [join(dir, 'old.xml'), join(dir, 'new.xml')];
   const made = await invoke(crmDiff, ['--original', before, '--new', after]);
@@ -51,7 +51,7 @@ t.test('options', async (t) => {
   t.match(await invoke(crmDiff, [...strings, '-VVV']), { code: 1, stderr: /notice: \+ {2}\/cib: {2}@epoch=2/ });
 });
 
-t.test('what must be given', async (t) => {
+t.test('required options', async (t) => {
   t.match(await invoke(crmDiff, []), { code: 64, stderr: /Either --original or --original-string must be specified/ });
   t.match(await invoke(crmDiff, ['-O', OLD]), { code: 64, stderr: /Either --new, --new-string, or --patch must/ });
   t.match(await invoke(crmDiff, ['-O', OLD, '--stdin'], { stdin: NEW }), { code: 1, stderr: '' });

@@ -36,7 +36,7 @@ t.test('queries', async (t) => {
   for (const [line, stdout] of cases) t.same(await run(line), { code: 0, stdout, stderr: '' }, line);
 });
 
-t.test('what is wrong is told', async (t) => {
+t.test('errors and warnings', async (t) => {
   t.same(await run('-G -r db -N two'), {
     code: 0,
     stdout: 'scope=status  name=fail-count-db value=\n',
@@ -53,7 +53,7 @@ t.test('what is wrong is told', async (t) => {
   t.match(await run('-G -N one'), { code: 64, stderr: 'error: resource name required\n' });
 });
 
-t.test('cleaning up leaves a file as it is', async (t) => {
+t.test('a clean-up does not change a CIB file', async (t) => {
   const before = cib.text;
   const told = { code: 0, stdout: '', stderr: /^Dry run: skipping clean-up of db on one due to CIB_file\n$/m };
   t.match(await run('-D -r db -N one'), told);

@@ -7,7 +7,7 @@ t.teardown(() => cib.remove());
 const run = (line: string, env = {}) => cib.run(crmMaster, line, { env });
 const agent = { OCF_RESKEY_CRM_meta_on_node: 'one', OCF_RESOURCE_INSTANCE: 'db' };
 
-t.test('a promotion score is kept for good unless a lifetime is given', async (t) => {
+t.test('a promotion score is permanent unless a lifetime is given', async (t) => {
   const nothing = { code: 0, stdout: '', stderr: '' };
   t.same(await run('-r db -N one -v 5'), nothing);
   t.same(await run('-r db -N one'), { ...nothing, stdout: 'scope=nodes name=master-db value=5\n' });
@@ -25,7 +25,7 @@ t.test('--promote prefers the node above all others', async (t) => {
   t.match(cib.text, '<nvpair id="nodes-1-master-web" name="master-web" value="INFINITY"/>');
 });
 
-t.test('misuse', async (t) => {
+t.test('usage errors', async (t) => {
   t.match(await run('-G'), { code: 1, stdout: /^\nUsage:/, stderr: 'error: No resource specified\n' });
   t.match(await run('--nope'), { code: 1, stderr: "crm_master: unrecognized option '--nope'\n" });
 });

@@ -6,7 +6,7 @@ const cib = new CibFile({ nodes: '<node id="1" uname="n1"/>' });
 t.teardown(() => cib.remove());
 const run = (line: string) => cib.run(crmMon, line);
 
-t.test('misuse is told where it is read', async (t) => {
+t.test('usage errors follow the output format', async (t) => {
   const sections = /crm_mon: --include options: all, attributes, /;
   const text = await run('-1 -I nosuch');
   t.match(text, { code: 64, stdout: '', stderr: /^Usage:\n[\s\S]*\ncrm_mon: --include options: / });
@@ -18,7 +18,7 @@ t.test('misuse is told where it is read', async (t) => {
   t.same(await run('-1 -m 7'), { code: 64, stdout: '', stderr: 'crm_mon: Fence history must be 0-3\n' });
 });
 
-t.test('a value in the same word as its option is warned of', async (t) => {
+t.test('a value attached to its option gets a warning', async (t) => {
   const { code, stderr } = await run('-1m3');
   t.equal(code, 0);
   t.equal(
@@ -28,7 +28,7 @@ t.test('a value in the same word as its option is warned of', async (t) => {
   t.equal((await run('-1 -m 3')).stderr, '');
 });
 
-t.test('a name from the CIB begins no line of its own', async (t) => {
+t.test('a name from the CIB cannot inject a line', async (t) => {
   const ticket = '<ticket_state id="t&#10;  * node9: OFFLINE&#13;&#x85;x" granted="true"/>';
   const other = new CibFile({ nodes: '<node id="1" uname="n1"/>', status: `<tickets>${ticket}</tickets>` });
   t.teardown(() => other.remove());

@@ -4,14 +4,14 @@ import { invoke } from '../harness/invoke.js';
 
 const run = (line: string, env = {}) => invoke(crmNode, line.split(' ').filter(Boolean), { env });
 
-t.test('an agent is told its node', async (t) => {
+t.test('in an agent, the node name comes from the environment', async (t) => {
   const env = { OCF_RESKEY_CRM_meta_on_node: 'one' };
   t.same(await run('-n', env), { code: 0, stdout: 'one\n', stderr: '' });
   t.same(await run('-N 0', env), { code: 0, stdout: 'one\n', stderr: '' });
   t.match(await run('-n --output-as=xml', env), { stdout: '  <node-info nodeid="0" uname="one"/>\n' });
 });
 
-t.test('the rest is known to the controller', async (t) => {
+t.test('other queries need the controller', async (t) => {
   const refused = 'Could not connect to controller: Connection refused\n';
   for (const line of ['-n', '-i', '-q', '-N 1']) {
     t.same(await run(line), { code: 102, stdout: '', stderr: `error: ${refused}` }, line);

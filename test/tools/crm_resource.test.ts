@@ -94,7 +94,7 @@ t.test('queries as XML', async (t) => {
   }
 });
 
-t.test('what cannot be done is told, and leaves the CIB as it is', async (t) => {
+t.test('a failed command reports its error and does not change the CIB', async (t) => {
   const before = cib.text;
   const cases: [string, number, string][] = [
     ['-W', 64, 'crm_resource: Must supply a resource ID with -r/--resource\n'],
@@ -183,7 +183,7 @@ t.test('attributes', async (t) => {
   t.notMatch(cib.text, '<primitive id="ip"');
 });
 
-t.test('digests tell a change of parameters', async (t) => {
+t.test('digests change with the parameters', async (t) => {
   const of = async (rest: string) => (await run(`--digests -r db -N node1${rest}`)).stdout.split('\n')[0];
   const now = await of('');
   t.match(now, /^[0-9a-f]{32} \(all parameters\)$/);
@@ -191,7 +191,7 @@ t.test('digests tell a change of parameters', async (t) => {
   t.not(await of(' port=1'), now);
 });
 
-t.test('all that is known of why, for programs and who asks for more', async (t) => {
+t.test('--why gives the full explanation with JSON or -V', async (t) => {
   const { result } = JSON.parse((await run('-Y -r db --output-as=json')).stdout);
   t.match(result, {
     reason: [{}],

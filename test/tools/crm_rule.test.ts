@@ -4,7 +4,7 @@ import t from 'tap';
 import { crmRule } from '../../tools/crm_rule.js';
 import { invoke as run, type World } from '../harness/invoke.js';
 
-/** With the log on standard error, as PCMK_stderr asks for. */
+/** PCMK_stderr sends the log to standard error. */
 const invoke = (command: typeof crmRule, args: readonly string[], world: World = {}) =>
   run(command, args, { ...world, env: { PCMK_stderr: '1', ...world.env } });
 
@@ -44,7 +44,7 @@ const CASES: [args: string[], code: number, stdout: string, stderr?: string][] =
   [['past', '-d', '2030-12-31'], 0, 'Rule past is still in effect\n'],
   [['past', '-r', 'future'], 111, 'Rule past is expired\nRule future has not yet taken effect\n'],
   [['past', '-r', 'this-year'], 110, 'Rule past is expired\nRule this-year satisfies conditions\n'],
-  // A rule that is in effect by a range decides over those before it.
+  // A rule within its date range overrides the exit status of earlier rules.
   [['past', '-r', 'present'], 0, 'Rule past is expired\nRule present is still in effect\n'],
   [['lost'], 105, '', undetermined('lost', 'Rule not found')],
   [['twin'], 109, '', undetermined('twin', 'Found more than one rule with matching ID')],

@@ -32,7 +32,7 @@ t.test('a node goes into standby mode and comes out of it', async (t) => {
   t.match(cib.text, '<nvpair id="nodes-2-standby" name="standby" value="on"/>');
 });
 
-t.test('misuse', async (t) => {
+t.test('usage errors', async (t) => {
   const unknown = 'crm_attribute: Could not map name=three to a UUID\n';
   t.same(await run('-N three -G'), { code: 105, stdout: '', stderr: unknown });
   t.same(await run('-N three -D'), { code: 0, stdout: '', stderr: unknown + unknown });

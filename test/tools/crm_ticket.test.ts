@@ -12,13 +12,13 @@ const cib = new CibFile(SECTIONS);
 t.teardown(() => cib.remove());
 t.beforeEach(() => cib.reset(SECTIONS));
 
-// Noon, wherever this runs.
+// Noon in the local time zone.
 const now = new Date(2024, 1, 3, 12, 0, 0);
 const seconds = now.getTime() / 1000;
 const run = (line: string) => cib.run(crmTicket, line, { now });
 const done = { code: 0, stdout: '', stderr: '' };
 
-t.test('the life of a ticket', async (t) => {
+t.test('the life cycle of a ticket', async (t) => {
   t.same(await run('-l'), { ...done, stdout: 'a\trevoked\n' });
   t.same(await run('-t a -g --force'), done);
   t.match(cib.text, `<ticket_state id="a" granted="true" last-granted="${seconds}"/>`);
@@ -44,7 +44,7 @@ t.test('the life of a ticket', async (t) => {
   t.same(await run('-w'), { ...done, stdout: 'a\n' }, 'the constraint still knows it');
 });
 
-t.test('what is not known to be safe needs --force', async (t) => {
+t.test('unsafe changes need --force', async (t) => {
   const refusal = 'crm_ticket: Ticket modification not allowed without --force\n';
   t.match(await run('-t a -g'), {
     code: 107,
@@ -61,7 +61,7 @@ t.test('what is not known to be safe needs --force', async (t) => {
   t.match(cib.text, 'granted="true"');
 });
 
-t.test('the old spelling grants, and says what it did not check', async (t) => {
+t.test('--grant TICKET grants with a warning', async (t) => {
   const stderr = "crm_ticket: This command cannot help you verify whether 'b' has been already granted elsewhere.\n";
   t.same(await run('--grant b --node one'), { ...done, stderr });
   t.match(cib.text, `<ticket_state id="b" granted="true" last-granted="${seconds}"/>`);
@@ -94,7 +94,7 @@ t.test('as XML', async (t) => {
   );
 });
 
-t.test('misuse', async (t) => {
+t.test('usage errors', async (t) => {
   const cases: [string, number, string][] = [
     ['', 64, 'Must supply a command'],
     ['-v 1 -t a', 64, 'Must supply a command'],

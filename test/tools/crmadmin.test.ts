@@ -36,7 +36,7 @@ t.test('nodes', async (t) => {
   });
 });
 
-t.test('the rest is known to the daemons', async (t) => {
+t.test('other queries need the daemons', async (t) => {
   const refused = { code: 102, stdout: '', stderr: 'error: Command failed: Connection refused\n' };
   for (const line of ['-S one', '-P', '-D', '-D -t 5s']) t.same(await run(line), refused, line);
   t.match(await run(''), { code: 64, stdout: '', stderr: /^error: Must specify a command option\nUsage:/ });

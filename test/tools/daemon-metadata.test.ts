@@ -6,13 +6,13 @@ import { daemonMetadata } from '../../tools/daemon-metadata.js';
 const parameters = (name: string) => parseMetadata(daemonMetadata(name) ?? '').parameters;
 const DAEMONS = ['pacemaker-based', 'pacemaker-controld', 'pacemaker-schedulerd'];
 
-t.test('every cluster option is told by one daemon, under both its names', async (t) => {
+t.test('each cluster option and its alias are listed by one daemon', async (t) => {
   const told = DAEMONS.flatMap(parameters).map(({ name }) => name);
   const known = CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => (alias === undefined ? [name] : [name, alias]));
   t.same([...told].sort(), [...known].sort());
 });
 
-t.test('types that OCF knows, and marks in words', async (t) => {
+t.test('legacy types and markers', async (t) => {
   const find = (daemon: string, wanted: string) => parameters(daemon).find(({ name }) => name === wanted);
   t.match(find('pacemaker-schedulerd', 'stonith-timeout'), {
     type: 'time',
@@ -28,4 +28,4 @@ t.test('types that OCF knows, and marks in words', async (t) => {
   t.match(find('pacemaker-fenced', 'pcmk_host_list'), { type: 'string' });
 });
 
-t.test('other names are no daemons', async (t) => t.equal(daemonMetadata('pacemaker-execd'), undefined));
+t.test('unknown daemons', async (t) => t.equal(daemonMetadata('pacemaker-execd'), undefined));

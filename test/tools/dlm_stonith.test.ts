@@ -13,13 +13,13 @@ const HISTORY: FencingAction[] = [
   { ...done, state: 'success', completedAt: 5_000_000 },
 ];
 
-t.test('a node is fenced unless it has been since it failed', async (t) => {
+t.test('a node is fenced unless it was fenced after its failure', async (t) => {
   const rows: [told: string, ends: 'success' | 'failed', code: number, fenced: string[]][] = [
     ['node=2\nfail_time=4000\n', 'failed', 0, []],
     ['node=2\nfail_time=5001\n', 'success', 0, ['n2']],
     ['node=2\n', 'success', 0, ['n2']],
     ['node=2\nfail_time=6000\n', 'failed', 1, ['n2']],
-    // Only the membership knows this one
+    // This node is only in the Corosync configuration.
     ['node=1\n', 'success', 0, ['n1']],
     ['node=3\nfail_time=6000\n', 'success', 105, []],
     ['', 'success', 64, []],

@@ -8,7 +8,7 @@ import { fenceLegacy } from '../../tools/fence_legacy.js';
 import { fenceWatchdog } from '../../tools/fence_watchdog.js';
 import { invoke } from '../harness/invoke.js';
 
-t.test('agents of ours describe themselves as the fencer reads it', async (t) => {
+t.test('the fencer can parse the metadata of the built-in agents', async (t) => {
   for (const agent of [fenceLab, fenceLegacy, fenceWatchdog]) {
     const { code, stdout } = await invoke(agent, ['-o', 'metadata']);
     t.equal(code, 0);
@@ -16,7 +16,7 @@ t.test('agents of ours describe themselves as the fencer reads it', async (t) =>
   }
 });
 
-t.test('only the cluster fences by watchdogs', async (t) => {
+t.test('only the cluster can initiate watchdog fencing', async (t) => {
   t.match(await invoke(fenceWatchdog, [], { stdin: 'action=off\nnodename=node1\n' }), {
     code: 1,
     stderr: /only by the cluster/,

@@ -2,7 +2,7 @@ import t from 'tap';
 import { iso8601 } from '../../tools/iso8601.js';
 import { invoke as run, type World } from '../harness/invoke.js';
 
-/** With the log on standard error, as PCMK_stderr asks for. */
+/** PCMK_stderr sends the log to standard error. */
 const invoke = (command: typeof iso8601, args: readonly string[], world: World = {}) =>
   run(command, args, { ...world, env: { PCMK_stderr: '1', ...world.env } });
 
@@ -34,13 +34,13 @@ for (const [args, stdout, code = 0] of CASES) {
   });
 }
 
-t.test('what was expected is compared with the sum', async (t) => {
+t.test('--expected is compared with the date plus the duration', async (t) => {
   const args = ['-d', '2031-01-31 10:00+01:00', '-D', 'P1M', '-E', '2031-02-28 09:00:00Z'];
   t.equal((await invoke(iso8601, args, world)).code, 0);
   t.equal((await invoke(iso8601, [...args, '-L'], world)).code, 1);
 });
 
-t.test('what cannot be understood', async (t) => {
+t.test('invalid values', async (t) => {
   t.same(await invoke(iso8601, ['-d', '2031-13-01'], world), {
     code: 2,
     stdout: '',

@@ -1,4 +1,4 @@
-/** What monitoring reads of our commands: the elements, values and lines that ha_cluster_exporter looks for. */
+/** The elements, values and lines of our output that ha_cluster_exporter parses. */
 import t from 'tap';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
@@ -14,7 +14,7 @@ const RESOURCE = [
   ...names('active orphaned blocked managed failed failure_ignored', FLAG),
   ...names('nodes_running_on', NUMBER),
 ];
-/** Attributes of elements, by their paths, and what they are read as. */
+/** The expected attributes and their types, by element path. */
 const READ: Readonly<Record<string, readonly [string, RegExp][]>> = {
   '': names('version', TEXT),
   'summary/nodes_configured': names('number', NUMBER),
@@ -36,7 +36,7 @@ const at = (root: Element, path: string): Element | undefined =>
     .split('/')
     .reduce<Element | undefined>((element, name) => (name === '' ? element : element?.elements(name)[0]), root);
 
-t.test('crm_mon has what is read of it', async (t) => {
+t.test('crm_mon prints the fields that ha_cluster_exporter parses', async (t) => {
   const cib = new CibFile({
     nodes: '<node id="1" uname="n1"/>',
     resources: `${primitive('A')}<group id="G">${primitive('B')}</group><clone id="C">${primitive('D')}</clone>`,

@@ -10,7 +10,7 @@ import { invoke } from '../harness/invoke.js';
 
 const run = (...args: string[]) => invoke(stonithAdmin, args, { env: { OCF_RESKEY_ip: '10.0.0.9' } });
 
-t.test('what is wrong with a command line', async (t) => {
+t.test('usage errors', async (t) => {
   const cases: [string[], number, RegExp | string][] = [
     [[], 64, /^Usage:\n {2}stonith_admin /],
     [['-M'], 64, /^Please specify an agent to query using -a,--agent \[value\]\nUsage:/],
@@ -41,7 +41,7 @@ t.test('an empty list has its count', async (t) => {
     t.same(await invoke(stonithAdmin, args, { fencer }), { code: 0, stdout, stderr: '' }, args.join(' '));
 });
 
-t.test('what only the fencer can do', async (t) => {
+t.test('commands that need the fencer', async (t) => {
   const cases: [string[], string][] = [
     [['-L'], 'Could not connect to fencer: Transport endpoint is not connected\n'],
     [['-H', '*'], 'Could not connect to fencer: Transport endpoint is not connected\n'],
@@ -52,7 +52,7 @@ t.test('what only the fencer can do', async (t) => {
   for (const [args, stderr] of cases) t.same(await run(...args), { code: 102, stdout: '', stderr }, args.join(' '));
 });
 
-t.test('agents that are not there', async (t) => {
+t.test('missing agents', async (t) => {
   t.same(await run('-M', '-a', 'fence_no_such'), {
     code: 105,
     stdout: '',
@@ -87,7 +87,7 @@ t.test('an agent gets a target also if all parameters are those of the fencer', 
   t.match(result, { verdict: 'valid', stdout: 'plug=node1' });
 });
 
-t.test('how a verdict looks', async (t) => {
+t.test('the output of --validate', async (t) => {
   const failed = { agent: 'fence_x', device: 'd', verdict: 'invalid', stdout: '', stderr: 'no address\n' } as const;
   t.equal(validationText(failed), 'Validation of fence_x on d failed\nno address\n\n');
   t.equal(

@@ -1,4 +1,4 @@
-/** Every tool reads a CIB alike: in any encoding that it declares, packed or not, and never by halves. */
+/** Every tool reads a CIB in any declared encoding, compressed or not, and never partially. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -59,7 +59,7 @@ for (const [form, content] of Object.entries(FORMS)) {
   });
 }
 
-t.test('what is not the text that it says is refused, and stays as it is', async (t) => {
+t.test('a wrongly encoded file is refused and left unchanged', async (t) => {
   const file = join(cib.directory, 'given');
   const content = Buffer.from(TEXT, 'latin1');
   writeFileSync(file, content);
@@ -81,7 +81,7 @@ t.test('what is not the text that it says is refused, and stays as it is', async
   t.same(readFileSync(cib.path), content);
 });
 
-t.test('crm_simulate says why it cannot use the CIB at hand', async (t) => {
+t.test('crm_simulate reports why it cannot use the current CIB', async (t) => {
   writeFileSync(cib.path, cib.text.replace('<constraints>', '<unknown/><constraints>'));
   t.match(await cib.run(crmSimulate, '-L'), { code: 78, stderr: /does not conform[\s\S]*unknown/ });
   writeFileSync(cib.path, cib.text.replace(/validate-with="[^"]*"/, 'validate-with="other"'));

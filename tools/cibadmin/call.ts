@@ -10,25 +10,24 @@ import type { Args } from '../../lib/os/arguments/parse.js';
 import { type CibCommand, COMMANDS, type CommandName } from './commands.js';
 import { type Name, SCOPES } from './options.js';
 
-/** What cibadmin has to show, if anything. */
-export interface Shown {
-  /** Text of an XML document, or a CIB with access marked. */
+export interface CibadminOutput {
+  /** An XML document, or a CIB annotated by --show-access. */
   readonly xml?: string;
   readonly digest?: string;
-  /** Paths of matches; `xml` then says the same. */
+  /** The paths of the matches, which `xml` also contains. */
   readonly paths?: readonly string[];
   readonly note?: string;
 }
 
-const DEFAULT_TIMEOUT = 30;
+const DEFAULT_TIMEOUT_S = 30;
 
-interface Given {
+interface CallInput {
   readonly input?: Element | undefined;
-  /** Whose permissions count, if not those of whoever runs this. */
+  /** The user whose ACLs apply instead of the caller's. */
   readonly user?: string | undefined;
 }
 
-/** One request to the CIB, and how its result is shown. */
+/** Performs one CIB request and formats its result. */
 export class CibCall {
   private readonly warnings: string[] = [];
 
@@ -43,8 +42,8 @@ export class CibCall {
     this.warnings.push(...lines);
   }
 
-  /** @param render how a whole CIB is shown, if not as it is */
-  async run(given: Given, render?: (root: Element) => string): Promise<CommandResult<Shown>> {
+  /** @param render replaces the plain serialisation of a whole CIB */
+  async run(given: CallInput, render?: (root: Element) => string): Promise<CommandResult<CibadminOutput>> {
     const request = this.request(given);
     let client: CibClient;
     try {
@@ -52,8 +51,8 @@ export class CibCall {
     } catch (error) {
       return this.failed('Could not connect to the CIB API', error, true);
     }
-    if (Number(this.args.value('timeout') ?? DEFAULT_TIMEOUT) < 1) {
-      this.warn(`Timeout must be positive, defaulting to ${DEFAULT_TIMEOUT}`);
+    if (Number(this.args.value('timeout') ?? DEFAULT_TIMEOUT_S) < 1) {
+      this.warn(`Timeout must be positive, defaulting to ${DEFAULT_TIMEOUT_S}`);
     }
     try {
       return { ...(await this.perform(client, request, render)), errors: this.warnings };
@@ -64,7 +63,7 @@ export class CibCall {
     }
   }
 
-  private request({ input, user }: Given): Request {
+  private request({ input, user }: CallInput): Request {
     const place = this.args.last('scope', 'xpath');
     if (place?.name === 'scope' && !SCOPES.includes(place.value as string)) {
       this.warn(`Invalid value '${place.value}' for '--scope'. Operation will apply to the entire CIB`);
@@ -84,7 +83,7 @@ export class CibCall {
     client: CibClient,
     request: Request,
     render: ((root: Element) => string) | undefined,
-  ): Promise<CommandResult<Shown>> {
+  ): Promise<CommandResult<CibadminOutput>> {
     const paths = request.options?.addressOnly && request.xpath !== undefined;
     if (request.operation === 'query' && !render && !paths) return { value: { xml: await client.queryText(request) } };
     const { output, upgrade } = await client.call(request);
@@ -99,13 +98,12 @@ export class CibCall {
     return { value: { xml, paths: [...output.elements('xpath-query-path')].map(({ id }) => id ?? '') } };
   }
 
-  private failed(what: string, error: unknown, detailed = false): CommandResult<Shown> {
+  private failed(what: string, error: unknown, detailed = false): CommandResult<CibadminOutput> {
     if (!(error instanceof CibError)) throw error;
     const { code, rc, details } = error;
     if (this.name === 'upgrade' && code === 'schema_unchanged') {
       return { value: { note: `Upgrade unnecessary: ${rc.description}` }, errors: this.warnings };
     }
-    // A failure to show a result is worded by whoever failed.
     const reason = error instanceof RenderError ? error.message : `${what}: ${rc.description}`;
     const errors = [...this.warnings, `${this.context.program}: ${reason}`, ...(detailed ? details : [])];
     if (error instanceof OperationError)
@@ -114,10 +112,10 @@ export class CibCall {
   }
 }
 
-/** A result that cannot be shown; the message is complete. */
+/** Rendering a result failed. The message is printed without a further prefix. */
 export class RenderError extends CibError {}
 
-/** A whole CIB has a status section, whether or not it was given with one. */
+/** Add an empty status section to a CIB that has none. */
 function withStatus(input: Element | undefined): Element | undefined {
   if (input?.name !== 'cib' || input.child('status')) return input;
   const copy = input.clone();

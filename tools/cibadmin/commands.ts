@@ -2,14 +2,13 @@ import type { CallOptions, Operation } from '../../cib/operations/request.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import type { Name } from './options.js';
 
-/** What a command of cibadmin needs and does. */
 export interface CibCommand {
-  /** What is asked of the CIB; commands without work on their input alone. */
+  /** Absent if the command does not connect to the CIB. */
   readonly operation?: Operation;
   readonly needsInput?: true;
-  /** An XPath can stand for the input. */
+  /** --xpath can replace the input. */
   readonly takesXpath?: true;
-  /** Easily does more harm than was meant. */
+  /** Requires --force. */
   readonly unsafe?: true;
   options?(args: Args<Name>): CallOptions;
 }
@@ -26,7 +25,7 @@ export const COMMANDS = {
   modify: {
     operation: 'modify',
     needsInput: true,
-    // Some day only with --score; scripts have relied on it without for too long.
+    // As in Pacemaker, score updates do not require --score, because scripts rely on that.
     options: (args) => ({ scoreUpdate: true, canCreate: args.has('allow-create') }),
   },
   patch: { operation: 'patch', needsInput: true },

@@ -8,9 +8,8 @@ import { UsageError } from '../../lib/os/arguments/parse.js';
 import type { Name } from './options.js';
 
 /**
- * The XML that a command works with: from a file, else from the command line, else from standard
- * input.
- * @param orXpath the command could do with an XPath instead, which the complaint then mentions
+ * Read the input from --xml-file, --xml-text or --xml-pipe, in that order of precedence.
+ * @param orXpath the usage error mentions --xpath as an alternative
  * @throws UsageError if none is given; CibError `bad_input` if it cannot be read or parsed
  */
 export async function readInput(args: Args<Name>, context: Context, orXpath: boolean): Promise<Element> {

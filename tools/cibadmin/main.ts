@@ -5,14 +5,14 @@ import { type CommandResult, command } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import { helpText } from '../../lib/command/help.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
-import { CibCall, type Shown } from './call.js';
+import { type CibadminOutput, CibCall } from './call.js';
 import { type CibCommand, COMMANDS, type CommandName } from './commands.js';
 import { type Name, OPTIONS } from './options.js';
 
 const UNSAFE =
   'The supplied command is considered dangerous. To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.';
 
-async function run(args: Args<Name>, context: Context): Promise<CommandResult<Shown>> {
+async function run(args: Args<Name>, context: Context): Promise<CommandResult<CibadminOutput>> {
   const timeout = args.value('timeout') ?? '';
   if (!/^([-+]?\d+)?$/.test(timeout)) throw new UsageError(`Cannot parse integer value “${timeout}” for -t`);
   const access = args.has('show-access') ? await import('./show-access.js') : undefined;
@@ -38,20 +38,20 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Sh
   return call.run({ input }, (root) => access.showAccess(root, user as string, shown));
 }
 
-/** The parser is loaded by those who parse: a query passes text through. */
+/** Loads the XML parser lazily, because a query only passes text through. */
 async function readInput(args: Args<Name>, context: Context, orXpath: boolean): Promise<Element | undefined> {
   const input = await import('./input.js');
   return input.readInput(args, context, orXpath);
 }
 
-/** Commands that need no CIB but what they are given. */
-async function compute(name: CommandName, args: Args<Name>, input: Element | undefined): Promise<Shown> {
+/** Run a command that does not connect to the CIB. */
+async function compute(name: CommandName, args: Args<Name>, input: Element | undefined): Promise<CibadminOutput> {
   if (name === 'empty') return { xml: serializePretty(emptyCib(args.value('empty'), 1)) };
   const { diskDigest, contentDigest } = await import('../../cib/digest/digest.js');
   return { digest: (name === 'md5-sum' ? diskDigest : contentDigest)(input as Element) };
 }
 
-export const cibadmin = command<Shown, typeof OPTIONS>({
+export const cibadmin = command<CibadminOutput, typeof OPTIONS>({
   name: 'cibadmin',
   edits: ['upgrade', 'erase', 'create', 'modify', 'patch', 'replace', 'delete', 'delete-all'],
   summary: 'query and edit the Pacemaker configuration',
@@ -63,7 +63,7 @@ export const cibadmin = command<Shown, typeof OPTIONS>({
     { id: 'additional', title: 'Additional Options:', help: 'Show additional options' },
   ],
   options: OPTIONS,
-  // Failures of calls are told as such; what libraries say of them would only repeat it.
+  // A failed call is already reported, so logged errors would repeat it.
   logs: 'critical',
   examples: [
     { text: 'Print the whole CIB', command: 'cibadmin --query' },

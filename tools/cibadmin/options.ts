@@ -5,7 +5,7 @@ const command = { group: 'commands' } as const;
 const data = { group: 'data' } as const;
 const additional = { group: 'additional' } as const;
 
-/** What --scope can name; anything else is as good as nothing. */
+/** The valid values of --scope. Any other value selects the whole CIB. */
 export const SCOPES = SECTIONS.filter((name) => name !== 'cib' && name !== 'all');
 
 export const OPTIONS = {

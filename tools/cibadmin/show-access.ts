@@ -9,7 +9,7 @@ import { RenderError } from './call.js';
 
 const RENDERINGS: readonly string[] = ['color', 'text', 'namespace'] satisfies Rendering[];
 
-/** The rendering that a value of --show-access asks for. */
+/** Parse the value of --show-access. */
 export function renderingOf(value: string | undefined, context: Context): Rendering {
   if (value === undefined || value === 'auto') return context.terminal ? 'color' : 'text';
   if (RENDERINGS.includes(value)) return value as Rendering;
@@ -17,7 +17,7 @@ export function renderingOf(value: string | undefined, context: Context): Render
   throw new UsageError(`Invalid value '${value}' for option '${option.startsWith('--') ? '--show-access' : '-S'}'`);
 }
 
-/** Who is bound by ACLs does not see all there is to be shown. */
+/** Warns a caller who is subject to ACLs, and so may see only part of the CIB. */
 export function accessWarning(user: string): string[] {
   const name = process.getuid ? systemAccounts().byUid(process.getuid())?.name : undefined;
   if (name === undefined || isPrivileged(name)) return [];
@@ -28,7 +28,7 @@ export function accessWarning(user: string): string[] {
   ];
 }
 
-/** The CIB as text, with what the user may do marked. @throws RenderError */
+/** The CIB as text, annotated with the user's permissions. @throws RenderError */
 export function showAccess(root: Element, user: string, rendering: Rendering): string {
   const accounts = systemAccounts();
   const account = accounts.byName(user);

@@ -5,7 +5,7 @@ import type { Context } from '../../lib/command/context.js';
 import { getParameter, removeParameter, setParameter } from './parameter.js';
 import type { Peers } from './peers.js';
 
-/** What a sub-command works with. */
+/** The context of a subcommand. */
 export interface Job {
   /** Undefined with --no-cib. */
   readonly client: CibClient | undefined;
@@ -19,7 +19,7 @@ type Handler = (job: Job, resource: string, parameter: string, value?: string) =
 
 interface SubCommand {
   readonly arguments: string;
-  /** How many there may be. */
+  /** The allowed numbers of arguments. */
   readonly counts: readonly number[];
   readonly needsCib?: boolean;
   readonly run: Handler;
@@ -27,7 +27,7 @@ interface SubCommand {
 
 const PARAMETER = '<resource-id> <resource-parameter>';
 
-/** By name, in the order they are listed. */
+/** In the order of the usage message. */
 export const SUBCOMMANDS: Readonly<Record<string, SubCommand>> = {
   check: { arguments: PARAMETER, counts: [2], run: check },
   delete: { arguments: PARAMETER, counts: [2], run: remove },
@@ -65,7 +65,7 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   }
   await peers.check();
   store.set(resource, parameter, secret);
-  await share(job, resource, parameter, false);
+  await syncToPeers(job, resource, parameter, false);
   if (client) await setParameter(client, resource, parameter, SECRET);
 }
 
@@ -87,7 +87,7 @@ async function unstash(job: Job, resource: string, parameter: string): Promise<u
   }
   await peers.check();
   store.remove(resource, parameter);
-  await share(job, resource, parameter, true);
+  await syncToPeers(job, resource, parameter, true);
   if (client) await setParameter(client, resource, parameter, value);
 }
 
@@ -96,7 +96,7 @@ async function remove(job: Job, resource: string, parameter: string): Promise<un
   if (client) await getParameter(client, resource, parameter);
   await peers.check();
   store.remove(resource, parameter);
-  await share(job, resource, parameter, true);
+  await syncToPeers(job, resource, parameter, true);
   if (client) await removeParameter(client, resource, parameter);
 }
 
@@ -105,7 +105,7 @@ async function sync({ store, peers }: Job): Promise<undefined> {
   await peers.syncDirectory(store.directory);
 }
 
-function share({ store, peers }: Job, resource: string, parameter: string, gone: boolean): Promise<void> {
+function syncToPeers({ store, peers }: Job, resource: string, parameter: string, isDeleted: boolean): Promise<void> {
   const file = store.fileOf(resource, parameter);
-  return peers.sync([file, signOf(file)], gone);
+  return peers.sync([file, signOf(file)], isDeleted);
 }

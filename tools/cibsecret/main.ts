@@ -19,7 +19,7 @@ import { type Job, SUBCOMMANDS } from './commands.js';
 import { Peers } from './peers.js';
 
 interface Value {
-  /** What `get` was asked for. */
+  /** The result of `get`. */
   readonly secret?: string;
   readonly notes: readonly string[];
 }
@@ -89,7 +89,7 @@ async function prepare(noCib: boolean, context: Context, note: (line: string) =>
   const { env } = context;
   const client = noCib ? undefined : await context.cib();
   const names = client ? (await listNodes(client, [])).map(({ name }) => name) : [];
-  // The nodes of a lab have one place for them.
+  // The nodes of a lab share one secrets directory.
   const others = isLab(env) ? [] : names.filter((name): name is string => name !== undefined && name !== hostname());
   const cib = others.length > 0 ? (await client?.call({ operation: 'query' }))?.output : undefined;
   // Guest and bundle nodes rarely run sshd.
@@ -102,9 +102,9 @@ async function prepare(noCib: boolean, context: Context, note: (line: string) =>
     const node = online.find((each) => each.name === name);
     return { name: node ? addressOf(node) : name, isOnline: node !== undefined };
   });
-  const { runner: lent }: Context & Pick<Embedder, 'runner'> = context;
+  const { runner: callerRunner }: Context & Pick<Embedder, 'runner'> = context;
   const runner =
-    (await lent?.()) ??
+    (await callerRunner?.()) ??
     sshRunner({
       self: [],
       env,

@@ -8,7 +8,7 @@ export async function getParameter(client: CibClient, id: string, name: string):
   return pairOf(await resourceOf(client, id), name)?.get('value');
 }
 
-/** @throws CibError `ENODEV` if there is no such resource, and those of the request */
+/** @throws CibError `ENODEV` if there is no such resource, or if the request fails */
 export async function setParameter(client: CibClient, id: string, name: string, value: string): Promise<void> {
   const resource = await resourceOf(client, id);
   const pair = pairOf(resource, name);
@@ -19,7 +19,7 @@ export async function setParameter(client: CibClient, id: string, name: string, 
   await client.call({ operation: 'modify', section: 'resources', input });
 }
 
-/** @throws CibError `ENODEV` if there is no such resource, and those of the request */
+/** @throws CibError `ENODEV` if there is no such resource, or if the request fails */
 export async function removeParameter(client: CibClient, id: string, name: string): Promise<void> {
   const pair = pairOf(await resourceOf(client, id), name);
   if (!pair?.id) return;

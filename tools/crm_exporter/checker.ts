@@ -26,7 +26,7 @@ export class RoleChecker {
     reader.watcher = {
       changed: (patch) => {
         this.memory.changed(patch, clock.monotonic());
-        // An upgrade can stop the daemons before the next check. A check reports the errors of reading.
+        // An upgrade can stop the daemons before the next check. That check reports any read error.
         if (changesProperties(patch)) this.read().catch(() => {});
       },
       disconnected: () => {
@@ -46,7 +46,7 @@ export class RoleChecker {
     return { at, snapshot, isPlannedRestart: this.reader.isRestartPlanned && (await this.readMembership()) === true };
   }
 
-  /** Quorum would not do: both halves of a two-node cluster keep it. @throws CibError */
+  /** Quorum is not enough: both halves of a two-node cluster keep it. @throws CibError */
   private async hasAllNodes(): Promise<boolean> {
     if (!this.membership) {
       this.membership = await openMembership({ ...this.env }, this.clock);

@@ -39,7 +39,7 @@ export class RoleMemory {
   private readonly operations = new Map<string, number>();
   /** When each node was first seen without its daemons. */
   private absentSince = new Map<string, number>();
-  private blindUntil = Number.NEGATIVE_INFINITY;
+  private disconnectedAt = Number.NEGATIVE_INFINITY;
 
   /** Note a change of the CIB. A refresh can erase a demotion before any check has seen it. */
   changed(patch: Element, at: number): void {
@@ -55,7 +55,7 @@ export class RoleMemory {
 
   /** Changes may have been missed, so earlier roles no longer count. */
   disconnected(at: number): void {
-    this.blindUntil = at;
+    this.disconnectedAt = at;
   }
 
   check(reading: Reading, id: string, role: CheckedRole): RoleAnswer {
@@ -78,7 +78,7 @@ export class RoleMemory {
   private isCurrent(parts: readonly Part[], since: number, now: number): boolean {
     const hasEnded = ({ id, node, role }: Part): boolean =>
       ENDING[role].some((action) => (this.operations.get(`${node} ${id}_${action}_0`) ?? -1) >= since);
-    return since > this.blindUntil && now - since < MAX_HOLD_MS && !parts.some(hasEnded);
+    return since > this.disconnectedAt && now - since < MAX_HOLD_MS && !parts.some(hasEnded);
   }
 
   /** An operator can end an upgrade's maintenance mode while a node has no daemons. That node cannot learn of it. */

@@ -25,7 +25,7 @@ const STATE_BY_EXIT: ReadonlyMap<string | undefined, RecordedState> = new Map([
   ['191', 'promoted'],
 ]);
 
-/** A primitive's role on a node, on which a positive check rests. */
+/** A primitive's role on a node. A positive check depends on one or more of these. */
 export interface Part {
   /** As the operation history names it. */
   readonly id: string;

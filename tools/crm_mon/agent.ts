@@ -4,7 +4,7 @@ import { EXIT } from '../../cib/result/codes.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseOperationKey } from '../../lib/status/operation-key.js';
 
-/** The result of an operation, as the external agent is told of it. */
+/** An event for the external agent. */
 export interface Event {
   readonly node: string;
   readonly resource: string;
@@ -15,17 +15,17 @@ export interface Event {
   readonly status: number;
 }
 
-/** Operations whose results a patchset (v2) brings. */
+/** The operation results in a v2 patchset. */
 export function eventsOf(patch: Element): Event[] {
   const events: Event[] = [];
   for (const change of patch.elements('change')) {
     const operation = change.get('operation');
     if (operation !== 'create' && operation !== 'modify') continue;
-    const made =
+    const elements =
       operation === 'create' ? [...change.elements()] : [...(change.child('change-result')?.elements() ?? [])];
     const node = /\/node_state\[@id='([^']*)'\]/.exec(change.get('path') ?? '')?.[1];
-    for (const element of made) {
-      // A modified element is shown by its attributes alone; a new one with all that is in it
+    for (const element of elements) {
+      // A patchset has only the attributes of a modified element, but the whole subtree of a new one.
       for (const each of operation === 'create' ? element.walk() : [element]) {
         const event = each.name === 'lrm_rsc_op' ? eventOf(each, node) : undefined;
         if (event) events.push(event);
@@ -37,27 +37,27 @@ export function eventsOf(patch: Element): Event[] {
 
 const MAGIC = /^(-?\d+):(-?\d+);\d+:-?\d+:(-?\d+):/;
 
-function eventOf(operation: Element, around: string | undefined): Event | undefined {
+function eventOf(operation: Element, nodeInPath: string | undefined): Event | undefined {
   const magic = MAGIC.exec(operation.get('transition-magic') ?? '');
   const parsed = parseOperationKey(operation.get('operation_key') ?? operation.id ?? '');
-  const node = operation.get('on_node') ?? nodeAbove(operation) ?? around;
+  const node = operation.get('on_node') ?? ancestorNodeName(operation) ?? nodeInPath;
   if (!magic || !parsed || node === undefined) return undefined;
   const [status, exit, expected] = magic.slice(1).map((text) => int(text, -1)) as [number, number, number];
   const done = status === 0;
-  // That a resource does not run where it should not is no news
+  // Skip probes that found the resource stopped, as expected.
   if (done && exit === expected && exit === EXIT.NOT_RUNNING.number) return undefined;
   const description = done ? (exit === expected ? 'OK' : exitText(exit)) : executionText(status);
   return { node, resource: parsed.resource, task: parsed.task, description, exit, expected, status };
 }
 
-function nodeAbove(element: Element): string | undefined {
+function ancestorNodeName(element: Element): string | undefined {
   for (let up = element.parent; up; up = up.parent) {
     if (up.name === 'node_state') return up.get('uname') ?? up.id;
   }
   return undefined;
 }
 
-/** The environment in which the agent finds what happened. */
+/** The environment variables that describe an event to the agent. */
 export const agentEnvironment = (event: Event, recipient: string | undefined): Record<string, string> => ({
   ...(recipient !== undefined && { CRM_notify_recipient: recipient }),
   CRM_notify_rsc: event.resource,

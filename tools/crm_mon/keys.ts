@@ -1,6 +1,6 @@
 import { DETAIL, type Section, type Show } from '../../lib/status/view.js';
-import type { Choice } from './look.js';
 import { type Name, OPTIONS } from './options.js';
+import type { DisplayOptions } from './status.js';
 
 const SUMMARY: readonly Section[] = ['stack', 'dc', 'times', 'counts', 'maint-mode'];
 const FENCING: readonly (readonly Section[])[] = [
@@ -28,13 +28,13 @@ const DETAILS: Readonly<Record<string, keyof Show>> = {
   t: 'timing',
 };
 
-/** What the screen shows: the status, or the keys there are. */
-export interface Screen extends Choice {
+/** The state of the console, which shows either the status or the key help. */
+export interface Screen extends DisplayOptions {
   readonly fencing: number;
   readonly help: boolean;
 }
 
-export const screenOf = (choice: Choice): Screen => ({
+export const screenOf = (choice: DisplayOptions): Screen => ({
   ...choice,
   fencing: fencingLevel(choice.sections),
   help: false,
@@ -46,7 +46,7 @@ function fencingLevel(sections: ReadonlySet<Section>): number {
   return FENCING[1]?.some((section) => sections.has(section)) ? 1 : 0;
 }
 
-/** What a key makes of it. Keys that mean nothing leave it as it is, but for the help, which they leave. */
+/** Apply a key press. An unbound key only closes the help. */
 export function press(key: string, screen: Screen): Screen {
   if (key === '?') return { ...screen, help: true };
   const changed = change(key, screen);
@@ -63,7 +63,7 @@ function change(key: string, screen: Screen): Screen | undefined {
   const detail = DETAILS[key];
   if (detail) {
     const show = { ...screen.show, [detail]: !screen.show[detail] };
-    // Times are those of operations
+    // Timing details are part of the operations section.
     const sections =
       show.timing && key === 't' ? new Set([...screen.sections, 'operations' as const]) : screen.sections;
     return { ...screen, show, sections };
@@ -92,7 +92,7 @@ function summaryToggled(sections: ReadonlySet<Section>): Set<Section> {
   return new Set(shown ? others : [...others, ...SUMMARY]);
 }
 
-/** Options whose keys can be pressed, in the order in which they are listed. */
+/** The options that have a key, in the order of the help. */
 const LISTED: readonly Name[] = [
   'tickets',
   'failcounts',
@@ -108,7 +108,7 @@ const LISTED: readonly Name[] = [
   'pending',
 ];
 
-/** The keys, and what is on now. */
+/** The key help, with the enabled options marked. */
 export function helpText(screen: Screen): string {
   const lines = LISTED.map((name) => {
     const option: { readonly short?: string; readonly help: string } = OPTIONS[name];

@@ -1,8 +1,8 @@
 /** What crm_mon learns from daemons other than the CIB manager. The status is shown even if they are down or hang. */
 import { CibError } from '../../cib/result/error.js';
 import { connectLauncher, type LauncherState } from '../../lib/clients/launcher/launcher.js';
-import { askWithin } from '../../lib/command/ask.js';
 import type { Context } from '../../lib/command/context.js';
+import { requestWithTimeout } from '../../lib/command/daemon-request.js';
 import type { Section, View } from '../../lib/status/view.js';
 
 const REPLY_TIMEOUT_MS = 5000;
@@ -12,7 +12,7 @@ function unavailable(error: unknown): undefined {
 }
 
 export async function launcherState({ env, program }: Context): Promise<LauncherState | undefined> {
-  const asking = askWithin(REPLY_TIMEOUT_MS, connectLauncher(env, program), (client) => client.status());
+  const asking = requestWithTimeout(REPLY_TIMEOUT_MS, connectLauncher(env, program), (client) => client.status());
   return (await asking.catch(unavailable))?.state;
 }
 
@@ -22,8 +22,8 @@ export async function liveFacts(
 ): Promise<Pick<View, 'fencing' | 'localNode' | 'stackState'>> {
   const showsSummary = sections.has('stack') || sections.has('times');
   const showsFencing = [...sections].some((section) => section.startsWith('fencing'));
-  const nodes = () => askWithin(REPLY_TIMEOUT_MS, context.controller(), (client) => client.nodes());
-  const history = () => askWithin(REPLY_TIMEOUT_MS, context.fencer(), (client) => client.history());
+  const nodes = () => requestWithTimeout(REPLY_TIMEOUT_MS, context.controller(), (client) => client.nodes());
+  const history = () => requestWithTimeout(REPLY_TIMEOUT_MS, context.fencer(), (client) => client.history());
   const [state, known, fencing] = await Promise.all([
     showsSummary ? launcherState(context) : undefined,
     showsSummary ? nodes().catch(unavailable) : undefined,

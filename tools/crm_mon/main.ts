@@ -9,18 +9,18 @@ import { STACK_STATES } from '../../lib/status/stack-state.js';
 import { statusText } from '../../lib/status/text/status.js';
 import { installedApi, isPcs, reduceTo } from '../../lib/status/xml/older.js';
 import { statusXml } from '../../lib/status/xml/status.js';
-import { chosenBy, isFile, type Look, lookAt, Unusable } from './look.js';
 import { type Mode, modeOf } from './mode.js';
 import { type Name, OPTIONS } from './options.js';
 import { BAD_HISTORY } from './sections.js';
+import { collectStatus, displayOptionsOf, isFile, type Status, UpgradeError } from './status.js';
 
-interface Value extends Look {
-  /** Version of the results that whoever asked can read, if not all. */
-  readonly readable?: number | undefined;
+interface Value extends Status {
+  /** The newest API version that the caller supports, if the output must be restricted to it. */
+  readonly apiVersion?: number | undefined;
   toJSON(): unknown;
 }
 
-/** The CIB of the cluster, of CIB_file, or of the file that is named. */
+/** Read --xml-file, or else the CIB in use. */
 async function readCib(args: Args<Name>, context: Context): Promise<Element> {
   const file = args.value('xml-file');
   if (file === undefined) return (await (await context.cib()).call({ operation: 'query' })).output as Element;
@@ -29,7 +29,7 @@ async function readCib(args: Args<Name>, context: Context): Promise<Element> {
   return (await client.call({ operation: 'query' })).output as Element;
 }
 
-/** Why there is no status. That of a file that cannot be used is no failure, by Pacemaker's exit status. */
+/** Report a failed connection. As in Pacemaker, an unusable CIB file gives exit status 0. */
 async function unreachable(error: unknown, args: Args<Name>, context: Context): Promise<CommandResult<Value>> {
   if (!(error instanceof CibError)) throw error;
   const { description, exit } = error.rc;
@@ -40,10 +40,10 @@ async function unreachable(error: unknown, args: Args<Name>, context: Context): 
   return { exit, errors };
 }
 
-/** What is chosen by default depends on the format; the console shows what text does. */
-function choiceOf(args: Args<Name>, { format }: Mode) {
-  if (format === 'html' || format === 'none') return chosenBy(args, format);
-  return chosenBy(args, format === 'text' || format === 'console' ? 'text' : 'xml');
+/** The default sections depend on the format. The console uses those of text. */
+function displayOptionsFor(args: Args<Name>, { format }: Mode) {
+  if (format === 'html' || format === 'none') return displayOptionsOf(args, format);
+  return displayOptionsOf(args, format === 'text' || format === 'console' ? 'text' : 'xml');
 }
 
 async function run(args: Args<Name>, context: Context): Promise<CommandResult<Value>> {
@@ -51,13 +51,13 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Va
   try {
     return await runMode(modeOf(args, context), args, context);
   } catch (error) {
-    if (error instanceof UsageError) return misuse(error, args, context);
+    if (error instanceof UsageError) return usageFailure(error, args, context);
     throw error;
   }
 }
 
-/** Where people read, they get help as well; a page tells what is wrong itself. */
-function misuse(
+/** Report a usage error: with the help in text formats, or as an error page in HTML. */
+function usageFailure(
   { message }: UsageError,
   args: Args<Name>,
   context: Context,
@@ -65,47 +65,47 @@ function misuse(
   const outcome = { exit: 'USAGE', errors: [`${context.program}: ${message}`] } as const;
   const page = { format: 'html', run: 'once', to: undefined, intervalMs: 0, cgi: args.has('html-cgi') } as const;
   if (context.format === 'html') return failurePage(outcome, page, args);
-  const helps = context.format === 'text' || context.format === 'console';
-  if (!helps || message === BAD_HISTORY) return outcome;
+  const showsHelp = context.format === 'text' || context.format === 'console';
+  if (!showsHelp || message === BAD_HISTORY) return outcome;
   return { ...outcome, errors: [helpText(crmMon, 'main'), ...outcome.errors] };
 }
 
 async function runMode(mode: Mode, args: Args<Name>, context: Context): Promise<CommandResult<Value>> {
-  // Nothing tells of changes to a file
+  // A file sends no change notifications.
   if (mode.run === 'once' || isFile(args, context)) return showStatus(mode, args, context);
-  const { goToBackground, IN_BACKGROUND, processOutlet } = await import('./process.js');
+  const { daemonize, IN_BACKGROUND, processWatchIo } = await import('./process.js');
   if (mode.run === 'background' && context.env[IN_BACKGROUND] === undefined) {
-    return goToBackground(context, args.value('pid-file')) === undefined ? { exit: 'OSERR' } : {};
+    return daemonize(context, args.value('pid-file')) === undefined ? { exit: 'OSERR' } : {};
   }
   const { Watch } = await import('./watch.js');
-  await new Watch(mode, choiceOf(args, mode), args, context, processOutlet(mode, args, context)).run();
+  await new Watch(mode, displayOptionsFor(args, mode), args, context, processWatchIo(mode, args, context)).run();
   return {};
 }
 
 async function showStatus(mode: Mode, args: Args<Name>, context: Context): Promise<CommandResult<Value>> {
-  const choice = choiceOf(args, mode);
-  let look: Look;
+  const display = displayOptionsFor(args, mode);
+  let status: Status;
   try {
-    look = await lookAt(await readCib(args, context), choice, args, context);
+    status = await collectStatus(await readCib(args, context), display, args, context);
   } catch (error) {
-    const outcome = error instanceof Unusable ? { errors: error.lines } : await unreachable(error, args, context);
+    const outcome = error instanceof UpgradeError ? { errors: error.lines } : await unreachable(error, args, context);
     return mode.format === 'html' ? failurePage(outcome, mode, args) : outcome;
   }
   if (args.has('simple-status'))
-    return { printed: (await import('../../lib/status/simple.js')).simpleStatus(look.cluster) };
-  const { cluster, view } = look;
-  const readable = mode.format === 'xml' && isPcs(context.caller?.() ?? []) ? installedApi() : undefined;
-  const value = { cluster, view, readable, toJSON: () => asData(statusXml(cluster, view)) };
+    return { printed: (await import('../../lib/status/simple.js')).simpleStatus(status.cluster) };
+  const { cluster, view } = status;
+  const apiVersion = mode.format === 'xml' && isPcs(context.caller?.() ?? []) ? installedApi() : undefined;
+  const value = { cluster, view, readable: apiVersion, toJSON: () => asData(statusXml(cluster, view)) };
   if (mode.format !== 'html' && mode.format !== 'legacy-xml') return { value };
-  const { printed } = await import('./page.js');
-  const text = await printed(look, mode, args, context);
+  const { renderStatus } = await import('./page.js');
+  const text = await renderStatus(status, mode, args, context);
   const file = args.value('as-html');
   if (file === undefined || file === '-') return { printed: text };
   (await import('./process.js')).writePage(file, text, mode.format);
   return {};
 }
 
-/** What went wrong is told on the page. */
+/** Render errors as an HTML page. */
 async function failurePage(
   { errors, exit }: CommandResult<Value>,
   mode: Mode,
@@ -148,7 +148,7 @@ export const crmMon = command<Value, typeof OPTIONS>({
   run,
   render: {
     text: ({ cluster, view }) => statusText(cluster, view),
-    xml: ({ cluster, view, readable }) =>
-      readable === undefined ? statusXml(cluster, view) : reduceTo(readable, statusXml(cluster, view)),
+    xml: ({ cluster, view, apiVersion }) =>
+      apiVersion === undefined ? statusXml(cluster, view) : reduceTo(apiVersion, statusXml(cluster, view)),
   },
 });

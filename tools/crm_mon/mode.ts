@@ -6,9 +6,9 @@ import type { Name } from './options.js';
 
 export interface Mode {
   readonly format: 'text' | 'console' | 'html' | 'xml' | 'legacy-xml' | 'json' | 'none';
-  /** Once, again and again, or the same in the background. */
+  /** `update` and `background` refresh the output continuously. */
   readonly run: 'once' | 'update' | 'background';
-  /** File that is written; undefined: standard output. */
+  /** The output file; undefined for standard output. */
   readonly to: string | undefined;
   readonly intervalMs: number;
   readonly cgi: boolean;
@@ -16,41 +16,41 @@ export interface Mode {
 
 const DEFAULT_INTERVAL_MS = 5000;
 
-/**
- * What the options and the world come to.
- * @throws UsageError for options that do not go together
- */
+/** Derive the mode from the options and the environment. @throws UsageError for conflicting options */
 export function modeOf(args: Args<Name>, context: Context): Mode {
   const { env, format: named } = context;
   const intervalMs = intervalOf(args);
   const output = args.value('as-html') ?? args.value('output-to' as Name);
   const to = output === '-' ? undefined : output;
-  const asked = runAsked(args);
+  const requested = requestedRunMode(args);
   const common = { to, intervalMs, cgi: args.has('html-cgi') || args.has('web-cgi') };
   const format = deprecatedFormat(args) ?? named;
   if (format !== 'text' && format !== 'console') {
-    // A file can be written again and again; what is on standard output stays there
-    const mode = asked ?? 'once';
-    return checked({ ...common, format, run: mode === 'update' && to === undefined ? 'once' : mode }, args);
+    // A file can be rewritten, but standard output cannot.
+    const mode = requested ?? 'once';
+    return checkDaemonOptions({ ...common, format, run: mode === 'update' && to === undefined ? 'once' : mode }, args);
   }
   const explicitText = args.has('disable-ncurses') || args.value('output-as' as Name) === 'text';
   const file = env['CIB_file'] ?? env['CIB_shadow'] ?? args.value('xml-file');
-  const once = asked === 'once' || asked === 'background' || file !== undefined || to !== undefined;
-  // Last, because it is slow to find out.
+  const once = requested === 'once' || requested === 'background' || file !== undefined || to !== undefined;
+  // The terminal check comes last because it is slow.
   if (!explicitText && !once && context.terminal) return { ...common, format: 'console', run: 'update' };
-  const mode = asked ?? 'once';
-  return checked({ ...common, format: 'text', run: mode === 'update' && to === undefined ? 'once' : mode }, args);
+  const mode = requested ?? 'once';
+  return checkDaemonOptions(
+    { ...common, format: 'text', run: mode === 'update' && to === undefined ? 'once' : mode },
+    args,
+  );
 }
 
-/** The last word counts, but an interval says nothing against the background. */
-function runAsked(args: Args<Name>): Mode['run'] | undefined {
-  let asked: Mode['run'] | undefined;
+/** The last option wins, except that --interval does not override --daemonize. */
+function requestedRunMode(args: Args<Name>): Mode['run'] | undefined {
+  let requested: Mode['run'] | undefined;
   for (const { name } of args.given) {
-    if (name === 'daemonize') asked = 'background';
-    else if (name === 'one-shot' || name === 'web-cgi' || name === 'simple-status') asked = 'once';
-    else if (name === 'interval' && asked !== 'background') asked = 'update';
+    if (name === 'daemonize') requested = 'background';
+    else if (name === 'one-shot' || name === 'web-cgi' || name === 'simple-status') requested = 'once';
+    else if (name === 'interval' && requested !== 'background') requested = 'update';
   }
-  return asked;
+  return requested;
 }
 
 function deprecatedFormat(args: Args<Name>): 'legacy-xml' | 'html' | undefined {
@@ -69,7 +69,7 @@ function intervalOf(args: Args<Name>): number {
   }
 }
 
-function checked(mode: Mode, args: Args<Name>): Mode {
+function checkDaemonOptions(mode: Mode, args: Args<Name>): Mode {
   if (mode.run !== 'background' || args.has('external-agent')) return mode;
   if (mode.to === undefined) {
     const needs = "--output-to (with value not set to '-') and --external-agent";

@@ -36,7 +36,7 @@ export const OPTIONS = {
     hidden: true,
     deprecated: true,
   }),
-  // ocf:heartbeat:ClusterMon says `-h FILE`; without a file, -h asks for help.
+  // ocf:heartbeat:ClusterMon passes `-h FILE`; without a file, -h prints the help.
   'as-html': optional('FILE', 'Same as --output-as=html --output-to=FILE', {
     short: 'h',
     hidden: true,

@@ -5,13 +5,13 @@ import { quoteWords } from '../../lib/command/quote.js';
 import { resultXml } from '../../lib/command/render.js';
 import { API_VERSION } from '../../lib/command/version.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
-import type { Look } from './look.js';
 import type { Mode } from './mode.js';
 import type { Name } from './options.js';
+import type { Status } from './status.js';
 
-/** What is to be seen, in the format that was chosen. */
-export async function printed(
-  { cluster, view }: Look,
+/** Render the status in the selected format. */
+export async function renderStatus(
+  { cluster, view }: Status,
   mode: Mode,
   args: Args<Name>,
   context: Context,
@@ -37,8 +37,8 @@ export async function printed(
 }
 
 async function document(
-  cluster: Look['cluster'],
-  view: Look['view'],
+  cluster: Status['cluster'],
+  view: Status['view'],
   { format }: Mode,
   { invoked, program, argv }: Context,
 ): Promise<string> {

@@ -2,19 +2,19 @@ import { spawn } from 'node:child_process';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
-import { modeOfOutput } from '../../lib/command/write.js';
+import { outputFileMode } from '../../lib/command/output-mode.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
 import type { Mode } from './mode.js';
 import type { Name } from './options.js';
 import { processTerminal } from './screen.js';
-import type { Outlet } from './watch.js';
+import type { WatchIo } from './watch.js';
 
-/** Set for the process that goes on in the background. */
+/** An environment variable that marks the daemonized child. */
 export const IN_BACKGROUND = 'METRONOME_MONITOR_DAEMON';
 
-/** This process as the outlet of a watch. */
-export function processOutlet({ format, to }: Mode, args: Args<Name>, { env, program }: Context): Outlet {
+/** The real I/O of a `Watch`. */
+export function processWatchIo({ format, to }: Mode, args: Args<Name>, { env, program }: Context): WatchIo {
   const agent = args.value('external-agent');
   return {
     async connect() {
@@ -40,13 +40,10 @@ export function processOutlet({ format, to }: Mode, args: Args<Name>, { env, pro
   };
 }
 
-/**
- * Write a file that others read meanwhile.
- * @throws CibError if it cannot be written
- */
+/** Replace a file atomically, because it may have readers. @throws CibError */
 export function writePage(file: string, text: string, format: Mode['format']): void {
   try {
-    writeDurably(file, text, modeOfOutput(format));
+    writeDurably(file, text, outputFileMode(format));
   } catch (error) {
     throw fromSystemError(error);
   }
@@ -54,12 +51,12 @@ export function writePage(file: string, text: string, format: Mode['format']): v
 
 /**
  * Start this command again in the background.
- * @param pidFile by which the agent ClusterMon finds the process, to watch it and to end it
- * @returns its process id
- * @throws CibError if the file cannot be written; then nothing runs
+ * @param pidFile the ClusterMon agent uses it to monitor and stop the process
+ * @returns the process id
+ * @throws CibError if the PID file cannot be written, after killing the child
  */
-export function goToBackground({ env, program, argv }: Context, pidFile?: string): number | undefined {
-  // A compiled executable is a program by itself; otherwise node is given the script
+export function daemonize({ env, program, argv }: Context, pidFile?: string): number | undefined {
+  // Node.js needs the script as an argument; the compiled executable does not.
   const script = process.argv[1] !== undefined && /\.[cm]?[jt]s$/.test(process.argv[1]) ? [process.argv[1]] : [];
   const compiled = process.argv[1]?.startsWith('/$bunfs/') === true;
   const words = [...(compiled ? [] : script), program, ...argv];

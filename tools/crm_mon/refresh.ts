@@ -1,23 +1,23 @@
-/** Changes after which it is time to look again, however soon they come. */
-const MANY = 10;
+/** This many changes force an immediate refresh. */
+const MAX_PENDING_CHANGES = 10;
 
-/** How long changes may wait for others to come, in milliseconds. */
-export const SETTLE_MS = 2000;
+/** How long to wait for further changes before a refresh. */
+export const DEBOUNCE_MS = 2000;
 
-/** When to look again: not at each change, as they come in bursts. */
+/** Debounces refreshes, because changes come in bursts. */
 export class Refresh {
   private last = Number.NEGATIVE_INFINITY;
   private changes = 0;
 
   constructor(private readonly intervalMs: number) {}
 
-  /** There was a change. @returns milliseconds until it is time to look again; 0: now */
+  /** Record a change. @returns the milliseconds until the next refresh */
   changed(now: number): number {
     this.changes++;
-    return this.changes >= MANY || now - this.last > this.intervalMs ? 0 : SETTLE_MS;
+    return this.changes >= MAX_PENDING_CHANGES || now - this.last > this.intervalMs ? 0 : DEBOUNCE_MS;
   }
 
-  looked(now: number): void {
+  refreshed(now: number): void {
     this.last = now;
     this.changes = 0;
   }

@@ -1,9 +1,9 @@
 import { harmless } from '../../lib/os/logging/printable.js';
 import { isTerminal, writeAll } from '../../lib/os/stdio.js';
 
-/** The terminal, as far as the console needs it. */
+/** The terminal operations of console mode. */
 export interface Terminal {
-  /** Take it over; keys go to the listener until it is left. */
+  /** Switch to full-screen mode, and report keys until `leave`. */
   enter(onKey: (key: string) => void, onResize: () => void): void;
   show(text: string): void;
   leave(): void;
@@ -13,17 +13,16 @@ const CTRL_C = '\u0003';
 const [SAVE, RESTORE] = ['\u001b[?1049h\u001b[?25l', '\u001b[?25h\u001b[?1049l'];
 const [HOME, CLEAR_LINE, CLEAR_BELOW] = ['\u001b[H', '\u001b[K', '\u001b[J'];
 
-/** What fits on a screen: lines cut to its width, as many as it has rows. */
-export function fitted(text: string, rows: number, columns: number): string[] {
+/** Truncate text to the size of the screen. */
+export function fitToScreen(text: string, rows: number, columns: number): string[] {
   return harmless(text)
     .replace(/\n$/, '')
     .split('\n')
     .slice(0, rows)
-    .map((line) => expanded(line).slice(0, columns));
+    .map((line) => expandTabs(line).slice(0, columns));
 }
 
-/** Tabs as spaces, up to the next stop. */
-function expanded(line: string): string {
+function expandTabs(line: string): string {
   let out = '';
   for (const char of line) out += char === '\t' ? ' '.repeat(8 - (out.length % 8)) : char;
   return out;
@@ -37,8 +36,8 @@ export function processTerminal(): Terminal {
   const write = (text: string): unknown => (stdout ? stdout.write(text) : writeAll(1, text));
   let shown = '';
   const draw = (): void => {
-    // A terminal that does not know its size says 0
-    const lines = fitted(shown, stdout?.rows || 24, stdout?.columns || 80);
+    // A terminal of unknown size reports 0.
+    const lines = fitToScreen(shown, stdout?.rows || 24, stdout?.columns || 80);
     write(`${HOME}${lines.map((line) => `${line}${CLEAR_LINE}`).join('\r\n')}${CLEAR_BELOW}`);
   };
   return {
@@ -49,7 +48,7 @@ export function processTerminal(): Terminal {
       stdin?.on('data', (text) => {
         for (const key of String(text)) onKey(key === CTRL_C ? 'quit' : key);
       });
-      // A terminal that has gone must not leave the process behind
+      // Exit when the terminal is closed.
       stdin?.on('end', () => onKey('quit'));
       for (const stream of [stdin, stdout]) stream?.on('error', () => onKey('quit'));
       stdin?.resume();
@@ -63,7 +62,7 @@ export function processTerminal(): Terminal {
       shown = text;
       if (!isDumb) draw();
       // Without escape sequences nothing can be overwritten, so each screen follows the last.
-      else if (isNew) write(`${fitted(text, Infinity, Infinity).join('\r\n')}\r\n\r\n`);
+      else if (isNew) write(`${fitToScreen(text, Infinity, Infinity).join('\r\n')}\r\n\r\n`);
     },
     leave() {
       stdin?.setRawMode(false);

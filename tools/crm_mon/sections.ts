@@ -25,43 +25,46 @@ function defaultSections(format: Format): readonly Section[] {
   return format === 'none' ? [] : [...SUMMARY, 'nodes', 'resources', 'failures'];
 }
 
-export interface Chosen {
+export interface SectionSelection {
   readonly sections: ReadonlySet<Section>;
   readonly banPrefix: string | undefined;
 }
 
-/** Which of the options given include or exclude sections, in their order. */
-function choices(args: Args<Name>): { readonly own: readonly Choice[]; readonly implied: readonly Choice[] } {
-  const own: Choice[] = [];
-  const implied: Choice[] = [include(FAILED_FENCING.join(','))];
+/** The inclusions and exclusions on the command line, in order. */
+function choices(args: Args<Name>): {
+  readonly explicit: readonly SectionFilter[];
+  readonly implied: readonly SectionFilter[];
+} {
+  const explicit: SectionFilter[] = [];
+  const implied: SectionFilter[] = [include(FAILED_FENCING.join(','))];
   for (const { name, value } of args.given) {
-    if (name === 'include') own.push(include(value ?? ''));
-    else if (name === 'exclude') own.push(exclude(value ?? ''));
-    else if (name === 'hide-headers') own.push(exclude('summary'));
-    else if (name === 'failcounts') own.push(include('failcounts'));
-    else if (name === 'operations') own.push(include('failcounts,operations'));
-    else if (name === 'timing-details') own.push(include('operations'));
-    else if (name === 'tickets') own.push(include('tickets'));
-    else if (name === 'show-node-attributes') own.push(include('attributes'));
-    else if (name === 'neg-locations') own.push(include(value === undefined ? 'bans' : `bans:${value}`));
+    if (name === 'include') explicit.push(include(value ?? ''));
+    else if (name === 'exclude') explicit.push(exclude(value ?? ''));
+    else if (name === 'hide-headers') explicit.push(exclude('summary'));
+    else if (name === 'failcounts') explicit.push(include('failcounts'));
+    else if (name === 'operations') explicit.push(include('failcounts,operations'));
+    else if (name === 'timing-details') explicit.push(include('operations'));
+    else if (name === 'tickets') explicit.push(include('tickets'));
+    else if (name === 'show-node-attributes') explicit.push(include('attributes'));
+    else if (name === 'neg-locations') explicit.push(include(value === undefined ? 'bans' : `bans:${value}`));
     else if (name === 'fence-history') implied.push(fenceHistory(value));
     else if (name === 'watch-fencing') implied.push(fenceHistory('0'));
   }
   if (args.has('quiet')) implied.push(exclude('times'));
-  return { own, implied };
+  return { explicit, implied };
 }
 
-interface Choice {
+interface SectionFilter {
   readonly include: boolean;
   readonly names: readonly string[];
 }
 
-const include = (names: string): Choice => ({ include: true, names: names.split(',') });
-const exclude = (names: string): Choice => ({ include: false, names: names.split(',') });
+const include = (names: string): SectionFilter => ({ include: true, names: names.split(',') });
+const exclude = (names: string): SectionFilter => ({ include: false, names: names.split(',') });
 
 export const BAD_HISTORY = 'Fence history must be 0-3';
 
-function fenceHistory(text: string | undefined): Choice {
+function fenceHistory(text: string | undefined): SectionFilter {
   switch (text === undefined ? 2 : Math.max(0, Number.parseInt(text, 10) || 0)) {
     case 0:
       return exclude('fencing');
@@ -76,15 +79,14 @@ function fenceHistory(text: string | undefined): Choice {
 }
 
 /**
- * The sections to show: those of the format by default, changed by what options imply, then by what
- * they say.
- * @throws UsageError for what is no section
+ * The sections to show: the format's defaults, then the implied changes, then the explicit ones.
+ * @throws UsageError for an unknown section
  */
-export function chooseSections(args: Args<Name>, format: Format): Chosen {
+export function chooseSections(args: Args<Name>, format: Format): SectionSelection {
   const sections = new Set(defaultSections(format));
   let banPrefix: string | undefined;
-  const { own, implied } = choices(args);
-  for (const choice of [...implied, ...own]) {
+  const { explicit, implied } = choices(args);
+  for (const choice of [...implied, ...explicit]) {
     for (const name of choice.names) {
       if (choice.include && name.startsWith('bans'))
         banPrefix = name.length > 5 && name[4] === ':' ? name.slice(5) : undefined;
@@ -97,7 +99,7 @@ export function chooseSections(args: Args<Name>, format: Format): Chosen {
 const LISTED =
   'counts, dc, failcounts, failures, fencing, fencing-failed, fencing-pending, fencing-succeeded, maint-mode, nodes';
 
-function apply(choice: Choice, name: string, sections: Set<Section>, format: Format): void {
+function apply(choice: SectionFilter, name: string, sections: Set<Section>, format: Format): void {
   const named = sectionsNamed(name);
   const add = (some: readonly Section[]): void => some.forEach((section) => void sections.add(section));
   if (choice.include) {

@@ -7,30 +7,30 @@ import { renderXml } from '../../lib/command/render.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { agentEnvironment, eventsOf } from './agent.js';
 import { helpText, press, type Screen, screenOf } from './keys.js';
-import { type Choice, lookAt, Unusable } from './look.js';
 import type { Mode } from './mode.js';
 import type { Name } from './options.js';
-import { printed } from './page.js';
+import { renderStatus } from './page.js';
 import { Refresh } from './refresh.js';
 import type { Terminal } from './screen.js';
+import { collectStatus, type DisplayOptions, UpgradeError } from './status.js';
 
-/** Where a watch is to be seen, and what it may do: handed in, so that a test can be in its place. */
-export interface Outlet {
-  /** Connect to the cluster anew. @throws CibError */
+/** The I/O of a `Watch`, which tests replace. */
+export interface WatchIo {
+  /** Open a new CIB connection. @throws CibError */
   connect(): Promise<LiveClient>;
-  /** Only of the console. */
+  /** Present in console mode. */
   readonly terminal?: Terminal;
-  /** Write the file. */
+  /** Write the output file. */
   write(text: string): void;
-  /** Run the external agent with more in its environment. */
+  /** Run the external agent with these additional variables. */
   notify(environment: Readonly<Record<string, string>>): void;
-  /** Calls back after so many milliseconds; what it returns calls that off. */
+  /** Start a timer. @returns a function that cancels it */
   after(milliseconds: number, callback: () => void): () => void;
-  /** Calls back when the process is told to end. */
+  /** Register a handler for termination signals. */
   onEnd(callback: () => void): void;
 }
 
-/** Watches a cluster until it is told to end: shows its status at each change, and once per interval. */
+/** Shows the status after each change and once per interval, until it is terminated. */
 export class Watch {
   private screen: Screen;
   private readonly refresh: Refresh;
@@ -38,34 +38,34 @@ export class Watch {
   private cib: Element | undefined;
   private cancel: (() => void) | undefined;
   private busy = false;
-  private again = false;
+  private isRedrawQueued = false;
   private ended = false;
   private done: () => void = () => {};
 
   constructor(
     private readonly mode: Mode,
-    choice: Choice,
+    display: DisplayOptions,
     private readonly args: Args<Name>,
     private readonly context: Context,
-    private readonly outlet: Outlet,
+    private readonly io: WatchIo,
   ) {
-    this.screen = screenOf(choice);
+    this.screen = screenOf(display);
     this.refresh = new Refresh(mode.intervalMs);
   }
 
-  /** Resolves when it has ended. */
+  /** Resolves after termination. */
   async run(): Promise<void> {
     const finished = new Promise<void>((resolve) => {
       this.done = resolve;
     });
-    const { terminal } = this.outlet;
-    this.outlet.onEnd(() => this.end());
+    const { terminal } = this.io;
+    this.io.onEnd(() => this.end());
     terminal?.enter(
       (key) => this.key(key),
-      () => this.look(false),
+      () => this.redraw(false),
     );
     this.message('Not connected to CIB: Waiting for initial connection');
-    this.look(true);
+    this.redraw(true);
     await finished;
     terminal?.leave();
     await this.client?.close();
@@ -81,56 +81,58 @@ export class Watch {
     if (key === 'quit') this.end();
     else {
       this.screen = press(key, this.screen);
-      this.look(false);
+      this.redraw(false);
     }
   }
 
-  /** Something changed in the cluster. */
+  /** Handle a CIB notification. */
   private changed(patch: Element): void {
     if (this.args.has('external-agent')) {
       const recipient = this.args.value('external-recipient');
-      for (const event of eventsOf(patch)) this.outlet.notify(agentEnvironment(event, recipient));
+      for (const event of eventsOf(patch)) this.io.notify(agentEnvironment(event, recipient));
     }
     const wait = this.refresh.changed(this.context.now().getTime());
-    if (wait === 0) this.look(true);
-    else this.later(wait);
+    if (wait === 0) this.redraw(true);
+    else this.scheduleRedraw(wait);
   }
 
-  private later(milliseconds: number): void {
+  private scheduleRedraw(milliseconds: number): void {
     this.cancel?.();
-    this.cancel = this.outlet.after(milliseconds, () => this.look(true));
+    this.cancel = this.io.after(milliseconds, () => this.redraw(true));
   }
 
-  /** Show the status; one at a time, and what comes meanwhile is shown after it. */
-  private look(query: boolean): void {
+  /** Redraw the status. A request during a redraw causes one more afterwards. */
+  private redraw(query: boolean): void {
     if (query) this.cib = undefined;
     if (this.busy) {
-      this.again = true;
+      this.isRedrawQueued = true;
       return;
     }
     this.busy = true;
     void this.show().finally(() => {
       this.busy = false;
       if (this.ended) return;
-      if (this.again) {
-        this.again = false;
-        this.look(false);
-      } else this.later(this.mode.intervalMs);
+      if (this.isRedrawQueued) {
+        this.isRedrawQueued = false;
+        this.redraw(false);
+      } else this.scheduleRedraw(this.mode.intervalMs);
     });
   }
 
   private async show(): Promise<void> {
     try {
       this.cib ??= await this.query();
-      // What is looked at is changed when its schema is brought up to date
-      const look = await lookAt(this.cib.clone(), this.screen, this.args, this.context);
+      // Cloned, because a schema upgrade modifies its input.
+      const status = await collectStatus(this.cib.clone(), this.screen, this.args, this.context);
       if (this.ended) return;
-      this.refresh.looked(this.context.now().getTime());
-      const text = this.screen.help ? helpText(this.screen) : await printed(look, this.mode, this.args, this.context);
-      if (this.outlet.terminal) this.outlet.terminal.show(text);
-      else if (this.mode.format !== 'none') this.outlet.write(text);
+      this.refresh.refreshed(this.context.now().getTime());
+      const text = this.screen.help
+        ? helpText(this.screen)
+        : await renderStatus(status, this.mode, this.args, this.context);
+      if (this.io.terminal) this.io.terminal.show(text);
+      else if (this.mode.format !== 'none') this.io.write(text);
     } catch (error) {
-      if (error instanceof Unusable) this.message(error.lines.join('\n'));
+      if (error instanceof UpgradeError) this.message(error.lines.join('\n'));
       else if (error instanceof CibError) this.lost(error);
       else throw error;
     }
@@ -142,7 +144,7 @@ export class Watch {
   }
 
   private async connect(): Promise<LiveClient> {
-    const client = await this.outlet.connect();
+    const client = await this.io.connect();
     try {
       await client.subscribe(({ patch }) => this.changed(patch));
     } catch (error) {
@@ -152,7 +154,7 @@ export class Watch {
     return client;
   }
 
-  /** The connection is gone: it is tried again at the next interval. */
+  /** Drop the connection. The next interval reconnects. */
   private lost(error: CibError): void {
     void this.client?.close().catch(() => {});
     this.client = undefined;
@@ -161,10 +163,10 @@ export class Watch {
 
   private message(text: string): void {
     if (this.ended) return;
-    if (this.outlet.terminal) this.outlet.terminal.show(`${text}\n`);
-    else if (this.mode.format === 'text') this.outlet.write(`${text}\n`);
+    if (this.io.terminal) this.io.terminal.show(`${text}\n`);
+    else if (this.mode.format === 'text') this.io.write(`${text}\n`);
     else if (this.mode.format === 'html') void this.htmlMessage(text);
-    else if (this.mode.format !== 'none') this.outlet.write(this.failureDocument(text));
+    else if (this.mode.format !== 'none') this.io.write(this.failureDocument(text));
   }
 
   /** Programs that read the file must not take the last status for the current one. */
@@ -179,6 +181,6 @@ export class Watch {
       import('../../lib/status/html/write.js'),
       import('./page.js'),
     ]);
-    if (!this.cib) this.outlet.write(pageText([tag('span', {}, text)], pageOptions(this.mode, this.args)));
+    if (!this.cib) this.io.write(pageText([tag('span', {}, text)], pageOptions(this.mode, this.args)));
   }
 }

@@ -3,58 +3,64 @@ import type { Match } from '../../lib/editing/resource-lookup.js';
 import type { CibJob, ClusterJob, Job, ResourceJob } from './job.js';
 import type { CommandName } from './request.js';
 
-/** What a command ends with, if it is not success. */
+/** An exit status; undefined means success. */
 export type Exit = CommandResult<never>['exit'];
 type Run<J extends Job> = (job: J) => Promise<Exit> | Exit;
 
 interface Needs {
-  /** The node, or the resource, must be named (unless an agent is described in its place). */
+  /** Whether --node and --resource are required. An agent specification can replace the resource. */
   readonly node?: boolean;
-  readonly named?: boolean;
-  /** One instance of a clone cannot be meant. */
-  readonly whole?: boolean;
-  /** The controller does it. */
+  readonly requiresResource?: boolean;
+  /** Rejects a single clone instance. */
+  readonly rejectsInstance?: boolean;
+  /** Needs a connection to the controller. */
   readonly controller?: boolean;
 }
 
-/** How a command is carried out: what it needs to see, and what does it. */
+/** The input that a command needs, and its lazily loaded handler. */
 export type Command = Needs &
   (
-    | { readonly sees: 'nothing'; readonly load: () => Promise<Run<Job>> }
-    | { readonly sees: 'cib'; readonly load: () => Promise<Run<CibJob>> }
-    | { readonly sees: 'cluster'; readonly match?: Match; readonly load: () => Promise<Run<ClusterJob>> }
-    | { readonly sees: 'resource'; readonly match: Match; readonly load: () => Promise<Run<ResourceJob>> }
+    | { readonly needs: 'nothing'; readonly load: () => Promise<Run<Job>> }
+    | { readonly needs: 'cib'; readonly load: () => Promise<Run<CibJob>> }
+    | { readonly needs: 'cluster'; readonly match?: Match; readonly load: () => Promise<Run<ClusterJob>> }
+    | { readonly needs: 'resource'; readonly match: Match; readonly load: () => Promise<Run<ResourceJob>> }
   );
 
 const agents = () => import('./agents/list.js');
-const nothing = (load: () => Promise<Run<Job>>): Command => ({ sees: 'nothing', load });
+const nothing = (load: () => Promise<Run<Job>>): Command => ({ needs: 'nothing', load });
 const cluster = (load: () => Promise<Run<ClusterJob>>, more: Needs & { match?: Match } = {}): Command => ({
-  sees: 'cluster',
+  needs: 'cluster',
   load,
   ...more,
 });
 const resource = (match: Match, load: () => Promise<Run<ResourceJob>>, more: Needs = {}): Command => ({
-  sees: 'resource',
+  needs: 'resource',
   match,
   load,
-  named: true,
+  requiresResource: true,
   ...more,
 });
 
 export const TABLE: Readonly<Record<CommandName, Command>> = {
-  ban: resource('anonymous', async () => (await import('./locations/commands.js')).banCommand, { whole: true }),
+  ban: resource('anonymous', async () => (await import('./locations/commands.js')).banCommand, {
+    rejectsInstance: true,
+  }),
   cleanup: cluster(async () => (await import('./history/cleanup.js')).cleanup, {
     match: 'anonymous',
     controller: true,
   }),
   clear: cluster(async () => (await import('./locations/commands.js')).clearCommand, {
     match: 'anonymous',
-    named: true,
-    whole: true,
+    requiresResource: true,
+    rejectsInstance: true,
   }),
   constraints: resource('anonymous', async () => (await import('./constraints/constraints.js')).showConstraints),
   'list-cts': cluster(async () => (await import('./list/cts.js')).listForTests),
-  delete: { sees: 'cib', named: true, load: async () => (await import('./configuration/delete.js')).deleteResource },
+  delete: {
+    needs: 'cib',
+    requiresResource: true,
+    load: async () => (await import('./configuration/delete.js')).deleteResource,
+  },
   'delete-parameter': resource('basename', async () => (await import('./attributes/delete.js')).deleteCommand),
   digests: resource('anonymous', async () => (await import('./digests/digests.js')).showDigests, { node: true }),
   execute: resource('anonymous', async () => (await import('./agents/execute.js')).executeResource),
@@ -71,15 +77,17 @@ export const TABLE: Readonly<Record<CommandName, Command>> = {
   'list-standards': nothing(async () => (await agents()).listStandards),
   locate: resource('anonymous', async () => (await import('./locations/locate.js')).locate),
   'show-metadata': nothing(async () => (await import('./agents/metadata.js')).showMetadata),
-  move: resource('anonymous', async () => (await import('./locations/commands.js')).moveCommand, { whole: true }),
+  move: resource('anonymous', async () => (await import('./locations/commands.js')).moveCommand, {
+    rejectsInstance: true,
+  }),
   'query-xml': resource('basename', async () => (await import('./configuration/query.js')).queryXml),
   'query-xml-raw': resource('basename', async () => (await import('./configuration/query.js')).queryXml),
   refresh: cluster(async () => (await import('./history/refresh.js')).refresh, {
     match: 'anonymous',
     controller: true,
   }),
-  restart: resource('anonymous', async () => (await import('./restart/restart.js')).restart, { whole: true }),
+  restart: resource('anonymous', async () => (await import('./restart/restart.js')).restart, { rejectsInstance: true }),
   'set-parameter': resource('basename', async () => (await import('./attributes/set.js')).setCommand),
-  wait: { sees: 'cib', load: async () => (await import('./restart/wait.js')).waitUntilStable },
+  wait: { needs: 'cib', load: async () => (await import('./restart/wait.js')).waitUntilStable },
   why: cluster(async () => (await import('./why/why.js')).why, { match: 'anonymous' }),
 };

@@ -7,47 +7,43 @@ import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
 import type { State } from '../../lib/editing/locations/plan.js';
-import type { Rememberers } from './history/cleaner.js';
+import type { HistoryDaemons } from './history/cleaner.js';
 import { Fault, type Report } from './report.js';
 import type { Request } from './request.js';
 
-/** A command at work. */
+/** The context of a command. */
 export interface Job {
   readonly request: Request;
   readonly context: Context;
   readonly report: Report;
-  /** The node of the request. */
+  /** The node given by --node. */
   readonly node: Node | undefined;
 }
 
-/** One that works on the CIB. */
+/** The context of a command that connects to the CIB. */
 export interface CibJob extends Job {
   readonly client: CibClient;
 }
 
-/** One that looks at the state of the cluster. */
+/** The context of a command that needs the unpacked cluster state. */
 export interface ClusterJob extends CibJob {
   readonly cluster: Cluster;
-  /** The CIB as it is, whereas that of the cluster is brought to the latest schema. */
+  /** The CIB as stored; `cluster.cib` is upgraded to the latest schema. */
   readonly cib: Element;
-  /** The resource of the request, for commands that look for it. */
+  /** The resource given by --resource, if the command looks it up. */
   readonly resource: Resource | undefined;
-  /** The cluster's daemons, for commands that need them; in a file there are none. */
-  readonly daemons?: Rememberers | undefined;
+  /** Present on a live cluster, if the command needs the controller. */
+  readonly daemons?: HistoryDaemons | undefined;
 }
 
-/** One on a resource. */
+/** The context of a command that requires a resource. */
 export interface ResourceJob extends ClusterJob {
   readonly resource: Resource;
 }
 
-/** What reading the CIB takes. */
 export type CibReader = Pick<CibJob, 'client' | 'context' | 'report'>;
 
-/**
- * The CIB, brought to a schema that the scheduler works with.
- * @throws CibError, after saying so, if there is none or it cannot be brought there
- */
+/** Read the CIB and upgrade it to the scheduler's schema. @throws CibError after reporting it */
 export async function readInput({ client, context, report }: CibReader): Promise<{ cib: Element; root: Element }> {
   let cib: Element;
   try {
@@ -68,7 +64,7 @@ export async function readInput({ client, context, report }: CibReader): Promise
   }
 }
 
-/** What the CIB says; what is found wrong with it goes to the log. */
+/** Read and unpack the CIB, and log its problems. */
 export async function readState(reading: CibReader): Promise<State> {
   const { context } = reading;
   const { cib, root } = await readInput(reading);
@@ -78,8 +74,8 @@ export async function readState(reading: CibReader): Promise<State> {
   return { cluster, cib };
 }
 
-/** The daemons that cleaning up and failing resources is asked of. @throws Fault if they do not run */
-export async function connectDaemons(client: CibClient, context: Context): Promise<Rememberers> {
+/** Connect for --cleanup, --refresh or --fail. @throws Fault if a daemon is not running */
+export async function connectDaemons(client: CibClient, context: Context): Promise<HistoryDaemons> {
   try {
     return { client, controller: await context.controller(), attributes: await context.attributes() };
   } catch (error) {

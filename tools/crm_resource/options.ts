@@ -10,7 +10,7 @@ const ADDITIONAL = { group: 'additional' } as const;
 
 const unparsable = (option: string): string => `Error parsing option ${option}`;
 
-/** Levels to which an agent checks are whole numbers. */
+/** OCF_CHECK_LEVEL must be an integer. */
 const checkLevel = (text: string): string | undefined =>
   /^\s*[+-]?\d+/.test(text) ? undefined : `Invalid check level setting: ${text}`;
 

@@ -15,7 +15,7 @@ import type { Name } from './options.js';
 import { Fault, Report } from './report.js';
 import { type Request, requestOf } from './request.js';
 
-/** Do what a command line asks for. */
+/** Run a crm_resource command line. */
 export async function perform(args: Args<Name>, context: Context): Promise<CommandResult<Report>> {
   const report = new Report(args.has('quiet'));
   let exit: Exit;
@@ -31,7 +31,7 @@ export async function perform(args: Args<Name>, context: Context): Promise<Comma
   return { value: report, errors, ...(exit === undefined ? {} : { exit }) };
 }
 
-/** Last words: why it failed, and what the exit status means; misuse is told without the latter. */
+/** The final error message: the reason and, except for a usage error, the description of the exit status. */
 function closingLines(exit: Exit, reason: string | undefined, program: string): string[] {
   const { number, description } = exitCode(exit);
   if (number === EXIT.USAGE.number || number === EXIT.OK.number) {
@@ -41,7 +41,7 @@ function closingLines(exit: Exit, reason: string | undefined, program: string): 
   return [`${program}: ${reason === undefined ? '' : `${reason}\n`}${verdict}`];
 }
 
-/** A file that is named on the command line is the CIB, in a way that older scripts know. */
+/** Apply --xml-file, which older scripts use instead of CIB_file. */
 function withFile(args: Args<Name>, context: Context): Context {
   const file = args.value('xml-file');
   if (file === undefined) return context;
@@ -60,15 +60,15 @@ async function attempt(request: Request, context: Context, report: Report): Prom
   } else if (request.parameters.size > 0) {
     throw new Fault('USAGE', '--option must be used with --validate and without -r');
   }
-  if (command.named && !agent && !request.expired && request.resource === undefined) {
+  if (command.requiresResource && !agent && !request.expired && request.resource === undefined) {
     throw new Fault('USAGE', 'Must supply a resource ID with -r/--resource');
   }
   if (command.node && nodeName === undefined) throw new Fault('USAGE', 'Must supply a node name with -N/--node');
   const job: Job = { request, context, report, node: undefined };
   if (agent) {
     if (nodeName !== undefined) throw missing(`Node '${nodeName}'`);
-    const { executeDescribed } = await import('./agents/execute.js');
-    return executeDescribed(job, agent);
+    const { executeAgentSpec } = await import('./agents/execute.js');
+    return executeAgentSpec(job, agent);
   }
   return dispatch(command, job);
 }
@@ -77,11 +77,11 @@ const missing = (what: string): Fault => new Fault('NOSUCH', `${what} not found`
 
 async function dispatch(command: Command, job: Job): Promise<Exit> {
   const { request, context, report } = job;
-  if (command.sees === 'nothing' || command.sees === 'cib') {
-    const client = command.sees === 'cib' ? await connect(context) : undefined;
-    // Nodes are not known to these.
+  if (command.needs === 'nothing' || command.needs === 'cib') {
+    const client = command.needs === 'cib' ? await connect(context) : undefined;
+    // These commands do not unpack the CIB, so they find no node.
     if (request.node !== undefined) throw missing(`Node '${request.node}'`);
-    if (command.sees === 'nothing') return (await command.load())(job);
+    if (command.needs === 'nothing') return (await command.load())(job);
     return (await command.load())({ ...job, client: client as CibClient });
   }
   const client = await connect(context);
@@ -97,7 +97,7 @@ async function dispatch(command: Command, job: Job): Promise<Exit> {
   const resource =
     command.match && find(request, command, command.match, (id, match) => lookup(state.cluster, id, match));
   const known = { ...job, client, ...state, node, daemons };
-  if (command.sees === 'cluster') return (await command.load())({ ...known, resource });
+  if (command.needs === 'cluster') return (await command.load())({ ...known, resource });
   if (!resource) throw new Fault('USAGE', 'Must supply a resource ID with -r/--resource');
   return (await command.load())({ ...known, resource });
 }
@@ -121,7 +121,7 @@ function find(
   if (id === undefined) return undefined;
   const found = search(id, match);
   if (!found) throw missing(`Resource '${id}'`);
-  if (command.whole && isClone(found.parent) && id.includes(':')) {
+  if (command.rejectsInstance && isClone(found.parent) && id.includes(':')) {
     throw new Fault('INVALID_PARAM', `Cannot operate on clone resource instance '${id}'`);
   }
   return found;

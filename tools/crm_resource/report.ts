@@ -3,17 +3,17 @@ import type { Element } from '../../cib/xml/element.js';
 import type { Context } from '../../lib/command/context.js';
 import { asData } from '../../lib/command/data.js';
 
-/** Something to show, in whatever form is asked for. */
+/** A piece of output that can be rendered as text or XML. */
 export interface View {
   text(): string;
   xml(): readonly Element[];
 }
 
-/** What a command of crm_resource has to say, in order. */
+/** Collects the output of a command, in order. */
 export class Report {
   readonly errors: string[] = [];
   private entries: (string | View)[] = [];
-  private readonly told: Record<string, unknown> = {};
+  private readonly jsonFields: Record<string, unknown> = {};
 
   constructor(private silent: boolean) {}
 
@@ -21,17 +21,16 @@ export class Report {
     return this.silent;
   }
 
-  /** From now on, say less. */
-  hush(): void {
+  setQuiet(): void {
     this.silent = true;
   }
 
-  /** A line for people: XML has none of them, nor does who wants quiet. */
+  /** An informational line, omitted from XML and with --quiet. */
   note(line: string): void {
     if (!this.quiet) this.entries.push(`${line}\n`);
   }
 
-  /** An empty line for people, wanting quiet or not. */
+  /** An empty line of text output, even with --quiet. */
   blank(): void {
     this.entries.push('\n');
   }
@@ -52,16 +51,16 @@ export class Report {
     return this.entries.flatMap((entry) => (typeof entry === 'string' ? [] : entry.xml()));
   }
 
-  /** What only programs are told, beside what is shown. */
-  tell(data: Readonly<Record<string, unknown>>): void {
-    Object.assign(this.told, data);
+  /** Add fields that only JSON output has. */
+  addJsonFields(data: Readonly<Record<string, unknown>>): void {
+    Object.assign(this.jsonFields, data);
   }
 
   toJSON(): unknown {
-    return { ...(asData(this.elements) as object), ...this.told };
+    return { ...(asData(this.elements) as object), ...this.jsonFields };
   }
 
-  /** Say now what there is to say so far, before something that takes its time. */
+  /** Print the text so far, before a long wait. */
   flush({ format, write, warn }: Pick<Context, 'format' | 'write' | 'warn'>): void {
     if (format !== 'text') return;
     if (this.errors.length > 0) warn(lines(this.errors));
@@ -74,12 +73,12 @@ export class Report {
 
 export const lines = (texts: readonly string[]): string => texts.map((line) => `${line}\n`).join('');
 
-/** A command cannot go on: the exit status, and why. */
+/** Aborts a command with an exit status. */
 export class Fault extends Error {
   override readonly name = 'Fault';
   constructor(
     readonly exit: ExitName,
-    /** None if all is said already. */
+    /** Absent if the error has already been reported. */
     readonly reason?: string,
   ) {
     super(reason ?? exit);

@@ -37,26 +37,26 @@ export const COMMANDS = [
 ] as const;
 export type CommandName = (typeof COMMANDS)[number];
 
-/** Kinds of attributes that a resource has: by the element that holds them, or those of its own element. */
+/** The element name of an attribute set, or `element` for the resource's own XML attributes. */
 export type SetName = 'instance_attributes' | 'meta_attributes' | 'utilization' | 'element';
 
-/** Which attribute is meant. */
+/** Selects a resource attribute. */
 export interface Attribute {
   readonly set: SetName;
   readonly name: string;
-  /** Only the set, or the pair, of this id. */
+  /** These ids restrict the selection to one set or nvpair. */
   readonly setId: string | undefined;
   readonly pairId: string | undefined;
 }
 
-/** An agent that is described on the command line, in place of a resource that uses it. */
+/** The values of --class, --provider and --agent, which replace --resource. */
 export interface AgentSpec {
   readonly standard: string | undefined;
   readonly provider: string | undefined;
   readonly type: string | undefined;
 }
 
-/** What crm_resource is asked to do. */
+/** A parsed command line of crm_resource. */
 export interface Request {
   readonly command: CommandName;
   /** Value of the option that names the command. */
@@ -73,7 +73,7 @@ export interface Request {
   readonly all: boolean;
   /** ISO 8601 duration. */
   readonly lifetime: string | undefined;
-  /** Element of the resource. */
+  /** The resource's element name, such as `primitive`. */
   readonly type: string | undefined;
   readonly operation: string | undefined;
   readonly interval: string | undefined;
@@ -83,11 +83,11 @@ export interface Request {
   readonly agent: AgentSpec | undefined;
   /** Parameters of that agent. */
   readonly parameters: ReadonlyMap<string, string>;
-  /** Values that stand in for parameters; undefined for commands that take none. */
+  /** NAME=VALUE arguments that override parameters; undefined for commands that take none. */
   readonly overrides: ReadonlyMap<string, string> | undefined;
 }
 
-/** Options that are another one, or one with something more. */
+/** Options that are aliases or variants of another command. */
 const SYNONYMS: Readonly<Partial<Record<Name, CommandName>>> = {
   stack: 'constraints',
   'get-property': 'get-parameter',
@@ -110,8 +110,8 @@ const SETS: Readonly<Record<string, SetName>> = {
   'set-property': 'element',
 };
 
-/** Commands that people give the resource to as if it were their value: `--move vip`. */
-const OF_A_RESOURCE: readonly Name[] = [
+/** Commands that also accept the resource as a positional argument: `--move vip`. */
+const WITH_POSITIONAL_RESOURCE: readonly Name[] = [
   'move',
   'ban',
   'clear',
@@ -124,11 +124,12 @@ const OF_A_RESOURCE: readonly Name[] = [
   'stack',
 ];
 
-/** The resource that is named by a word alone. */
-const resourceWord = (args: Args<Name>): string | undefined =>
-  args.positional.length === 1 && !args.has('resource') && args.last(...OF_A_RESOURCE) ? args.positional[0] : undefined;
+const positionalResource = (args: Args<Name>): string | undefined =>
+  args.positional.length === 1 && !args.has('resource') && args.last(...WITH_POSITIONAL_RESOURCE)
+    ? args.positional[0]
+    : undefined;
 
-/** What the options ask for. @throws Fault if they do not go together */
+/** @throws Fault for conflicting options */
 export function requestOf(args: Args<Name>): Request {
   const options = [...COMMANDS, ...Object.keys(SYNONYMS)] as Name[];
   const given = args.last(...options.filter((name) => (name as string) !== 'execute'));
@@ -143,7 +144,7 @@ export function requestOf(args: Args<Name>): Request {
   return {
     command,
     value: given?.value,
-    resource: args.value('resource') ?? resourceWord(args),
+    resource: args.value('resource') ?? positionalResource(args),
     node: args.value('node'),
     attribute: {
       set:
@@ -174,7 +175,7 @@ export function requestOf(args: Args<Name>): Request {
   };
 }
 
-/** What an agent is to do has the same name as the option for it. */
+/** The value of --operation, or the name of an option that runs an agent. */
 function operationOf(args: Args<Name>): string | undefined {
   const last = args.last('operation', ...AGENT_RUNS);
   return last?.name === 'operation' ? last.value : last?.name;
@@ -188,7 +189,7 @@ const splitPair = (text: string): [name: string, value: string] => {
 function overridesOf(args: Args<Name>): Map<string, string> | undefined {
   const words = args.positional;
   if (!args.last(...WITH_OVERRIDES)) {
-    if (words.length === 0 || resourceWord(args) !== undefined) return undefined;
+    if (words.length === 0 || positionalResource(args) !== undefined) return undefined;
     const listed = words.map((word, at) => `\n[${at + 1} of ${words.length}] ${word}`);
     throw new Fault('USAGE', `non-option ARGV-elements:${listed.join('')}`);
   }

@@ -6,8 +6,7 @@ import { findElements } from '../../lib/clients/cib/find.js';
 import { type Ticket, ticketsOf } from './ticket.js';
 
 /**
- * Tickets of a CIB. Only what speaks of tickets is fetched, unless the CIB has to be upgraded first.
- * @param warn takes lines for the user
+ * Read the tickets. Only their states and constraints are queried, unless the CIB needs a schema upgrade.
  * @throws CibError `cib_corrupt` or `transform_failed` if it cannot be upgraded
  */
 export async function loadTickets(
@@ -25,7 +24,7 @@ export async function loadTickets(
   return ticketsOf(states, constraints);
 }
 
-/** The same for a CIB at hand. */
+/** Upgrade a whole CIB, and read its tickets. */
 async function upgradedTickets(
   cib: Element | undefined,
   warn: (line: string) => void,
@@ -47,7 +46,6 @@ async function upgradedTickets(
   );
 }
 
-/** The same for a CIB in a file. */
 export async function ticketsInFile(file: string, warn: (line: string) => void): Promise<ReadonlyMap<string, Ticket>> {
   const { readText } = await import('../../lib/os/fs/text.js');
   const { parseDocument } = await import('../../cib/xml/parse.js');

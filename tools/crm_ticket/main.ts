@@ -2,7 +2,7 @@ import { connect, Failure } from '../../lib/attributes/client.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
-import { performTicket, type Shown, type TicketRequest } from './perform.js';
+import { performTicket, type TicketOutput, type TicketRequest } from './perform.js';
 import * as render from './render.js';
 
 const OPTIONS = {
@@ -46,7 +46,7 @@ const SWITCHES: Readonly<Partial<Record<Name, readonly [string, string]>>> = {
   activate: ['standby', 'false'],
 };
 
-/** What the command line asks for; -S and -v form pairs, in either order. */
+/** Parse the command line. -S and -v form pairs, in either order. */
 function requestOf(args: Args<Name>): TicketRequest {
   const set = new Map<string, string>();
   let name: string | undefined;
@@ -66,17 +66,17 @@ function requestOf(args: Args<Name>): TicketRequest {
   const [named] = args.positional;
   return {
     command: command?.name,
-    // Queries ignore further words, as they always have.
+    // For compatibility, queries ignore positional arguments.
     ticket: args.value('ticket') ?? (command ? undefined : named),
     attribute: args.value('get-attr'),
     default: args.value('default'),
     file: args.value('xml-file'),
     force: args.has('force'),
-    // This spelling never asked for --force.
+    // For compatibility, `--grant TICKET` does not require --force.
     bareGrant: !args.has('ticket') && named !== undefined && args.has('grant'),
     set,
     unset: args.values('delete-attr'),
-    half: { name, value },
+    unpaired: { name, value },
   };
 }
 
@@ -99,7 +99,7 @@ export const crmTicket = command({
     { text: 'Show the constraints that depend on ticketA', command: 'crm_ticket --ticket ticketA --constraints' },
     { text: 'Put ticketA in standby', command: 'crm_ticket --ticket ticketA --standby' },
   ],
-  async run(args, context): Promise<CommandResult<Shown>> {
+  async run(args, context): Promise<CommandResult<TicketOutput>> {
     try {
       return await performTicket(requestOf(args), await connect(context, context.program), context);
     } catch (error) {
@@ -113,9 +113,9 @@ export const crmTicket = command({
         case 'tickets':
           return shown.tickets.map((ticket) => render.ticketText(ticket, shown.style)).join('');
         case 'states':
-          return `${shown.note === undefined ? '' : `${shown.note}\n`}${render.piecesText('State XML:', [shown.state])}`;
+          return `${shown.note === undefined ? '' : `${shown.note}\n`}${render.fragmentsText('State XML:', [shown.state])}`;
         case 'constraints':
-          return render.piecesText('Constraints XML:', shown.constraints);
+          return render.fragmentsText('Constraints XML:', shown.constraints);
         case 'attribute':
           return `${shown.value}\n`;
         default:

@@ -13,7 +13,6 @@ import { loadTickets, ticketsInFile } from './load.js';
 import type { TicketStyle } from './render.js';
 import type { Ticket } from './ticket.js';
 
-/** What nobody can check from here. */
 const grantWarning = (ticket: string): string =>
   `This command cannot help you verify whether '${ticket}' has been already granted elsewhere.`;
 
@@ -35,24 +34,24 @@ If you really want to revoke '${ticket}' from this site now, and you know what y
 please specify --force.`;
 
 export interface TicketRequest {
-  /** What to show or clean up; otherwise it is a change. */
+  /** Absent for a change of ticket attributes. */
   readonly command?: 'info' | 'details' | 'raw' | 'query-xml' | 'constraints' | 'get-attr' | 'cleanup' | undefined;
   readonly ticket?: string | undefined;
-  /** Attribute that get-attr shows, and what to show if there is none. */
+  /** The attribute for --get-attr, and its default value. */
   readonly attribute?: string | undefined;
   readonly default?: string | undefined;
   /** Read the tickets from this CIB. */
   readonly file?: string | undefined;
   readonly force: boolean;
-  /** Grant without force, but say what was not checked. */
+  /** Grant without --force, and print a warning. */
   readonly bareGrant: boolean;
   readonly set: ReadonlyMap<string, string>;
   readonly unset: readonly string[];
-  /** A name without its value, or a value without its name. */
-  readonly half: { readonly name: string | undefined; readonly value: string | undefined };
+  /** An unpaired -S or -v. */
+  readonly unpaired: { readonly name: string | undefined; readonly value: string | undefined };
 }
 
-export type Shown =
+export type TicketOutput =
   | { readonly shows: 'tickets'; readonly style: TicketStyle; readonly tickets: readonly Ticket[] }
   | { readonly shows: 'states'; readonly note?: string; readonly state: Element }
   | { readonly shows: 'constraints'; readonly constraints: readonly Element[] }
@@ -67,12 +66,12 @@ interface Job {
   fail(exit: ExitName, message: string): Failure;
 }
 
-/** @throws Failure, and CibError of requests that nothing is known to say about */
+/** @throws Failure, or CibError for errors without a specific message */
 export async function performTicket(
   request: TicketRequest,
   client: CibClient,
   context: Context,
-): Promise<CommandResult<Shown>> {
+): Promise<CommandResult<TicketOutput>> {
   const fail = (exit: ExitName, message: string) => new Failure({ exit, errors: [`${context.program}: ${message}`] });
   const job: Job = { request, client, context, fail, tickets: await load(request, client, context, fail) };
   switch (request.command) {
@@ -99,24 +98,24 @@ async function load(
   { warn }: Context,
   fail: Job['fail'],
 ): Promise<ReadonlyMap<string, Ticket>> {
-  const say = (line: string) => warn(`${line}\n`);
+  const warnLine = (line: string) => warn(`${line}\n`);
   try {
-    return file === undefined ? await loadTickets(client, say) : await ticketsInFile(file, say);
+    return file === undefined ? await loadTickets(client, warnLine) : await ticketsInFile(file, warnLine);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    if (error.code === 'transform_failed') say(error.message);
+    if (error.code === 'transform_failed') warnLine(error.message);
     throw fail('CONFIG', 'Could not update local CIB to latest schema version');
   }
 }
 
-function list({ request, tickets, fail }: Job, style: TicketStyle): CommandResult<Shown> {
+function list({ request, tickets, fail }: Job, style: TicketStyle): CommandResult<TicketOutput> {
   if (request.ticket === undefined) return { value: { shows: 'tickets', style, tickets: [...tickets.values()] } };
   const ticket = tickets.get(request.ticket);
   if (!ticket) throw fail('NOSUCH', `No such ticket '${request.ticket}'`);
   return { value: { shows: 'tickets', style, tickets: [ticket] } };
 }
 
-async function showStates({ request: { ticket }, client, fail }: Job): Promise<CommandResult<Shown>> {
+async function showStates({ request: { ticket }, client, fail }: Job): Promise<CommandResult<TicketOutput>> {
   const found =
     ticket === undefined ? await findElements(client, '/cib/status/tickets') : await statesOf(client, ticket);
   const [state, ...more] = found;
@@ -126,21 +125,21 @@ async function showStates({ request: { ticket }, client, fail }: Job): Promise<C
   return { value: { shows: 'states', note, state: new Element('xpath-query', {}, found) } };
 }
 
-async function showConstraints({ request: { ticket }, client, fail }: Job): Promise<CommandResult<Shown>> {
+async function showConstraints({ request: { ticket }, client, fail }: Job): Promise<CommandResult<TicketOutput>> {
   const which = ticket === undefined ? '' : `[@ticket=${xpathLiteral(ticket)}]`;
   const constraints = await findElements(client, `/cib/configuration/constraints/rsc_ticket${which}`);
   if (constraints.length > 0) return { value: { shows: 'constraints', constraints } };
   throw fail('NOSUCH', 'Could not show ticket constraints: No such device or address');
 }
 
-function showAttribute({ request, tickets, fail }: Job): CommandResult<Shown> {
+function showAttribute({ request, tickets, fail }: Job): CommandResult<TicketOutput> {
   const { ticket, attribute: name = '' } = request;
   if (ticket === undefined) throw fail('NOSUCH', 'Must supply ticket ID with -t');
   const value = tickets.get(ticket)?.state.get(name) ?? request.default;
   return value === undefined ? { exit: 'NOSUCH' } : { value: { shows: 'attribute', ticket, name, value } };
 }
 
-async function cleanUp(job: Job): Promise<CommandResult<Shown>> {
+async function cleanUp(job: Job): Promise<CommandResult<TicketOutput>> {
   const { client, tickets, fail } = job;
   const { ticket, force } = job.request;
   if (ticket === undefined) throw fail('USAGE', 'Must supply ticket ID with -t');
@@ -156,14 +155,14 @@ async function cleanUp(job: Job): Promise<CommandResult<Shown>> {
   }
 }
 
-async function change(job: Job): Promise<CommandResult<Shown>> {
+async function change(job: Job): Promise<CommandResult<TicketOutput>> {
   const { request, client, context, tickets, fail } = job;
-  const { set, unset, half, bareGrant } = request;
-  if (set.size === 0 && unset.length === 0) throw misuse(job);
+  const { set, unset, unpaired, bareGrant } = request;
+  if (set.size === 0 && unset.length === 0) throw usageFailure(job);
   const { ticket } = request;
   if (ticket === undefined) throw fail('USAGE', 'Must supply ticket ID with -t');
-  if (half.value !== undefined) throw fail('USAGE', `Must supply attribute name with -S for -v ${half.value}`);
-  if (half.name !== undefined) throw fail('USAGE', 'Must supply attribute value with -v for -S (null)');
+  if (unpaired.value !== undefined) throw fail('USAGE', `Must supply attribute name with -S for -v ${unpaired.value}`);
+  if (unpaired.name !== undefined) throw fail('USAGE', 'Must supply attribute value with -v for -S (null)');
   const force = request.force || bareGrant;
   try {
     if (unset.length > 0) await unsetTicket(client, ticket, unset, force);
@@ -182,9 +181,9 @@ async function change(job: Job): Promise<CommandResult<Shown>> {
   }
 }
 
-/** Nothing that could be done was asked for. */
-function misuse({ request: { ticket, half }, fail }: Job): Failure {
-  if (!half.name) return fail('USAGE', 'Must supply a command');
+/** The usage error for a command line without a complete command. */
+function usageFailure({ request: { ticket, unpaired }, fail }: Job): Failure {
+  if (!unpaired.name) return fail('USAGE', 'Must supply a command');
   if (ticket === undefined) return fail('USAGE', 'Must supply ticket ID with -t');
-  return fail('USAGE', `Must supply value with -v for -S ${half.name}`);
+  return fail('USAGE', `Must supply value with -v for -S ${unpaired.name}`);
 }

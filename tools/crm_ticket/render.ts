@@ -39,11 +39,11 @@ export function ticketXml(ticket: Ticket): Element {
 export const ticketListXml = (tickets: readonly Element[]): Element[] =>
   tickets.length === 0 ? [] : [new Element('tickets', {}, tickets)];
 
-/** Pieces of the CIB under a heading. */
-export const piecesText = (heading: string, pieces: readonly Element[]): string =>
-  `${heading}\n\n${pieces.map((piece) => serializePretty(piece)).join('')}`;
+/** XML fragments under a heading. */
+export const fragmentsText = (heading: string, fragments: readonly Element[]): string =>
+  `${heading}\n\n${fragments.map((fragment) => serializePretty(fragment)).join('')}`;
 
-/** States as `<ticket>`, with what attributes they have. */
+/** Render each `ticket_state` as a `ticket` with the same attributes. */
 export function statesXml(state: Element): Element[] {
   const states = state.children.length > 0 ? [...state.elements('ticket_state')] : [state];
   const renamed = states.map((element) => {

@@ -2,18 +2,18 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { hashOrder } from '../../cib/order/hash.js';
 import type { Element } from '../../cib/xml/element.js';
 
-/** What a site knows of a ticket. */
+/** The state of a ticket at this site. */
 export interface Ticket {
   readonly id: string;
   readonly granted: boolean;
   readonly standby: boolean;
   /** Seconds since 1970-01-01 UTC. */
   readonly lastGranted?: number;
-  /** Attributes of its state, in the order they are listed in. */
+  /** The attributes of its `ticket_state`, in display order. */
   readonly state: ReadonlyMap<string, string>;
 }
 
-/** Tickets that have a state, and those that constraints refer to, by id in the order they are listed in. */
+/** The tickets that have a state or a constraint, by id, in display order. */
 export function ticketsOf(
   stateElements: Iterable<Element>,
   constraints: Iterable<Element>,

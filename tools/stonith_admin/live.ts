@@ -18,7 +18,7 @@ import type { Args } from '../../lib/os/arguments/parse.js';
 import { fencingText, fencingXml, laterSuccess } from '../../lib/status/fencing-history.js';
 import type { CommandName, OPTIONS } from './options.js';
 
-/** What the fencer has to say. */
+/** The result of a fencer request. */
 export type FencerReport =
   | {
       readonly kind: 'list';
@@ -38,7 +38,7 @@ export type FencerReport =
 
 type Options = Args<keyof typeof OPTIONS>;
 
-export interface Asked {
+export interface FencerCall {
   readonly args: Options;
   /** Milliseconds. */
   readonly timeout: number;
@@ -55,62 +55,70 @@ const ACTIONS: Readonly<Partial<Record<CommandName, FencingActionName>>> = {
   unfence: 'on',
 };
 
-/** Do what only a running fencer can. @throws CibError */
-export async function askFencer(fencer: Fencer, name: CommandName, asked: Asked): Promise<CommandResult<FencerReport>> {
-  const { args, timeout, parameters } = asked;
-  const about = args.value(name) ?? '';
+/** Run a command that needs the fencer. @throws CibError */
+export async function runFencerCommand(
+  fencer: Fencer,
+  name: CommandName,
+  call: FencerCall,
+): Promise<CommandResult<FencerReport>> {
+  const { args, timeout, parameters } = call;
+  const argument = args.value(name) ?? '';
   const action = ACTIONS[name];
-  if (action) return fence(fencer, about, action, asked);
+  if (action) return fence(fencer, argument, action, call);
   switch (name) {
     case 'list-registered':
     case 'list': {
-      const items = await fencer.devices(name === 'list' ? about : undefined);
+      const items = await fencer.devices(name === 'list' ? argument : undefined);
       return {
         value: { kind: 'list', title: 'Registered fence devices', noun: 'fence device', item: 'device', items },
       };
     }
     case 'list-targets': {
-      const result = await fencer.run(about, 'list', timeout);
-      if (!isGood(result)) return failed(`Couldn't list targets`, result);
+      const result = await fencer.run(argument, 'list', timeout);
+      if (!succeeded(result)) return failed(`Couldn't list targets`, result);
       const items = result.output.split(/[\s,;]+/).filter((entry) => entry !== '' && !/^(?:on|off)$/i.test(entry));
       return { value: { kind: 'list', title: 'Fence Targets', noun: 'fence target', items } };
     }
     case 'query': {
-      const monitored = await fencer.run(about, 'monitor', timeout);
-      const result = isGood(monitored) ? monitored : await fencer.run(about, 'list', timeout);
-      return isGood(result) ? NOTHING : { ...NOTHING, exit: new CibError(codeOf(result.status)).rc.exit };
+      const monitored = await fencer.run(argument, 'monitor', timeout);
+      const result = succeeded(monitored) ? monitored : await fencer.run(argument, 'list', timeout);
+      return succeeded(result) ? NOTHING : { ...NOTHING, exit: new CibError(codeOf(result.status)).rc.exit };
     }
     case 'register':
       await fencer.register({
-        id: about,
+        id: argument,
         agent: args.value('agent') ?? '',
         parameters: Object.fromEntries(parameters),
       });
       return NOTHING;
     case 'deregister':
-      await fencer.deregister(about);
+      await fencer.deregister(argument);
       return NOTHING;
     case 'register-level':
-      await fencer.registerLevel({ target: levelTarget(about), index: indexOf(args), devices: args.values('device') });
+      await fencer.registerLevel({
+        target: levelTarget(argument),
+        index: indexOf(args),
+        devices: args.values('device'),
+      });
       return NOTHING;
     case 'deregister-level':
-      await fencer.deregisterLevel(levelTarget(about), indexOf(args));
+      await fencer.deregisterLevel(levelTarget(argument), indexOf(args));
       return NOTHING;
     case 'confirm':
-      await fencer.confirm(about);
+      await fencer.confirm(argument);
       return NOTHING;
     case 'last': {
-      const done = (await fencer.history(asked.nodeName ?? about)).find(
+      const done = (await fencer.history(call.nodeName ?? argument)).find(
         ({ state, action }) => state === 'success' && action !== 'on',
       );
-      return { value: { kind: 'last', target: about, at: done?.completedAt } };
+      return { value: { kind: 'last', target: argument, at: done?.completedAt } };
     }
     default:
-      return history(fencer, about === '*' ? undefined : about, asked);
+      return history(fencer, argument === '*' ? undefined : argument, call);
   }
 }
 
-const isGood = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
+const succeeded = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
 const indexOf = (args: Options): number => Number(args.value('index') ?? 0);
 
 function levelTarget(text: string): LevelTarget {
@@ -119,7 +127,7 @@ function levelTarget(text: string): LevelTarget {
   return text.startsWith('@') ? { kind: 'pattern', pattern: text.slice(1) } : { kind: 'name', name: text };
 }
 
-/** What scripts are told of how it went. */
+/** Maps an execution status to the result code that gives the exit status. */
 const CODES: Readonly<Partial<Record<ExecutionStatus, ErrorCode>>> = {
   cancelled: 'ECANCELED',
   timeout: 'ETIME',
@@ -145,7 +153,7 @@ async function fence(
   fencer: Fencer,
   target: string,
   action: FencingActionName,
-  { args, timeout }: Asked,
+  { args, timeout }: FencerCall,
 ): Promise<CommandResult<FencerReport>> {
   const tolerance = parseInterval(args.value('tolerance') ?? '0');
   const delay = Number(args.value('delay') ?? 0);
@@ -158,11 +166,11 @@ async function fence(
 async function history(
   fencer: Fencer,
   target: string | undefined,
-  { args, verbose }: Asked,
+  { args, verbose }: FencerCall,
 ): Promise<CommandResult<FencerReport>> {
   const notes = [
     ...(args.has('cleanup') ? [`cleaning up fencing-history${target === undefined ? '' : ` for node ${target}`}`] : []),
-    // All nodes hold the same history; asking for it is all right.
+    // The history is always replicated, so --broadcast only prints its message.
     ...(args.has('broadcast') ? ['gather fencing-history from all nodes'] : []),
   ];
   if (args.has('cleanup')) {

@@ -7,7 +7,7 @@ import { helpText } from '../../lib/command/help.js';
 import { nameOfNodeId } from '../../lib/command/node-id.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import type { Environment } from '../../lib/os/environment.js';
-import { askFencer, countedList, type FencerReport, reportText, reportXml } from './live.js';
+import { countedList, type FencerReport, reportText, reportXml, runFencerCommand } from './live.js';
 import { COMMANDS, type CommandName, OPTIONS } from './options.js';
 import { type Validation, validate, validationText, validationXml } from './validate.js';
 
@@ -20,8 +20,8 @@ type Options = Args<keyof typeof OPTIONS>;
 
 /** Enforced by the fencer, which does not count a stall of the cluster layer. */
 const DEFAULT_TIMEOUT_S = 120;
-/** Seconds whose milliseconds still fit into what fencers count with. */
-const LONGEST_S = 4294967;
+/** The longest timeout whose milliseconds fit in 32 bits. */
+const MAX_TIMEOUT_S = 4294967;
 const NOT_CONNECTED = 'Transport endpoint is not connected';
 
 export const stonithAdmin = command<Value, typeof OPTIONS>({
@@ -61,7 +61,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
     const { env, verbosity } = context;
     const parameters = parametersOf(args, env);
     const timeout = Number(args.value('timeout') ?? DEFAULT_TIMEOUT_S);
-    if (timeout < 0 || timeout > LONGEST_S) {
+    if (timeout < 0 || timeout > MAX_TIMEOUT_S) {
       return { exit: 'USAGE', errors: [`Integer value "${args.value('timeout')}" for -t out of range`] };
     }
     const name = COMMANDS.findLast((candidate) => args.has(candidate));
@@ -89,7 +89,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
           return unreachable(name, args);
         }
         const timeoutMs = (timeout || DEFAULT_TIMEOUT_S) * 1000;
-        const outcome = await askFencer(fencer, name, {
+        const outcome = await runFencerCommand(fencer, name, {
           args,
           timeout: timeoutMs,
           parameters,
@@ -115,7 +115,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
   },
 });
 
-/** Parameters of a device, from both options that give them. */
+/** The device parameters from --option and --env-option. */
 function parametersOf(args: Options, env: Environment): Map<string, string> {
   const parameters = new Map<string, string>();
   for (const { name, value = '' } of args.given) {
@@ -141,14 +141,14 @@ async function metadataOf(type: string, env: Environment): Promise<CommandResult
   }
 }
 
-async function check(...about: Parameters<typeof validate>): Promise<CommandResult<Value>> {
-  const validation = await validate(...about);
+async function check(...args: Parameters<typeof validate>): Promise<CommandResult<Value>> {
+  const validation = await validate(...args);
   return { value: { validation }, exit: VERDICTS[validation.verdict] };
 }
 
 const VERDICTS = { valid: 'OK', invalid: 'ERROR', timeout: 'TIMEOUT', 'no such agent': 'NOSUCH' } as const;
 
-/** There is no fencer to ask. */
+/** Report a failed connection to the fencer. */
 function unreachable(name: CommandName, args: Options): CommandResult<Value> {
   const what = name === 'unfence' ? 'unfence' : 'fence';
   const error =

@@ -5,10 +5,10 @@ const QUERIES = { group: 'queries' } as const;
 const FENCE = { group: 'fence' } as const;
 const ADDITIONAL = { group: 'additional' } as const;
 
-const whole = (text: string, option: string): string | undefined =>
+const checkInteger = (text: string, option: string): string | undefined =>
   /^[-+]?\d+$/.test(text) ? undefined : `Cannot parse integer value “${text}” for ${option}`;
 
-const nameAndValue = (text: string): string | undefined =>
+const checkNameValue = (text: string): string | undefined =>
   /^[^=]+=./s.test(text) ? undefined : `Invalid option: -o ${text}: Bad name/value pair given`;
 
 export const OPTIONS = {
@@ -64,7 +64,7 @@ export const OPTIONS = {
   agent: value('AGENT', 'Fence agent to use, such as fence_ipmilan', { short: 'a', ...ADDITIONAL }),
   option: value('NAME=VALUE', 'Device parameter; may be repeated', {
     short: 'o',
-    check: nameAndValue,
+    check: checkNameValue,
     ...ADDITIONAL,
   }),
   'env-option': value('NAME', 'Parameter whose value is in the environment as OCF_RESKEY_NAME', {
@@ -76,18 +76,18 @@ export const OPTIONS = {
     short: 'v',
     ...ADDITIONAL,
   }),
-  index: value('LEVEL', 'Level of the topology, 1 to 9', { short: 'i', check: whole, ...ADDITIONAL }),
-  timeout: value('SECONDS', 'Timeout in seconds (default: 120)', { short: 't', check: whole, ...ADDITIONAL }),
+  index: value('LEVEL', 'Level of the topology, 1 to 9', { short: 'i', check: checkInteger, ...ADDITIONAL }),
+  timeout: value('SECONDS', 'Timeout in seconds (default: 120)', { short: 't', check: checkInteger, ...ADDITIONAL }),
   delay: value('SECONDS', 'Fencing delay; -1 disables the configured delays', {
     short: 'y',
-    check: whole,
+    check: checkInteger,
     ...ADDITIONAL,
   }),
   'as-node-id': flag('Interpret the node as a Corosync node ID (with --last)', { short: 'n', ...ADDITIONAL }),
   tolerance: value('SECONDS', 'Skip fencing if the same action succeeded within this time', ADDITIONAL),
 } as const;
 
-/** What can be asked for; of several, the one that is last here is done. */
+/** If several commands are given, the last one in this list wins. */
 export const COMMANDS = [
   'validate',
   'list-installed',

@@ -5,7 +5,7 @@ import { revealSecrets } from '../../lib/agents/secrets.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { isCopy } from '../../lib/os/lab.js';
 
-/** What an agent says of the parameters of a device. */
+/** The result of a fence agent's `validate-all`. */
 export interface Validation {
   readonly agent: string;
   readonly device?: string;
@@ -14,12 +14,12 @@ export interface Validation {
   readonly stderr: string;
 }
 
-/** Parameters of a device that the cluster heeds, not its agent. */
-const OF_THE_CLUSTER = /^(?:pcmk_|CRM_meta_|provides$|stonith-timeout$|crm_feature_set$)/;
-/** For agents that want to be told what to fence, whatever it is. */
+/** Device parameters for the fencer, which are not passed to the agent. */
+const FENCER_PARAMETERS = /^(?:pcmk_|CRM_meta_|provides$|stonith-timeout$|crm_feature_set$)/;
+/** A placeholder for agents that require a target. */
 const ANY_TARGET = 'node1';
 
-/** Have a fence agent check parameters. */
+/** Validate device parameters with the fence agent. */
 export async function validate(
   agent: string,
   device: string | undefined,
@@ -27,38 +27,39 @@ export async function validate(
   timeoutMs: number,
   env: Environment,
 ): Promise<Validation> {
-  const about = { agent, ...(device === undefined ? {} : { device }) };
-  if (isCopy(env)) return { ...about, verdict: 'valid', stdout: '', stderr: '' };
+  const identity = { agent, ...(device === undefined ? {} : { device }) };
+  if (isCopy(env)) return { ...identity, verdict: 'valid', stdout: '', stderr: '' };
   const file = agentFile({ standard: 'stonith', type: agent }, env);
   if (file === undefined || !agent.startsWith('fence_')) {
-    return { ...about, verdict: 'no such agent', stdout: '', stderr: `Agent ${agent} not found` };
+    return { ...identity, verdict: 'no such agent', stdout: '', stderr: `Agent ${agent} not found` };
   }
-  const own = new Map([...parameters].filter(([name]) => !OF_THE_CLUSTER.test(name)));
+  const agentParameters = new Map([...parameters].filter(([name]) => !FENCER_PARAMETERS.test(name)));
   if (parameters.size > 0) {
-    own.set('nodename', ANY_TARGET);
+    agentParameters.set('nodename', ANY_TARGET);
     const plug = parameters.get('pcmk_host_argument') ?? (await targetParameter(agent, env));
-    if (plug !== undefined && plug !== 'none' && (own.get(plug) ?? 'dynamic') === 'dynamic') own.set(plug, ANY_TARGET);
-    // Secrets that are not at hand are left as they are, for the agent to judge
-    if (device !== undefined) revealSecrets(own, device, 'validate-all', env);
+    if (plug !== undefined && plug !== 'none' && (agentParameters.get(plug) ?? 'dynamic') === 'dynamic')
+      agentParameters.set(plug, ANY_TARGET);
+    // A missing secret keeps its placeholder, which the agent may reject.
+    if (device !== undefined) revealSecrets(agentParameters, device, 'validate-all', env);
   }
-  const { exit, stdout, stderr } = await runFenceAgent(file, 'validate-all', own, timeoutMs);
-  return { ...about, verdict: exit === undefined ? 'timeout' : exit === 0 ? 'valid' : 'invalid', stdout, stderr };
+  const { exit, stdout, stderr } = await runFenceAgent(file, 'validate-all', agentParameters, timeoutMs);
+  return { ...identity, verdict: exit === undefined ? 'timeout' : exit === 0 ? 'valid' : 'invalid', stdout, stderr };
 }
 
-/** The parameter by which an agent takes its target. */
+/** The name of the agent's target parameter. */
 async function targetParameter(agent: string, env: Environment): Promise<string | undefined> {
   const { readAgent } = await import('../../lib/agents/read.js');
   const { parameters } = await readAgent({ standard: 'stonith', type: agent }, env);
   return ['plug', 'port'].find((wanted) => parameters.some(({ name }) => name === wanted));
 }
 
-/** The number by which XML output tells the verdict. */
+/** The result codes in XML output. */
 const CODES = { valid: '0', invalid: '-1001', timeout: '62', 'no such agent': '2' } as const;
 
 export function validationText({ agent, device, verdict, stdout, stderr }: Validation): string {
   const where = device === undefined ? '' : ` on ${device}`;
-  const said = [stdout, stderr].filter((text) => text !== '').map((text) => `${text}\n`);
-  return `Validation of ${agent}${where} ${verdict === 'valid' ? 'succeeded' : 'failed'}\n${said.join('')}`;
+  const outputs = [stdout, stderr].filter((text) => text !== '').map((text) => `${text}\n`);
+  return `Validation of ${agent}${where} ${verdict === 'valid' ? 'succeeded' : 'failed'}\n${outputs.join('')}`;
 }
 
 export function validationXml({ agent, device, verdict, stdout, stderr }: Validation): Element {

@@ -8,7 +8,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { Changes, realSleep, type Sleep } from '../../clients/cib/changes.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import type { ControllerClient } from '../../clients/controller/controller.js';
-import { askWithin } from '../../command/ask.js';
+import { requestWithTimeout } from '../../command/daemon-request.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { isSettled, isUnderWay, pendingLines, progressText } from './pending.js';
 
@@ -159,7 +159,7 @@ const ACTIVITY_BY_STATE: Readonly<Record<string, DcActivity>> = {
 async function dcActivity(waiter: Waiter, dc: string | undefined): Promise<DcActivity> {
   if (dc === undefined) return 'absent';
   try {
-    const { state } = await askWithin(DC_REPLY_TIMEOUT_MS, waiter.controller(), (client) => client.status(dc));
+    const { state } = await requestWithTimeout(DC_REPLY_TIMEOUT_MS, waiter.controller(), (client) => client.status(dc));
     return ACTIVITY_BY_STATE[state] ?? 'preparing';
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

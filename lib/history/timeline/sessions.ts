@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { readValues, type Values, writeValues } from '../../command/sections.js';
+import { readValues, type Values, writeValues } from '../../command/ini-file.js';
 import { parseMoment } from '../moment.js';
 import { Explorer } from './explorer.js';
 import { clockText, dateText } from './time.js';

@@ -12,7 +12,7 @@ const BIN = join(repository(dirname(fileURLToPath(import.meta.url))), 'dist', 'b
 const skip = !existsSync(join(BIN, '..', 'metronome')) && 'the executable is not built';
 const PRIMITIVES = 3000;
 
-/** A CIB of more than 256 KiB, from which on the executable starts anew with other settings of its engine. */
+/** From 256 KiB of CIB, the executable restarts itself with other engine settings. */
 function large(): string {
   const primitives = Array.from(
     { length: PRIMITIVES },
@@ -35,7 +35,7 @@ function run(words: readonly string[], env: Record<string, string> = {}, input?:
   return { status, stdout, stderr };
 }
 
-t.test('a large CIB is worked on as any other', { skip }, (t) => {
+t.test('a large CIB behaves like a small one', { skip }, (t) => {
   const file = join(t.testdir(), 'large.xml');
   const cib = large();
   writeFileSync(file, cib);
@@ -53,7 +53,7 @@ t.test('a large CIB is worked on as any other', { skip }, (t) => {
   t.end();
 });
 
-t.test('a daemon is told what it was told, also if it starts anew', { skip }, (t) => {
+t.test('a daemon keeps its arguments when it restarts itself', { skip }, (t) => {
   const asItIs = { MIMALLOC_PURGE_DELAY: '100' };
   for (const words of [
     ['corosync', '-v'],
@@ -73,7 +73,7 @@ t.test('a daemon is told what it was told, also if it starts anew', { skip }, (t
   t.end();
 });
 
-t.test('what lies in the working directory is not run', { skip }, (t) => {
+t.test('files in the working directory are not executed', { skip }, (t) => {
   const folder = t.testdir({
     'bunfig.toml': 'preload = ["./first.js"]\n',
     'first.js': "console.log('somebody else');\n",
@@ -91,7 +91,7 @@ t.test('what lies in the working directory is not run', { skip }, (t) => {
   t.end();
 });
 
-t.test('commands run where others could not', { skip }, (t) => {
+t.test('commands run in restricted environments', { skip }, (t) => {
   const said = (script: string, program = ['sh', '-c']) => {
     const [command = '', ...args] = [...program, script, join(BIN, 'crm_error')];
     const { status, stdout, stderr } = spawnSync(command, args, { encoding: 'utf8', cwd: t.testdir() });
@@ -106,7 +106,7 @@ t.test('commands run where others could not', { skip }, (t) => {
   t.end();
 });
 
-t.test('no variable has it write a file', { skip }, (t) => {
+t.test('no environment variable makes it write a file', { skip }, (t) => {
   const file = join(t.testdir({ precious: 'as it was' }), 'precious');
   for (const name of ['BUN_BYTECODE_DIGEST_OUT', 'BUN_BYTECODE_ORDER_OUT']) {
     t.same(run(['crm_error', '0'], { [name]: file }), { status: 0, stdout: 'OK\n', stderr: '' });
@@ -115,7 +115,7 @@ t.test('no variable has it write a file', { skip }, (t) => {
   t.end();
 });
 
-t.test('no variable has it run other code', { skip }, (t) => {
+t.test('no environment variable makes it run other code', { skip }, (t) => {
   const file = join(t.testdir({ 'other.js': "console.log('somebody else');\n" }), 'other.js');
   const env = { BUN_OPTIONS: `--preload ${file}`, NODE_OPTIONS: `--require ${file}`, BUN_BE_BUN: '1' };
   t.same(run(['crm_error', '0'], env), { status: 0, stdout: 'OK\n', stderr: '' });
@@ -123,7 +123,7 @@ t.test('no variable has it run other code', { skip }, (t) => {
   t.end();
 });
 
-t.test('a CIB harms nobody, and is shown to nobody else', { skip }, (t) => {
+t.test('CIB content is printed safely and kept private', { skip }, (t) => {
   const nodes = '<node id="1" uname="n$(reboot)"/><node id="2" uname="n&#10;;reboot"/>';
   const folder = t.testdir({ cib: cibWith({ nodes }) });
   const env = { CIB_file: join(folder, 'cib') };
@@ -133,7 +133,7 @@ t.test('a CIB harms nobody, and is shown to nobody else', { skip }, (t) => {
   t.end();
 });
 
-t.test('digests are those of every other node', { skip }, (t) => {
+t.test('digests match those of other nodes', { skip }, (t) => {
   const cib = '<cib epoch="1"><configuration><nodes><node id="1" uname="naïve €😀"/></nodes></configuration></cib>';
   const { stdout } = run(['cibadmin', '--md5-sum', '--xml-pipe'], {}, cib);
   t.equal(stdout.trim(), diskDigest(parseXml(cib)));
@@ -154,7 +154,7 @@ t.test('the local time is that of the C library', { skip }, (t) => {
   t.end();
 });
 
-t.test('an argument that is no text is refused', { skip }, (t) => {
+t.test('an argument with invalid UTF-8 is refused', { skip }, (t) => {
   const typed = (command: string) => {
     const { status, stderr } = spawnSync('sh', ['-c', `${command} "$(printf 'p\\344ss')"`], {
       cwd: BIN,
@@ -170,7 +170,7 @@ t.test('an argument that is no text is refused', { skip }, (t) => {
   t.end();
 });
 
-t.test('no variable says who runs it', { skip }, (t) => {
+t.test('no environment variable changes the user identity', { skip }, (t) => {
   const env = { CIB_shadow: 'trial', HOME: t.testdir() };
   const [file, ...others] = [{}, { USER: 'root' }, { USER: 'nobody' }].map(
     (user) => run(['crm_shadow', '--file'], { ...env, ...user }).stdout,

@@ -24,7 +24,7 @@ const PATHS: readonly [AttributeLocation, Selection, string][] = [
   [{ section: 'tickets' }, { name: 'x' }, "/cib/status//tickets//instance_attributes//nvpair[@name='x']"],
 ];
 
-t.test('where attributes are looked for', async (t) => {
+t.test('the XPath of attributes', async (t) => {
   for (const [place, selection, path] of PATHS) t.equal(attributesPath(place, selection), path);
   t.throws(() => attributesPath({ section: 'nodes' }, {}), new CibError('EINVAL'), 'a node is needed');
   t.throws(() => attributesPath({ section: 'nowhere', nodeId: '1' }, {}), new CibError('ENOMSG'));
@@ -64,7 +64,7 @@ const NEW: readonly [AttributeLocation, string][] = [
   ],
 ];
 
-t.test('what a new attribute brings with it', async (t) => {
+t.test('a new attribute has its parent elements', async (t) => {
   for (const [place, xml] of NEW) {
     t.equal(serialize(newAttribute(place, { name: 'a b', value: 'v' })), xml, place.section);
   }

@@ -28,7 +28,7 @@ for (const [env, verbosity, last] of CASES) {
   });
 }
 
-t.test('traced sources show everything, and lines tell a place', async (t) => {
+t.test('traced sources log all levels, with a source location', async (t) => {
   const policy = logPolicy({ PCMK_stderr: '1', PCMK_trace_functions: 'here,there' }, 'crm_rule', 0);
   t.ok(policy.shows('trace', 'there'));
   t.notOk(policy.shows('warning', 'elsewhere'));

@@ -68,7 +68,7 @@ t.test('as metadata', async (t) => {
   t.match(xml, '<parameter name="gone" advanced="0" generated="0"><deprecated/>');
 });
 
-t.test('the tables hold together', async (t) => {
+t.test('the option tables are consistent', async (t) => {
   for (const { agent, options } of [CLUSTER_OPTIONS, PRIMITIVE_META, FENCING_PARAMETERS]) {
     const names = options.flatMap(({ name, alias }) => (alias === undefined ? [name] : [name, alias]));
     t.equal(new Set(names).size, names.length, `${agent}: no name twice`);

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { quoteWords } from '../../../lib/command/quote.js';
 
-/** A word, and how it is shown among others. */
+/** An argument and its quoted form. */
 const WORDS: [word: string, shown: string][] = [
   ['plain', 'plain'],
   ['--name=value', '--name=value'],

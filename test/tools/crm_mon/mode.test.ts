@@ -12,7 +12,7 @@ function mode(line: string, world: { terminal?: boolean; env?: Record<string, st
   return modeOf(args, { env: {}, terminal: false, ...world, format } as Context);
 }
 
-t.test('format and manner', (t) => {
+t.test('format and run mode', (t) => {
   const terminal = { terminal: true };
   const file = { terminal: true, env: { CIB_file: 'x' } };
   const cases: readonly (readonly [string, Parameters<typeof mode>[1], Partial<Mode>])[] = [
@@ -44,7 +44,7 @@ t.test('format and manner', (t) => {
   t.end();
 });
 
-t.test('what does not go together', (t) => {
+t.test('conflicting options', (t) => {
   t.throws(() => mode('--daemonize'), /requires at least one of --output-to/);
   t.throws(() => mode('--daemonize --output-to=f --output-as=none'), /requires --external-agent/);
   t.throws(() => mode('--interval=soon'), /Invalid value for -i: soon/);

@@ -7,18 +7,18 @@ import type { Context } from '../../../lib/command/context.js';
 import { allOptions } from '../../../lib/command/help.js';
 import { type Args, parseArgs } from '../../../lib/os/arguments/parse.js';
 import { eventsOf } from '../../../tools/crm_mon/agent.js';
-import { chosenBy } from '../../../tools/crm_mon/look.js';
 import { crmMon } from '../../../tools/crm_mon/main.js';
 import { modeOf } from '../../../tools/crm_mon/mode.js';
 import type { Name } from '../../../tools/crm_mon/options.js';
-import { type Outlet, Watch } from '../../../tools/crm_mon/watch.js';
+import { displayOptionsOf } from '../../../tools/crm_mon/status.js';
+import { Watch, type WatchIo } from '../../../tools/crm_mon/watch.js';
 import { primitive } from '../../harness/cib.js';
 import { cibOf } from '../../lib/scheduler/placed.js';
 
 const operation = (rc: number, expected: number, status = 0): string =>
   `<lrm_rsc_op id="x_last_0" operation_key="x_start_0" transition-magic="${status}:${rc};1:1:${expected}:u" on_node="n1"/>`;
 
-t.test('results that a change brings', (t) => {
+t.test('operation results in a patchset', (t) => {
   const created = (inside: string): Element =>
     parseXml(
       `<diff format="2"><change operation="create" path="/cib/status/node_state[@id='1']/lrm[@id='1']">${inside}</change></diff>`,
@@ -38,7 +38,7 @@ t.test('results that a change brings', (t) => {
   t.end();
 });
 
-/** A watch whose cluster, clock and file are made up. */
+/** A watch with a fake cluster, clock and file. */
 function bench(line: string) {
   const args = parseArgs(allOptions(crmMon), line.split(' ')) as Args<Name>;
   const state = {
@@ -81,7 +81,7 @@ function bench(line: string) {
     },
     async close() {},
   } as unknown as LiveClient;
-  const outlet: Outlet = {
+  const outlet: WatchIo = {
     connect: async () => {
       if (state.lost) throw new CibError('ENOTCONN');
       return client;
@@ -101,8 +101,8 @@ function bench(line: string) {
     },
   };
   const mode = modeOf(args, whole);
-  const watch = new Watch(mode, chosenBy(args, mode.format === 'html' ? 'html' : 'text'), args, whole, outlet);
-  /** The next page for which that holds. */
+  const watch = new Watch(mode, displayOptionsOf(args, mode.format === 'html' ? 'html' : 'text'), args, whole, outlet);
+  /** Waits for a matching page. */
   const page = (fits: (text: string) => boolean): Promise<string> =>
     new Promise((resolve) => {
       state.wrote = () => {

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { Cleaner, type Rememberers } from '../../../tools/crm_resource/history/cleaner.js';
+import { Cleaner, type HistoryDaemons } from '../../../tools/crm_resource/history/cleaner.js';
 import type { Report } from '../../../tools/crm_resource/report.js';
 import { cibWith, pairs, primitive } from '../../harness/cib.js';
 
@@ -32,7 +32,7 @@ async function refreshed(hostState: string): Promise<string[]> {
     if (resource === 'web') places.push(remote ?? node);
   };
   const daemons = { controller: { forget }, attributes: { clearFailures: async () => {} } };
-  await new Cleaner(daemons as unknown as Rememberers, cluster, {} as Report).forgetAll(cluster.nodes, undefined);
+  await new Cleaner(daemons as unknown as HistoryDaemons, cluster, {} as Report).refreshAll(cluster.nodes, undefined);
   return places.sort();
 }
 

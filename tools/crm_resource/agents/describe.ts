@@ -5,31 +5,32 @@ import { isCopy } from '../../../lib/os/lab.js';
 import { Fault } from '../report.js';
 import type { AgentSpec, Request } from '../request.js';
 
-/** Whether an agent that the command line describes can be, and is asked for what can be asked. @throws Fault */
+/** Validate --class, --provider and --agent, and that the agent exists. @throws Fault */
 export function checkAgent({ command, resource }: Request, spec: AgentSpec, env: Environment): void {
-  const misuse = (text: string): Fault => new Fault('USAGE', text);
+  const usageError = (text: string): Fault => new Fault('USAGE', text);
   const { standard, provider, type } = spec;
   if (resource !== undefined) {
-    throw misuse('--class, --agent, and --provider cannot be used with -r/--resource');
+    throw usageError('--class, --agent, and --provider cannot be used with -r/--resource');
   }
   if (command !== 'execute') {
-    throw misuse('--class, --agent, and --provider can only be used with --validate and --force-*');
+    throw usageError('--class, --agent, and --provider can only be used with --validate and --force-*');
   }
   if (standard === 'ocf') {
     if (provider === undefined || type === undefined) {
-      throw misuse('--provider and --agent are required with --class=ocf');
+      throw usageError('--provider and --agent are required with --class=ocf');
     }
   } else {
-    if (provider !== undefined) throw misuse('--provider is supported only with --class=ocf');
-    if (type === undefined) throw misuse('--agent is required with --class');
-    if (standard === undefined) throw misuse('--class is required with --agent');
+    if (provider !== undefined) throw usageError('--provider is supported only with --class=ocf');
+    if (type === undefined) throw usageError('--agent is required with --class');
+    if (standard === undefined) throw usageError('--class is required with --agent');
   }
   const agent = agentOf(spec);
   if (standard === 'stonith') {
-    if (!types('stonith', undefined, env).includes(agent.type)) throw misuse(`${type} is not a known fencing agent`);
+    if (!types('stonith', undefined, env).includes(agent.type))
+      throw usageError(`${type} is not a known fencing agent`);
   } else if (!exists(agent, env)) {
     const name = [standard, provider, type].filter((part) => part !== undefined).join(':');
-    throw misuse(`${name} is not a known resource agent`);
+    throw usageError(`${name} is not a known resource agent`);
   }
 }
 

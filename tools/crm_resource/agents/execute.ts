@@ -16,7 +16,7 @@ import { type Execution, executionView, failureText } from './execution.js';
 
 const DEFAULT_TIMEOUT_MS = 20_000;
 
-/** What an agent does for an option; others are its operations themselves. */
+/** The agent action for an option such as --force-start. Other names pass through. */
 function actionOf(operation: string): string {
   if (operation === 'validate') return 'validate-all';
   if (operation === 'force-check') return 'monitor';
@@ -26,9 +26,9 @@ function actionOf(operation: string): string {
 /** Run an operation of a resource's agent on this host. @returns the exit status of the agent */
 export function executeResource(job: ResourceJob): Promise<number> {
   const { request, report } = job;
-  const { operation = '', resource: asked = '', force } = request;
+  const { operation = '', resource: requestedId = '', force } = request;
   if (/^force-(?:start|demote|promote)$/.test(operation) && isClone(job.resource) && !force) {
-    if (activeInstancesOf(job.resource, asked).length > 0) refuse(job, operation);
+    if (activeInstancesOf(job.resource, requestedId).length > 0) refuse(job, operation);
   }
   const resource = isClone(job.resource) ? (job.resource.children[0] as Resource) : job.resource;
   const unsupported = isGroup(resource) ? 'group' : bundleOf(resource) ? 'bundled' : undefined;
@@ -39,7 +39,7 @@ export function executeResource(job: ResourceJob): Promise<number> {
   const { class: standard, provider, type } = resource.agent;
   const action = actionOf(operation);
   return perform(job, {
-    name: isAnonymousClone(resource.parent) ? asked : resource.id,
+    name: isAnonymousClone(resource.parent) ? requestedId : resource.id,
     agent: { standard, provider, type },
     parameters: ownParameters(resource),
     timeoutMs: request.timeoutMs || configuredTimeout(resource, action),
@@ -52,7 +52,7 @@ function refuse({ report, resource }: ResourceJob, operation: string): never {
   throw new Fault('UNSAFE');
 }
 
-/** Parameters as the cluster gives them, meta-attributes among them. */
+/** The parameters and meta-attributes, named as the cluster passes them to an agent. */
 function ownParameters(resource: Resource): Map<string, string> {
   const values = new Map(parameters(resource));
   for (const [name, value] of resource.meta) values.set(`CRM_meta_${name.replaceAll('-', '_')}`, value);
@@ -64,15 +64,15 @@ function configuredTimeout(resource: Resource, action: string): number {
   return Number(meta.get('timeout')) || DEFAULT_TIMEOUT_MS;
 }
 
-/** Run an operation of an agent that the command line describes. @returns the exit status of the agent */
-export function executeDescribed(job: Job, agent: AgentSpec): Promise<number> {
+/** Run an operation of the agent given by --class, --provider and --agent. @returns its exit status */
+export function executeAgentSpec(job: Job, agent: AgentSpec): Promise<number> {
   const { request } = job;
   const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
   return perform(job, { name: undefined, agent, parameters: new Map(request.parameters), timeoutMs });
 }
 
 interface Run {
-  /** Of the resource. */
+  /** The resource id. */
   readonly name: string | undefined;
   readonly agent: AgentSpec;
   readonly parameters: Map<string, string>;
@@ -96,9 +96,9 @@ async function perform({ request, context, report }: Job, run: Run): Promise<num
     revealSecrets(values, instance, action, context.env) ??
     (await execute(agentOf(agent), { action, parameters: values, instance, timeoutMs }, env));
   const shown = hashOrder(overrides.keys()).map((key) => [key, overrides.get(key) ?? ''] as const);
-  const told: Execution = { operation, name, agent, overrides: shown, result };
-  report.show(executionView(told, report.quiet));
-  const failure = failureText(told);
+  const execution: Execution = { operation, name, agent, overrides: shown, result };
+  report.show(executionView(execution, report.quiet));
+  const failure = failureText(execution);
   if (failure !== undefined && context.format !== 'xml') report.error(failure);
   return result.exit;
 }

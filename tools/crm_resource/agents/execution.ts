@@ -8,14 +8,14 @@ import { element } from '../../../lib/status/xml/make.js';
 import type { View } from '../report.js';
 import type { AgentSpec } from '../request.js';
 
-/** An operation that was run, and what came of it. */
+/** An agent operation and its result. */
 export interface Execution {
-  /** As it was asked for. */
+  /** As given on the command line. */
   readonly operation: string;
-  /** Of the resource. */
+  /** The resource id. */
   readonly name: string | undefined;
   readonly agent: AgentSpec;
-  /** Values that stood in for what is configured. */
+  /** NAME=VALUE arguments that override the configuration. */
   readonly overrides: readonly (readonly [name: string, value: string])[];
   readonly result: Result;
 }
@@ -26,7 +26,7 @@ function subject({ operation, name, agent }: Execution): string {
   return `Operation ${operation}${name === undefined ? '' : ` for ${name}`} (${spec})`;
 }
 
-/** Why it could not be run, if so. */
+/** The error message if the agent could not be executed. */
 export function failureText(execution: Execution): string | undefined {
   const { status, reason } = execution.result;
   if (status === 'done') return undefined;

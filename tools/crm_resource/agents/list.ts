@@ -3,7 +3,7 @@ import { providers, providersOf, standards, types } from '../../../lib/agents/li
 import type { Job } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
 
-/** Names, one a line; in XML elements around them. */
+/** One name per line, or one `entry` element per name in `list`. */
 const names = (found: readonly string[], list: Element, entry: string): View => ({
   text: () => lines(found),
   xml: () => {
@@ -26,7 +26,7 @@ export function listProviders({ report, context }: Job): undefined {
   report.show(names(found, new Element('providers', { standard: 'ocf' }), 'provider'));
 }
 
-/** Who provides an OCF agent. */
+/** List the providers of an OCF agent. */
 export function listAlternatives({ request, report, context }: Job): undefined {
   const type = request.value ?? '';
   const found = providersOf(type, context.env);

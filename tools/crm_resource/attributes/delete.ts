@@ -20,7 +20,7 @@ export async function deleteCommand(job: ResourceJob): Promise<undefined> {
   await changeElement(job, attribute.name, undefined);
 }
 
-/** Delete the attribute of the request. @throws CibError `ENXIO` if the last that should have it has it not */
+/** Delete the requested attribute. @throws CibError `ENXIO` if the last target does not have it */
 export async function deleteAttribute(
   job: Pick<ResourceJob, 'client' | 'report' | 'request' | 'cib'>,
   resource: Resource,
@@ -28,7 +28,7 @@ export async function deleteAttribute(
   const { client, report, request } = job;
   const { attribute, force } = request;
   const { pairId, name } = attribute;
-  const change: AttributeChange = { client, report, attribute, asked: request.resource ?? '', force };
+  const change: AttributeChange = { client, report, attribute, requestedId: request.resource ?? '', force };
   if (pairId === undefined && !force) await search(job, topResource(resource).id, { name });
   const targets = attribute.set === 'meta_attributes' ? await targetsOf(resource, change, 'delete') : [resource];
   let failure: CibError | undefined;
@@ -36,7 +36,7 @@ export async function deleteAttribute(
   if (failure) throw failure;
 }
 
-/** @returns why it could not be deleted. @throws CibError `ENOTUNIQ` if there is more than one */
+/** @returns the error if the deletion failed. @throws CibError `ENOTUNIQ` if several attributes match */
 async function deleteOf(change: AttributeChange, target: Resource, cib: Element): Promise<CibError | undefined> {
   const { client, report, attribute } = change;
   const { pairId, setId, name } = attribute;

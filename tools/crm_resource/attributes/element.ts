@@ -3,7 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ResourceJob } from '../job.js';
 
-/** The element of a resource in the CIB as it is. @throws CibError `ENXIO` if the cluster made the resource */
+/** The resource's element in the stored CIB. @throws CibError `ENXIO` for an implicit resource */
 export function configured(cib: Element, resource: Resource): Element {
   const element = findConfigured(cib, resource);
   if (!element) throw new CibError('ENXIO');
@@ -18,7 +18,7 @@ export function findConfigured(cib: Element, resource: Resource): Element | unde
   return undefined;
 }
 
-/** Set an attribute of the element of a resource, or delete it if there is no value for it. */
+/** Set an XML attribute of a resource, or delete it if `value` is undefined. */
 export async function changeElement(job: ResourceJob, name: string, value: string | undefined): Promise<void> {
   const { client, cib, resource, report } = job;
   const input = configured(cib, resource).clone();

@@ -5,16 +5,16 @@ import { findElements } from '../../../lib/clients/cib/find.js';
 import type { Report } from '../report.js';
 import type { Attribute } from '../request.js';
 
-/** Where a search is made, and who hears of it if there is more than one match. */
+/** The CIB to search, and the report that lists multiple matches. */
 export interface Searcher {
   readonly client: CibClient;
   readonly report: Report;
 }
 
-export type Wanted = Pick<Attribute, 'name'> & Partial<Attribute>;
+export type AttributeQuery = Pick<Attribute, 'name'> & Partial<Attribute>;
 
-/** Pairs of a resource, as configured; those of all that is inside it as well if no kind of set is named. */
-export async function search({ client, report }: Searcher, id: string, wanted: Wanted): Promise<Element[]> {
+/** Find a resource's configured nvpairs. Without `set`, this includes those of its descendants. */
+export async function search({ client, report }: Searcher, id: string, wanted: AttributeQuery): Promise<Element[]> {
   const { set, setId, pairId, name } = wanted;
   const block = set === undefined ? '' : `/${set}${setId === undefined ? '' : `[@id=${xpathLiteral(setId)}]`}`;
   const terms = [

@@ -13,12 +13,12 @@ import { search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
 
 /** An attribute that was set, and where. */
-interface Done {
+interface AppliedSetting {
   readonly resource: Resource;
   readonly set: string;
-  /** Known if it was named, or made. */
+  /** Present if the user named the set, or the nvpair is new. */
   readonly setId: string | undefined;
-  /** That of the pair that was there, or that was made without its id being given. */
+  /** The existing or generated id; undefined for a new nvpair that the user named. */
   readonly pairId: string | undefined;
   readonly name: string;
   readonly value: string;
@@ -28,9 +28,9 @@ interface Setting extends AttributeChange {
   readonly cib: Element;
   readonly value: string;
   readonly recursive: boolean;
-  /** What was seen to, so that no circle of colocations is gone round. */
+  /** The visited resources, so that a colocation cycle terminates. */
   readonly seen: Set<Resource>;
-  readonly done: Done[];
+  readonly done: AppliedSetting[];
 }
 
 export async function setCommand(job: ResourceJob): Promise<undefined> {
@@ -64,7 +64,7 @@ async function warnOfOverrides({ client, cib, resource, request, report }: Resou
   for (const text of overrides((await readCurrent(client)).cib)) report.error(`warning: ${text}`);
 }
 
-/** Set an attribute of the request, whatever value the request has for it. @throws CibError */
+/** Set the requested attribute to `value`. @throws CibError */
 export async function setAttribute(
   job: Pick<ResourceJob, 'client' | 'report' | 'request' | 'cib'>,
   resource: Resource,
@@ -72,19 +72,22 @@ export async function setAttribute(
 ): Promise<void> {
   const { client, report, request, cib } = job;
   const { attribute, force, recursive } = request;
-  const asked = request.resource ?? '';
-  const done: Done[] = [];
-  await update({ client, report, attribute, asked, force, cib, value, recursive, seen: new Set(), done }, resource);
+  const requestedId = request.resource ?? '';
+  const done: AppliedSetting[] = [];
+  await update(
+    { client, report, attribute, requestedId, force, cib, value, recursive, seen: new Set(), done },
+    resource,
+  );
   if (done.length > 0) report.show(settings(done, report.quiet));
 }
 
-/** @throws CibError what the last of the changes failed with */
+/** @throws CibError if the update of the last target fails */
 async function update(setting: Setting, resource: Resource): Promise<void> {
   const { attribute, force } = setting;
   const top = topResource(resource).id;
   if (attribute.pairId === undefined && !force) await search(setting, top, { name: attribute.name });
   let failure: CibError | undefined;
-  for (const target of await chosen(setting, resource, top)) {
+  for (const target of await selectTargets(setting, resource, top)) {
     const matches = await search(setting, withoutInstance(target.id), attribute);
     const isNamed = attribute.setId !== undefined || attribute.pairId !== undefined;
     const found = isNamed ? matches : withoutScheduled(findConfigured(setting.cib, target), matches);
@@ -103,8 +106,8 @@ async function update(setting: Setting, resource: Resource): Promise<void> {
   if (failure) throw failure;
 }
 
-/** Where to set it. @throws CibError `ENOTUNIQ` if a meta-attribute of that name makes it doubtful what is meant */
-async function chosen(setting: Setting, resource: Resource, top: string): Promise<Resource[]> {
+/** The resources to update. @throws CibError `ENOTUNIQ` if a parameter has the name of an existing meta-attribute */
+async function selectTargets(setting: Setting, resource: Resource, top: string): Promise<Resource[]> {
   const { attribute, force, report } = setting;
   if (attribute.set !== 'instance_attributes') {
     const targets = await targetsOf(resource, setting, 'update');
@@ -121,19 +124,19 @@ async function chosen(setting: Setting, resource: Resource, top: string): Promis
   throw new CibError('ENOTUNIQ');
 }
 
-/** What is sent to the CIB, and what is told of it. */
+/** The input of the modify request, and its entry in the report. */
 function plan(
   { attribute, cib, value }: Setting,
   target: Resource,
   pair: Element | undefined,
-): { input: Element; done: Done } {
+): { input: Element; done: AppliedSetting } {
   const { set, name } = attribute;
-  const told = { resource: target, set, name, value };
+  const common = { resource: target, set, name, value };
   if (pair) {
     const pairId = pair.id ?? '';
     return {
       input: new Element('nvpair', { id: pairId, name, value }),
-      done: { ...told, setId: attribute.setId, pairId },
+      done: { ...common, setId: attribute.setId, pairId },
     };
   }
   const id = withoutInstance(target.id);
@@ -141,41 +144,45 @@ function plan(
   const place =
     attribute.setId === undefined ? setForModify(owner, set, name, `${id}-${set}`) : { id: attribute.setId };
   const setId = place.id;
-  const made = attribute.pairId === undefined ? `${setId}-${name}` : undefined;
-  const pairElement = new Element('nvpair', { id: attribute.pairId ?? made ?? '', name, value });
+  const generatedId = attribute.pairId === undefined ? `${setId}-${name}` : undefined;
+  const pairElement = new Element('nvpair', { id: attribute.pairId ?? generatedId ?? '', name, value });
   const block = new Element(set, place, [pairElement]);
   const input = new Element(owner.name, { id }, [block]);
-  return { input, done: { ...told, setId, pairId: made } };
+  return { input, done: { ...common, setId, pairId: generatedId } };
 }
 
-/** Set it on what must run where the target runs, too. */
+/** With --recursive, also update the resources that are colocated with the target. */
 async function followColocations(setting: Setting, target: Resource): Promise<void> {
   const { attribute, seen, recursive } = setting;
   if (!recursive || attribute.set !== 'meta_attributes') return;
   seen.add(target);
   for (const { dependent, score } of target.withThisColocations) {
     if (seen.has(dependent) || score <= 0) continue;
-    const next = { ...setting, asked: dependent.id, attribute: { ...attribute, setId: undefined, pairId: undefined } };
+    const next = {
+      ...setting,
+      requestedId: dependent.id,
+      attribute: { ...attribute, setId: undefined, pairId: undefined },
+    };
     try {
       await update(next, dependent);
     } catch (error) {
-      // What came before stands
+      // As in Pacemaker, a failure on a dependent does not fail the command.
       if (!(error instanceof CibError)) throw error;
     }
   }
 }
 
-const settings = (done: readonly Done[], quiet: boolean): View => ({
+const settings = (done: readonly AppliedSetting[], quiet: boolean): View => ({
   text: () => (quiet ? '' : lines(done.map(settingText))),
   xml: () => [new Element('resource-settings', {}, done.map(settingXml))],
 });
 
-function settingText({ resource, setId, pairId, name, value }: Done): string {
+function settingText({ resource, setId, pairId, name, value }: AppliedSetting): string {
   const set = setId === undefined ? '' : ` set=${setId}`;
   return `Set '${withoutInstance(resource.id)}' option: id=${pairId ?? '(null)'}${set} name=${name} value=${value}`;
 }
 
-function settingXml({ resource, set, setId, pairId, name, value }: Done): Element {
+function settingXml({ resource, set, setId, pairId, name, value }: AppliedSetting): Element {
   const pair = new Element('nvpair', { ...(pairId === undefined ? {} : { id: pairId }), value, name });
   const block = new Element(set, setId === undefined ? {} : { id: setId }, [pair]);
   return new Element(resource.xml.name, { id: resource.id }, [block]);

@@ -4,52 +4,52 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Attribute } from '../request.js';
 import { type Searcher, search } from './search.js';
 
-/** A change of an attribute of a resource, as it was asked for. */
+/** A requested change of a resource attribute. */
 export interface AttributeChange extends Searcher {
   readonly attribute: Attribute;
-  /** The name that was given for the resource. */
-  readonly asked: string;
+  /** The resource id as given on the command line. */
+  readonly requestedId: string;
   /** Work on just the resource that was named. */
   readonly force: boolean;
 }
 
 /**
- * The resources whose attribute is meant: of a clone and what it clones, the one that has it; of
- * others, those inside it that have it, and itself, which comes last.
+ * The resources to change. For a clone and its child, that is the one that has the attribute. Otherwise it is the
+ * descendants that have it, followed by the resource itself.
  */
 export async function targetsOf(
   resource: Resource,
   change: AttributeChange,
   verb: 'update' | 'delete',
 ): Promise<Resource[]> {
-  const { attribute, asked, report, force } = change;
+  const { attribute, requestedId, report, force } = change;
   if (force) return [resource];
   const { parent } = resource;
   if (isClone(parent)) {
-    if ((await search(change, asked, attribute)).length === 1) return [resource];
-    report.note(`Performing ${verb} of '${attribute.name}' on '${parent.id}', the parent of '${asked}'`);
+    if ((await search(change, requestedId, attribute)).length === 1) return [resource];
+    report.note(`Performing ${verb} of '${attribute.name}' on '${parent.id}', the parent of '${requestedId}'`);
     return [parent];
   }
   if (!parent && isClone(resource)) {
     const [child] = resource.children;
     if (!isPrimitive(child) || !(await hasOne(child, change))) return [resource];
     report.note(
-      `A value for '${attribute.name}' already exists in child '${withoutInstance(child.id)}', performing ${verb} on that instead of '${asked}'`,
+      `A value for '${attribute.name}' already exists in child '${withoutInstance(child.id)}', performing ${verb} on that instead of '${requestedId}'`,
     );
     return [child];
   }
-  return [...(await insideThatHave(resource, change)), resource];
+  return [...(await descendantsWithAttribute(resource, change)), resource];
 }
 
 const hasOne = async (resource: Resource, change: AttributeChange): Promise<boolean> =>
   (await search(change, withoutInstance(resource.id), change.attribute)).length === 1;
 
-/** What has the attribute, inside first; one instance stands for all. */
-async function insideThatHave(resource: Resource, change: AttributeChange): Promise<Resource[]> {
+/** The descendants that have the attribute, innermost first. One instance represents a clone. */
+async function descendantsWithAttribute(resource: Resource, change: AttributeChange): Promise<Resource[]> {
   const found: Resource[] = [];
   const parts = isClone(resource) ? resource.children.slice(0, 1) : resource.children;
   for (const part of parts) {
-    found.push(...(await insideThatHave(part, change)));
+    found.push(...(await descendantsWithAttribute(part, change)));
     if (await hasOne(part, change)) found.push(part);
   }
   return found;

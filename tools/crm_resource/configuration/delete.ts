@@ -3,7 +3,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { CibJob } from '../job.js';
 import { Fault } from '../report.js';
 
-/** Delete a resource from the CIB; one that is not there is as good as deleted. */
+/** Delete a resource from the CIB. Deleting a missing resource succeeds. */
 export async function deleteResource({ client, request }: CibJob): Promise<undefined> {
   const { resource: id = '', type } = request;
   if (type === undefined) throw new Fault('USAGE', 'You need to specify a resource type with -t');

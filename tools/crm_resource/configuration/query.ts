@@ -9,12 +9,12 @@ import { resourceXml } from '../../../lib/status/xml/resource.js';
 import type { ResourceJob } from '../job.js';
 import { lines } from '../report.js';
 
-/** The state of a resource and its configuration: with its template taken in, or as it was written. */
+/** Show a resource's state and XML, with or without its template expanded. */
 export function queryXml({ resource, request, report }: ResourceJob): undefined {
   const selection = { show: { pending: true }, nodes: ALL, resources: ALL };
   const config = serializePretty(configuration(resource, request.command === 'query-xml-raw'));
   report.show({
-    text: () => `${lines(points(resourceText(resource, selection)))}Resource XML:\n${config}`,
+    text: () => `${lines(leafTexts(resourceText(resource, selection)))}Resource XML:\n${config}`,
     xml: () => [
       new Element('resource_config', {}, [
         ...resourceXml(resource, selection),
@@ -24,11 +24,11 @@ export function queryXml({ resource, request, report }: ResourceJob): undefined 
   });
 }
 
-/** Lists without headings and marks. */
-const points = (entries: readonly Outline[]): string[] =>
-  entries.flatMap(({ text, below }) => (below ? points(below) : text === undefined ? [] : [text]));
+/** The leaf texts of an outline, without headings or bullets. */
+const leafTexts = (entries: readonly Outline[]): string[] =>
+  entries.flatMap(({ text, below }) => (below ? leafTexts(below) : text === undefined ? [] : [text]));
 
-/** An instance is marked with its number, and so is what is inside it. */
+/** A clone instance and its members get a `clone` attribute with the instance number. */
 function configuration(resource: Resource, raw: boolean): Element {
   const xml = raw ? resource.originalXml : resource.xml;
   const instance = resource.parent ? resource.meta.get('clone') : undefined;

@@ -6,26 +6,26 @@ import type { ResourceJob } from '../job.js';
 import { constraintsText } from './text.js';
 import { constraintsXml } from './xml.js';
 
-/** Where a resource should be, and with what: directly, or along all colocations. */
+/** A resource's colocations in both directions, direct or transitive. */
 export interface Constraints {
   readonly resource: Resource;
   readonly dependents: readonly Link[];
   readonly primaries: readonly Link[];
 }
 
-/** A colocation, and what is at its other end. */
+/** A colocation and its other resource. */
 export interface Link {
   readonly colocation: Colocation;
   readonly other: Resource;
-  /** It leads back to where the way came from. */
+  /** The other resource has already been visited. */
   readonly loop: boolean;
-  /** Further links of the other, if these are followed. */
+  /** The other resource's own links, with --recursive. */
   readonly links: readonly Link[];
 }
 
 export function showConstraints({ resource, request, cluster, report }: ResourceJob): undefined {
   unpackConstraints(cluster);
-  // Constraints are those of the whole rather than of its parts.
+  // Constraints usually refer to the top-level resource.
   const about = request.force ? resource : topResource(resource);
   const { recursive } = request;
   const found: Constraints = {

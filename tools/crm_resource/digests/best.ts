@@ -5,21 +5,21 @@ import type { Element } from '../../../cib/xml/element.js';
 
 const EFFECTIVE = /^(?:monitor|start|promote|migrate_from)$/i;
 
-interface Judged {
+interface Candidate {
   readonly entry: Element;
-  /** Tells with which parameters the resource came to be what it is. */
+  /** The operation determined the parameters that the resource now runs with. */
   readonly effective: boolean;
   readonly interval: number;
   readonly failure: boolean;
   readonly digest: boolean;
 }
 
-/** The operation in a resource's history whose parameters say most about how it runs. */
+/** The history entry that best represents the resource's current parameters. */
 export function bestOperation(cluster: Cluster, node: string, resource: string): Element | undefined {
-  let best: Judged | undefined;
+  let best: Candidate | undefined;
   for (const entry of historyOf(cluster, node, resource)) {
-    const judged = judge(entry);
-    if (!best || isBetter(judged, best, cluster)) best = judged;
+    const candidate = candidateOf(entry);
+    if (!best || isBetter(candidate, best, cluster)) best = candidate;
   }
   return best?.entry;
 }
@@ -33,7 +33,7 @@ function historyOf(cluster: Cluster, node: string, resource: string): Element[] 
   return only && others.length === 0 ? [...only.elements('lrm_rsc_op')] : [];
 }
 
-function judge(entry: Element): Judged {
+function candidateOf(entry: Element): Candidate {
   const interval = Math.max(0, int(entry.get('interval'), 0));
   return {
     entry,
@@ -44,11 +44,11 @@ function judge(entry: Element): Judged {
   };
 }
 
-function isBetter(judged: Judged, best: Judged, cluster: Cluster): boolean {
+function isBetter(candidate: Candidate, best: Candidate, cluster: Cluster): boolean {
   if (best.effective) {
-    if (!judged.effective) return false;
-  } else if (best.interval !== 0 && !judged.effective && judged.interval === 0) return false;
-  if (!best.failure && judged.failure) return false;
-  if (best.digest && !judged.digest) return false;
-  return compareAge(best.entry, judged.entry, cluster) <= 0;
+    if (!candidate.effective) return false;
+  } else if (best.interval !== 0 && !candidate.effective && candidate.interval === 0) return false;
+  if (!best.failure && candidate.failure) return false;
+  if (best.digest && !candidate.digest) return false;
+  return compareAge(best.entry, candidate.entry, cluster) <= 0;
 }

@@ -11,7 +11,7 @@ import type { ResourceJob } from '../job.js';
 import { lines } from '../report.js';
 import { bestOperation } from './best.js';
 
-/** Show the hashes of parameters by which changes of them are noticed. */
+/** Show the digests with which the scheduler detects parameter changes. */
 export function showDigests({ resource, node, cluster, request, report }: ResourceJob): undefined {
   if (!isPrimitive(resource) || !node) throw new CibError('ENOTSUP');
   const { overrides = new Map<string, string>() } = request;
@@ -19,7 +19,7 @@ export function showDigests({ resource, node, cluster, request, report }: Resour
   const task = operation?.get('operation') ?? 'start';
   const recorded = operation?.has('operation') ? Math.max(0, int(operation.get('interval'), 0)) : 0;
   const digest = calculateDigests(resource, node, { task, intervalMs: recorded, operation, secure: true, overrides });
-  // One that was overridden is the one that is shown, too.
+  // An overridden interval is also the displayed one.
   const overridden = int(overrides.get('CRM_meta_interval'), undefined);
   const interval = overridden !== undefined && overridden >= 0 ? overridden : recorded;
   const order = [...hashOrder(overrides.keys()), ...hashOrder(parameters(resource, node).keys())];
@@ -40,7 +40,7 @@ export function showDigests({ resource, node, cluster, request, report }: Resour
   });
 }
 
-/** In the order in which Pacemaker comes by them. */
+/** The attributes are in Pacemaker's order. */
 function parametersXml(values: OperationDigest['parameters'] = new Map(), order: readonly string[]): Element {
   const names = new Set([...order, ...values.keys()].filter((name) => !name.startsWith('CRM_meta_')));
   for (const name of values.keys()) names.add(name);

@@ -10,56 +10,56 @@ import type { ControllerClient } from '../../../lib/clients/controller/controlle
 import { Fault, type Report } from '../report.js';
 import { historyName, routeTo } from './route.js';
 
-/** The daemons of a running cluster that remember what happened to resources. */
-export interface Rememberers {
+/** The daemons that hold resource history and fail counts. */
+export interface HistoryDaemons {
   readonly client: CibClient;
   readonly controller: ControllerClient;
   readonly attributes: Attributes;
 }
 
-/** Which failures are to be forgotten; all, if it names no operation. */
-export interface Failures {
+/** Selects the failures to clear; all of them if `operation` is absent. */
+export interface FailureFilter {
   readonly operation?: string | undefined;
   readonly interval?: string | undefined;
 }
 
-/** Has the daemons forget, and says what has become of it. */
+/** Sends clean-up requests to the daemons, and reports their replies. */
 export class Cleaner {
   private readonly replies: Promise<unknown>[] = [];
 
   constructor(
-    private readonly daemons: Rememberers,
+    private readonly daemons: HistoryDaemons,
     private readonly cluster: Cluster,
     private readonly report: Report,
   ) {}
 
-  /** Forget a primitive on a node; with `failures`, only where one of them is in its history. */
-  async forget(resource: Resource, node: Node, failures?: Failures): Promise<void> {
-    await this.forgetCounts(node.name, historyName(resource), failures);
-    if (!failures || failuresOn(this.cluster, node, failures, resource).length > 0) this.forgetHistory(resource, node);
+  /** Clean up a primitive on a node. With `failures`, its history is erased only if it has a matching failure. */
+  async cleanResource(resource: Resource, node: Node, failures?: FailureFilter): Promise<void> {
+    await this.clearFailCounts(node.name, historyName(resource), failures);
+    if (!failures || failuresOn(this.cluster, node, failures, resource).length > 0) this.eraseHistory(resource, node);
     this.report.note(`Cleaned up ${resource.id} on ${node.name}`);
   }
 
-  /** Forget all failures, of whatever resources, on these nodes. */
-  async forgetFailures(nodes: readonly Node[], only: Node | undefined, failures: Failures): Promise<void> {
-    await this.forgetCounts(only?.name, undefined, failures);
+  /** Clear the matching failures of all resources on these nodes. */
+  async cleanFailures(nodes: readonly Node[], only: Node | undefined, failures: FailureFilter): Promise<void> {
+    await this.clearFailCounts(only?.name, undefined, failures);
     for (const node of nodes)
-      for (const resource of new Set(failuresOn(this.cluster, node, failures))) this.forgetHistory(resource, node);
+      for (const resource of new Set(failuresOn(this.cluster, node, failures))) this.eraseHistory(resource, node);
     this.report.note(`Cleaned up all resources on ${only?.name ?? 'all nodes'}`);
   }
 
-  /** Forget all that is known of resources on these nodes, so that they are looked for anew. */
-  async forgetAll(nodes: readonly Node[], only: Node | undefined): Promise<void> {
-    await this.forgetCounts(only?.name, undefined, undefined);
+  /** Erase the history of all resources on these nodes, so that they are probed again. */
+  async refreshAll(nodes: readonly Node[], only: Node | undefined): Promise<void> {
+    await this.clearFailCounts(only?.name, undefined, undefined);
     // A node that is lost cannot be probed, and its history is the only record of what may still run there.
     for (const node of nodes.filter(isReachable))
       for (const resource of this.cluster.resourcesById.values())
-        if (resource.children.length === 0 && resource.probed.has(node)) this.forgetHistory(resource, node);
+        if (resource.children.length === 0 && resource.probed.has(node)) this.eraseHistory(resource, node);
     // It is reported as one request, as by Pacemaker.
     if (this.replies.length > 1) this.replies.push(Promise.all(this.replies.splice(0)));
   }
 
-  /** Wait until the controllers have done it. @throws Fault */
+  /** Wait for the controllers' replies. @throws Fault */
   async finish(): Promise<void> {
     const count = this.replies.length;
     if (count > 0) this.report.note(`Waiting for ${count} ${count === 1 ? 'reply' : 'replies'} from the controller`);
@@ -74,20 +74,24 @@ export class Cleaner {
     }
   }
 
-  private forgetCounts(node: string | undefined, resource: string | undefined, failures: Failures = {}): Promise<void> {
+  private clearFailCounts(
+    node: string | undefined,
+    resource: string | undefined,
+    failures: FailureFilter = {},
+  ): Promise<void> {
     const { operation, interval } = failures;
     return this.daemons.attributes.clearFailures({ node, resource, operation, interval: intervalOf(interval) });
   }
 
-  private forgetHistory(resource: Resource, node: Node): void {
+  private eraseHistory(resource: Resource, node: Node): void {
     const { client, controller } = this.daemons;
     const name = historyName(resource);
     const xpath = `//node_state[@uname=${xpathLiteral(node.name)}]//lrm_resource[@id=${xpathLiteral(name)}]`;
-    // Nobody on a node that is off can be asked: its history is but in the CIB.
+    // An offline node has no controller, and its history exists only in the CIB.
     const reply = node.online
       ? controller.forget(name, { ...routeTo(node), failureOnly: keepsNodeOnline(resource, node) })
       : client.call({ operation: 'delete', xpath }).then(() => undefined);
-    // Looked at when all have been asked.
+    // `finish` handles a rejection, after all requests are sent.
     reply.catch(() => undefined);
     this.replies.push(reply);
   }
@@ -111,19 +115,19 @@ export const keepsNodeOnline = (resource: Resource, host: Node): boolean =>
 const intervalOf = (text: string | undefined): number | undefined =>
   text === undefined ? undefined : parseInterval(text);
 
-/** Resources whose history on a node holds such a failure. */
+/** The resources that have a matching failure on a node. */
 export function failuresOn(
   { failedOperations, resourcesById }: Cluster,
   node: Node,
-  { operation, interval }: Failures,
+  { operation, interval }: FailureFilter,
   only?: Resource,
 ): Resource[] {
   return failedOperations.flatMap((entry) => {
     const resource = resourcesById.get(entry.get('rsc-id') ?? '');
-    const isMeant =
+    const matches =
       entry.get('uname')?.toLowerCase() === node.name.toLowerCase() &&
       (operation === undefined ||
         (entry.get('operation') === operation && Number(entry.get('interval') ?? 0) === (intervalOf(interval) ?? 0)));
-    return resource && isMeant && (!only || resource === only) ? [resource] : [];
+    return resource && matches && (!only || resource === only) ? [resource] : [];
   });
 }

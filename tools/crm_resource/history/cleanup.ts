@@ -1,33 +1,40 @@
 import { topResource, within } from '../../../cib/cluster/model/relations.js';
 import type { ClusterJob } from '../job.js';
 import { checksOf, checksView } from '../why/checks.js';
-import { Cleaner, type Failures, keepsNodeOnline } from './cleaner.js';
+import { Cleaner, type FailureFilter, keepsNodeOnline } from './cleaner.js';
 import { cleanCopy } from './copy.js';
-import { forget } from './forget.js';
+import { cleanResourceTree } from './resource-tree.js';
 
-/** Forget failures: of the whole that the resource is part of, or of all resources. */
+/** Clear the failures of the resource's top-level parent, or of all resources. */
 export async function cleanup(job: ClusterJob): Promise<undefined> {
   const { operation, interval } = job.request;
   await clean(job, { operation, interval });
 }
 
-/** @param failures to be forgotten; everything if absent */
-export async function clean(job: ClusterJob, failures: Failures | undefined): Promise<void> {
+/** @param failures undefined for a refresh, which clears the whole history */
+export async function clean(job: ClusterJob, failures: FailureFilter | undefined): Promise<void> {
   const { resource, node, request, report, daemons, cluster } = job;
   if (job.client.backend === 'shadow') return cleanCopy(job, failures);
-  if (await cleanAtOnce(job, failures)) return;
+  if (await delegateCleanup(job, failures)) return;
   const cleaner = daemons && new Cleaner(daemons, cluster, report);
   const nodes = node ? [node] : cluster.nodes;
   if (resource)
-    await forget(request.force ? resource : topResource(resource), node, request.force, report, cleaner, failures);
+    await cleanResourceTree(
+      request.force ? resource : topResource(resource),
+      node,
+      request.force,
+      report,
+      cleaner,
+      failures,
+    );
   else if (!cleaner) report.note(`Dry run: skipping clean-up of ${node?.name ?? 'all nodes'} due to CIB_file`);
-  else if (failures) await cleaner.forgetFailures(nodes, node, failures);
-  else await cleaner.forgetAll(nodes, node);
+  else if (failures) await cleaner.cleanFailures(nodes, node, failures);
+  else await cleaner.refreshAll(nodes, node);
   await cleaner?.finish();
 }
 
-/** Pass the request on as a whole, if the controller takes that. @returns whether it did */
-async function cleanAtOnce(job: ClusterJob, failures: Failures | undefined): Promise<boolean> {
+/** Delegate the whole request if the controller client supports that, as on Pacemaker. @returns whether it did */
+async function delegateCleanup(job: ClusterJob, failures: FailureFilter | undefined): Promise<boolean> {
   const { resource, node, request, report, daemons } = job;
   if (!daemons?.controller.cleanUp) return false;
   // Pacemaker's refresh of a working connection or guest would interrupt everything on that node.

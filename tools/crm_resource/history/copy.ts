@@ -4,13 +4,13 @@ import { topResource, within } from '../../../cib/cluster/model/relations.js';
 import { parseInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ClusterJob } from '../job.js';
-import { type Failures, failuresOn } from './cleaner.js';
+import { type FailureFilter, failuresOn } from './cleaner.js';
 import { historyName } from './route.js';
 
 const FAILURE_ATTRIBUTE = /^(?:fail-count|last-failure)-([^#]+)(?:#(.+)_(\d+))?$/;
 
 /** @param failures undefined for a refresh, which clears the whole history */
-export async function cleanCopy(job: ClusterJob, failures: Failures | undefined): Promise<void> {
+export async function cleanCopy(job: ClusterJob, failures: FailureFilter | undefined): Promise<void> {
   const { resource, node, request, cluster, cib, client, report, context } = job;
   const parts = resource && [...within(request.force ? resource : topResource(resource))].map(historyName);
   const isChosen = (id: string): boolean => !parts || parts.includes(id) || parts.includes(withoutInstance(id));

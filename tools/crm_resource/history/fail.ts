@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { ResourceJob } from '../job.js';
 import { historyName, routeTo } from './route.js';
 
-/** Tell the cluster that a resource has failed: in a file there is nobody to tell. */
+/** Inject a resource failure. On a CIB file or shadow copy this is a dry run. */
 export async function fail({ request, node, report, resource, daemons, client }: ResourceJob): Promise<undefined> {
   if (daemons) {
     if (resource.xml.name !== 'primitive') {

@@ -6,7 +6,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { ResourceRoute } from '../../../lib/clients/controller/controller.js';
 import { Fault } from '../report.js';
 
-/** The way to the resources of a node. @throws Fault if it is a remote one that nobody is connected to */
+/** The route of controller requests for a node. @throws Fault for a remote node without a connection */
 export function routeTo(node: Node): ResourceRoute {
   const { name, remote } = node;
   if (!isRemote(node)) return { node: name };

@@ -2,7 +2,7 @@ import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { ClusterJob } from '../job.js';
 
-/** Properties of resources, by the bits that stand for them in this list. */
+/** The bit positions of Pacemaker's resource flags. */
 const FLAGS: readonly (readonly [bit: number, has: (resource: Resource) => boolean])[] = [
   [0, ({ removed }) => removed],
   [1, ({ managed }) => managed],
@@ -30,16 +30,16 @@ const FLAGS: readonly (readonly [bit: number, has: (resource: Resource) => boole
   [30, ({ requires }) => requires === 'unfencing'],
 ];
 
-/** Resources and colocations in a form that test programs read. */
+/** List resources and colocations in the format of Pacemaker's CTS. */
 export function listForTests({ cluster, report }: ClusterJob): undefined {
-  for (const resource of cluster.resources) tell(resource);
+  for (const resource of cluster.resources) printResource(resource);
   for (const constraint of cluster.cib.child('configuration')?.child('constraints')?.elements('rsc_colocation') ?? []) {
     if (constraint.id === undefined) continue;
     const values = ['id', 'rsc', 'with-rsc', 'score', 'rsc-role', 'with-rsc-role'];
     report.note(`Constraint rsc_colocation ${values.map((name) => constraint.get(name) ?? 'NA').join(' ')}`);
   }
 
-  function tell(resource: Resource): void {
+  function printResource(resource: Resource): void {
     const { xml, id, historyId, parent } = resource;
     const flags = FLAGS.reduce((sum, [bit, has]) => sum + (has(resource) ? 2 ** bit : 0), 0);
     const values = [
@@ -56,6 +56,6 @@ export function listForTests({ cluster, report }: ClusterJob): undefined {
       flags === 0 ? '0000000000000000' : `0x${flags.toString(16).padStart(16, '0')}`,
     ];
     report.note(`Resource: ${values.join(' ')}`);
-    for (const child of resource.children) tell(child);
+    for (const child of resource.children) printResource(child);
   }
 }

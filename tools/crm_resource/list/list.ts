@@ -6,7 +6,7 @@ import { resourcesXml } from '../../../lib/status/xml/status.js';
 import type { ClusterJob } from '../job.js';
 import { Fault } from '../report.js';
 
-/** All resources with their state; that there are none counts as a failure. */
+/** List all resources with their state. Fails if there are none. */
 export function listResources({ cluster, report, context }: ClusterJob): undefined {
   const view: View = {
     sections: new Set(['resources']),

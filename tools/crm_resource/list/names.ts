@@ -3,7 +3,7 @@ import { Element, Text } from '../../../cib/xml/element.js';
 import type { ClusterJob } from '../job.js';
 import { Fault, lines } from '../report.js';
 
-/** Ids of all that is not made of other resources. */
+/** List the ids of all primitives. */
 export function listNames({ cluster, report }: ClusterJob): undefined {
   if (cluster.resources.length === 0) {
     report.error('NO resources configured\n');

@@ -12,9 +12,9 @@ export interface ActiveInstance {
   readonly promoted: boolean;
 }
 
-/** Where a resource runs, a clone instance by instance: last found first, as Pacemaker lists them. */
-export function activeInstancesOf(resource: Resource, asked: string): ActiveInstance[] {
-  const instances = wholeOf(resource, asked)?.children ?? [resource];
+/** Where a resource or its instances run, in reverse order as in Pacemaker. */
+export function activeInstancesOf(resource: Resource, requestedId: string): ActiveInstance[] {
+  const instances = requestedClone(resource, requestedId)?.children ?? [resource];
   return instances
     .flatMap((instance) => {
       const promoted = instance.promotable && currentRole(instance) === Role.promoted;
@@ -23,26 +23,26 @@ export function activeInstancesOf(resource: Resource, asked: string): ActiveInst
     .reverse();
 }
 
-/** A clone, or that of an anonymous instance which is named by the id that all of them share. */
-function wholeOf(resource: Resource, asked: string): Resource | undefined {
+/** The resource if it is a clone, or the clone of an anonymous instance that was named without its number. */
+function requestedClone(resource: Resource, requestedId: string): Resource | undefined {
   if (isClone(resource)) return resource;
-  const shared = !resource.unique && resource.historyId === asked && resource.id !== asked;
+  const shared = !resource.unique && resource.historyId === requestedId && resource.id !== requestedId;
   return shared ? cloneOf(resource) : undefined;
 }
 
 export function locate({ resource, request, report, context }: ResourceJob): undefined {
-  const asked = request.resource ?? '';
-  const places = activeInstancesOf(resource, asked);
+  const requestedId = request.resource ?? '';
+  const places = activeInstancesOf(resource, requestedId);
   if (places.length === 0 && !request.quiet && context.format !== 'xml')
-    report.error(`resource ${asked} is NOT running`);
+    report.error(`resource ${requestedId} is NOT running`);
   const line = ({ node, promoted }: ActiveInstance): string =>
-    request.quiet ? node : `resource ${asked} is running on: ${node}${promoted ? ' Promoted' : ''}`;
+    request.quiet ? node : `resource ${requestedId} is running on: ${node}${promoted ? ' Promoted' : ''}`;
   report.show({
     text: () => lines(places.map(line)),
     xml: () => [
       new Element(
         'nodes',
-        { resource: asked },
+        { resource: requestedId },
         places.map(
           ({ node, promoted }) => new Element('node', promoted ? { state: 'promoted' } : {}, [new Text(node)]),
         ),

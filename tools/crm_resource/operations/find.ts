@@ -3,41 +3,41 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import type { Element } from '../../../cib/xml/element.js';
 
-/** An operation that is recorded. */
+/** An entry of the operation history. */
 export interface Operation {
   readonly entry: Element;
   readonly node: string;
-  /** Of the resource, as it is recorded. */
+  /** The resource id in the history. */
   readonly id: string;
 }
 
 interface Scope {
   readonly resource: string | undefined;
   readonly node: string | undefined;
-  /** Only what tells of the present. */
+  /** Only the operations of active resources, since their last start. */
   readonly active: boolean;
 }
 
-/** Recorded operations, node by node, of each resource the oldest first. */
+/** The recorded operations by node and resource, oldest first. */
 export function findOperations(cluster: Cluster, { resource, node, active }: Scope): Operation[] {
   const found: Operation[] = [];
   for (const state of cluster.cib.child('status')?.elements('node_state') ?? []) {
     const name = state.get('uname');
     if (name === undefined || (node !== undefined && name.toLowerCase() !== node.toLowerCase())) continue;
     const known = findNode(cluster, name);
-    // What a lost node ran is of no matter if nobody can fence it.
+    // Without fencing, the history of an offline node is ignored.
     if (!known || !(known.online || cluster.options.fencingEnabled)) continue;
     for (const history of state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? []) {
       const { id = '' } = history;
       if (resource !== undefined && id !== resource) continue;
       const entries = byAge(history.elements('lrm_rsc_op'), cluster);
-      for (const entry of active ? present(entries) : entries) found.push({ entry, node: name, id });
+      for (const entry of active ? sinceLastStart(entries) : entries) found.push({ entry, node: name, id });
     }
   }
   return found;
 }
 
-function present(entries: readonly Element[]): readonly Element[] {
+function sinceLastStart(entries: readonly Element[]): readonly Element[] {
   const { start, stop } = activeSpan(entries);
   return start < stop ? [] : entries.slice(Math.max(0, start));
 }

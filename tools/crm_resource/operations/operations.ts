@@ -14,7 +14,7 @@ import type { ClusterJob } from '../job.js';
 import { lines } from '../report.js';
 import { findOperations, type Operation } from './find.js';
 
-/** Operations of the history: all of them, or those that tell of the present. */
+/** --list-operations and --list-all-operations. */
 export function listOperations({ request, cluster, node, report }: ClusterJob): undefined {
   const found = findOperations(cluster, {
     resource: request.resource,
@@ -29,15 +29,15 @@ export function listOperations({ request, cluster, node, report }: ClusterJob): 
   });
 }
 
-interface Shown extends Operation {
-  /** Undefined if it is not known any more. */
+interface ListedOperation extends Operation {
+  /** Undefined if the resource no longer exists. */
   readonly resource: Resource | undefined;
 }
 
 const statusText = (entry: Element): string => executionText(int(entry.get('op-status'), -2));
 const changeOf = (entry: Element): number | undefined => int(entry.get('last-rc-change'), undefined);
 
-function operationText({ entry, node, id, resource }: Shown): string {
+function operationText({ entry, node, id, resource }: ListedOperation): string {
   const or = (name: string): string => entry.get(name) ?? '(null)';
   const changed = changeOf(entry);
   const time = changed === undefined ? '' : `, last-rc-change='${ctime(changed)}', exec=${or('exec-time')}ms`;
@@ -55,7 +55,7 @@ function resourceText(resource: Resource | undefined, id: string): string {
   });
 }
 
-function operationXml({ entry, node, resource }: Shown): Element {
+function operationXml({ entry, node, resource }: ListedOperation): Element {
   const changed = changeOf(entry);
   return element('operation', {
     op: historyKey(entry),
@@ -68,7 +68,7 @@ function operationXml({ entry, node, resource }: Shown): Element {
   });
 }
 
-/** In this place, classes without providers have an empty one. */
+/** In this output, a class without providers gets an empty provider field. */
 function agentText({ agent }: Primitive): string {
   const provider = agentAbilities(agent.class).provider ? agent.provider : '';
   return `${agent.class}:${provider ?? ''}:${agent.type}`;

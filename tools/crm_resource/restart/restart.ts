@@ -21,7 +21,7 @@ export async function restart(job: ResourceJob): Promise<undefined> {
   }
   const target = targetOf(job, part);
   // As in Pacemaker.
-  if (target.on) report.hush();
+  if (target.on) report.setQuiet();
   const deadline = context.now().getTime() + toSeconds(request.timeoutMs) * 1000;
   let awaited: { phase: Phase; ids: readonly string[] } | undefined;
   const announce = (phase: Phase, ids: readonly string[]): number => {
@@ -72,13 +72,13 @@ const listedNames = (resources: readonly Resource[], ids: readonly string[]): st
     return [...within(resource)].some(({ xml }) => ids.includes(xml.id ?? '')) ? [resource.id] : [];
   });
 
-/** What is to be restarted. @throws CibError if it cannot be, after saying why */
+/** The resource or instance to restart. @throws CibError after reporting why it cannot be restarted */
 function runningPart({ resource, node, report }: ResourceJob): Resource {
   const host = node?.name;
   const clone = cloneOf(resource);
   let part: Resource | undefined = bundleOf(resource) ?? resource;
   if (clone && !isRunningOn(part, host)) {
-    // Another instance of it may run there
+    // Another instance may be running on that node.
     const name = clone.unique ? part.id : withoutInstance(part.id);
     part = node && lookupOn(clone, name, host);
   }

@@ -19,6 +19,6 @@ export function phaseTimeout(cluster: Cluster, ids: readonly string[], phase: Ph
     .reduce((sum, meta) => sum + (Number(meta.get('timeout')) || 0), ALLOWANCE_MS);
 }
 
-/** Rounded, but never to nothing. */
+/** A positive duration is rounded to at least 1, because 0 means no timeout. */
 export const toSeconds = (milliseconds: number): number =>
   milliseconds > 0 && milliseconds < 1000 ? 1 : Math.round(milliseconds / 1000);

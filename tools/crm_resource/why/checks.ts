@@ -7,20 +7,20 @@ import { healthOf } from '../../../lib/status/node-state.js';
 import { element } from '../../../lib/status/xml/make.js';
 import type { View } from '../report.js';
 
-/** What may keep a resource from being started, promoted or managed. */
+/** Conditions that may keep a resource from being started, promoted or managed. */
 export interface Checks {
-  /** What the resource is part of. */
+  /** The top-level resource. */
   readonly top: Resource;
   readonly remainStopped: boolean;
   readonly unpromotable: boolean;
   readonly unmanaged: boolean;
-  /** Name of the node that it waits for. */
+  /** The node that holds its shutdown lock. */
   readonly lockedTo: string | undefined;
-  /** None of the nodes in question is well enough. */
+  /** All candidate nodes are unhealthy. */
   readonly unhealthy: boolean;
 }
 
-/** @param node on which it should run; any, if none is named */
+/** @param node restricts the health check to this node */
 export function checksOf(resource: Resource, node: Node | undefined): Checks {
   const top = topResource(resource);
   const role = parseRole(resource.meta.get('target-role'));
@@ -38,7 +38,7 @@ export function checksOf(resource: Resource, node: Node | undefined): Checks {
   };
 }
 
-/** Where health is one score among others, it is not told apart from them. */
+/** The other strategies add health to the placement score, so they exclude no node by themselves. */
 function isUnhealthy(node: Node, { cluster }: Resource): boolean {
   switch (cluster.options.healthStrategy) {
     case 'migrate-on-red':
@@ -50,7 +50,7 @@ function isUnhealthy(node: Node, { cluster }: Resource): boolean {
   }
 }
 
-/** What was found, in sentences; XML says so too if it was nothing. */
+/** One sentence for each condition. XML has a `check` element even if there is none. */
 export const checksView = (checks: Checks): View => ({
   text: () =>
     sentences(checks)

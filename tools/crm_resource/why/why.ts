@@ -9,19 +9,20 @@ import type { Report, View } from '../report.js';
 import { checksOf, checksView } from './checks.js';
 
 /**
- * Whether resources run, and what in their configuration keeps them from it. What Pacemaker says is
- * only the beginning: JSON has, and -V shows, all that the scheduler knows of it.
+ * Show whether resources run, and which settings prevent it. Beyond Pacemaker's output, JSON and -V add the scheduler's
+ * full explanation.
  */
 export async function why({ cluster, resource, node, report, context }: ClusterJob): Promise<undefined> {
   if (resource) {
-    report.show(about(resource, node));
+    report.show(resourceView(resource, node));
     const { format, verbosity } = context;
-    if (format === 'json' || (format === 'text' && verbosity > 0)) await explained(resource, node, report, context);
+    if (format === 'json' || (format === 'text' && verbosity > 0))
+      await addExplanation(resource, node, report, context);
   } else if (node) report.show(onNode(node));
   else report.show(all(cluster.resources));
 }
 
-async function explained(
+async function addExplanation(
   { id, cluster }: Resource,
   node: Node | undefined,
   report: Report,
@@ -32,13 +33,13 @@ async function explained(
     import('../../../lib/scheduler/explain/explain.js'),
     import('../../../lib/scheduler/explain/text.js'),
   ]);
-  const decided = schedule(cluster.cib, { now: context.now().getTime(), explain: true });
-  const explanation = explain(decided, id, node?.name);
-  report.tell({ explanation });
+  const transition = schedule(cluster.cib, { now: context.now().getTime(), explain: true });
+  const explanation = explain(transition, id, node?.name);
+  report.addJsonFields({ explanation });
   report.show({ text: () => `\n${explanationText(explanation)}`, xml: () => [] });
 }
 
-/** Nodes where anything inside a resource is active. */
+/** The nodes where any primitive of a resource is active. */
 export function nodesOf(resource: Resource): Node[] {
   const nodes = new Set<Node>();
   for (const each of within(resource)) {
@@ -47,7 +48,7 @@ export function nodesOf(resource: Resource): Node[] {
   return [...nodes];
 }
 
-/** Whether a resource is active on a node, by name or id, or if none is named anywhere. */
+/** @param host a node name or id; undefined for any node */
 export function isRunningOn(resource: Resource, host: string | undefined): boolean {
   const nodes = nodesOf(resource);
   if (host === undefined) return nodes.length > 0;
@@ -55,7 +56,7 @@ export function isRunningOn(resource: Resource, host: string | undefined): boole
   return nodes.some(({ name, id }) => name.toLowerCase() === wanted || id.toLowerCase() === wanted);
 }
 
-function about(resource: Resource, node: Node | undefined): View {
+function resourceView(resource: Resource, node: Node | undefined): View {
   const checks = checksView(checksOf(resource, node));
   const running = isRunningOn(resource, node?.name);
   const place = node ? ` on host ${node.name}` : '';

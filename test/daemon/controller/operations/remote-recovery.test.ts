@@ -1,7 +1,7 @@
 import t from 'tap';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import type { ControllerClient } from '../../../../lib/clients/controller/controller.js';
-import { Cleaner, type Rememberers } from '../../../../tools/crm_resource/history/cleaner.js';
+import { Cleaner, type HistoryDaemons } from '../../../../tools/crm_resource/history/cleaner.js';
 import { Report } from '../../../../tools/crm_resource/report.js';
 import { meta } from '../../../harness/cib.js';
 import { DEAF } from '../../../simulator/agents.js';
@@ -24,10 +24,13 @@ async function run(scene: Scene, command: 'cleanup' | 'refresh', only?: string):
     if ((only ?? resource) === resource)
       await scene.running.get(3)?.driver?.request({ kind: 'forget', resource, ...scope });
   };
-  const daemons = { controller: { forget }, attributes: { clearFailures: async () => {} } } as unknown as Rememberers;
+  const daemons = {
+    controller: { forget },
+    attributes: { clearFailures: async () => {} },
+  } as unknown as HistoryDaemons;
   const cleaner = new Cleaner(daemons, cluster, new Report(true));
-  if (command === 'cleanup') await cleaner.forgetFailures(cluster.nodes, undefined, {});
-  else await cleaner.forgetAll(cluster.nodes, undefined);
+  if (command === 'cleanup') await cleaner.cleanFailures(cluster.nodes, undefined, {});
+  else await cleaner.refreshAll(cluster.nodes, undefined);
   const log = await scene.pass();
   await cleaner.finish();
   return log;

@@ -2,11 +2,11 @@ import { execFileSync } from 'node:child_process';
 import t from 'tap';
 import type { Section } from '../../../../lib/status/view.js';
 import { helpText, press, screenOf } from '../../../../tools/crm_mon/keys.js';
-import type { Choice } from '../../../../tools/crm_mon/look.js';
-import { Refresh, SETTLE_MS } from '../../../../tools/crm_mon/refresh.js';
-import { fitted } from '../../../../tools/crm_mon/screen.js';
+import { DEBOUNCE_MS, Refresh } from '../../../../tools/crm_mon/refresh.js';
+import { fitToScreen } from '../../../../tools/crm_mon/screen.js';
+import type { DisplayOptions } from '../../../../tools/crm_mon/status.js';
 
-const choice = (...sections: Section[]): Choice => ({
+const choice = (...sections: Section[]): DisplayOptions => ({
   sections: new Set(sections),
   show: { pending: true },
   banPrefix: undefined,
@@ -37,7 +37,7 @@ t.test('keys', (t) => {
   t.end();
 });
 
-t.test('the page about keys', (t) => {
+t.test('the key help', (t) => {
   const help = press('?', screenOf(choice('nodes')));
   t.equal(help.help, true);
   t.equal(press('r', help).help, true, 'it stays while something is changed');
@@ -47,21 +47,21 @@ t.test('the page about keys', (t) => {
   t.end();
 });
 
-t.test('when to look again', (t) => {
+t.test('refreshes are debounced', (t) => {
   const refresh = new Refresh(5000);
   t.equal(refresh.changed(0), 0, 'at once, if it never was');
-  refresh.looked(0);
-  t.equal(refresh.changed(100), SETTLE_MS, 'others may follow');
+  refresh.refreshed(0);
+  t.equal(refresh.changed(100), DEBOUNCE_MS, 'others may follow');
   for (let i = 0; i < 8; i++) refresh.changed(100);
   t.equal(refresh.changed(100), 0, 'there were many');
-  refresh.looked(100);
+  refresh.refreshed(100);
   t.equal(refresh.changed(5101), 0, 'it is long ago');
   t.end();
 });
 
-t.test('what fits on a screen', (t) => {
-  t.same(fitted('abcdef\ng\th\ni\n', 2, 4), ['abcd', 'g   ']);
-  t.same(fitted('a\tb\n', 5, 80), ['a       b']);
+t.test('text is truncated to the screen', (t) => {
+  t.same(fitToScreen('abcdef\ng\th\ni\n', 2, 4), ['abcd', 'g   ']);
+  t.same(fitToScreen('a\tb\n', 5, 80), ['a       b']);
   t.end();
 });
 

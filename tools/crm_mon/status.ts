@@ -8,20 +8,19 @@ import { reduceHistory } from '../../lib/status/fencing.js';
 import type { Section, Show, View } from '../../lib/status/view.js';
 import { DETAIL, nodesNamed, resourcesNamed } from '../../lib/status/view.js';
 import type { Name } from './options.js';
-import { type Chosen, chooseSections } from './sections.js';
+import { chooseSections, type SectionSelection } from './sections.js';
 
-/** What is shown: it can be changed while it is. */
-export interface Choice extends Chosen {
+/** The sections and details to show. Keys change them in console mode. */
+export interface DisplayOptions extends SectionSelection {
   readonly show: Show;
 }
 
-export interface Look {
+export interface Status {
   readonly cluster: Cluster;
   readonly view: View;
 }
 
-/** What the options ask to be shown. */
-export function chosenBy(args: Args<Name>, format: 'text' | 'html' | 'xml' | 'none'): Choice {
+export function displayOptionsOf(args: Args<Name>, format: 'text' | 'html' | 'xml' | 'none'): DisplayOptions {
   const detail: Show = args.has('show-detail') ? DETAIL : {};
   const show: Show = {
     pending: true,
@@ -35,18 +34,20 @@ export function chosenBy(args: Args<Name>, format: 'text' | 'html' | 'xml' | 'no
   return { ...chooseSections(args, format), show };
 }
 
-/** The CIB could not be brought to a schema that is understood: lines as printed. */
-export class Unusable extends Error {
+/** The CIB could not be upgraded to a supported schema. `lines` are the error messages. */
+export class UpgradeError extends Error {
   constructor(readonly lines: readonly string[]) {
     super(lines[0]);
   }
 }
 
-/**
- * What there is to show of a CIB.
- * @throws Unusable if it cannot be understood
- */
-export async function lookAt(cib: Element, choice: Choice, args: Args<Name>, context: Context): Promise<Look> {
+/** Unpack a CIB and collect the data to display. @throws UpgradeError */
+export async function collectStatus(
+  cib: Element,
+  display: DisplayOptions,
+  args: Args<Name>,
+  context: Context,
+): Promise<Status> {
   const [{ upgradeConfigured }, { unpack }] = await Promise.all([
     import('../../cib/upgrade/configured.js'),
     import('../../cib/cluster/unpack.js'),
@@ -59,9 +60,9 @@ export async function lookAt(cib: Element, choice: Choice, args: Args<Name>, con
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     const outcome = 'Error outputting status info from the fencer or CIB';
-    throw new Unusable([error.message, `Upgrade failed: ${error.rc.description}`, outcome]);
+    throw new UpgradeError([error.message, `Upgrade failed: ${error.rc.description}`, outcome]);
   }
-  const { sections, show, banPrefix } = choice;
+  const { sections, show, banPrefix } = display;
   const now = context.now().getTime();
   if (!isFile(args, context) && root.get('have-quorum') === '0')
     root = (await import('../../lib/hosts/corosync/unrecorded.js')).withUnrecordedNodes(root, context.env);

@@ -2,11 +2,11 @@ import { CibError } from '../../cib/result/error.js';
 import { systemClock } from '../os/time/clock.js';
 
 /**
- * Ask a daemon one question and disconnect.
+ * Send one request to a daemon and disconnect.
  * @param timeoutMs 0 waits forever
  * @throws CibError `ETIME` if the daemon hangs
  */
-export async function askWithin<Client extends { close(): void }, Reply>(
+export async function requestWithTimeout<Client extends { close(): void }, Reply>(
   timeoutMs: number,
   connecting: Promise<Client>,
   ask: (client: Client) => Promise<Reply>,

@@ -6,9 +6,8 @@ import { CibError, fromSystemError } from '../../cib/result/error.js';
 export type Values = Map<string, string>;
 
 /**
- * Read a file of sections and `name = value` lines; none if there is no such file. A value goes on
- * in lines that begin with a blank.
- * @throws CibError `EINVAL`, with the line, if it is something else
+ * Read an INI file; a missing file is empty. An indented line continues the previous value.
+ * @throws CibError `EINVAL` with the line number of a syntax error
  */
 export function readValues(file: string): Values {
   let text: string;
