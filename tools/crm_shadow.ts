@@ -14,6 +14,7 @@ import { openCib } from '../lib/clients/cib/open.js';
 import { markEdited, shadowFile } from '../lib/clients/cib/shadow.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
+import { quoteWords } from '../lib/command/quote.js';
 import { configuredSecrets } from '../lib/editing/crm-conf.js';
 import { impactText } from '../lib/editing/impact/impact.js';
 import { maskedPatch } from '../lib/editing/secrets.js';
@@ -240,7 +241,7 @@ function enter(run: Run, prefix: string, notes: readonly string[] = []): Command
   if (run.active === instance && context.env['PS1'] === prompt) return { value: { shows: 'nothing', notes } };
   const shell = context.env['SHELL'];
   if (run.args.has('batch') || shell === undefined) {
-    const instruction = `${prefix}, enter the following into your shell:\n\texport CIB_shadow=${instance}`;
+    const instruction = `${prefix}, enter the following into your shell:\n\texport CIB_shadow=${quoteWords([instance])}`;
     return { value: { shows: 'nothing', notes, instruction } };
   }
   const lines = [...notes, 'Setting up shadow instance', 'Press Ctrl+D to exit the crm_shadow shell'];
@@ -317,8 +318,7 @@ async function remove(run: Run): Promise<CommandResult<Value>> {
 function edit(run: Run): CommandResult<Value> {
   run.mustExist();
   const editor = run.context.env['EDITOR'];
-  if (editor === undefined)
-    return { exit: 'NOT_CONFIGURED', errors: [`${run.context.program}: No value for EDITOR defined`] };
+  if (!editor) return { exit: 'NOT_CONFIGURED', errors: [`${run.context.program}: No value for EDITOR defined`] };
   markEdited(run.file);
   // Through a shell, since an editor may be set with options of its own.
   const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', run.file], { stdio: 'inherit' });

@@ -127,7 +127,8 @@ export const crmVerify = command<Value, typeof OPTIONS>({
       input = await read(args, context);
     } catch (error) {
       if (!(error instanceof CibError) || isIllegible(error)) throw error;
-      const connection = args.has('live-check') ? [`Could not connect to the CIB: ${error.rc.description}`] : [];
+      const isLive = !args.last('xml-file', 'xml-pipe', 'xml-text');
+      const connection = isLive ? [`Could not connect to the CIB: ${error.rc.description}`] : [];
       const places = context.verbosity > 0 ? error.details : [];
       const verdict = `${context.program}: Verification failed: ${error.rc.description}`;
       return { exit: error.rc.exit, errors: [...connection, ...places, verdict] };

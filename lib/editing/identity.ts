@@ -1,4 +1,5 @@
-import type { Element } from '../../cib/xml/element.js';
+import { REFERENCE_ELEMENTS } from '../../cib/references/targets.js';
+import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { ATTRIBUTE_SETS } from './elements.js';
 import { addTo } from './lists.js';
@@ -237,3 +238,18 @@ const ID = /^[A-Za-z_][\p{L}\p{N}._-]*$/u;
 
 /** Whether an object may be called that. */
 export const isValidId = (id: string): boolean => ASCII_ID.test(id) || ID.test(id);
+
+/** A copy of a part of an object, with missing ids generated from a prefix. */
+export function withIds({ ids }: { readonly ids: TakenIds }, part: Element, prefix: string): Element {
+  const copy = part.clone();
+  assignIds(new Element('holder', { id: prefix }, [copy]), undefined, ids);
+  copy.remove();
+  return copy;
+}
+
+/** A copy without ids, except those that are references. */
+export function withoutIds(element: Element): Element {
+  const copy = element.clone();
+  for (const part of copy.walk()) if (part.name !== REFERENCE && !REFERENCE_ELEMENTS.has(part.name)) part.unset('id');
+  return copy;
+}

@@ -11,7 +11,7 @@ import { RESOURCES } from '../editing/elements.js';
 import { withStatus } from '../editing/impact/edits.js';
 import { planBan, planClear, planMove } from '../editing/locations/plan.js';
 import { assign, holderOf } from '../editing/settings/assign.js';
-import { clearCloned, freeId, membersWith, removePairs, setAttribute } from '../editing/workspace/meta.js';
+import { clonedIn, freeId, membersWith, removePairs, setAttribute } from '../editing/workspace/meta.js';
 import { StepFailure } from './progress.js';
 import type { OperatorEvent, ResourceReference } from './scenario.js';
 
@@ -60,8 +60,7 @@ function setMeta(cib: Element, id: string, pair: readonly [string, string], used
   const resource = [...cib.walk()].find((each) => each.id === id && RESOURCES.has(each.name));
   if (!resource) throw new StepFailure(`${id} is not a resource in the configuration`);
   const holder = holderOf(resource);
-  clearCloned(holder, pair[0]);
-  for (const member of membersWith(holder, pair[0])) removePairs(member, pair[0]);
+  for (const member of [...clonedIn(holder), ...membersWith(holder, pair[0])]) removePairs(member, pair[0]);
   setAttribute(holder, 'meta_attributes', pair, used);
 }
 

@@ -59,7 +59,7 @@ export function clearRedundant(editor: ConfigurationEditor, redundant: readonly 
     const found = set === 'instance_attributes' ? editor.findNode(id) : editor.findResource(id);
     if (!found) continue;
     removePairs(found.element, name, set);
-    dropEmptySets(found.element);
+    dropEmptySets(editor, found.element);
   }
   return redundant.map(({ id }) => id);
 }

@@ -78,3 +78,20 @@ t.test('an empty copy, an editor, a broken copy', async (t) => {
   t.match(await run(['--bogus']), { code: 64 });
   t.match(await run([]), { code: 64, stderr: /Must specify a query or command option/ });
 });
+
+t.test('--switch quotes the name, and an empty EDITOR counts as none', async (t) => {
+  t.match(await run(['--switch', 'a b', '--batch']), { code: 105 });
+  await run(['--create', 'a b', '--batch']);
+  t.match(await run(['--switch', 'a b', '--batch']), { code: 0, stdout: /\texport CIB_shadow='a b'\n$/ });
+  t.match(await run(['--edit'], { ...env, CIB_shadow: 'a b', EDITOR: '' }), { code: 6 });
+});
+
+t.test('only --all commits the status', async (t) => {
+  for (const all of [[], ['--all']]) {
+    await run(['--reset', 'test', '--batch', '--force']);
+    const status = '<status><node_state id="1" uname="a"/></status>';
+    writeFileSync(shadow, readFileSync(shadow, 'utf8').replace('<status/>', status));
+    t.match(await run(['--commit', 'test', '--force', ...all]), { code: 0 });
+    t.equal(readFileSync(cibFile, 'utf8').includes('<node_state'), all.length > 0);
+  }
+});

@@ -121,3 +121,9 @@ t.test('names of roles from before, wherever they stand, and timeouts that canno
     t.match(stderr, expected, expected);
   }
 });
+
+t.test('--xml-pipe checks standard input', async (t) => {
+  const stdin = cibWith({ crm_config: option('fencing-enabled', 'false') });
+  t.match(await invoke(crmVerify, ['--xml-pipe'], { stdin }), { code: 0 });
+  t.match(await invoke(crmVerify, ['--xml-pipe'], { stdin: '<a/>' }), { code: 78 });
+});

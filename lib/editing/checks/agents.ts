@@ -122,7 +122,7 @@ export async function checkUnique(
       if (name === undefined || value === undefined || !unique.has(name)) continue;
       const key = JSON.stringify([agent, name, value]);
       const user = users.get(key) ?? { name, value, ids: [] };
-      user.ids.push(id);
+      if (user.ids.at(-1) !== id) user.ids.push(id);
       users.set(key, user);
     }
   }

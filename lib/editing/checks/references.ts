@@ -1,3 +1,4 @@
+import { posixPattern } from '../../../cib/posix/pattern.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects.js';
@@ -40,7 +41,7 @@ function checkLocation(workspace: Workspace, id: string, location: Element): Che
   };
   mention(location.get('node'));
   const pattern = location.get('rsc-pattern');
-  if (pattern && !isExpression(pattern)) {
+  if (pattern && !posixPattern(pattern.replace(/^!/, ''))) {
     findings.push(warning(`${id}: '${pattern}' may not be a valid regular expression`));
   }
   for (const rule of location.elements('rule')) {
@@ -49,15 +50,6 @@ function checkLocation(workspace: Workspace, id: string, location: Element): Che
     }
   }
   return findings;
-}
-
-function isExpression(pattern: string): boolean {
-  try {
-    new RegExp(pattern);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 const CONTAINERS = new Set(['clone', 'master', 'bundle']);

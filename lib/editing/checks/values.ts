@@ -38,6 +38,8 @@ export function impossibleValues(cib: Element, part = cib.child('configuration')
     for (const [name, values] of Object.entries(table[element.name] ?? {})) {
       const value = element.get(name);
       if (value === undefined || values.includes(value)) continue;
+      // XML Schema's booleans include 0 and 1.
+      if (values === BOOLEAN && /^[01]$/.test(value)) continue;
       const what = element.name === 'op' ? `${name} of ${element.get('name')}` : name;
       faults.push(`${id}: invalid value '${value}' for ${what}: expected one of ${values.join(', ')}`);
     }

@@ -3,6 +3,7 @@ import type { Discarded } from '../../../cib/merge/discarded.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import { configuredSecrets } from '../crm-conf.js';
 import { enclosingObject, objectName } from '../objects.js';
 import { type Edits, mergeConfigurations, type Resolution, type Theirs, theirsFor } from '../workspace/merge.js';
 import {
@@ -36,7 +37,7 @@ export interface ConflictPolicy {
   readonly chooser?: Chooser | undefined;
   /** The lines of the error for one conflict; by default, one line. */
   readonly describe?: ((conflict: AttributedConflict) => Promise<readonly string[]>) | undefined;
-  /** Names of attributes whose values are hidden. */
+  /** The attribute names whose values are masked; by default those of crm.conf. An explicit undefined masks none. */
   readonly secret?: RegExp | undefined;
   /** The first line of the error. */
   readonly problem?: string | undefined;
@@ -125,7 +126,7 @@ export class Reconciler {
   }
 
   private async describe({ conflicts }: MergeConflict): Promise<string[]> {
-    const { describe, secret } = this.policy;
+    const { describe, secret } = { secret: configuredSecrets(), ...this.policy };
     const attributed = await attributeConflicts(this.client, this.edits.base, conflicts);
     const oneLine = ({ conflict, author }: AttributedConflict) => withAuthor(conflictText(conflict, secret), author);
     return describe ? (await Promise.all(attributed.map(describe))).flat() : attributed.map(oneLine);

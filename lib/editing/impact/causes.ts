@@ -28,8 +28,8 @@ const MAX_REPLAYS = 300;
 const MAX_NAMED_EDITS = 3;
 
 /** The instances of a clone may be numbered differently in a replay. */
-const decisionOf = ({ what, subject, from, to }: Effect): string =>
-  [what, withoutInstance(subject), from, to].join(' ');
+const decisionOf = ({ what, subject, from, to, blocked }: Effect): string =>
+  [what, withoutInstance(subject), from, to, blocked].join(' ');
 
 export class Causes {
   private search: CauseSearch | undefined;

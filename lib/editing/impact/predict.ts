@@ -137,7 +137,8 @@ function primitivesIn(cib: Element): Set<string | undefined> {
 const areAllNew = (effects: readonly Effect[], { before, after }: Evidence['primitives']): boolean =>
   effects.map(({ subject }) => withoutInstance(subject)).every((id) => after.has(id) && !before.has(id));
 
-const keyOf = ({ what, subject, from, to }: Effect): string => [what, subject, from, to].join('\u0000');
+const keyOf = ({ what, subject, from, to, blocked }: Effect): string =>
+  [what, subject, from, to, blocked].join('\u0000');
 
 function effectsOf(cluster: Cluster): Effect[] {
   const stalled = new Set([...(stallOf(cluster)?.actions ?? [])].map(({ resource }) => resource?.id));

@@ -43,12 +43,10 @@ const namesNode = (constraint: Element, node: string): boolean =>
     (part) => part.name === 'expression' && part.get('attribute') === '#uname' && part.get('value') === node,
   );
 
-/** When a move or ban ends, by its own expression for that. */
+/** The expiry date of a move or ban. Its id may still contain an earlier name of the resource or node. */
 function endIn(constraint: Element): string | undefined {
-  const id = constraint.id ?? '';
-  let wanted: string;
-  if (id.startsWith('cli-ban-')) wanted = `${id}-lifetime`;
-  else if (id.startsWith('cli-prefer-')) wanted = `cli-prefer-lifetime-end-${constraint.get('rsc')}`;
-  else return undefined;
-  return [...constraint.walk()].find(({ name, id: own }) => name === 'date_expression' && own === wanted)?.get('end');
+  if (!/^cli-(?:ban|prefer)-/.test(constraint.id ?? '')) return undefined;
+  const isLifetime = ({ name, id = '' }: Element): boolean =>
+    name === 'date_expression' && /^cli-(?:ban-.*-lifetime$|prefer-lifetime-end-)/.test(id);
+  return [...constraint.walk()].find(isLifetime)?.get('end');
 }

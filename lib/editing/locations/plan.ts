@@ -74,7 +74,7 @@ export function planMove(state: State, target: Target, now: Date): RelocationPla
   const preference = { resource: id, node: node.name, until: endOf(lifetime, now), promoted };
   const requests = [
     ...namesOf(state, id).flatMap((name) => [
-      ...clearRequests(name, nodeNames(state), { force, keepBans: true }),
+      ...clearRequests(name, nodeNames(state, id), { force, keepBans: true }),
       ...clearRequests(name, [node.name], { force }),
     ]),
     ...preferRequests(state.cib, preference),
@@ -95,18 +95,17 @@ export function planClear(
   if (expired || id === undefined) {
     return { requests: expiryRequests(state.cluster.cib, { resource: id, node: node?.name, promoted }, now) };
   }
-  const nodes = node ? [node.name] : nodeNames(state);
+  const nodes = node ? [node.name] : nodeNames(state, id);
   return { requests: namesOf(state, id).flatMap((name) => clearRequests(name, nodes, { force })) };
 }
 
 /** The names in the ids of a resource's moves and bans. One that a group took over from a member has the member's. */
 function namesOf(state: State, id: string): string[] {
+  const suffixes = nodeNames(state, id).map((node) => `-on-${node}`);
   const names = locationsIn(state.cib)
     .filter((location) => location.get('rsc') === id)
     .flatMap(({ id: own = '' }) => {
-      const suffix = nodeNames(state)
-        .map((node) => `-on-${node}`)
-        .find((each) => own.endsWith(each));
+      const suffix = suffixes.find((each) => own.endsWith(each));
       if (own.startsWith('cli-ban-') && suffix) return own.slice('cli-ban-'.length, -suffix.length);
       return own.startsWith('cli-prefer-') ? own.slice('cli-prefer-'.length) : [];
     });
@@ -118,7 +117,13 @@ function namesOf(state: State, id: string): string[] {
   return [...new Set([id, ...names.filter(isOnlyItsOwn)])];
 }
 
-const nodeNames = ({ cluster }: State): string[] => cluster.nodes.map(({ name }) => name);
+/** The cluster's nodes, and any deleted ones that a move or ban of the resource still names. */
+function nodeNames({ cluster, cib }: State, id: string): string[] {
+  const named = locationsIn(cib)
+    .filter((location) => location.get('rsc') === id && location.id?.startsWith('cli-'))
+    .flatMap((location) => location.get('node') ?? location.child('rule')?.child('expression')?.get('value') ?? []);
+  return [...new Set([...cluster.nodes.map(({ name }) => name), ...named])];
+}
 
 /** The one node where a resource is active, or promoted. */
 function onlyNode({ id, resource }: Target): Node {

@@ -1,9 +1,10 @@
 /** Statements that add to an existing option set or node instead of replacing it. */
+import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
-import { isYes } from '../boolean.js';
+
 import { otherNameOf } from '../checks/aliases.js';
-import { assignIds, makeId } from '../identity.js';
+import { makeId, withIds } from '../identity.js';
 import { type ConfiguredObject, commentsOf, normalized } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
 import type { Remark } from './remove.js';
@@ -22,6 +23,8 @@ export function addOptions(editor: ConfigurationEditor, set: Element, draft: Ele
     if (others.length > 0) remark(`the rule also applies to the other options of ${id}: ${others.join(', ')}`);
     // A set has one rule at most.
     for (const rule of set.elements('rule')) editor.detach(rule);
+  } else if (set.child('rule') && draft.child('nvpair')) {
+    remark(`the rule of ${id} also applies to ${draft.elements('nvpair').map(nameOf).join(', ')}`);
   }
   const comments = new Set(commentsOf(draft).length > 0 ? commentsOf(normalized(set)) : []);
   const done = new Set<Element>();
@@ -46,14 +49,6 @@ function setOtherNames(editor: ConfigurationEditor, set: Element, draft: Element
     editor.set(pair, 'value', value);
     remark(`${other} is another name of ${name}, and was set to ${value} too`);
   }
-}
-
-/** A copy of a part of an object, with ids made from the object's. */
-function withIds(editor: ConfigurationEditor, part: Element, prefix: string): Element {
-  const copy = part.clone();
-  assignIds(new Element('holder', { id: prefix }, [copy]), undefined, editor.ids);
-  copy.remove();
-  return copy;
 }
 
 /** @param done the pairs that the statement has set so far: a name that it repeats is stored twice, as it was saved */
@@ -112,7 +107,7 @@ export function keepNodeState(editor: ConfigurationEditor, old: Element, node: E
       .flatMap((set) => set.elements('nvpair'));
   for (const name of ['standby', 'maintenance']) {
     const pair = pairsOf(old).findLast((each) => nameOf(each) === name);
-    if (!pair || !isYes(pair.get('value') ?? '') || pairsOf(node).some((each) => nameOf(each) === name)) continue;
+    if (!pair || !isTrue(pair.get('value')) || pairsOf(node).some((each) => nameOf(each) === name)) continue;
     const uname = node.get('uname') ?? '';
     const set =
       node.elements('instance_attributes').find(isPlain) ??

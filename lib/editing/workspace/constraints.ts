@@ -1,6 +1,7 @@
+import { retarget } from '../../../cib/references/targets.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import { isYes } from '../boolean.js';
-import { assignIds, makeId } from '../identity.js';
+import { assignIds, makeId, withoutIds } from '../identity.js';
 import { type ConfiguredObject, objectAt } from '../objects.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
@@ -64,7 +65,7 @@ export function renameIn(editor: ConfigurationEditor, { element, resource, refer
 /** Let a constraint speak of what was in a resource, in its place: in sets, or else in a copy for each. */
 export function replaceByMembers(editor: ConfigurationEditor, mention: Mention, members: readonly string[]): void {
   const { element, resource } = mention;
-  if (needsPlainForm(element) && !element.child('resource_set')) {
+  if (element.child('resource_set') ? wouldSeparate(mention) : needsPlainForm(element)) {
     copyForEach(editor, mention, members);
     return;
   }
@@ -79,6 +80,22 @@ export function replaceByMembers(editor: ConfigurationEditor, mention: Mention, 
   }
 }
 
+const isSequential = (set: Element | null): boolean => isYes(set?.get('sequential') ?? 'true');
+
+/** A negative colocation keeps all resources of a sequential set apart, so it cannot list a group's members. */
+const wouldSeparate = ({ element, references }: Mention): boolean =>
+  element.name === 'rsc_colocation' &&
+  references.some(
+    ({ parent }) => isSequential(parent) && (parent?.get('score') ?? element.get('score'))?.startsWith('-'),
+  );
+
+const isTagOrTemplate = (configuration: Configuration, id = ''): boolean =>
+  ['tag', 'template'].includes(configuration.findResource(id)?.element.name ?? '');
+
+/** In a sequential set, the resources of a tag or template are also constrained among themselves. */
+const constrainsOwnMembers = (configuration: Configuration, { id, parent }: Element): boolean =>
+  isSequential(parent) && isTagOrTemplate(configuration, id);
+
 /** These options are invalid, or have no effect, in a constraint with sets. */
 const needsPlainForm = (constraint: Element): boolean =>
   constraint.has('node-attribute') || constraint.has('require-all');
@@ -86,17 +103,17 @@ const needsPlainForm = (constraint: Element): boolean =>
 function copyForEach(editor: ConfigurationEditor, mention: Mention, members: readonly string[]): void {
   const { element, resource, id } = mention;
   const named = resourcesOf(element);
-  const [first = '', ...others] = members.filter((member) => !named.includes(member));
+  const [first, ...others] = members.filter((member) => !named.includes(member));
   for (const member of others) {
-    const copy = element.clone();
-    for (const part of copy.walk()) part.unset('id');
-    for (const name of REFERENCES) if (copy.get(name) === resource) copy.set(name, member);
-    if (isPointless(copy)) continue;
+    const copy = withoutIds(element);
+    for (const part of copy.walk()) retarget(part, resource, member);
+    if (isPointless(editor, copy)) continue;
     copy.flat.unshift('id', makeId(copy, `${id}-${member}`, editor.ids));
     assignIds(copy, undefined, editor.ids);
     editor.changed.add(editor.insert(element.parent as Element, copy).id as string);
   }
-  renameIn(editor, mention, first);
+  if (first === undefined) forgetIn(editor, mention);
+  else renameIn(editor, mention, first);
 }
 
 /** Let a constraint forget a resource. */
@@ -107,11 +124,13 @@ export function forgetIn(editor: ConfigurationEditor, { element, resource, refer
 }
 
 /** It no longer says anything: too few resources are left, or it ties one to itself. */
-export function isPointless(constraint: Element): boolean {
+export function isPointless(configuration: Configuration, constraint: Element): boolean {
   if (constraint.name === 'rsc_location' && constraint.has('rsc-pattern')) return false;
   const needed = SINGLE.has(constraint.name) ? 1 : 2;
   const resources = new Set<string | undefined>(REFERENCES.flatMap((name) => constraint.get(name) ?? []));
-  for (const { id } of referencesOf(constraint)) if (resources.add(id).size >= needed) break;
+  for (const reference of referencesOf(constraint)) {
+    if (resources.add(reference.id).size >= needed || constrainsOwnMembers(configuration, reference)) return false;
+  }
   return resources.size < needed && !constraint.elements('resource_set').some((set) => set.has('id-ref'));
 }
 
@@ -158,7 +177,7 @@ function makeSets(editor: ConfigurationEditor, constraint: Element, roomy: strin
   return parts.flatMap(([name, about], at) => {
     const resource = constraint.get(name) ?? '';
     const set = new Element('resource_set');
-    if (resource === roomy && parts.length > 1) set.set('sequential', 'false');
+    if ((resource === roomy || isTagOrTemplate(editor, resource)) && parts.length > 1) set.set('sequential', 'false');
     const reference = set.append(new Element('resource_ref', { id: resource }));
     const said = constraint.get(about) ?? implied;
     if (said !== undefined) set.set(qualifierOf(constraint), said);
@@ -174,6 +193,7 @@ function simplify(editor: ConfigurationEditor, constraint: Element): void {
   const parts = PARTS[constraint.name];
   const [first, second, third] = referencesOf(constraint);
   if (parts?.length !== 2 || !first || !second || third) return;
+  if (constrainsOwnMembers(editor, first) || constrainsOwnMembers(editor, second)) return;
   const sets = constraint.elements('resource_set');
   const isShared = ({ id = '' }: Element): boolean => editor.referrersOf(id).length > 0;
   if (!sets.every(isSimple) || sets.some(isShared) || needsPlainForm(constraint)) return;
@@ -191,6 +211,6 @@ function simplify(editor: ConfigurationEditor, constraint: Element): void {
 
 function isSimple(set: Element): boolean {
   const plain = [...set.attributes()].every(([name]) => ['id', 'sequential', 'action', 'role'].includes(name));
-  const ordered = [...set.elements()].length < 2 || isYes(set.get('sequential') ?? 'true');
+  const ordered = [...set.elements()].length < 2 || isSequential(set);
   return plain && ordered && [...set.elements()].every(({ name }) => name === 'resource_ref');
 }

@@ -91,7 +91,8 @@ export const referableIds = (root: Element): string[] =>
   [...root.walk()].flatMap((element) => (FOREIGN_IDS.has(element.name) ? [] : (ownId(element) ?? [])));
 
 /** Has an element lost the last child of a kind that it needs? */
-export function isHollow(element: Element, lost: string): boolean {
+function isHollow(element: Element, lost: string): boolean {
+  if (lost === 'lifetime') return false;
   if (['group', 'clone', 'master'].includes(element.name)) {
     return (
       RESOURCES.has(lost) && !element.children.some((child) => child.kind === 'element' && RESOURCES.has(child.name))

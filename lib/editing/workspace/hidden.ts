@@ -14,7 +14,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { MEMBERS } from '../elements.js';
-import { kindOf } from '../kinds.js';
+import { kindOf, type ObjectKind } from '../kinds.js';
 import { addTo } from '../lists.js';
 import { defaultAttributesOf } from '../objects.js';
 import type { Configuration } from './configuration.js';
@@ -25,10 +25,10 @@ import type { Configuration } from './configuration.js';
  * @param draft an object as the text has it
  * @throws CibError `EINVAL`, naming the attribute, unless a mask stands for exactly one stored value
  */
-export function keepHidden(configuration: Configuration, draft: Element): void {
+export function keepHidden(configuration: Configuration, draft: Element, draftKind?: ObjectKind): void {
   const changes: [Field, string][] = [];
   for (const owner of new Set(fieldsOf(draft, (_, value) => MASK.test(value)).map(({ element }) => ownerOf(element)))) {
-    const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? ''];
+    const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? draftKind?.defaultId ?? ''];
     const stored = kind ? configuration.findAs(kind, id) : configuration.findResource(id);
     const originals = stored && fieldsByKey(stored.element);
     const drafted = fieldsByKey(owner);

@@ -5,6 +5,7 @@ import { REFERENCE_ELEMENTS } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
+import { configuredSecrets } from '../crm-conf.js';
 import { CONTAINERS, MEMBERS } from '../elements.js';
 import { changedIds } from '../journal/changed-ids.js';
 import { changesSince, revisionIn } from '../journal/past.js';
@@ -22,9 +23,10 @@ export const CONFLICT_MESSAGE: string = 'conflict with a concurrent CIB change';
 
 export class MergeConflict extends Conflicting {
   constructor(readonly conflicts: readonly Conflict[]) {
+    const secret = configuredSecrets();
     super(
       CONFLICT_MESSAGE,
-      conflicts.map((at) => conflictText(at)),
+      conflicts.map((conflict) => conflictText(conflict, secret)),
     );
   }
 }

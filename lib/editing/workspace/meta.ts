@@ -1,8 +1,10 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { Element } from '../../../cib/xml/element.js';
 import { ATTRIBUTE_SETS } from '../elements.js';
-import { makeId, type TakenIds } from '../identity.js';
+import { makeId, type TakenIds, withIds, withoutIds } from '../identity.js';
+import { enclosingObject, topmost } from '../objects.js';
 import { assign, plainPairs } from '../settings/assign.js';
+import type { Configuration, ConfigurationEditor } from './configuration.js';
 
 /** Meta-attributes that are set for a resource as a whole: its members must not say otherwise. */
 
@@ -27,21 +29,38 @@ export const ownPairs = (owner: Element, name: string, set = 'meta_attributes'):
 const pairsNamed = (set: Element, name: string): Element[] =>
   [...set.elements('nvpair')].filter((pair) => pair.get('name') === name);
 
-/** The child of a clone or bundle inherits its meta-attributes. */
-export function clearCloned(holder: Element, name: string): void {
-  if (holder.name === 'group') return;
-  for (const child of holder.elements()) if (MEMBERS.has(child.name)) removePairs(child, name);
-}
+/** The child of a clone or bundle, which inherits its meta-attributes. */
+export const clonedIn = (holder: Element): Element[] =>
+  holder.name === 'group' ? [] : holder.elements().filter(({ name }) => MEMBERS.has(name));
 
 /** Values under a rule stay. */
 export function removePairs(owner: Element, name: string, set = 'meta_attributes'): void {
   for (const pair of plainPairs(owner, set, name)) pair.remove();
 }
 
-/** Remove sets that have become empty, in a resource and its members. */
-export function dropEmptySets(resource: Element): void {
+/**
+ * Before an attribute is removed from a resource, give the unrelated objects that share it by `id-ref` their own copy.
+ * @returns a remark for each copy
+ */
+export function unshareMeta(editor: ConfigurationEditor, resource: Element, name: string): string[] {
+  const parts = plainPairs(resource, 'meta_attributes', name).flatMap((pair) => [pair, pair.parent as Element]);
+  return parts.flatMap((shared) =>
+    editor.referrersOf(shared.id ?? '').flatMap((referrer) => {
+      const user = referrer.has('id-ref') && enclosingObject(referrer);
+      if (!user || topmost(user.element) === topmost(resource)) return [];
+      const copy = withoutIds(shared);
+      if (referrer.has('name')) copy.set('name', referrer.get('name') as string);
+      editor.swap(referrer, withIds(editor, copy, referrer.parent?.id ?? user.kind.name));
+      return `${user.id} now has its own copy of the shared meta attributes ${shared.id}`;
+    }),
+  );
+}
+
+/** Remove the empty sets of a resource and its members, unless they are referenced. */
+export function dropEmptySets(configuration: Configuration, resource: Element): void {
   for (const element of [...resource.walk()]) {
-    if (ATTRIBUTE_SETS.has(element.name) && element.children.length === 0 && !element.has('id-ref')) element.remove();
+    const isEmpty = ATTRIBUTE_SETS.has(element.name) && element.children.length === 0 && !element.has('id-ref');
+    if (isEmpty && configuration.referrersOf(element.id ?? '').length === 0) element.remove();
   }
 }
 

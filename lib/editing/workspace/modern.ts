@@ -9,10 +9,10 @@ import type { Remark } from './remove.js';
 const WITHOUT_LEGACY = 'pacemaker-4.0';
 
 /** Options that a promotable clone had when it was a kind of its own. */
-const RENAMED: Readonly<Record<string, string>> = {
-  'master-max': 'promoted-max',
-  'master-node-max': 'promoted-node-max',
-};
+const RENAMED = new Map([
+  ['master-max', 'promoted-max'],
+  ['master-node-max', 'promoted-node-max'],
+]);
 
 /**
  * An object as the schema of its CIB has it, where guides say it as older ones did. It can become
@@ -49,8 +49,9 @@ function promotableClone(master: Element): Element {
   clone.name = 'clone';
   for (const set of clone.elements('meta_attributes'))
     for (const pair of set.elements('nvpair')) {
-      const name = RENAMED[pair.get('name') ?? ''];
+      const name = RENAMED.get(pair.get('name') ?? '');
       if (name) pair.set('name', name);
+      if (pair.get('name') === 'promotable') pair.remove();
     }
   const always = [...clone.elements('meta_attributes')].find((set) => !set.child('rule') && !set.has('id-ref'));
   const set = always ?? clone.append(new Element('meta_attributes'));

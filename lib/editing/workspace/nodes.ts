@@ -7,10 +7,12 @@ export const nodesOf = (cib: Element): Element[] => [
 /** Names of remote and guest nodes, by the resources that are connections to them. */
 export function remoteNodesIn(cib: Element): string[] {
   const resources = cib.child('configuration')?.child('resources');
+  const templates = new Map(resources?.elements('template').map((template) => [template.id, template]));
   return [...(resources?.walk() ?? [])].flatMap((element) => {
     if (element.name === 'nvpair' && element.get('name') === 'remote-node') return element.get('value') ?? [];
-    const isConnection = element.name === 'primitive' && element.get('type') === 'remote';
-    return isConnection && element.get('provider') === 'pacemaker' ? (element.id ?? []) : [];
+    if (element.name !== 'primitive') return [];
+    const agent = templates.get(element.get('template')) ?? element;
+    return agent.get('type') === 'remote' && agent.get('provider') === 'pacemaker' ? (element.id ?? []) : [];
   });
 }
 

@@ -1,6 +1,7 @@
 /** Operations that a primitive takes from a template or shares by `id-ref`, for commands that change one of them. */
+
 import { Element, equal } from '../../../cib/xml/element.js';
-import { assignIds } from '../identity.js';
+import { assignIds, withoutIds } from '../identity.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 import type { Remark } from './remove.js';
 
@@ -15,12 +16,6 @@ const templateListOf = (configuration: Configuration, primitive: Element): Eleme
 
 export const templateOperations = (configuration: Configuration, primitive: Element): Element[] =>
   templateListOf(configuration, primitive)?.elements('op') ?? [];
-
-function withoutIds(op: Element): Element {
-  const copy = op.clone();
-  for (const part of copy.walk()) part.unset('id');
-  return copy;
-}
 
 /**
  * Give a primitive its own copies of the operations that it inherits or shares, without changing their effect.

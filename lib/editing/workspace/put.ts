@@ -27,7 +27,7 @@ export function create(
   isStated?: IsStated,
 ): string {
   const id = checkedId(kind, element);
-  keepHidden(editor, element);
+  keepHidden(editor, element, kind);
   resolveReferences(element, (named) => editor.findResource(named)?.element);
   const existing = editor.findAs(kind, id);
   if (isOptions(kind) && (!existing || existing.kind === kind)) {
@@ -180,7 +180,7 @@ function redirectConstraints(
     if (id === container || isStated?.(constraint)) continue;
     renameIn(editor, constraint, container);
     editor.changed.add(id);
-    if (isPointless(element)) {
+    if (isPointless(editor, element)) {
       removeObjects(editor, [constraint], remark);
       remark(hanging(constraint));
     } else remark(`modified ${kind.name}:${id} from ${member} to ${container}`);

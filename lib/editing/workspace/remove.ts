@@ -72,6 +72,10 @@ function remarkOnInherited(
       .map((pair) => `${pair.get('name')}=${pair.get('value')}`),
     ...pairsIn('instance_attributes').map((pair) => `parameter ${pair.get('name') ?? pair.get('id-ref')}`),
     ...editor.referrersOf(id).flatMap(({ parent }) => (parent?.name === 'tag' ? `tag ${parent.id}` : [])),
+    ...editor
+      .referrersOf(id)
+      .filter(({ name }) => name === 'acl_permission')
+      .map((permission) => `the ${permission.get('kind')} permission of role ${permission.parent?.id}`),
   ];
   if (lost.length > 0) remark(`the members of ${describe(container)} no longer inherit ${lost.join(', ')}`);
   for (const member of members) remarkOnPatterns(editor, topmost(element).id ?? id, member, remark);
@@ -121,7 +125,7 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
     else if (heirs[0] !== undefined) renameIn(editor, constraint, heirs[0]);
     else forgetIn(editor, constraint);
     editor.changed.add(constraint.id);
-    if (isPointless(constraint.element)) {
+    if (isPointless(editor, constraint.element)) {
       removeOne(editor, constraint, remark);
       remark(hanging(constraint), constraint);
     } else if (heirs.length === 0) remark(`constraint ${describe(constraint)} updated`, constraint);

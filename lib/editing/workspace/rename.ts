@@ -2,6 +2,7 @@ import { retarget } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
 import { RESOURCES } from '../elements.js';
+import { FENCING_TOPOLOGY, type ObjectKind } from '../kinds.js';
 import { nodeAttributeOf } from '../mentions.js';
 import { type ConfiguredObject, enclosingObject, noSuchObject } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
@@ -11,12 +12,28 @@ import { remarkOnPatterns } from './patterns.js';
 import { describe, type Remark } from './remove.js';
 import { withTemplate } from './template.js';
 
-/** Give an object another id, wherever it is referred to. @returns ids of what changed */
-export function rename(editor: ConfigurationEditor, from: string, to: string, remark: Remark): string[] {
+/**
+ * Rename an object, and update the references to it.
+ * @param kind selects among objects that share the id
+ * @returns the ids of the changed objects
+ */
+export function rename(
+  editor: ConfigurationEditor,
+  from: string,
+  to: string,
+  remark: Remark,
+  kind?: ObjectKind,
+): string[] {
   if (editor.ids.has(to)) throw new CibError('EEXIST', `${to}: id is already in use`, { object: to });
-  const object = editor.find(from);
+  const object = kind ? editor.findAs(kind, from) : editor.find(from);
   if (!object) throw noSuchObject(from);
   if (object.kind.name === 'node') throw new CibError('EINVAL', 'cannot rename nodes');
+  if (object.kind === FENCING_TOPOLOGY) throw new CibError('EINVAL', 'cannot rename the fencing topology');
+  if (object !== editor.find(from)) {
+    // An ACL user has the id of another object. References and the record of renames would mean that object.
+    editor.set(object.element, 'id', to);
+    return [to];
+  }
   const changed = [to];
   // Told in the order in which they stand in the configuration.
   const constraints = constraintsOn(editor, from)

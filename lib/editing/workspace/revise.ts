@@ -1,8 +1,8 @@
 /** Takes back a text that was shown and then edited. */
 
-import { REFERENCE_ELEMENTS, retarget } from '../../../cib/references/targets.js';
+import { retarget } from '../../../cib/references/targets.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
-import { isValidId } from '../identity.js';
+import { isValidId, withoutIds } from '../identity.js';
 import { NODE } from '../kinds.js';
 import { type ConfiguredObject, type DraftObject, objectKey, type PlacedDraft, REFERENCE } from '../objects.js';
 import type { Configuration } from './configuration.js';
@@ -32,7 +32,7 @@ export function revise(
     if (renaming) {
       const { from, to } = renaming;
       remarks.push(`renamed ${describe(from)} to ${to}`);
-      renamed = rename(editor, from.id, to, (text) => remarks.push(text));
+      renamed = rename(editor, from.id, to, (text) => remarks.push(text), from.kind);
       if (referableIds(from.element).includes(from.id)) for (const { element } of edited) follow(element, from.id, to);
       // Bans and a remote node may have been renamed with it, and their old statements must not bring them back.
       drafts = edited.filter((draft) => !draft.isUnchanged || existingOf(editor, draft));
@@ -63,12 +63,6 @@ function renamingIn(
       kind === from.kind && !configuration.ids.has(id) && equal(definition, withoutIds(element)),
   );
   return successor && rivals.length === 0 && isValidId(successor.id) ? { from, to: successor.id } : undefined;
-}
-
-function withoutIds(element: Element): Element {
-  const copy = element.clone();
-  for (const part of copy.walk()) if (part.name !== REFERENCE && !REFERENCE_ELEMENTS.has(part.name)) part.unset('id');
-  return copy;
 }
 
 /** Point the references of a draft at the new id. */

@@ -26,7 +26,7 @@ export function withTemplate(configuration: Configuration, primitive: Element): 
 /** What the primitive says itself goes before what the template says. */
 function mergeInto(primitive: Element, child: Element): void {
   const own = primitive.child(child.name);
-  if (!own) {
+  if (!own || child.has('id-ref')) {
     primitive.append(child.clone());
     return;
   }

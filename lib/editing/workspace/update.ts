@@ -59,7 +59,7 @@ export function updateThrough(
   const drafts = [...stated.values()];
   const needsValues = Number(versionOf(editor.cib.get('validate-with'))) >= 4;
   for (const draft of drafts.filter(({ isUnchanged }) => !isUnchanged)) {
-    located(draft.line, () => keepHidden(editor, draft.element));
+    located(draft.line, () => keepHidden(editor, draft.element, draft.kind));
     if (needsValues) located(draft.line, () => checkValues(draft));
     completeIntervals(draft.element);
     reserveIds(draft.element, editor.ids);

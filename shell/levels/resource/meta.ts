@@ -6,13 +6,14 @@ import type { ConfiguredObject } from '../../../lib/editing/objects.js';
 import { holderOf, holdsEndedBy } from '../../../lib/editing/settings/assign.js';
 import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import {
-  clearCloned,
+  clonedIn,
   dropEmptySets,
   membersWith,
   oppositeOf,
   ownPairs,
   removePairs,
   setAttribute,
+  unshareMeta,
 } from '../../../lib/editing/workspace/meta.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { Session } from '../../session.js';
@@ -74,7 +75,7 @@ async function setOne(
   const opposite = oppositeOf(name);
   const policy = (await session.preferences()).get('core.manage_children');
   const wanted = async (question: string) => policy === 'always' || (policy === 'ask' && (await session.ask(question)));
-  const cleared: [id: string, name: string][] = [];
+  const cleared: [id: string, name: string][] = clonedIn(holder).map((child) => [child.id ?? '', name]);
   const clear = async (element: Element, attribute: string, ok: Promise<boolean>) => {
     if (await ok) cleared.push([element.id ?? '', attribute]);
   };
@@ -95,12 +96,13 @@ async function setOne(
     // An id that goes is not used again at once, as in crmsh.
     const used = editor.ids;
     const target = editor.findResource(id)?.element as Element;
-    clearCloned(target, name);
     for (const [owner, attribute] of cleared) {
       const element = editor.findResource(owner)?.element;
-      if (element) removePairs(element, attribute);
+      if (!element) continue;
+      for (const remark of unshareMeta(editor, element, attribute)) session.say('info', remark);
+      removePairs(element, attribute);
     }
-    if (!wasHeld) dropEmptySets(target);
+    if (!wasHeld) dropEmptySets(editor, target);
     setAttribute(target, 'meta_attributes', [name, value], used);
     return [id];
   });

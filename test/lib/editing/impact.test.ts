@@ -66,3 +66,12 @@ t.test('a plan is that of the installed scheduler', async (t) => {
   });
   t.strictSame(failed, { ...ours, unknown: 'the installed Pacemaker may decide otherwise (broken)' });
 });
+
+t.test('a plan includes the actions that a change unblocks', async (t) => {
+  const before = cib(false).set('have-quorum', '0');
+  before.child('configuration')?.child('resources')?.append(parseXml('<primitive id="new" class="lsb" type="new"/>'));
+  const ignore = '<nvpair id="quorum" name="no-quorum-policy" value="ignore"/>';
+  const after = parseXml(serialize(before).replace('<nvpair', `${ignore}<nvpair`));
+  const { effects } = await predict(before, after, NOW);
+  t.match(effects, [{ what: 'Start', subject: 'new', blocked: false, cause: /no-quorum-policy/ }]);
+});

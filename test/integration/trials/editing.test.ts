@@ -1,0 +1,50 @@
+import { chmodSync } from 'node:fs';
+import t from 'tap';
+import { emptyCib } from '../../../cib/document/empty.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+import { put } from '../docs/help/site.js';
+import { butNot, runTrials, type Trials } from './trial.js';
+
+const AGENT = `#!/bin/sh
+echo '<resource-agent name="Disk"><version>1.0</version><parameters>
+<parameter name="device" unique="1" required="1"><content type="string"/></parameter>
+<parameter name="debug"><content type="string"/></parameter>
+</parameters><actions/></resource-agent>'
+`;
+
+const trialsIn = (directory: string): Trials => ({
+  'a unique parameter may repeat within one resource': [
+    'crm configure primitive a ocf:test:Disk params rule site eq x device=1 params rule site eq y device=1',
+    ['! crm configure primitive b ocf:test:Disk device=1', /Resources a,b violate uniqueness/],
+  ],
+  'a template can refer to the set that has a required parameter': [
+    "crm configure rsc_template s ocf:test:Disk params '$id=shared' device=1",
+    "crm configure rsc_template t ocf:test:Disk params '$id-ref=shared'",
+    ['crm configure primitive a @t debug=1', 'crm configure show a', /primitive a @t/],
+  ],
+  'a move expires after its resource has joined a group': [
+    'crm configure node n1',
+    'crm configure primitive a ocf:test:Disk device=1',
+    'crm resource move a n1 PT1H',
+    'crm configure group g a',
+    'crm configure xpath set //date_expression end=2001-01-01',
+    ['crm_resource --clear --expired', 'crm configure show', butNot(/group g/, /cli-prefer/)],
+  ],
+  crm_verify: [
+    `crm_verify --live-check --quiet --save-xml ${directory}/saved.xml`,
+    [`crm_verify --xml-file ${directory}/saved.xml`, /^$/],
+    [`! crm_verify --live-check --xml-file ${directory}/missing.xml`, butNot(/Verification failed/, /connect/)],
+  ],
+});
+
+const HOME = t.testdir();
+put(HOME, { 'resource.d/test/Disk': AGENT });
+chmodSync(`${HOME}/resource.d/test/Disk`, 0o755);
+
+for (const [title, trials] of Object.entries(trialsIn(HOME))) {
+  t.test(title, async (t) => {
+    put(HOME, { 'cib.xml': serialize(emptyCib()) });
+    const env = { HOME, OCF_ROOT: HOME, CIB_file: `${HOME}/cib.xml`, METRONOME_DIR: HOME };
+    await runTrials(t, ['crm configure property fencing-enabled=false', ...trials], { env });
+  });
+}
