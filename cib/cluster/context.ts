@@ -1,4 +1,4 @@
-import type { Finder } from '../references/expand.js';
+import type { Finder } from '../references/finder.js';
 import type { ReportFinding } from '../result/finding.js';
 import type { AgentName, RuleContext } from '../rules/context.js';
 import { addNvpairs } from '../rules/nvpairs.js';

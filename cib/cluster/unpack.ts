@@ -6,7 +6,7 @@
 
 import { FEATURE_SET, isNewerFeatureSet } from '../document/empty.js';
 import { isTrue } from '../options/boolean.js';
-import { finderIn } from '../references/expand.js';
+import { finderIn } from '../references/finder.js';
 import { CibError } from '../result/error.js';
 import { type Unpacked, unpackNvpairs } from '../rules/nvpairs.js';
 import { localFromEpoch } from '../time/local.js';

@@ -51,11 +51,6 @@ export class ReferenceIndex {
     return this.owners.get(id)?.values().next().value;
   }
 
-  /** Elements that refer to an id. */
-  *referringTo(id: string): IterableIterator<Element> {
-    yield* this.referrers.get(id)?.keys() ?? [];
-  }
-
   /** True if every id is unique and every reference resolves. */
   get sound(): boolean {
     return this.duplicated.size === 0 && this.dangling.size === 0;

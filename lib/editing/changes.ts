@@ -38,7 +38,7 @@ export function changedObjects(before: Element, after: Element): ObjectChange[] 
 }
 
 /** The sections that can have thousands of objects, in an order that has no meaning. */
-const LARGE_SECTIONS = new Set(['resources', 'constraints']);
+export const LARGE_SECTIONS: ReadonlySet<string> = new Set(['resources', 'constraints']);
 
 type IsEqual = (earlier: Element, later: Element) => boolean;
 

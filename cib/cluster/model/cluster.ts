@@ -1,5 +1,5 @@
 import type { HealthScores } from '../../number/score.js';
-import type { Finder } from '../../references/expand.js';
+import type { Finder } from '../../references/finder.js';
 import type { DateTime } from '../../time/date.js';
 import type { Element } from '../../xml/element.js';
 import type { Action, Ordering } from './action.js';

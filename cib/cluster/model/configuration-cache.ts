@@ -1,4 +1,4 @@
-import type { Finder } from '../../references/expand.js';
+import type { Finder } from '../../references/finder.js';
 import type { Element } from '../../xml/element.js';
 import type { OperationConfig } from '../operations/config.js';
 

@@ -1,9 +1,17 @@
 /** Configurations that are valid, but seldom do what their authors meant. Advice changes no exit status. */
+
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Ordering } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, isClone, isPrimitive, primitivesOf, within } from '../../../cib/cluster/model/relations.js';
+import {
+  cloneOf,
+  isClone,
+  isPrimitive,
+  primitivesOf,
+  topResource,
+  within,
+} from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { configuredOperations, isForPromoted, isRecurringMonitor } from '../../../cib/cluster/operations/config.js';
@@ -50,7 +58,6 @@ export async function adviceOn(cib: Element, env: Environment, now: number): Pro
 }
 
 const idOf = ({ xml, id }: Resource): string => xml.id ?? id;
-const topOf = (resource: Resource): Resource => (resource.parent ? topOf(resource.parent) : resource);
 
 function* unmonitoredPrimaries(cluster: Cluster): Iterable<Advice> {
   for (const primitive of primitivesOf(cluster).filter((each) => cloneOf(each)?.promotable)) {
@@ -71,7 +78,7 @@ function* unmonitoredPrimaries(cluster: Cluster): Iterable<Advice> {
 }
 
 const isPromotable = (resource: Resource): boolean =>
-  [...within(topOf(resource))].some((each) => each.promotable || cloneOf(each)?.promotable);
+  [...within(topResource(resource))].some((each) => each.promotable || cloneOf(each)?.promotable);
 
 function* idleColocations({ colocations }: Cluster): Iterable<Advice> {
   for (const { id, dependent, dependentRole, primary, primaryRole } of colocations) {
@@ -112,7 +119,7 @@ const isColocated = (resource: Resource, other: Resource): boolean =>
 /** Whether no constraint keeps a resource from a node where the other may run. Otherwise a fix could stop one of them. */
 function canFollow(resource: Resource, other: Resource): boolean {
   const isBound = resource.cluster.colocations.some(({ dependent, primary, score }) => {
-    const [own, its] = [topOf(dependent), topOf(primary)];
+    const [own, its] = [topResource(dependent), topResource(primary)];
     if (score <= -INFINITY_SCORE) return own === resource || its === resource;
     return score >= INFINITY_SCORE && own === resource && its !== resource && its !== other;
   });
@@ -132,14 +139,14 @@ const ADDRESS_AGENTS: ReadonlySet<string> = new Set([
 
 function* looseAddresses(cluster: Cluster): Iterable<Advice> {
   for (const { constraint, firstResource, firstTask, thenResource } of startOrders(cluster)) {
-    const top = topOf(thenResource);
+    const top = topResource(thenResource);
     const hasAddress = [...within(thenResource)].some(
       (each) => isPrimitive(each) && ADDRESS_AGENTS.has(each.agent.type),
     );
     if (!/(?:^|_)promoted?(?:_0)?$/.test(firstTask) || !hasAddress || !['primitive', 'group'].includes(top.xml.name))
       continue;
-    if (followsRole(cluster, top, topOf(firstResource)) || !canFollow(top, topOf(firstResource))) continue;
-    const [resource, clone] = [idOf(top), idOf(topOf(firstResource))];
+    if (followsRole(cluster, top, topResource(firstResource)) || !canFollow(top, topResource(firstResource))) continue;
+    const [resource, clone] = [idOf(top), idOf(topResource(firstResource))];
     const id = freeId(`${resource}-with-${clone}`, new Set([...cluster.cib.walk()].flatMap((each) => each.id ?? [])));
     yield {
       code: 'address-not-colocated',
@@ -155,9 +162,11 @@ function followsRole({ colocations, cib }: Cluster, start: Resource, clone: Reso
   const tied = new Set([start]);
   for (const resource of tied) {
     for (const { dependent, dependentRole, primary, primaryRole, score } of colocations) {
-      if (topOf(dependent) !== resource && topOf(primary) !== resource) continue;
+      if (topResource(dependent) !== resource && topResource(primary) !== resource) continue;
       const [other, role] =
-        topOf(dependent) === resource ? [topOf(primary), primaryRole] : [topOf(dependent), dependentRole];
+        topResource(dependent) === resource
+          ? [topResource(primary), primaryRole]
+          : [topResource(dependent), dependentRole];
       const hasRole = role === Role.promoted || role === Role.unpromoted;
       if (other === clone && hasRole) return true;
       if (score > 0 && (hasRole || !isClone(other))) tied.add(other);

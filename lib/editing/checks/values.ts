@@ -1,4 +1,4 @@
-import { compareSchemas, isKnown, LATEST_SCHEMA } from '../../../cib/schema/versions.js';
+import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 
 /** Attributes that take one of a few values, by element: what a schema has to say of others is hard to understand. */
@@ -31,7 +31,7 @@ const valuesBy = (roles: readonly string[]): Readonly<Record<string, Values>> =>
 export function impossibleValues(cib: Element, part = cib.child('configuration')): string[] {
   const schema = cib.get('validate-with');
   const promoted = !isKnown(schema) || schema === 'none' || compareSchemas(schema, 'pacemaker-3.7') >= 0;
-  const table = valuesBy(promoted || schema === LATEST_SCHEMA ? ROLES : OLD_ROLES);
+  const table = valuesBy(promoted ? ROLES : OLD_ROLES);
   const faults: string[] = [];
   const visit = (element: Element, owner: string) => {
     const id = element.name === 'op' ? owner : (element.get('uname') ?? element.id ?? owner);

@@ -3,7 +3,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
-import { changedObjects, type ObjectChange } from '../changes.js';
+import { changedObjects, LARGE_SECTIONS, type ObjectChange } from '../changes.js';
 import { patchsetWords } from './changed-ids.js';
 import { type Journal, rewind } from './past.js';
 
@@ -51,8 +51,6 @@ function tryRewind(cib: Element, entry: JournalEntry): boolean {
     throw error;
   }
 }
-
-const LARGE_SECTIONS = new Set(['resources', 'constraints']);
 
 /** A patchset names every top-level object that it changes, so the cost of a comparison follows the change's size. */
 function excerpt(cib: Element, words: ReadonlySet<string>): Element {

@@ -8,7 +8,7 @@ import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
 import { configuredSecrets } from '../crm-conf.js';
 import { CONTAINERS, MEMBERS } from '../elements.js';
 import { changedIds } from '../journal/changed-ids.js';
-import { changesSince, revisionIn } from '../journal/past.js';
+import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
 import { kindOf } from '../kinds.js';
 import { enclosingObject, objectName } from '../objects.js';
 
@@ -84,7 +84,7 @@ export const authorOf = ({ user, client, command, time, to }: JournalEntry): Aut
   user,
   command: command ?? client,
   time: new Date(time).toISOString(),
-  revision: Object.values(to).join('.'),
+  revision: revisionOf(to),
 });
 
 export const authorText = ({ user, command, time }: Author): string =>

@@ -57,7 +57,6 @@ t.test('an index follows changes', async (t) => {
   const order = configuration.child('constraints')?.child('rsc_order') as Element;
   const vip = index.find('vip') as Element;
   t.equal(vip.name, 'primitive');
-  t.same([...index.referringTo('vip')], [order]);
   t.ok(index.sound);
 
   index.remove(vip);
@@ -80,6 +79,4 @@ t.test('an index follows changes', async (t) => {
   index.removeOne(order);
   order.set('first', 'web');
   index.addOne(order);
-  t.same([...index.referringTo('vip')], []);
-  t.same([...index.referringTo('web')], [order]);
 });
