@@ -337,8 +337,8 @@ export class Session implements SetupContext {
     await this.switchTo(name);
     if (!edits) return;
     try {
-      const { takenOver } = await import('../lib/editing/workspace/commit.js');
-      this.space = await takenOver(edits, (await this.workspace()).base);
+      const { reapplyEdits } = await import('../lib/editing/workspace/commit.js');
+      this.space = await reapplyEdits(edits, (await this.workspace()).base);
     } catch (error) {
       await this.switchTo(before);
       this.space = edits;

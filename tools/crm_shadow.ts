@@ -23,19 +23,19 @@ import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
 
-/** What a query or command on a shadow copy has to show. */
+/** The result of a query or command. */
 interface Value {
-  /** A command has done its work and shows no instance. */
+  /** `nothing` for commands, as opposed to queries. */
   readonly shows: 'instance' | 'file' | 'content' | 'diff' | 'nothing';
   readonly instance?: string;
   readonly file?: string;
   /** XML text of the shadow copy. */
   readonly content?: string;
-  /** Lines of the difference to the cluster's CIB, for people. */
+  /** The differences from the cluster's CIB, as text. */
   readonly diff?: readonly string[];
   /** The same as a patchset that programs can apply, so its secrets are not masked. */
   readonly patchset?: string;
-  /** Remarks for people only. */
+  /** Shown only in text output. */
   readonly notes?: readonly string[];
   /** What to do next. */
   readonly instruction?: string;
@@ -101,7 +101,7 @@ const COMMANDS = [
 ] as const;
 type ShadowCommand = (typeof COMMANDS)[number];
 
-/** One run: which instance, where it lies, and the options that bear on it. */
+/** One invocation: its shadow instance and options. */
 class Run {
   readonly active: string | undefined;
 
@@ -124,8 +124,8 @@ class Run {
     return shadowFile(this.instance, this.context.env);
   }
 
-  /** The CIB that the shadow copies stand beside. */
-  async real<T>(use: (client: CibClient) => Promise<T>): Promise<T> {
+  /** Connect to the real CIB, ignoring the active shadow copy. */
+  async withRealCib<T>(use: (client: CibClient) => Promise<T>): Promise<T> {
     const { CIB_shadow: _, ...env } = this.context.env;
     let client: CibClient;
     try {
@@ -192,8 +192,8 @@ async function query(client: CibClient): Promise<Element> {
   return output as Element;
 }
 
-/** Refuse what would destroy something, and say how to insist. */
-function danger(
+/** The error for a destructive command that lacks --force. */
+function forceRequired(
   run: Run,
   reason: string,
   what: 'cluster' | 'shadow file',
@@ -210,16 +210,18 @@ function danger(
 const exists = (file: string): boolean => statSync(file, { throwIfNoEntry: false }) !== undefined;
 
 const alreadyExists = (run: Run): CommandResult<Value> =>
-  danger(run, `A shadow instance '${run.instance}' already exists`, 'shadow file', 'CANTCREAT');
+  forceRequired(run, `A shadow instance '${run.instance}' already exists`, 'shadow file', 'CANTCREAT');
 
 async function create(run: Run, reset: boolean): Promise<CommandResult<Value>> {
   if (!run.args.has('force')) {
-    if (reset) return danger(run, 'The reset command overwrites the active shadow configuration', 'shadow file');
+    if (reset) return forceRequired(run, 'The reset command overwrites the active shadow configuration', 'shadow file');
     if (exists(run.file)) return alreadyExists(run);
   }
   const { createShadow } = await import('../lib/editing/shadow/branch.js');
   const fail = failWith(`Could not ${reset ? 'reset' : 'create'} the shadow instance '${run.instance}'`);
-  await run.real(async (client) => createShadow(run.store, client, await query(client), run.context.now()).catch(fail));
+  await run.withRealCib(async (client) =>
+    createShadow(run.store, client, await query(client), run.context.now()).catch(fail),
+  );
   return enter(run, 'A new shadow instance was created. To begin using it');
 }
 
@@ -234,7 +236,7 @@ async function createEmpty(run: Run): Promise<CommandResult<Value>> {
   ]);
 }
 
-/** Go into a shell in which the instance is active, or say how to activate it in this one. */
+/** Start a shell with the instance active, or print how to activate it. */
 function enter(run: Run, prefix: string, notes: readonly string[] = []): CommandResult<Value> {
   const { context, instance } = run;
   const prompt = `shadow[${instance.slice(0, 40)}] # `;
@@ -256,12 +258,12 @@ function enter(run: Run, prefix: string, notes: readonly string[] = []): Command
 async function commit(run: Run): Promise<CommandResult<Value>> {
   if (run.args.has('merge')) return merge(run);
   if (!run.args.has('force')) {
-    return danger(run, 'The commit command overwrites the active cluster configuration', 'cluster');
+    return forceRequired(run, 'The commit command overwrites the active cluster configuration', 'cluster');
   }
   run.mustExist();
   const { commitByReplace } = await import('../lib/editing/shadow/commit.js');
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
-  const { warnings } = await run.real(async (client) =>
+  const { warnings } = await run.withRealCib(async (client) =>
     commitByReplace(await run.readWithBase(), client, {
       whole: run.args.has('all'),
       removal: { waiter: run.context, force: true },
@@ -279,7 +281,7 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
   ]);
   const { context } = run;
   let lines: string[] = [];
-  const { warnings } = await run.real(async (client) =>
+  const { warnings } = await run.withRealCib(async (client) =>
     commitByMerge(await Branch.require(await run.readWithBase(), client), {
       secret: configuredSecrets(),
       advice: `Resolve the conflicts with: crm cib rebase ${run.instance}`,
@@ -305,7 +307,8 @@ function committed({ context }: Run, warnings: readonly string[]): CommandResult
 }
 
 async function remove(run: Run): Promise<CommandResult<Value>> {
-  if (!run.args.has('force')) return danger(run, 'The delete command removes the specified shadow file', 'shadow file');
+  if (!run.args.has('force'))
+    return forceRequired(run, 'The delete command removes the specified shadow file', 'shadow file');
   await run.store.delete().catch(failWith(`Could not remove shadow instance '${run.instance}'`));
   if (run.active !== run.instance) return { value: { shows: 'nothing' } };
   const inShell = run.context.env['PS1'] === `shadow[${run.instance.slice(0, 40)}] # `;
@@ -334,11 +337,11 @@ function edit(run: Run): CommandResult<Value> {
 
 async function showDiff(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
-  const patch: Patchset = diff(await run.real(query), await run.read());
+  const patch: Patchset = diff(await run.withRealCib(query), await run.read());
   if (patch.changes.length === 0) return { value: { shows: 'diff', instance: run.instance } };
   const patchset = serializePretty(writePatchset(patch));
   const lines = describePatchset(maskedPatch(patch, configuredSecrets(run.context.env)));
-  // Like diff(1): an exit status other than 0 tells that there is a difference.
+  // As with diff(1), a non-zero exit status means that there are differences.
   return { value: { shows: 'diff', instance: run.instance, diff: lines, patchset }, exit: 'ERROR' };
 }
 

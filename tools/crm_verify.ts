@@ -57,45 +57,45 @@ async function parsed(text: () => string | Promise<string>, file?: string): Prom
   }
 }
 
-/** Check it, and say what is found as far as asked for. */
+/** Verify the document, and report the findings that the verbosity allows. */
 async function check(root: Element, file: string | undefined, args: Args<Name>, context: Context) {
   const { format, verbosity } = context;
-  // Each -q takes back a -V
-  const wordiness = verbosity - (args.has('quiet') ? 1 : 0);
-  const verbose = format === 'text' ? wordiness > 0 : true;
+  // -q cancels one -V.
+  const netVerbosity = verbosity - (args.has('quiet') ? 1 : 0);
+  const verbose = format === 'text' ? netVerbosity > 0 : true;
   const errors: string[] = [];
   const findings: Finding[] = [];
-  const say = (line: string): void => {
-    // What is said among lines of the log comes in its turn
+  const report = (line: string): void => {
+    // Print at once, to keep the order with log messages.
     if (format === 'text') context.warn(`${line}\n`);
     else errors.push(line);
   };
   const verdict = await verifyCib(root, context.now().getTime(), {
     invalid(found) {
       findings.push(...found);
-      for (const { message } of found) say(`${message}\n`);
-      if (verbose && format === 'text') for (const each of found) say(located(each, file));
+      for (const { message } of found) report(`${message}\n`);
+      if (verbose && format === 'text') for (const each of found) report(located(each, file));
     },
     fault({ level, text }) {
-      if (verbose) say(`${level}: ${text}`);
+      if (verbose) report(`${level}: ${text}`);
     },
-    remark: say,
+    remark: report,
     notice: (text) => context.warn(`${text}\n`),
     log({ level, source, text }) {
-      if (wordiness === verbosity || LOG_LEVELS.indexOf(level) <= wordiness) context.log(level, source, text);
+      if (netVerbosity === verbosity || LOG_LEVELS.indexOf(level) <= netVerbosity) context.log(level, source, text);
     },
   });
   if (!args.has('quiet'))
     for (const text of await heuristicsWarnings(root, context.now().getTime())) context.warn(`warning: ${text}\n`);
   if (verdict !== 'valid' && !args.has('quiet')) {
-    say(`Configuration ${VERDICTS[verdict]}${verbose ? '' : ' (-V may provide more detail)'}`);
+    report(`Configuration ${VERDICTS[verdict]}${verbose ? '' : ' (-V may provide more detail)'}`);
   }
   return { valid: verdict === 'valid', findings, errors };
 }
 
 const VERDICTS = { invalid: 'invalid', doubtful: 'may need attention', 'no CIB': '' } as const;
 
-/** The place of a finding, which the schema's own words leave out. */
+/** Add the location, which the schema's messages omit. */
 function located({ line, path, attribute, message }: Finding, file: string | undefined): string {
   const where = [file, line > 0 ? line : undefined].filter((part) => part !== undefined).join(':');
   const what = attribute === undefined ? path : `${path}/@${attribute}`;

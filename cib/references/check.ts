@@ -4,9 +4,9 @@ import type { Element } from '../xml/element.js';
 import { ReferenceIndex } from './index.js';
 
 export interface ReferenceReport {
-  /** Elements whose id another one has had before them. */
+  /** Elements that repeat an earlier id. */
   readonly duplicates: readonly Finding[];
-  /** Attributes that name an id nobody has. */
+  /** Attributes that refer to an unknown id. */
   readonly unresolved: readonly Finding[];
 }
 

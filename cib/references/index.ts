@@ -4,9 +4,8 @@ import type { Version } from '../schema/versions.js';
 import type { Element } from '../xml/element.js';
 
 /**
- * Who has which id in a configuration, and who refers to it. Kept up to date with `add` and
- * `remove`, it tells after every change whether ids are unique and references resolve, at the cost
- * of the change, not of the document.
+ * An index of the ids and references in a configuration. It is updated incrementally with `add` and `remove`, so the
+ * cost of checking for duplicates and dangling references follows the size of a change.
  */
 export class ReferenceIndex {
   private readonly identifiers: ReadonlyMap<string, Identifiers>;
@@ -26,24 +25,24 @@ export class ReferenceIndex {
     return index;
   }
 
-  /** Take in an element that is in its place in the tree, and everything below it. */
+  /** Index a subtree after it has been attached. */
   add(subtree: Element): void {
-    for (const element of configurationOf(subtree)) this.note(element);
+    for (const element of configurationOf(subtree)) this.indexElement(element);
   }
 
-  /** Forget an element and everything below it, while it is still in its place. */
+  /** Remove a subtree from the index before it is detached. */
   remove(subtree: Element): void {
-    for (const element of configurationOf(subtree)) this.forget(element);
+    for (const element of configurationOf(subtree)) this.unindexElement(element);
   }
 
   /** The attributes of one element have been changed. */
   addOne(element: Element): void {
-    if (!isStatus(element)) this.note(element);
+    if (!isStatus(element)) this.indexElement(element);
   }
 
   /** The attributes of one element are about to be changed. */
   removeOne(element: Element): void {
-    if (!isStatus(element)) this.forget(element);
+    if (!isStatus(element)) this.unindexElement(element);
   }
 
   /** The element with that id; the first one added, should there be several. */
@@ -56,7 +55,7 @@ export class ReferenceIndex {
     return this.duplicated.size === 0 && this.dangling.size === 0;
   }
 
-  /** Elements whose id another one has had first, and that one. */
+  /** The elements that repeat an id, each with the first element that has it. */
   repeated(): { readonly id: string; readonly element: Element; readonly first: Element }[] {
     return [...this.duplicated].flatMap((id) => {
       const [first, ...others] = this.owners.get(id) ?? [];
@@ -64,12 +63,12 @@ export class ReferenceIndex {
     });
   }
 
-  /** One finding for each of these. */
+  /** One finding for each repeated id. */
   duplicates(): Finding[] {
     return this.repeated().map(({ id, element }) => findingAt(element, `ID ${id} redefined`, 'id'));
   }
 
-  /** One finding per attribute that names an id nobody has. */
+  /** One finding for each attribute that refers to an unknown id. */
   unresolved(): Finding[] {
     return [...this.dangling].flatMap((id) =>
       [...(this.referrers.get(id) ?? [])].flatMap(([element, attributes]) =>
@@ -80,21 +79,21 @@ export class ReferenceIndex {
     );
   }
 
-  private note(element: Element): void {
+  private indexElement(element: Element): void {
     const typed = this.identifiers.get(element.name);
     if (!typed) return;
-    for (const name of typed.ids) this.own(element, element.get(name)?.trim());
-    for (const name of typed.references) this.refer(element, name, element.get(name)?.trim());
+    for (const name of typed.ids) this.addOwner(element, element.get(name)?.trim());
+    for (const name of typed.references) this.addReferrer(element, name, element.get(name)?.trim());
   }
 
-  private forget(element: Element): void {
+  private unindexElement(element: Element): void {
     const typed = this.identifiers.get(element.name);
     if (!typed) return;
-    for (const name of typed.ids) this.disown(element, element.get(name)?.trim());
-    for (const name of typed.references) this.unrefer(element, element.get(name)?.trim());
+    for (const name of typed.ids) this.removeOwner(element, element.get(name)?.trim());
+    for (const name of typed.references) this.removeReferrer(element, element.get(name)?.trim());
   }
 
-  private own(element: Element, id: string | undefined): void {
+  private addOwner(element: Element, id: string | undefined): void {
     if (id === undefined) return;
     const owners = this.owners.get(id) ?? new Set();
     this.owners.set(id, owners.add(element));
@@ -102,7 +101,7 @@ export class ReferenceIndex {
     this.dangling.delete(id);
   }
 
-  private disown(element: Element, id: string | undefined): void {
+  private removeOwner(element: Element, id: string | undefined): void {
     if (id === undefined) return;
     const owners = this.owners.get(id);
     if (!owners?.delete(element)) return;
@@ -112,14 +111,14 @@ export class ReferenceIndex {
     if (this.referrers.has(id)) this.dangling.add(id);
   }
 
-  private refer(element: Element, attribute: string, id: string | undefined): void {
+  private addReferrer(element: Element, attribute: string, id: string | undefined): void {
     if (id === undefined) return;
     const referrers = this.referrers.get(id) ?? new Map<Element, Set<string>>();
     this.referrers.set(id, referrers.set(element, (referrers.get(element) ?? new Set()).add(attribute)));
     if (!this.owners.has(id)) this.dangling.add(id);
   }
 
-  private unrefer(element: Element, id: string | undefined): void {
+  private removeReferrer(element: Element, id: string | undefined): void {
     if (id === undefined) return;
     const referrers = this.referrers.get(id);
     if (!referrers) return;

@@ -8,7 +8,7 @@ import { type ConfiguredObject, idOf } from './objects.js';
 
 export interface ObjectChange extends ConfiguredObject {
   readonly change: 'create' | 'update' | 'delete';
-  /** What it was, unless it is created. A renamed object has another id there. */
+  /** The previous version, unless the object is new. For a renamed object it has the old id. */
   readonly earlier?: ConfiguredObject;
 }
 
@@ -19,8 +19,8 @@ export const alignmentOf = (before: Element, after: Element): Alignment => {
 };
 
 /**
- * The objects that mean something else in one CIB than in another, ordered by kind, with the deleted ones last.
- * A change inside a member is not a change of its group or clone, nor a rename one of what refers to it.
+ * The objects that differ in meaning between two CIBs, ordered by kind, with the deleted ones last. A changed member
+ * does not count for its group or clone, nor a rename for the objects that refer to it.
  */
 export function changedObjects(before: Element, after: Element): ObjectChange[] {
   const alignment = alignmentOf(before, after);

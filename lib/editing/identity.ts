@@ -6,8 +6,8 @@ import { addTo } from './lists.js';
 import { REFERENCE } from './objects.js';
 
 /**
- * Ids for elements that were read from crm syntax, which leaves most of them out: taken from the
- * elements they replace where one corresponds, else made from the ids of what they are in.
+ * Assigns ids to elements parsed from crm syntax, which omits most of them. An element takes the id of the one that it
+ * replaces, or an id derived from its parent's.
  */
 
 /** Elements that have an id of their own only if it is given. */
@@ -39,7 +39,7 @@ const DISTINCTIVE: Readonly<Record<string, readonly string[]>> = {
   alert: ['path'],
   recipient: ['value'],
 };
-/** What an id made for an element ends in, after the id of its surroundings. */
+/** The suffix that a generated id adds to the parent's id. */
 const SUFFIX: Readonly<Record<string, string>> = {
   instance_attributes: 'instance_attributes',
   meta_attributes: 'meta_attributes',
@@ -74,17 +74,17 @@ export interface TakenIds {
 }
 
 /**
- * Give every element below (and including) `made` that needs one an id.
+ * Give every element below (and including) `draft` that needs one an id.
  * @param old the object it replaces, if there is one
  * @param used ids that are taken; the new ones are added
  */
-export function assignIds(made: Element, old: Element | undefined, used: TakenIds): void {
+export function assignIds(draft: Element, old: Element | undefined, used: TakenIds): void {
   const counterparts = new Counterparts();
   const suffixes = new Map<string, number>();
-  const given = reserveIds(made, used);
+  const given = reserveIds(draft, used);
   if (old && given.size > 1) counterparts.reserve(given);
-  const visit = (element: Element, among: Element | undefined, prefix: string): void => {
-    const found = among && counterparts.find(element, among);
+  const visit = (element: Element, oldParent: Element | undefined, prefix: string): void => {
+    const found = oldParent && counterparts.find(element, oldParent);
     const match = found && belongsToSibling(found, element) ? undefined : found;
     if (needsId(element)) {
       const known = match?.get('id') || undefined;
@@ -94,9 +94,9 @@ export function assignIds(made: Element, old: Element | undefined, used: TakenId
       if (match && known === id) counterparts.take(match);
     }
     const below = (element.name === 'node' && element.get('uname')) || element.get('id') || prefix;
-    for (const child of element.children) if (child.kind === 'element') visit(child, match ?? among, below);
+    for (const child of element.children) if (child.kind === 'element') visit(child, match ?? oldParent, below);
   };
-  visit(made, old, PREFIX[made.name] ?? '');
+  visit(draft, old, PREFIX[draft.name] ?? '');
 }
 
 /** Keep the ids that a draft spells out from being generated for another element. @returns those ids */
@@ -121,7 +121,7 @@ const belongsToSibling = (old: Element, set: Element): boolean =>
 const needsId = (element: Element): boolean =>
   !REFERENCES.has(element.name) && !element.has('id-ref') && !WITHOUT_ID.has(element.name);
 
-/** Searches among the children of one element, after which they are indexed. */
+/** The number of linear searches of an element's children before they are indexed. */
 const MAX_SCANS = 8;
 
 /** Finds the old element that a new one replaces: the first that agrees with it and is not taken. */
@@ -149,15 +149,15 @@ class Counterparts {
     this.taken.add(element);
   }
 
-  find(element: Element, among: Element): Element | undefined {
-    const scans = this.scans.get(among) ?? 0;
+  find(element: Element, oldParent: Element): Element | undefined {
+    const scans = this.scans.get(oldParent) ?? 0;
     if (scans < MAX_SCANS) {
-      this.scans.set(among, scans + 1);
-      return among
+      this.scans.set(oldParent, scans + 1);
+      return oldParent
         .elements(element.name)
         .find((candidate) => !this.isTaken(candidate, element) && agrees(element, candidate));
     }
-    const candidates = this.indexOf(among).get(keyOf(element, element.id || undefined)) ?? [];
+    const candidates = this.indexOf(oldParent).get(keyOf(element, element.id || undefined)) ?? [];
     while (this.isTaken(candidates.at(-1), element)) candidates.pop();
     return candidates.at(-1);
   }
@@ -184,7 +184,7 @@ const keyOf = (element: Element, id: string | undefined): string =>
   JSON.stringify([element.name, id, ...distinctiveOf(element).map((name) => element.get(name))]);
 
 /**
- * An id for an element, from that of its surroundings; free in `used`.
+ * Generate an id that is not in `used`, from the id of the enclosing element.
  * @param suffixes the last number that each id was given, for a series of calls in which `used` only grows
  */
 export function makeId(
@@ -216,11 +216,11 @@ function baseId(element: Element, stem: string): string {
 }
 
 /**
- * An id-ref may name an object in place of the set inside it: then it is made to name that.
+ * Redirect each id-ref that names an object to the matching set inside that object.
  * @param find the object that has an id, if there is one
  */
-export function resolveReferences(made: Element, find: (id: string) => Element | undefined): void {
-  for (const element of made.walk()) {
+export function resolveReferences(draft: Element, find: (id: string) => Element | undefined): void {
+  for (const element of draft.walk()) {
     const reference = element.get('id-ref');
     const named = reference === undefined ? undefined : find(reference);
     if (!named || named.name === element.name) continue;
@@ -236,7 +236,6 @@ export function resolveReferences(made: Element, find: (id: string) => Element |
 const ASCII_ID = /^[A-Za-z_][A-Za-z0-9._-]*$/;
 const ID = /^[A-Za-z_][\p{L}\p{N}._-]*$/u;
 
-/** Whether an object may be called that. */
 export const isValidId = (id: string): boolean => ASCII_ID.test(id) || ID.test(id);
 
 /** A copy of a part of an object, with missing ids generated from a prefix. */

@@ -1,15 +1,15 @@
 import type { Element } from '../../cib/xml/element.js';
 
-/** A kind of configured object: what people call it, and where it stands in the CIB. */
+/** A kind of configured object: its name, and its location in the CIB. */
 export interface ObjectKind {
   /** Its name in messages and selectors. */
   readonly name: string;
   readonly element: string;
   /** Section of the configuration it lives in; '' for the configuration itself. */
   readonly section: string;
-  /** Place in the order in which a configuration is shown; kinds of the same rank are mixed. */
+  /** Position in the display order; kinds of the same rank are interleaved. */
   readonly rank: number;
-  /** Id of an object that is given none. */
+  /** The id to use if a statement has none. */
   readonly defaultId?: string;
 }
 
@@ -73,7 +73,7 @@ const byElement = new Map(
   OBJECT_KINDS.filter(({ element }) => element !== 'meta_attributes').map((each) => [each.element, each]),
 );
 
-/** The kind an element of the CIB is; defaults are known by the section they are in. */
+/** The kind of an element. Resource and operation defaults are identified by their section. */
 export function kindOf(element: Element): ObjectKind | undefined {
   if (element.name !== 'meta_attributes') return byElement.get(element.name);
   const section = element.parent?.name;

@@ -2,14 +2,13 @@ import { Element } from '../../cib/xml/element.js';
 import { GROUP, type OP_DEFAULTS, PRIMITIVE, PROPERTY, type RSC_DEFAULTS } from './kinds.js';
 import { type DraftObject, REFERENCE } from './objects.js';
 
-/** Objects made of plain values, for what configures a cluster without anybody who types. */
+/** Builds configuration objects from plain values, for setup code. */
 
 export type Values = Readonly<Record<string, string>>;
 
 export const pairsOf = (values: Values): Element[] =>
   Object.entries(values).map(([name, value]) => new Element('nvpair', { name, value }));
 
-/** Options of the cluster. */
 export const clusterOptions = (values: Values): DraftObject => ({
   kind: PROPERTY,
   element: new Element('cluster_property_set', {}, pairsOf(values)),
@@ -24,7 +23,6 @@ export const defaultsOf = (kind: typeof OP_DEFAULTS | typeof RSC_DEFAULTS, value
 export interface Details {
   readonly meta?: Values;
   readonly parameters?: Values;
-  /** Seconds between two monitors, and how long one may take. */
   readonly monitor?: { readonly interval: string; readonly timeout?: string };
 }
 
@@ -39,7 +37,7 @@ export function primitive(id: string, agent: string, { meta, parameters, monitor
   return { kind: PRIMITIVE, element };
 }
 
-/** A group of resources that are configured on their own. */
+/** A group of separately defined resources. */
 export const group = (id: string, members: readonly string[], meta: Values): DraftObject => ({
   kind: GROUP,
   element: new Element('group', { id }, [

@@ -10,27 +10,27 @@ export interface ConfiguredObject {
   readonly element: Element;
 }
 
-/** What tells an object from all others: kinds have their ids to themselves. */
+/** A unique key. Objects of different kinds may share an id. */
 export const objectKey = ({ kind, id }: ConfiguredObject): string => `${kind.name} ${id}`;
 
 /** Nodes and ACL users may have the id of another object. */
 export const namespaceOf = (kind: ObjectKind): string =>
   kind === NODE ? 'node' : kind === ACL_TARGET ? 'user' : 'resource';
 
-/** An object that is made or changed: not yet in a CIB, its ids not yet complete. */
+/** A new or edited object that is not in a CIB yet, and may lack ids. */
 export interface DraftObject {
   readonly kind: ObjectKind;
   readonly element: Element;
 }
 
-/** The same, and the line of the text that says so. */
+/** A draft with its line number in the source text. */
 export interface PlacedDraft extends DraftObject {
   readonly line: number;
   /** Whether its text is the one that the configured object has. Unknown for XML. */
   readonly isUnchanged?: boolean;
 }
 
-/** Stands, in a draft, for a resource that is configured on its own and moves into the one being made. */
+/** The placeholder element in a container's draft for a separately defined member. */
 export const REFERENCE = 'crmsh-ref';
 
 /** Nothing in these is an object. */
@@ -76,7 +76,7 @@ export function idOf(kind: ObjectKind, element: Element): string {
 
 type Defaults = readonly (readonly [name: string, value: string])[];
 
-/** Attributes that say no more than their default, and their defaults. */
+/** The default values of attributes, which crm syntax omits. */
 const DEFAULT_ATTRIBUTES: Readonly<Record<string, Defaults>> = {
   node: [['type', 'normal']],
   resource_set: [
@@ -103,9 +103,8 @@ export function defaultAttributesOf(element: Element): Defaults | undefined {
 }
 
 /**
- * A CIB in the form that crm syntax is about: no text, no attributes that repeat a default, the
- * resources of a container last, comments starting with `#`. What is in that form already is shared
- * with the original, and keeps its parent there.
+ * Normalise a CIB for crm syntax: no text nodes, no attributes with default values, a container's members last, and
+ * comments starting with `#`. Unchanged subtrees are shared with the original, and keep their parent there.
  */
 export function normalized(element: Element): Element {
   const { children, flat } = element;
@@ -129,10 +128,10 @@ export function normalized(element: Element): Element {
   return copy;
 }
 
-/** Children as they are shown; the element's own list if that is how they are. */
+/** The children in display order. Returns the element's own array if it needs no change. */
 function childrenInOrder(element: Element): readonly Node[] {
   let children: readonly Node[] = element.children;
-  if (!CONTAINERS.has(element.name) && !children.some(isNoElement)) return children;
+  if (!CONTAINERS.has(element.name) && !children.some(isNonElement)) return children;
   if (children.some(({ kind }) => kind === 'text')) children = children.filter(({ kind }) => kind !== 'text');
   if (CONTAINERS.has(element.name)) {
     children = [...children.filter((child) => !isMember(child)), ...children.filter(isMember)];
@@ -140,9 +139,9 @@ function childrenInOrder(element: Element): readonly Node[] {
   return children.some(({ kind }) => kind === 'comment') && kindOf(element) ? withComments(children) : children;
 }
 
-/** Comments come together where the second child is, or the first if comments are before it: as in crmsh. */
+/** Group the comments as crmsh does: after the first child, or after the leading comments if there are any. */
 function withComments(children: readonly Node[]): readonly Node[] {
-  const marked = children.map((child) => (child.kind === 'comment' ? new Comment(marking(child.text)) : child));
+  const marked = children.map((child) => (child.kind === 'comment' ? new Comment(withHashPrefix(child.text)) : child));
   const result = [...marked];
   let place = 0;
   const moved: Node[] = [];
@@ -157,29 +156,28 @@ function withComments(children: readonly Node[]): readonly Node[] {
   return result;
 }
 
-function marking(text: string): string {
+function withHashPrefix(text: string): string {
   const trimmed = text.trim();
   return trimmed.startsWith('#') ? trimmed : `# ${trimmed}`;
 }
 
-const isNoElement = ({ kind }: Node): boolean => kind !== 'element';
+const isNonElement = ({ kind }: Node): boolean => kind !== 'element';
 const isMember = (node: Node): boolean => node.kind === 'element' && MEMBERS.has(node.name);
 
 export const commentsOf = (element: Element): string[] =>
   element.children.flatMap((child) => (child instanceof Comment ? [child.text] : []));
 
-/** The object that an object is in, at whatever depth; itself if it stands alone. */
+/** The outermost container of a resource, or the resource itself. */
 export function topmost(element: Element): Element {
   const { parent } = element;
   return parent && CONTAINERS.has(parent.name) ? topmost(parent) : element;
 }
 
-/** As `Array.sort` wants it. */
 export type CompareObjects = (a: ConfiguredObject, b: ConfiguredObject) => number;
 
 const byId: CompareObjects = (a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0);
 
-/** Objects in the order in which they are shown: by kind, and then by id unless `among` tells otherwise. */
+/** Sort objects for display: by kind, and then by `among`. */
 export const inDisplayOrder = (
   objects: readonly ConfiguredObject[],
   among: CompareObjects = byId,

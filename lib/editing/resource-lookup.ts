@@ -2,10 +2,13 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 
-/** How freely a resource is named: by its id or its name in the history, and by its id without `:N`, for anonymous instances or for all. */
+/**
+ * An id or history id always matches. `anonymous` also matches anonymous instances without `:N`, and `basename` all
+ * instances.
+ */
 export type Match = 'history' | 'anonymous' | 'basename';
 
-/** The first resource, in the order of the configuration, that a name stands for. */
+/** The first resource, in configuration order, that matches a name. */
 export const lookup = (cluster: Cluster, id: string, match: Match): Resource | undefined =>
   search(cluster.resources, id, match);
 

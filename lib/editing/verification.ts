@@ -8,14 +8,14 @@ import type { UpgradeStep } from '../../cib/upgrade/step.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CheckFinding } from './checks/finding.js';
 
-/** Takes what there is to say of a configuration, as it is found. */
+/** Receives the results of a verification as they are found. */
 export interface Listener {
-  /** The schema does not allow it. */
+  /** Schema violations. */
   invalid(findings: readonly Finding[]): void;
-  /** Something is wrong, or doubtful, that the schema does not tell. */
+  /** An error or warning other than a schema violation. */
   fault(finding: CheckFinding): void;
   remark(text: string): void;
-  /** Said however little is asked for. */
+  /** Shown at every verbosity. */
   notice(text: string): void;
   log(entry: LogEntry): void;
 }
@@ -23,12 +23,11 @@ export interface Listener {
 /** Follows the errors of an unusable configuration, whatever their kind, as in Pacemaker. */
 export const FAILED_VALIDATION = 'CIB did not pass schema validation';
 
-/** How bad it is. Only errors make a configuration unusable. */
+/** The overall result. Only errors make a configuration unusable. */
 export type Verdict = 'valid' | 'doubtful' | 'invalid' | 'no CIB';
 
 /**
- * Whether a cluster could work with a configuration: by its schema, by whether it can be brought to
- * the latest one, and by what the scheduler makes of it.
+ * Verify a CIB: validate it, upgrade it to the latest schema, and run the scheduler on it.
  */
 export async function verifyCib(cib: Element, now: number, listener: Listener): Promise<Verdict> {
   if (cib.name !== 'cib') {
@@ -45,8 +44,8 @@ export async function verifyCib(cib: Element, now: number, listener: Listener): 
 }
 
 /**
- * The same for a configuration that its schema allows, as far as can be told without a status.
- * @returns what is wrong with it, or doubtful
+ * Verify a schema-valid configuration without its status.
+ * @returns the errors and warnings
  */
 export async function clusterFindings(cib: Element, now: number): Promise<CheckFinding[]> {
   const findings: CheckFinding[] = [];
@@ -108,14 +107,14 @@ class Verifier {
     return false;
   }
 
-  /** @returns the configuration as the scheduler works with it, if it can be brought there */
+  /** @returns the upgraded configuration, or undefined if the upgrade fails */
   async upgrade(cib: Element): Promise<Element | undefined> {
     const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
     if (cib.get('validate-with') === 'none') this.fault(UNCHECKED);
     try {
       const { root } = await upgradeConfigured(cib, {
         forOurDaemons: true,
-        onStep: (step) => this.tellStep(step),
+        onStep: (step) => this.reportUpgradeStep(step),
       });
       return root;
     } catch (error) {
@@ -128,28 +127,27 @@ class Verifier {
     }
   }
 
-  /** The cluster goes without what a newer schema has no place for, which is not what was configured. */
-  private tellStep(step: UpgradeStep): void {
+  /** An upgrade drops settings that the newer schema lacks, which counts as a warning. */
+  private reportUpgradeStep(step: UpgradeStep): void {
     const text = remarkText(step).trimEnd();
     if (text !== '') this.listener.notice(text);
     if (step.kind === 'change' && step.level === 'warning' && this.worst === 'valid') this.worst = 'doubtful';
   }
 
-  /** What a cluster would do, for the log. */
-  private async tellActions(cluster: Cluster): Promise<void> {
+  private async logActions(cluster: Cluster): Promise<void> {
     const { changeLog } = await import('../scheduler/graph/summary.js');
     for (const text of changeLog(cluster.changes))
       this.listener.log({ level: 'notice', source: 'log_list_item', text: `Actions: ${text}` });
   }
 
-  /** @param briefly only as far as can be told without a status */
-  async schedule(root: Element, now: number, briefly: boolean, check?: (cluster: Cluster) => void): Promise<void> {
+  /** @param validateOnly skip the passes that need a status */
+  async schedule(root: Element, now: number, validateOnly: boolean, check?: (cluster: Cluster) => void): Promise<void> {
     const [{ schedule }, { orderingCycles }] = await Promise.all([
       import('../scheduler/schedule.js'),
       import('../scheduler/orderings/cycles.js'),
     ]);
     try {
-      const cluster = schedule(root, { now, noCounts: true, validateOnly: briefly });
+      const cluster = schedule(root, { now, noCounts: true, validateOnly });
       check?.(cluster);
       for (const entry of cluster.log) {
         if (entry.finding) this.fault(entry.finding);
@@ -157,7 +155,7 @@ class Verifier {
         else this.listener.log(entry.legacy ? { ...entry, level: 'info' } : entry);
       }
       for (const { text, resources } of orderingCycles(cluster)) this.fault({ level: 'error', text, resources });
-      if (!briefly) await this.tellActions(cluster);
+      if (!validateOnly) await this.logActions(cluster);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       this.fault({ level: 'error', text: error.message });

@@ -18,7 +18,7 @@ const NO_FENCING = { crm_config: option('fencing-enabled', 'false') };
 const unit =
   '<clone id="c"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes><primitive id="u" class="systemd" type="x"/></clone>';
 
-t.test('what is said of a configuration', async (t) => {
+t.test('messages and exit statuses', async (t) => {
   const cases: [Sections, string, number, string][] = [
     [NO_FENCING, '-V', 0, ''],
     [{ ...NO_FENCING, resources: unit }, '', 78, 'Configuration invalid (-V may provide more detail)\n'],
@@ -43,14 +43,14 @@ t.test('what is said of a configuration', async (t) => {
   }
 });
 
-t.test('XML always tells all', async (t) => {
+t.test('XML output has all findings at any verbosity', async (t) => {
   const { code, stdout } = await verify({ ...NO_FENCING, resources: unit }, '--output-as=xml', '-q');
   t.equal(code, 78);
   t.equal(stdout.match(/<error>/g)?.length, 3);
   t.match(stdout, "<error>error: Ignoring &lt;clone&gt; resource 'c' because configuration is invalid</error>");
 });
 
-t.test('what is no CIB', async (t) => {
+t.test('input that is not a CIB', async (t) => {
   const { code, stderr } = await invoke(crmVerify, ['-X', '<a/>']);
   t.same(
     { code, stderr: stderr.split('\n')[0] },
@@ -58,7 +58,7 @@ t.test('what is no CIB', async (t) => {
   );
 });
 
-t.test('the log tells what a cluster would do, as far as it is asked for', async (t) => {
+t.test('planned actions are logged according to the verbosity', async (t) => {
   const sections = {
     crm_config: option('fencing-enabled', 'false', '<nvpair id="q" name="no-quorum-policy" value="ignore"/>'),
     nodes: '<node id="1" uname="n1"/>',
@@ -72,7 +72,7 @@ t.test('the log tells what a cluster would do, as far as it is asked for', async
   t.equal(await told('-qVVV'), false, 'each -q takes back a -V');
 });
 
-t.test('what is left out as a CIB is upgraded is told, and doubted', async (t) => {
+t.test('settings that a schema upgrade drops cause a warning', async (t) => {
   const old = (resources: string) => cibWith({ ...NO_FENCING, resources }).replace('pacemaker-4.0', 'pacemaker-3.9');
   const dropped = 'WARNING: Dropping resource n because nagios resources are no longer supported\n';
   const nagios = '<primitive id="n" class="nagios" type="check_ssh"/>';
@@ -97,7 +97,7 @@ t.test('what is left out as a CIB is upgraded is told, and doubted', async (t) =
   }
 });
 
-t.test('names of roles from before, wherever they stand, and timeouts that cannot be used', async (t) => {
+t.test('legacy role names and invalid timeouts', async (t) => {
   const clone = (inside: string) =>
     `<clone id="c"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes><primitive id="a" class="ocf" provider="pacemaker" type="Stateful"><operations>${inside}</operations></primitive></clone>`;
   const state = '<node_state id="1" uname="n" in_ccm="true" crmd="online" join="member" expected="member"/>';

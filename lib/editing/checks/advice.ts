@@ -51,7 +51,7 @@ export async function adviceOn(cib: Element, env: Environment, now: number): Pro
     throw error;
   }
   const ignored = ignoredAdvice(env);
-  const found = [unmonitoredPrimaries, idleColocations, looseAddresses, uninterleavedClones, unusedPings]
+  const found = [unmonitoredPrimaries, ineffectiveColocations, uncolocatedAddresses, uninterleavedClones, unusedPings]
     .flatMap((rule) => [...rule(cluster)])
     .filter(({ code, resource }) => !ignored.includes(code) && !ignored.includes(`${code}:${resource}`));
   return [...new Map(found.map((each) => [each.text, each])).values()];
@@ -80,7 +80,7 @@ function* unmonitoredPrimaries(cluster: Cluster): Iterable<Advice> {
 const isPromotable = (resource: Resource): boolean =>
   [...within(topResource(resource))].some((each) => each.promotable || cloneOf(each)?.promotable);
 
-function* idleColocations({ colocations }: Cluster): Iterable<Advice> {
+function* ineffectiveColocations({ colocations }: Cluster): Iterable<Advice> {
   for (const { id, dependent, dependentRole, primary, primaryRole } of colocations) {
     for (const [each, role] of [
       [dependent, dependentRole],
@@ -137,7 +137,7 @@ const ADDRESS_AGENTS: ReadonlySet<string> = new Set([
   'gcp-vpc-move-vip',
 ]);
 
-function* looseAddresses(cluster: Cluster): Iterable<Advice> {
+function* uncolocatedAddresses(cluster: Cluster): Iterable<Advice> {
   for (const { constraint, firstResource, firstTask, thenResource } of startOrders(cluster)) {
     const top = topResource(thenResource);
     const hasAddress = [...within(thenResource)].some(

@@ -17,7 +17,7 @@ import type { Workspace } from '../workspace/workspace.js';
 import type { CheckOptions } from './check.js';
 import { type CheckFinding, didYouMean, error, warning } from './finding.js';
 
-/** What an agent is asked to say to a primitive or template. */
+/** Check a primitive or template against its agent's metadata. */
 export async function checkAgent(
   workspace: Workspace,
   { element }: ConfiguredObject,
@@ -65,9 +65,9 @@ function hintedParameter({ unknown, ...finding }: AgentFinding): CheckFinding {
 /** The installed agent with the most similar type; among equals, that of the same class and provider. */
 function nearestAgent(agent: AgentName, env: Environment): string | undefined {
   const installed = installedAgents(env);
-  const likeness = ({ standard, provider }: AgentName): number =>
+  const similarity = ({ standard, provider }: AgentName): number =>
     Number(standard === agent.standard) + Number(provider === agent.provider);
-  installed.sort((a, b) => likeness(b) - likeness(a));
+  installed.sort((a, b) => similarity(b) - similarity(a));
   const type = nearest(
     agent.type,
     installed.map((each) => each.type),
@@ -92,8 +92,8 @@ export async function metadataOf(
 }
 
 /**
- * Parameters that an agent wants to be unique, and which two resources have in common.
- * @param changed ids of which at least one has to be involved
+ * Find resources that share a value of a parameter that their agent declares unique.
+ * @param changed only clashes that involve one of these ids are reported
  */
 export async function checkUnique(
   workspace: Workspace,
@@ -134,7 +134,7 @@ export async function checkUnique(
     }));
 }
 
-/** Names of the parameters that an agent wants to be unique. */
+/** Names of the parameters that an agent declares unique. */
 async function uniqueOf(resource: Element, env: Environment): Promise<ReadonlySet<string>> {
   const metadata = await metadataOf(agentOf(resource), env);
   return new Set(metadata?.parameters.flatMap(({ name, unique }) => (unique ? [name] : [])));

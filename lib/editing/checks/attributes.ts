@@ -13,7 +13,7 @@ const OPTIONS = new Set([
   // The record of `crm cluster migrate` or `upgrade`.
   'migration',
 ]);
-const OF_RESOURCES = [
+const RESOURCE_META = [
   ...PRIMITIVE_META.options.flatMap(({ name, alias }) => [name, alias ?? name]),
   ...['description', 'interval-origin', 'provides', 'requires', 'restart-type', 'container-attribute-target'],
   ...['remote-node', 'remote-port', 'remote-addr', 'remote-connect-timeout', 'remote-allow-migrate'],
@@ -23,17 +23,17 @@ export const CLONE_META = [
   ...['promoted-max', 'promoted-node-max', 'master-max', 'master-node-max', 'clone-state'],
 ];
 const META: Readonly<Record<string, ReadonlySet<string>>> = {
-  primitive: new Set(OF_RESOURCES),
-  template: new Set(OF_RESOURCES),
-  group: new Set([...OF_RESOURCES, 'ordered', 'collocated', 'container']),
-  clone: new Set([...OF_RESOURCES, ...CLONE_META]),
-  master: new Set([...OF_RESOURCES, ...CLONE_META]),
-  bundle: new Set(OF_RESOURCES),
+  primitive: new Set(RESOURCE_META),
+  template: new Set(RESOURCE_META),
+  group: new Set([...RESOURCE_META, 'ordered', 'collocated', 'container']),
+  clone: new Set([...RESOURCE_META, ...CLONE_META]),
+  master: new Set([...RESOURCE_META, ...CLONE_META]),
+  bundle: new Set(RESOURCE_META),
 };
-/** Other sets of options hold what resource agents keep there. */
+/** Other property sets hold the state of resource agents. */
 const MAIN_SET = 'cib-bootstrap-options';
 
-/** Options and meta-attributes that nothing knows. */
+/** Report unknown cluster options and meta-attributes. */
 export function checkNames({ id, element }: ConfiguredObject): CheckFinding[] {
   if (element.name === 'cluster_property_set') return id === MAIN_SET ? unknown(id, element, OPTIONS) : [];
   const known = META[element.name];
@@ -42,7 +42,7 @@ export function checkNames({ id, element }: ConfiguredObject): CheckFinding[] {
 
 const DURATIONS = ['interval', 'timeout', 'start-delay'];
 
-/** Times of operations that are none: the cluster takes others in their place. */
+/** Report invalid durations in operations. The cluster would use defaults instead. */
 export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[] {
   const operations = [...(element.child('operations')?.elements('op') ?? [])];
   return operations.flatMap((op) =>
@@ -67,6 +67,6 @@ function hintFor(pair: Element, name: string, known: ReadonlySet<string>): strin
   const replacement = replacementOf(pair);
   if (replacement) return `it is retired; ${replacement}`;
   if (known !== OPTIONS && CLONE_META.includes(name)) return 'only a clone has it';
-  if (known === OPTIONS && OF_RESOURCES.includes(name)) return 'it is a meta attribute: set it in `rsc_defaults`';
+  if (known === OPTIONS && RESOURCE_META.includes(name)) return 'it is a meta attribute: set it in `rsc_defaults`';
   return didYouMean(nearest(name, [...known]));
 }

@@ -10,15 +10,15 @@ import { checkReferences } from './references.js';
 
 export interface CheckOptions {
   readonly env: Environment;
-  /** Ask resource agents too. */
+  /** Also check against agent metadata. */
   readonly agents: boolean;
-  /** It is fine if an agent is not there to be asked. */
+  /** Do not report agents that are not installed. */
   readonly ignoreMissing: boolean;
   /** Leave out the checks that cost a pass over all objects. */
   readonly isLocal?: boolean;
 }
 
-/** Look at objects for what the schema does not forbid, in the order of their ids. */
+/** Run the semantic checks on objects, sorted by id. */
 export async function check(
   workspace: Workspace,
   objects: readonly ConfiguredObject[],
@@ -26,9 +26,9 @@ export async function check(
 ): Promise<CheckFinding[]> {
   const { env, agents, isLocal } = options;
   const findings: CheckFinding[] = [];
-  const byAgents = agents ? await import('./agents.js') : undefined;
+  const agentChecks = agents ? await import('./agents.js') : undefined;
   const ids = new Set(objects.filter(({ kind }) => kind.name === 'primitive').map(({ id }) => id));
-  if (byAgents && !isLocal && ids.size > 0) findings.push(...(await byAgents.checkUnique(workspace, ids, env)));
+  if (agentChecks && !isLocal && ids.size > 0) findings.push(...(await agentChecks.checkUnique(workspace, ids, env)));
   for (const object of [...objects].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0))) {
     findings.push(
       ...checkNames(object),
@@ -38,8 +38,8 @@ export async function check(
       ...checkFailIgnore(object),
     );
     if (!isLocal) findings.push(...checkReferences(workspace, object));
-    if (byAgents && ['primitive', 'rsc_template'].includes(object.kind.name)) {
-      findings.push(...(await byAgents.checkAgent(workspace, object, options)));
+    if (agentChecks && ['primitive', 'rsc_template'].includes(object.kind.name)) {
+      findings.push(...(await agentChecks.checkAgent(workspace, object, options)));
     }
   }
   return findings;

@@ -1,4 +1,4 @@
-/** What is allowed by the schema, but wrong or hardly meant: a whole message. */
+/** A problem in a configuration that passes schema validation. */
 export interface CheckFinding {
   readonly level: 'error' | 'warning';
   readonly text: string;
@@ -8,9 +8,9 @@ export interface CheckFinding {
   readonly isIncomplete?: boolean;
   /** The configuration uses a feature that a future release will remove. */
   readonly isDeprecation?: boolean;
-  /** It stops a commit, however it is called. */
+  /** It blocks a commit, regardless of its level and the check mode. */
   readonly serious?: boolean;
-  /** The resources that it is about, if it stays the same problem as long as no other one joins them. */
+  /** The resources involved. A later finding on a subset of them counts as the same problem. */
   readonly resources?: readonly string[];
 }
 

@@ -7,7 +7,7 @@ import { withTemplate } from '../workspace/template.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { type CheckFinding, didYouMean, warning } from './finding.js';
 
-/** References to what is not there, or not what it should be. */
+/** Report references to missing objects, or to objects of the wrong kind. */
 export function checkReferences(workspace: Workspace, { id, element }: ConfiguredObject): CheckFinding[] {
   if (element.name === 'fencing-topology') return checkTopology(workspace, id, element);
   if (element.name === 'tag') return checkTag(workspace, id, element);
@@ -26,7 +26,7 @@ const missing = (subject: string, name: string, known: readonly string[]): Check
 
 const idsIn = ({ objects }: Workspace): string[] => objects.map(({ id }) => id);
 
-/** A tag may stand for anything that has an id. */
+/** A tag may refer to any kind of object. */
 const checkTag = (workspace: Workspace, id: string, tag: Element): CheckFinding[] =>
   tag.elements('obj_ref').flatMap((reference) => {
     const named = reference.get('id') ?? '';

@@ -1,4 +1,4 @@
-/** Typing mistakes that the schema allows, and that the cluster answers by using a default. */
+/** Mistyped values that the schema allows, and that the cluster replaces by a default. */
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import type { Option } from '../../../cib/options/option.js';

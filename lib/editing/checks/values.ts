@@ -1,7 +1,7 @@
 import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 
-/** Attributes that take one of a few values, by element: what a schema has to say of others is hard to understand. */
+/** Checks enumerated attributes, for which the schema's own errors are hard to understand. */
 
 const BOOLEAN = ['true', 'false'];
 const ROLES = ['Stopped', 'Started', 'Promoted', 'Unpromoted', 'Master', 'Slave'];
@@ -27,8 +27,8 @@ const valuesBy = (roles: readonly string[]): Readonly<Record<string, Values>> =>
   acl_permission: { kind: ['read', 'write', 'deny'] },
 });
 
-/** A line for each attribute that has a value which it cannot have. @param part of the CIB, if not all of it */
-export function impossibleValues(cib: Element, part = cib.child('configuration')): string[] {
+/** A message for each invalid value. @param part the subtree to check */
+export function invalidEnumValues(cib: Element, part = cib.child('configuration')): string[] {
   const schema = cib.get('validate-with');
   const promoted = !isKnown(schema) || schema === 'none' || compareSchemas(schema, 'pacemaker-3.7') >= 0;
   const table = valuesBy(promoted ? ROLES : OLD_ROLES);

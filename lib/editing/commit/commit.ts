@@ -50,8 +50,8 @@ export function commitInOrder(
 }
 
 /**
- * Write what `prepare` makes of the current configuration, after stopping the running resources that it removes.
- * @param prepare runs again if anybody else changes the configuration; undefined means that there is nothing to write
+ * Write the configuration that `prepare` returns, after stopping the running resources that it removes.
+ * @param prepare runs again after a concurrent change; it returns undefined if there is nothing to write
  */
 function writeInOrder(
   client: CibClient,

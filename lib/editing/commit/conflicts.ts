@@ -23,11 +23,11 @@ export interface Question extends AttributedConflict {
   readonly discards: Readonly<Record<Party, readonly Discarded[]>>;
 }
 
-/** Somebody who resolves conflicts one by one. */
+/** Resolves conflicts interactively, one at a time. */
 export interface Chooser {
   /** @returns undefined to abort */
   choose(question: Question): Promise<Party | 'edit' | undefined>;
-  /** Let the user write the objects of these conflicts anew. @returns the CIB with them, or undefined to abort */
+  /** Open the conflicting objects in an editor. @returns the edited CIB, or undefined to abort */
   edit(merged: Element, conflicts: readonly Conflict[]): Promise<Element | undefined>;
 }
 

@@ -13,7 +13,7 @@ import type { Waiter } from '../live/wait.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import type { Edits } from './conflicts.js';
 
-/** A front end's part in it. */
+/** The front end's options and callbacks for a removal. */
 export interface RemovalPolicy {
   readonly waiter: Waiter;
   /** Write the change even if a resource does not stop. */

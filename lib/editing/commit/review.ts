@@ -7,7 +7,7 @@ import { type CheckSettings, type Verdict, verifyChange } from '../workspace/ver
 import type { Edits } from './conflicts.js';
 import type { RemovalPolicy } from './removal.js';
 
-/** A front end's part in a commit: it shows what was found, and asks. Either step throws a CibError to cancel. */
+/** The front end's callbacks for a commit: they show findings and ask for consent. Each throws a CibError to cancel. */
 export interface Reviewer {
   readonly checks: CheckSettings;
   readonly removal: RemovalPolicy;
@@ -33,7 +33,7 @@ export class Review {
     private readonly reviewer: Reviewer,
   ) {}
 
-  /** Request what the impact needs, while the caller merges. */
+  /** Prefetch the status for the impact calculation, while the caller merges. */
   prepare(): void {
     if (this.reviewer.planned && this.client.backend === 'live') this.status = prefetchStatus(this.client);
   }
@@ -62,7 +62,7 @@ export class Review {
   }
 }
 
-/** A configuration as edits of the current one, under the current root, as a replacement of the section has it. */
+/** The edits that replace the configuration section, and keep the current root and status. */
 export function replacing(current: Element, cib: Element): Edits {
   const replaced = current.cloneShallow();
   replaced.children.push(...cib.elements('configuration'), ...current.elements('status'));

@@ -5,17 +5,17 @@ import type { Edits } from '../commit/conflicts.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import type { ExposureFinder, Impact } from './impact.js';
 
-/** Milliseconds for which an answer goes, if neither edits nor CIB change: `impact` is often followed by `commit`. */
-const FRESH = 30_000;
+/** How long a result is reused while edits and CIB are unchanged: `impact` is often followed by `commit`. */
+const CACHE_TTL_MS = 30_000;
 
-interface Answer {
+interface CachedImpact {
   readonly impact: Impact;
   readonly version: Version;
   readonly at: number;
 }
 
 /** By the revision of a workspace, or by a CIB that does not change. */
-const answers = new WeakMap<object, Answer>();
+const cache = new WeakMap<object, CachedImpact>();
 
 /** Gives the current status section. */
 export type StatusReader = () => Promise<Reply>;
@@ -35,7 +35,7 @@ export function prefetchStatus(client: CibClient): StatusReader {
 }
 
 /**
- * What edits would set going, given the status as it is.
+ * The actions that edits would cause, given the current status.
  * @param at milliseconds since 1970-01-01 UTC
  */
 export async function impactOfEdits(
@@ -47,22 +47,22 @@ export async function impactOfEdits(
 ): Promise<Impact> {
   const { predict } = await import('./predict.js');
   const { output: status, version } = await readStatus();
-  const known = answers.get(revision);
-  if (known && at - known.at < FRESH && isSame(known.version, version)) return known.impact;
+  const known = cache.get(revision);
+  if (known && at - known.at < CACHE_TTL_MS && isSame(known.version, version)) return known.impact;
   const installed = await client.installedScheduler?.();
   const [before, after] = [withStatus(base, status), withStatus(cib, status)];
   let impact = await predict(before, after, at, installed, findExposures);
   const ids = removedIds({ base, cib, renames });
   if (ids.length > 0)
     impact = await (await import('./removal.js')).withOrderedStops(impact, { ids, before, after }, at, installed);
-  answers.set(revision, { impact, version, at });
+  cache.set(revision, { impact, version, at });
   return impact;
 }
 
 const isSame = (a: Version, b: Version): boolean =>
   a.adminEpoch === b.adminEpoch && a.epoch === b.epoch && a.numUpdates === b.numUpdates;
 
-/** Shares what it is made of, which stays where it is: for looking at only. */
+/** A read-only view of a configuration with a status. Both are shared, and keep their parents. */
 export function withStatus(cib: Element, status: Element | undefined): Element {
   const whole = cib.cloneShallow();
   const configuration = cib.child('configuration');

@@ -1,13 +1,13 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 
-/** What a change of the configuration would set going in the cluster. */
+/** The actions that a configuration change would cause. */
 export interface Impact {
-  /** In the order in which the scheduler tells them. */
+  /** In the order of the transition summary. */
   readonly effects: readonly Effect[];
-  /** Something that runs is interrupted, or a node is fenced. */
+  /** A running resource is interrupted, or a node is fenced. */
   readonly interrupts: boolean;
-  /** Why it cannot be said, or not in full. */
+  /** Why the prediction is missing or incomplete. */
   readonly unknown?: string;
   /** Why the transition cannot complete, if it could before the change. The effects that wait for ever are `blocked`. */
   readonly stalled?: string;
@@ -44,15 +44,15 @@ export interface Effect {
   readonly to?: string;
   /** As `crm_simulate` gives it. */
   readonly reason?: string;
-  /** What in the change leads to it. */
+  /** The edits that cause it. */
   readonly cause?: string;
-  /** It should be done, and cannot. */
+  /** The action is required, but cannot run. */
   readonly blocked: boolean;
   readonly interrupts: boolean;
 }
 
 /**
- * One line each, for people.
+ * The impact as text, with one line for each action.
  * @param isShadow a shadow copy was changed: nothing happens until that is committed
  */
 export function impactText(impact: Impact, isShadow = false): string {

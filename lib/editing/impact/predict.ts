@@ -12,11 +12,11 @@ import { schedule } from '../../scheduler/schedule.js';
 import { Causes, type Evidence } from './causes.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
 
-/** What runs goes on meanwhile. */
-const HARMLESS: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Reload']);
+/** Actions that do not interrupt a service. */
+const NON_DISRUPTIVE: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Reload']);
 
 /**
- * Ask the scheduler about both configurations: what only the new one leads to is the impact. Both CIBs have the
+ * Schedule both configurations. The impact consists of the actions that only the new one causes. Both CIBs have the
  * current status.
  * @param now milliseconds since 1970-01-01 UTC
  * @param installed the cluster's scheduler, if it is not ours
@@ -33,12 +33,12 @@ export async function predict(
     const primitives = { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) };
     const after = schedule(cibs.after, { now });
     const [wanted, stall] = [effectsOf(after), stallOf(after)];
-    // What would happen anyway is nobody's impact.
+    // Actions that are already pending are not part of the impact.
     const before = !stall && areAllNew(wanted, primitives) ? undefined : schedule(cibs.before, { now });
-    const anyway = new Set((before ? effectsOf(before) : []).map(keyOf));
+    const alreadyPending = new Set((before ? effectsOf(before) : []).map(keyOf));
     const causes = new Causes({ cibs, primitives, cluster: after, earlier: before, effectsOf });
     const effects: Effect[] = [];
-    for (const effect of wanted.filter((each) => !anyway.has(keyOf(each))))
+    for (const effect of wanted.filter((each) => !alreadyPending.has(keyOf(each))))
       effects.push(withCause(effect, await causes.of(effect)));
     const isNewStall = stall && before && !stallOf(before);
     const impact = isNewStall ? { effects, interrupts: true, stalled: stall.text } : impactOf(effects, after);
@@ -87,7 +87,7 @@ function impactOf(effects: readonly Effect[], cluster: Cluster): Impact {
   return unscored === '' ? { effects, interrupts } : { effects, interrupts, unknown };
 }
 
-/** The CIBs before and after a change, and what our scheduler made of them. */
+/** The CIBs before and after a change, and our scheduler's results for them. */
 interface Runs {
   readonly given: Element;
   readonly changed: Element;
@@ -123,7 +123,7 @@ function clonesAwaitingScores({ resources }: Cluster, effects: readonly Effect[]
     .map(({ id }) => id);
 }
 
-/** The scheduler knows the latest series of schemas, and clusters may have an older one for years. */
+/** Upgrades the CIB first, because the scheduler reads only the latest major schema version. */
 export const scheduleConfigured = async (cib: Element, now: number): Promise<Cluster> =>
   schedule((await upgradeConfigured(cib)).root, { now });
 
@@ -133,7 +133,7 @@ function primitivesIn(cib: Element): Set<string | undefined> {
   return new Set(below(cib.child('configuration')?.child('resources')).map(({ id }) => id));
 }
 
-/** Is all of it about resources that the change itself creates? That spares a second scheduler run. */
+/** Whether all effects concern new resources, which saves a second scheduler run. */
 const areAllNew = (effects: readonly Effect[], { before, after }: Evidence['primitives']): boolean =>
   effects.map(({ subject }) => withoutInstance(subject)).every((id) => after.has(id) && !before.has(id));
 
@@ -160,6 +160,6 @@ export function effectOf(change: TransitionChange): Effect {
     ...(destination === undefined ? {} : { to: destination }),
     ...reason,
     blocked,
-    interrupts: !HARMLESS.has(change.change),
+    interrupts: !NON_DISRUPTIVE.has(change.change),
   };
 }

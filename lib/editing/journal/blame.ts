@@ -8,7 +8,7 @@ import { type Author, authorOf } from '../workspace/merge-conflict.js';
 import { patchsetWords } from './changed-ids.js';
 import { type Journal, rewind } from './past.js';
 
-/** A part of an object, and who changed it last. */
+/** A part of an object, and the author of its last change. */
 export interface Blamed {
   readonly element: string;
   readonly id: string;
@@ -20,14 +20,14 @@ export interface Blamed {
 }
 
 /**
- * Who changed each part of an object last, in document order. Parts are followed by the rules of the merge, so a
- * rename or a regenerated id is no change of them, and a constraint's parts change together.
+ * The last change of each part of an object, in document order. Parts are matched by the rules of the merge, so a
+ * rename or a regenerated id does not count as a change, and a constraint's parts change together.
  * @param object in the journal's CIB, which this consumes
  */
 export function blame(object: Element, { cib, entries }: Journal): Blamed[] {
   const parts = [...object.walk()].filter(({ id }) => id !== undefined);
   const lines: Blamed[] = parts.map(lineOf);
-  /** By line: what its part was at the revision reached so far. */
+  /** The parts not yet attributed, by line, as of the revision reached so far. */
   const open = new Map(parts.entries());
   let state = cib;
   for (const entry of entries.toReversed()) {

@@ -16,7 +16,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { findElements } from '../../clients/cib/find.js';
 
-/** As far as this user may see them. */
+/** The matching elements, or none if ACLs deny access. */
 export async function visibleElements(client: CibClient, xpath: string): Promise<Element[]> {
   try {
     return await findElements(client, xpath);
@@ -32,7 +32,7 @@ const notices = (client: CibClient, name: string): Promise<Element[]> => visible
 export const droppedChanges = async (client: CibClient): Promise<DroppedChange[]> =>
   unresolvedChanges(await notices(client, DROPPED_CHANGE));
 
-/** Those that are not dismissed. */
+/** The failed rollbacks that have not been dismissed. */
 export const failedRollbacks = async (client: CibClient): Promise<FailedRollback[]> =>
   unresolvedFailures(await notices(client, FAILED_ROLLBACK));
 

@@ -25,8 +25,7 @@ export async function changesSince(client: CibClient, since: string): Promise<re
 }
 
 /**
- * The configuration as it was at a revision: the current one, with what came later taken back. There
- * is no status in it.
+ * The configuration at a revision, without status. It is rebuilt by reverting the later changes.
  * @throws CibError `ENXIO` if the journal does not reach back to it
  */
 export async function configurationAt(client: LiveClient, revision: string): Promise<Element> {

@@ -1,4 +1,4 @@
-/** Tells a start that only waits for the administrator's next step from one that has failed. */
+/** Distinguishes a start that waits for the administrator's next step from one that has failed. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';

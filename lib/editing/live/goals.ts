@@ -1,4 +1,4 @@
-/** What a command is meant to achieve, and whether the state of a cluster shows that. */
+/** The goal of a command, and whether the cluster has reached it. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf, isGroup, isPrimitive, primitivesOf, within } from '../../../cib/cluster/model/relations.js';
@@ -8,7 +8,7 @@ import { type Instance, instancesWithin, isInService } from '../../../cib/cluste
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { activeResources, instancesNamed } from '../state.js';
 
-/** The nodes on which a resource works, sorted by name. */
+/** The nodes on which a resource is in service, sorted by name. */
 export interface Placement {
   readonly started: readonly string[];
   readonly promoted: readonly string[];
@@ -27,7 +27,7 @@ export type Goal =
   | { readonly kind: 'standby'; readonly node: string }
   | MoveGoal;
 
-/** A group works where its last member does. */
+/** A group is in service where its last member is. */
 function decisiveParts(resource: Resource): Resource[] {
   if (isPrimitive(resource)) return [resource];
   return (isGroup(resource) ? resource.children.slice(-1) : resource.children).flatMap(decisiveParts);

@@ -45,7 +45,7 @@ export class Hold {
     return this.releasing !== undefined;
   }
 
-  /** Run something, and release the hold however that ends. */
+  /** Run an action, and release the hold even if the action fails or is interrupted. */
   async during<T>({ onInterrupt }: Pick<Waiter, 'onInterrupt'>, act: () => Promise<T>): Promise<T> {
     onInterrupt?.(() => this.release());
     try {

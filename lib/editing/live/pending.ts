@@ -1,4 +1,4 @@
-/** What a cluster still has to do. */
+/** Pending and in-flight actions. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -13,7 +13,7 @@ const MAX_AWAITED_START_DELAY_MS = 5 * 60 * 1000;
 const PROGRESS_COLUMNS = 79;
 
 /** Whether a scheduled cluster has nothing more to do, and nothing is under way. */
-export const isSettled = (cluster: Cluster): boolean => !cluster.actions.some(isPending) && !isUnderWay(cluster);
+export const isSettled = (cluster: Cluster): boolean => !cluster.actions.some(isPending) && !hasActionInFlight(cluster);
 
 function isPending(action: Action): boolean {
   const { optional, pseudo, runnable, task } = action;
@@ -27,10 +27,9 @@ const isPostponed = ({ meta }: Action): boolean =>
 const actionText = ({ id, key, node }: Action): string => `\tAction ${id}: ${key}${node ? `\ton ${node.name}` : ''}`;
 
 /**
- * Whether an operation is under way. A recurring monitor that has failed stays so in the history:
- * nobody waits for it.
+ * Whether an operation is in flight. A failed recurring monitor can stay pending in the history, so it is ignored.
  */
-export function isUnderWay({ cib, actions }: Cluster): boolean {
+export function hasActionInFlight({ cib, actions }: Cluster): boolean {
   // History names the instances of anonymous clones without their numbers.
   const postponed = new Set(actions.filter(isPostponed).flatMap(({ key }) => [key, key.replace(/:\d+/, '')]));
   const entries = operationsIn(cib);

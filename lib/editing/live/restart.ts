@@ -76,14 +76,14 @@ export async function restartResources(
   await waitForOtherHolds(client, waiter, ids);
   const after = await wait(
     'start',
-    (now) => isQuiet(now) && notBack(plan, now).length + notPromoted(plan, now).length === 0,
+    (now) => isQuiet(now) && startProblems(plan, now).length + notPromoted(plan, now).length === 0,
   );
   const skipped = wasOverridden ? ids.filter((id) => keptRunning(plan, after, id)) : [];
   return {
     phase: 'start',
     problems: [
       ...skipped.map((id) => ({ id, text: `${id} was not restarted: another command started it before it stopped` })),
-      ...notBack(plan, after),
+      ...startProblems(plan, after),
     ],
     warnings: notPromoted(plan, after).map((id) => `${id} was not promoted again: see \`crm resource why ${id}\``),
   };
@@ -98,7 +98,7 @@ async function planRestart(client: CibClient, now: Date, request: RestartRequest
   const { cib, cluster: before } = await currentState(client, now);
   const heldCib = (request.on?.method ?? BY_TARGET_ROLE).add(cib, request.ids, 'restart-0');
   const { cluster: held } = await foresee(client, heldCib, now.getTime());
-  // What stops anyway is not expected back.
+  // Resources that would stop without the restart are not expected to start again.
   const { cluster: unheld } = await foresee(client, cib, now.getTime());
   const [without, during] = [activeResources(unheld), activeResources(held)];
   const stopping = [...activeResources(before).keys()].filter(
@@ -114,7 +114,7 @@ function notStopped({ ids, on }: Plan, cluster: Cluster): string[] {
   return ids.filter((id) => (on ? active.get(id)?.nodes.has(on.node) : active.has(id)));
 }
 
-function notBack({ ids, affected, before }: Plan, cluster: Cluster): Problem[] {
+function startProblems({ ids, affected, before }: Plan, cluster: Cluster): Problem[] {
   const [then, now] = [activeResources(before), activeResources(cluster)];
   return affected.flatMap((id) => {
     const presence = now.get(id);

@@ -10,7 +10,7 @@ import type { CibClient } from '../../clients/cib/client.js';
 import type { ControllerClient } from '../../clients/controller/controller.js';
 import { requestWithTimeout } from '../../command/daemon-request.js';
 import { schedule } from '../../scheduler/schedule.js';
-import { isSettled, isUnderWay, pendingLines, progressText } from './pending.js';
+import { hasActionInFlight, isSettled, pendingLines, progressText } from './pending.js';
 
 const DEFAULT_TIMEOUT_MS = 3_600_000;
 const PROGRESS_INTERVAL_MS = 1000;
@@ -115,8 +115,8 @@ export interface IdleOptions {
 }
 
 /**
- * Wait until the cluster has done all that it will do. Neither witness suffices alone: the DC is still idle just
- * after a change, and the scheduler can show actions for which no transition starts.
+ * Wait until the cluster is idle. This needs both the DC's state and the scheduler: the DC is still idle just after a
+ * change, and the scheduler can show actions for which no transition starts.
  * @throws WaitTimeout, NoDc
  */
 export async function waitForIdle(client: CibClient, waiter: Waiter, options: IdleOptions = {}): Promise<Cluster> {
@@ -143,7 +143,7 @@ export async function waitForIdle(client: CibClient, waiter: Waiter, options: Id
     if (options.needsDc && leaderless.since(activity === 'absent' ? version : undefined) >= ELECTION_TIMEOUT_MS) {
       throw new NoDc();
     }
-    return activity === 'idle' && !isUnderWay(cluster);
+    return activity === 'idle' && !hasActionInFlight(cluster);
   });
 }
 

@@ -4,12 +4,12 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 
 export interface Activity {
-  /** The one node to name, if there is any. */
+  /** The node to report, if any. */
   readonly node: Node | undefined;
   readonly count: number;
 }
 
-/** Where a resource is active: on nodes that are well, or if it needs fencing on any. */
+/** Where a resource is active. Unclean nodes count only if the resource requires fencing. */
 export function activityOf(resource: Resource): Activity {
   const { node, all, clean } = whereActive(resource);
   const fenced = resource.requires === 'fencing' || resource.requires === 'unfencing';

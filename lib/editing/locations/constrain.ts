@@ -3,7 +3,7 @@ import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 
-/** The location constraints by which an administrator moves a resource, or keeps it away. */
+/** The `cli-prefer` and `cli-ban` location constraints of moves and bans. */
 
 interface Ids {
   readonly constraint: string;
@@ -34,7 +34,7 @@ export interface Preference {
   readonly node: string;
   /** The date at which the constraint expires. */
   readonly until: string | undefined;
-  /** Only the promoted role is meant. */
+  /** Applies only to the promoted role. */
   readonly promoted: boolean;
 }
 

@@ -16,7 +16,7 @@ interface Filter {
 export function expiryRequests(cib: Element, filter: Filter, date: Date): Request[] {
   const now = localTime(date);
   return locationsIn(cib).flatMap((constraint) => {
-    const end = isMeant(constraint, filter) ? endIn(constraint) : undefined;
+    const end = matchesFilter(constraint, filter) ? endIn(constraint) : undefined;
     return end !== undefined && isPast(end)
       ? change('delete', new Element('rsc_location', { id: constraint.id ?? '' }))
       : [];
@@ -32,7 +32,7 @@ export function expiryRequests(cib: Element, filter: Filter, date: Date): Reques
   }
 }
 
-function isMeant(constraint: Element, { resource, node, promoted }: Filter): boolean {
+function matchesFilter(constraint: Element, { resource, node, promoted }: Filter): boolean {
   if (resource !== undefined && constraint.get('rsc') !== resource) return false;
   if (promoted && !/^(?:Promoted|Master)$/.test(constraint.get('role') ?? '')) return false;
   return node === undefined || constraint.get('node') === node || namesNode(constraint, node);

@@ -1,4 +1,4 @@
-/** Move, ban and clear, for crm_resource, crm and pcs: the state of the cluster in, requests to the CIB out. */
+/** Plans the CIB requests of move, ban and clear, for crm_resource, crm and pcs. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -20,7 +20,7 @@ export interface State {
 export interface RelocationOptions {
   /** ISO 8601 duration. */
   readonly lifetime?: string | undefined;
-  /** Only the promoted role is meant. */
+  /** Applies only to the promoted role. */
   readonly promoted?: boolean;
   /** move: also ban the current node. clear: remove a move whichever node it names. */
   readonly force?: boolean;
@@ -69,7 +69,7 @@ export function planMove(state: State, target: Target, now: Date): RelocationPla
   const { id, resource, node, lifetime, force = false } = target;
   if (!node) return planBan(state, target, now);
   const promoted = target.promoted === true && resource.promotable;
-  const { current, count } = whereabouts(resource, promoted);
+  const { current, count } = currentLocation(resource, promoted);
   if (current === node && !force) throw new CibError('already');
   const preference = { resource: id, node: node.name, until: endOf(lifetime, now), promoted };
   const requests = [
@@ -135,16 +135,16 @@ function onlyNode({ id, resource }: Target): Node {
   throw new NodeRequired(id, count, promoted.count);
 }
 
-/** Where the instance is that would move: the promoted one, if there is one. */
-function whereabouts(resource: Resource, promotedOnly: boolean): { current: Node | undefined; count: number } {
+/** The location of the instance to move: the promoted one, if there is one. */
+function currentLocation(resource: Resource, promotedOnly: boolean): { current: Node | undefined; count: number } {
   let { node, count } = activityOf(resource);
-  let mover = resource;
+  let instance = resource;
   if (resource.promotable) {
     const promoted = promotedOf(resource);
-    mover = promoted.instance ?? resource;
+    instance = promoted.instance ?? resource;
     if (promotedOnly || promoted.count > 0) ({ node, count } = promoted);
   }
   if (count <= 1) return { current: node, count };
-  if (!isClone(mover)) throw new CibError('multiple');
+  if (!isClone(instance)) throw new CibError('multiple');
   return { current: undefined, count };
 }

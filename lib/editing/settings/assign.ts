@@ -26,7 +26,7 @@ export const holdsEndedBy = (owner: Element, kind: string, name: string): Elemen
 export interface Maker {
   set(): Element;
   pair(set: Element): Element;
-  /** Of a new set, if the owner has none of its kind. */
+  /** The position of a new set, if the owner has none of its kind. */
   readonly position: number;
 }
 
@@ -48,7 +48,7 @@ export function addPair(owner: Element, kind: string, make: Maker): void {
   set.append(make.pair(set));
 }
 
-/** A later set overrides an earlier one. The new one is to override shared sets, but not sets with rules. */
+/** A later set overrides an earlier one. The new one must override shared sets, but not sets with rules. */
 function positionAmong(owner: Element, kind: string): number | undefined {
   const sets = owner.elements(kind);
   const shared = sets.findLast((set) => !hasRule(resolveReference(set, {}) ?? set));

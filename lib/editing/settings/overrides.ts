@@ -1,4 +1,4 @@
-/** Finds what keeps a value that a command has set from being the effective one, now or while a rule applies. */
+/** Finds the settings that override a newly set value, now or while a rule applies. */
 
 import { canonicalValue, restoresDefault } from '../../../cib/merge/equivalence.js';
 import { isHoldingBan, TARGET_ROLE } from '../../../cib/merge/holds.js';
@@ -104,7 +104,7 @@ export const findReadable = (client: CibClient, xpath: string): Promise<Element[
   });
 
 function agrees({ owner, kind, name, value }: Setting, pair: Element): boolean {
-  // The type of a value depends on where it stands.
+  // The type of a value depends on its set and owner.
   const typed = (text = ''): Element =>
     new Element(owner.name).append(new Element(kind)).append(new Element('nvpair', { name, value: text }));
   const found = typed(pair.get('value'));

@@ -7,7 +7,7 @@ import { serialize } from '../../../cib/xml/serialize.js';
 
 const FORMAT = 1;
 
-/** What a shadow copy was made from. */
+/** The merge base of a shadow copy. */
 export interface Base {
   /** The copy's edits are its differences from this CIB. */
   readonly cib: Element;
@@ -16,7 +16,7 @@ export interface Base {
   readonly source: 'cluster' | 'file';
   /** The copy has had edits that were committed or rebased, so it is not a snapshot even if it equals its base. */
   readonly wasEdited: boolean;
-  /** What crm and pcs have recorded about the copy's edits. */
+  /** The renames and deletions that crm and pcs have recorded in the copy. */
   readonly renames?: Renames | undefined;
   /** The last commit needed confirmation. If it was rolled back, the base is `previous` again. */
   readonly trial?: Trial | undefined;

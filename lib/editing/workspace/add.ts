@@ -78,13 +78,13 @@ export function addToNode(editor: ConfigurationEditor, { element: node, id }: Co
   for (const [each, value] of draft.attributes()) if (each !== 'id' && each !== 'uname') editor.set(node, each, value);
   const done = new Set<Element>();
   for (const set of draft.elements()) {
-    const alike = node
+    const matching = node
       .elements(set.name)
       .filter((each) => (!set.id || each.id === set.id) && equal(conditionOf(each), conditionOf(set)));
-    if (alike.length === 0) editor.insert(node, withIds(editor, set, name));
+    if (matching.length === 0) editor.insert(node, withIds(editor, set, name));
     for (const pair of set.elements('nvpair')) {
-      const having = alike.filter((each) => editor.pairIn(each, nameOf(pair) ?? ''));
-      for (const each of having.length > 0 ? having : alike.slice(0, 1)) setPair(editor, each, pair, done);
+      const containing = matching.filter((each) => editor.pairIn(each, nameOf(pair) ?? ''));
+      for (const each of containing.length > 0 ? containing : matching.slice(0, 1)) setPair(editor, each, pair, done);
     }
   }
 }

@@ -6,10 +6,10 @@ import { writeChange } from './commit.js';
 import { nodesOf } from './nodes.js';
 
 /**
- * Change the whole CIB, status included, as one change; what others did meanwhile is kept.
+ * Edit the whole CIB, including the status, in one write. Concurrent changes are kept.
  * @param edit is given a copy of the CIB to change
  * @returns false if there was nothing to write
- * @throws CibError `old_data` if others changed the same places meanwhile
+ * @throws CibError `old_data` if a concurrent change touched the same elements
  */
 export async function changeCib(client: CibClient, edit: (cib: Element) => void): Promise<boolean> {
   return writeEdit(client, (await client.call({ operation: 'query' })).output as Element, edit);

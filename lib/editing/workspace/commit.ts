@@ -16,7 +16,7 @@ import { type Edits, mergeConfigurations, theirsFor } from './merge.js';
 import { Conflicting } from './merge-conflict.js';
 import { Workspace } from './workspace.js';
 
-/** A place that both patchsets touch, or that one touches inside what the other creates or deletes. */
+/** A path that both patchsets change, or that one changes below an element that the other changes. */
 function conflict(mine: Patchset, theirs: Patchset): string | undefined {
   const others = pathsOf(theirs);
   return pathsOf(mine).find((path) => others.some((other) => overlap(path, other)));
@@ -24,7 +24,7 @@ function conflict(mine: Patchset, theirs: Patchset): string | undefined {
 
 const overlap = (a: string, b: string): boolean => a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`);
 
-/** Paths of what is changed; an element that merely gains a child is not. The version is always changed. */
+/** The changed paths. A parent that only gains a child is omitted, as is the root, whose version always changes. */
 const pathsOf = ({ changes }: Patchset): string[] =>
   changes.flatMap((change) => {
     if (change.operation !== 'create') return change.path === '/cib' ? [] : [change.path];
@@ -61,10 +61,10 @@ export async function writeOver(
 }
 
 /**
- * Write the edits of a single command, merged with what others changed meanwhile. Unlike `commitReviewed`, this
- * leaves verification to the command and the schema.
+ * Write the edits of a single command, merged with concurrent changes. Unlike `commitReviewed`, this leaves
+ * verification to the command and the schema.
  * @returns the new version, or undefined if there was nothing to write
- * @throws MergeConflict if others changed the same
+ * @throws MergeConflict if a concurrent change conflicts with the edits
  */
 export function commit(client: CibClient, edits: Edits, options: WriteOptions = {}): Promise<Version | undefined> {
   return retrying(
@@ -104,10 +104,10 @@ async function patchAt(
 }
 
 /**
- * Edits, as they are when made to another CIB: a copy, a file, the cluster once more.
- * @throws MergeConflict if that has something else in the places that were edited
+ * Reapply a workspace's edits to another CIB: a shadow copy, a file, or a newer version of the cluster's.
+ * @throws MergeConflict if that CIB has conflicting changes
  */
-export async function takenOver(edits: Workspace, other: Element): Promise<Workspace> {
+export async function reapplyEdits(edits: Workspace, other: Element): Promise<Workspace> {
   const { cib, renames } = await mergeConfigurations(edits, { cib: other });
   return Workspace.resumed(other, editable(other, cib), [...edits.changed], renames);
 }
@@ -129,9 +129,9 @@ function withBookkeepingOf(current: Element, merged: Element): Element {
 }
 
 /**
- * Make a change of another version of the CIB to the one at hand.
- * @param since what has happened between the two
- * @throws CibError `old_data` if others changed what the change changes too
+ * Apply a patchset that was made against an earlier version of the CIB.
+ * @param since returns the changes between that version and the current one
+ * @throws CibError `old_data` if they overlap the patchset
  */
 export async function writeChange(
   client: CibClient,

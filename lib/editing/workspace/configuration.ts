@@ -14,7 +14,7 @@ export class Configuration {
     this.lookup = source instanceof Lookup ? source : new Lookup(source);
   }
 
-  /** The CIB that it is in; to be changed by a `ConfigurationEditor` only. */
+  /** The whole CIB. Only a `ConfigurationEditor` may change it. */
   get cib(): Element {
     return this.lookup.cib;
   }
@@ -49,12 +49,12 @@ export class Configuration {
     return this.lookup.objects.ofKind(name);
   }
 
-  /** Ids that are taken. */
+  /** The ids in use. */
   get ids(): IdIndex {
     return this.lookup.ids;
   }
 
-  /** The object that has this id; a resource before a node. */
+  /** The object with this id. A resource takes precedence over a node. */
   find(id: string): ConfiguredObject | undefined {
     return this.findResource(id) ?? this.findNode(id);
   }
@@ -103,38 +103,37 @@ export class Configuration {
 }
 
 /**
- * What changes a configuration. Its methods log each step and keep the indexes current. Inside
- * `Workspace.edit`, elements may also be changed directly.
+ * Edits a configuration. Its methods log each step and keep the indexes current. Inside `Workspace.edit`, elements may
+ * also be changed directly.
  */
 export class ConfigurationEditor extends Configuration {
-  /** Ids of objects that were made or changed. */
+  /** Ids of the created or changed objects. */
   readonly changed = new Set<string>();
-  /** Ids of objects that were removed, some of them made anew afterwards. */
+  /** Ids of the removed objects, including those that were recreated. */
   readonly removed = new Set<string>();
   /** The objects that were renamed, in that order. */
   readonly renamed: (readonly [from: string, to: string])[] = [];
-  /** What reverts the steps so far, oldest first. */
+  /** The inverse of each step, oldest first. */
   readonly log: Step[] = [];
 
-  /** An object was removed. */
-  gone(id: string): void {
+  markRemoved(id: string): void {
     this.changed.delete(id);
     this.removed.add(id);
   }
 
-  /** Look everything up anew: elements were added, removed or given another id directly. */
-  forget(): void {
+  /** Rebuild the indexes after elements were added, removed or renamed directly. */
+  reindex(): void {
     this.lookup = new Lookup(this.cib);
   }
 
-  /** A section of the configuration, made if there is none. */
+  /** A section of the configuration, created if missing. */
   section(name: string): Element {
     const configuration = this.cib.child('configuration');
     if (!configuration) throw new CibError('ENXIO', 'CIB has no configuration element');
     return name === '' ? configuration : this.childOf(configuration, name);
   }
 
-  /** The first child of that name, made if there is none. */
+  /** The first child of that name, created if missing. */
   childOf(parent: Element, name: string): Element {
     return parent.child(name) ?? this.insert(parent, new Element(name));
   }
@@ -151,7 +150,7 @@ export class ConfigurationEditor extends Configuration {
     if (parent) this.step({ parent, at: positionOf(node), removes: true, inserts: undefined });
   }
 
-  /** Put an element in the place of another. */
+  /** Replace an element. */
   swap(old: Element, element: Element): void {
     this.detach(element);
     this.step({ parent: old.parent as Element, at: positionOf(old), removes: true, inserts: element });

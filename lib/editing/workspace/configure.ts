@@ -5,7 +5,7 @@ import { update } from './update.js';
 import { Workspace } from './workspace.js';
 
 /**
- * Add objects to the configuration of the cluster, or change those that are there, and write it.
+ * Create or update objects, and commit the result.
  * @throws CibError if it cannot be written
  */
 export async function configure(client: CibClient, drafts: readonly DraftObject[]): Promise<void> {

@@ -5,16 +5,16 @@ import { assignIds, makeId, withoutIds } from '../identity.js';
 import { type ConfiguredObject, objectAt } from '../objects.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
-/** How constraints refer to resources, and what becomes of them when a resource goes or is renamed. */
+/** Finds the constraints on a resource, and updates them when it is deleted or renamed. */
 
 const REFERENCES = ['rsc', 'with-rsc', 'first', 'then'];
 const CONSTRAINTS = new Set(['rsc_location', 'rsc_colocation', 'rsc_order', 'rsc_ticket']);
-/** These make sense with one resource. */
+/** The constraints that need only one resource. */
 const SINGLE = new Set(['rsc_location', 'rsc_ticket']);
 
 export const isConstraint = (element: Element): boolean => CONSTRAINTS.has(element.name);
 
-/** Ids of the resources a constraint is about, as often as it names them. */
+/** The ids of the resources in a constraint, with repetitions. */
 export function resourcesOf(constraint: Element): string[] {
   const plain = REFERENCES.flatMap((name) => constraint.get(name) ?? []);
   const sets = [...constraint.elements('resource_set')].flatMap((set) => [...set.elements('resource_ref')]);
@@ -24,7 +24,7 @@ export function resourcesOf(constraint: Element): string[] {
 /** A constraint that names a resource. */
 export interface Mention extends ConfiguredObject {
   readonly resource: string;
-  /** The members of its sets that do so. */
+  /** The `resource_ref` elements that name it. */
   readonly references: readonly Element[];
 }
 
@@ -50,19 +50,19 @@ export function constraintsOn(configuration: Configuration, resource: string): M
 const referencesTo = (editor: ConfigurationEditor, constraint: Element, resource: string): Element[] =>
   editor.referrersOf(resource).filter(({ name, parent }) => name === 'resource_ref' && parent?.parent === constraint);
 
-/** Let a constraint speak of another resource. If its sets name that one already, they then name it once. */
+/** Point a constraint at another resource. If its sets already name that one, the duplicates are removed. */
 export function renameIn(editor: ConfigurationEditor, { element, resource, references }: Mention, to: string): void {
   for (const name of REFERENCES) if (element.get(name) === resource) editor.set(element, name, to);
   if (references.length === 0) return;
   for (const reference of references) editor.set(reference, 'id', to);
   const named = referencesTo(editor, element, to);
   if (named.length === references.length) return;
-  // The last place is what others wait for.
+  // Keep the last occurrence, which later resources wait for.
   for (const reference of named.slice(0, -1)) dropReference(editor, reference);
   simplify(editor, element);
 }
 
-/** Let a constraint speak of what was in a resource, in its place: in sets, or else in a copy for each. */
+/** Replace a container in a constraint by its members: in sets if possible, otherwise by one copy for each member. */
 export function replaceByMembers(editor: ConfigurationEditor, mention: Mention, members: readonly string[]): void {
   const { element, resource } = mention;
   if (element.child('resource_set') ? wouldSeparate(mention) : needsPlainForm(element)) {
@@ -107,24 +107,24 @@ function copyForEach(editor: ConfigurationEditor, mention: Mention, members: rea
   for (const member of others) {
     const copy = withoutIds(element);
     for (const part of copy.walk()) retarget(part, resource, member);
-    if (isPointless(editor, copy)) continue;
+    if (hasNoEffect(editor, copy)) continue;
     copy.flat.unshift('id', makeId(copy, `${id}-${member}`, editor.ids));
     assignIds(copy, undefined, editor.ids);
     editor.changed.add(editor.insert(element.parent as Element, copy).id as string);
   }
-  if (first === undefined) forgetIn(editor, mention);
+  if (first === undefined) removeFrom(editor, mention);
   else renameIn(editor, mention, first);
 }
 
-/** Let a constraint forget a resource. */
-export function forgetIn(editor: ConfigurationEditor, { element, resource, references }: Mention): void {
+/** Remove a resource from a constraint. */
+export function removeFrom(editor: ConfigurationEditor, { element, resource, references }: Mention): void {
   for (const name of REFERENCES) if (element.get(name) === resource) editor.set(element, name, undefined);
   for (const reference of references) dropReference(editor, reference);
   simplify(editor, element);
 }
 
-/** It no longer says anything: too few resources are left, or it ties one to itself. */
-export function isPointless(configuration: Configuration, constraint: Element): boolean {
+/** Whether a constraint has too few distinct resources left to have an effect. */
+export function hasNoEffect(configuration: Configuration, constraint: Element): boolean {
   if (constraint.name === 'rsc_location' && constraint.has('rsc-pattern')) return false;
   const needed = SINGLE.has(constraint.name) ? 1 : 2;
   const resources = new Set<string | undefined>(REFERENCES.flatMap((name) => constraint.get(name) ?? []));
@@ -142,15 +142,15 @@ function* referencesOf(constraint: Element): Generator<Element> {
   }
 }
 
-/** A set goes with its last member. */
+/** Also removes the set if it becomes empty. */
 function dropReference(editor: ConfigurationEditor, reference: Element): void {
   const set = reference.parent as Element;
   editor.detach(reference);
   if (!set.child('resource_ref')) editor.detach(set);
 }
 
-/** The attributes that name the resources of a constraint without sets, and what is said of each. */
-const PARTS: Readonly<Record<string, readonly [name: string, about: string][]>> = {
+/** For a constraint without sets: the attribute that names each resource, and the one with its role or action. */
+const PARTS: Readonly<Record<string, readonly [name: string, qualifierName: string][]>> = {
   rsc_location: [['rsc', 'role']],
   rsc_ticket: [['rsc', 'rsc-role']],
   rsc_order: [
@@ -165,30 +165,31 @@ const PARTS: Readonly<Record<string, readonly [name: string, about: string][]>> 
 const qualifierOf = ({ name }: Element): string => (name === 'rsc_order' ? 'action' : 'role');
 
 /**
- * Have a constraint name each of its resources in a set; that of one has room for more, side by side.
- * @returns the references to that one
+ * Convert a plain constraint to one set for each resource. The set of `container` is unordered, to take its members.
+ * @returns the references to `container`
  */
-function makeSets(editor: ConfigurationEditor, constraint: Element, roomy: string): Element[] {
+function makeSets(editor: ConfigurationEditor, constraint: Element, container: string): Element[] {
   const parts = PARTS[constraint.name] ?? [];
   // In a set the default action is start, but `then-action` defaults to `first-action`.
   const implied = constraint.get('first-action');
   // The schema has an ordering's or colocation's lifetime before its sets, and a location's rules after them.
   const offset = parts.length > 1 ? constraint.children.length : 0;
-  return parts.flatMap(([name, about], at) => {
+  return parts.flatMap(([name, qualifierName], at) => {
     const resource = constraint.get(name) ?? '';
     const set = new Element('resource_set');
-    if ((resource === roomy || isTagOrTemplate(editor, resource)) && parts.length > 1) set.set('sequential', 'false');
+    if ((resource === container || isTagOrTemplate(editor, resource)) && parts.length > 1)
+      set.set('sequential', 'false');
     const reference = set.append(new Element('resource_ref', { id: resource }));
-    const said = constraint.get(about) ?? implied;
-    if (said !== undefined) set.set(qualifierOf(constraint), said);
+    const qualifier = constraint.get(qualifierName) ?? implied;
+    if (qualifier !== undefined) set.set(qualifierOf(constraint), qualifier);
     set.set('id', makeId(set, constraint.id ?? '', editor.ids));
     editor.insert(constraint, set, offset + at);
-    for (const attribute of [name, about]) editor.set(constraint, attribute, undefined);
-    return resource === roomy ? [reference] : [];
+    for (const attribute of [name, qualifierName]) editor.set(constraint, attribute, undefined);
+    return resource === container ? [reference] : [];
   });
 }
 
-/** Sets that have two resources left between them, one after the other, become a constraint without sets. */
+/** Convert sets with only two resources in sequence to a plain constraint. */
 function simplify(editor: ConfigurationEditor, constraint: Element): void {
   const parts = PARTS[constraint.name];
   const [first, second, third] = referencesOf(constraint);
@@ -197,14 +198,14 @@ function simplify(editor: ConfigurationEditor, constraint: Element): void {
   const sets = constraint.elements('resource_set');
   const isShared = ({ id = '' }: Element): boolean => editor.referrersOf(id).length > 0;
   if (!sets.every(isSimple) || sets.some(isShared) || needsPlainForm(constraint)) return;
-  // In a set, the later one goes where the earlier is.
+  // Within a set, the later resource is placed with the earlier one.
   const members = constraint.name === 'rsc_colocation' && sets.length === 1 ? [second, first] : [first, second];
-  for (const [at, [name, about]] of parts.entries()) {
+  for (const [at, [name, qualifierName]] of parts.entries()) {
     const member = members[at] as Element;
     editor.set(constraint, name, member.get('id') ?? '');
     const isOtherImplied = (constraint.get('first-action') ?? 'start') !== 'start';
-    const said = member.parent?.get(qualifierOf(constraint)) ?? (isOtherImplied ? 'start' : undefined);
-    if (said !== undefined) editor.set(constraint, about, said);
+    const qualifier = member.parent?.get(qualifierOf(constraint)) ?? (isOtherImplied ? 'start' : undefined);
+    if (qualifier !== undefined) editor.set(constraint, qualifierName, qualifier);
   }
   for (const set of sets) editor.detach(set);
 }

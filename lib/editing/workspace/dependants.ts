@@ -50,30 +50,30 @@ export function deleteWithDependants(
 export function deleteThrough(access: Access, elements: readonly Element[], goneIds: readonly string[]): Deletion {
   const removed = new Map<string, Element>();
   const holders = new Map<string, Element[]>();
-  const doomed = new Set(elements);
+  const toRemove = new Set(elements);
   const dropReferences = (id: string): void => {
     for (const referrer of access.referrersOf(id)) {
       if (referrer.name === 'fencing-level') {
         addTo(holders, id, referrer);
         const devices = targetsOf(referrer).filter((device) => device !== id);
         access.set(referrer, 'devices', devices.join(','));
-        if (devices.length === 0) doomed.add(referrer);
-      } else if (!isBorrower(referrer)) doomed.add(referrer);
+        if (devices.length === 0) toRemove.add(referrer);
+      } else if (!inheritsFromTarget(referrer)) toRemove.add(referrer);
     }
   };
   goneIds.forEach(dropReferences);
-  for (const element of doomed) {
+  for (const element of toRemove) {
     const { id = '', parent } = element;
     if (!REFERENCE_ELEMENTS.has(element.name)) removed.set(id, element);
     referableIds(element).forEach(dropReferences);
-    for (const member of element.elements()) if (RESOURCES.has(member.name)) doomed.add(member);
+    for (const member of element.elements()) if (RESOURCES.has(member.name)) toRemove.add(member);
     if (!parent) continue;
     access.detach(element);
-    if (isHollow(parent, element.name)) doomed.add(parent);
+    if (isEmptied(parent, element.name)) toRemove.add(parent);
     addTo(holders, id, parent);
   }
   for (const [id, all] of holders) {
-    const surviving = all.filter((holder) => holder.id !== undefined && !doomed.has(holder));
+    const surviving = all.filter((holder) => holder.id !== undefined && !toRemove.has(holder));
     if (surviving.length > 0) holders.set(id, surviving);
     else holders.delete(id);
   }
@@ -81,7 +81,7 @@ export function deleteThrough(access: Access, elements: readonly Element[], gone
 }
 
 /** It takes its definition from its target. Deleting it would reconfigure a resource, so validation refuses instead. */
-const isBorrower = (referrer: Element): boolean => referrer.has('id-ref') || referrer.has('template');
+const inheritsFromTarget = (referrer: Element): boolean => referrer.has('id-ref') || referrer.has('template');
 
 /** Nodes and ACL users have ids of another namespace: a resource or a role may share them. */
 const FOREIGN_IDS = new Set(['node', 'acl_target', 'acl_group']);
@@ -91,7 +91,7 @@ export const referableIds = (root: Element): string[] =>
   [...root.walk()].flatMap((element) => (FOREIGN_IDS.has(element.name) ? [] : (ownId(element) ?? [])));
 
 /** Has an element lost the last child of a kind that it needs? */
-function isHollow(element: Element, lost: string): boolean {
+function isEmptied(element: Element, lost: string): boolean {
   if (lost === 'lifetime') return false;
   if (['group', 'clone', 'master'].includes(element.name)) {
     return (

@@ -20,7 +20,7 @@ import { isOptions } from '../precedence.js';
 import type { Configuration } from './configuration.js';
 import type { Remark } from './remove.js';
 
-/** No two objects of a configuration have the same. */
+/** A key that is unique within a configuration. */
 export const keyOf = ({ kind, id }: Pick<ConfiguredObject, 'kind' | 'id'>): string => `${namespaceOf(kind)}: ${id}`;
 
 /** The object that a draft is a new version of. */

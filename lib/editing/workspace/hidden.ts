@@ -22,10 +22,10 @@ import type { Configuration } from './configuration.js';
 /**
  * Replace the masks in a text by the stored secrets. Where an object has different values under one name, a mask is
  * restored only by an explicit ID, or if its set, operation or alert recipient is unedited.
- * @param draft an object as the text has it
+ * @param draft the object as parsed from the text
  * @throws CibError `EINVAL`, naming the attribute, unless a mask stands for exactly one stored value
  */
-export function keepHidden(configuration: Configuration, draft: Element, draftKind?: ObjectKind): void {
+export function restoreSecrets(configuration: Configuration, draft: Element, draftKind?: ObjectKind): void {
   const changes: [Field, string][] = [];
   for (const owner of new Set(fieldsOf(draft, (_, value) => MASK.test(value)).map(({ element }) => ownerOf(element)))) {
     const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? draftKind?.defaultId ?? ''];
@@ -44,7 +44,7 @@ export function keepHidden(configuration: Configuration, draft: Element, draftKi
         if (MASK.test(field.value)) changes.push([field, restored(field, matches[at], id || pathOf(owner))]);
     }
   }
-  // Contexts are compared as the text has them, so nothing is restored earlier.
+  // Restore last, because contexts are compared in their masked form.
   for (const [field, value] of changes) field.set(value);
 }
 
@@ -121,7 +121,7 @@ const hasPositionalId = ({ name, parent }: Element): boolean =>
   name === 'recipient' &&
   parent?.elements(name).every(({ id }, at) => id === `${parent.id}-recipient-${at + 1}`) === true;
 
-/** All that masked text shows of a field and of the set, operation or alert recipient that holds it. */
+/** A fingerprint of the unmasked content of a field and its enclosing set, operation or alert recipient. */
 type Contexts = Readonly<Record<'stored' | 'drafted', (field: Field) => string>>;
 
 function contextsFor(draft: Element): Contexts {
@@ -129,7 +129,7 @@ function contextsFor(draft: Element): Contexts {
   const shown = new Set(fieldsOf(draft, (_, value) => value !== HIDDEN).map(({ name }) => name));
   const masked = (name: string, value: string): string =>
     name === '' || shown.has(name) ? maskedValue(name, value, SECRET_NAMES) : HIDDEN;
-  // Numbers stand for the texts, which can be long.
+  // Intern the texts, which can be long.
   const numbers = new Map<string, number>();
   const known = new Map<Element, number | undefined>();
   const numberOf = (element: Element, show: typeof masked): number | undefined => {
@@ -159,7 +159,7 @@ function contextsFor(draft: Element): Contexts {
   };
 }
 
-/** The object that an attribute is of. */
+/** The object that contains an element. */
 export function ownerOf(pair: Element): Element {
   let owner = pair;
   while (owner.parent && !MEMBERS.has(owner.name) && owner.parent.parent?.name !== 'configuration')

@@ -6,7 +6,7 @@ import { mentionsOf } from '../mentions.js';
 import { type ConfiguredObject, objectAt, objectsOf } from '../objects.js';
 import { nodeNamesIn } from './nodes.js';
 
-/** The indexes of a configuration. Each is built on first use, and then follows the elements that come and go. */
+/** The indexes of a configuration. Each is built on first use, and then updated incrementally. */
 export class Lookup {
   private objectIndex: ObjectIndex | undefined;
   private idIndex: IdIndex | undefined;
@@ -104,7 +104,7 @@ export class Lookup {
     if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.delete(element.get('name') ?? '', element);
   }
 
-  /** Free the ids that were reserved for elements that never came. */
+  /** Free the reserved ids that were not used. */
   releaseIds(): void {
     this.idIndex?.release();
   }
@@ -231,21 +231,21 @@ class ObjectIndex {
     const object = this.byElement.get(element);
     if (!object) return;
     this.byElement.delete(element);
-    this.file(object, (alike) => alike.filter((each) => each !== object));
+    this.updateBuckets(object, (bucket) => bucket.filter((each) => each !== object));
     this.invalidate(object);
   }
 
   private enter(object: ConfiguredObject): void {
     this.byElement.set(object.element, object);
-    this.file(object, (alike) =>
-      alike.length === 0 ? [object] : [...alike, object].sort((a, b) => a.kind.rank - b.kind.rank),
+    this.updateBuckets(object, (bucket) =>
+      bucket.length === 0 ? [object] : [...bucket, object].sort((a, b) => a.kind.rank - b.kind.rank),
     );
   }
 
-  /** Change the lists that an object is found in. */
-  private file(
+  /** Update each bucket that lists an object. */
+  private updateBuckets(
     { kind, id, element }: ConfiguredObject,
-    change: (alike: readonly ConfiguredObject[]) => readonly ConfiguredObject[],
+    change: (bucket: readonly ConfiguredObject[]) => readonly ConfiguredObject[],
   ): void {
     const lists = kind === NODE ? this.nodes : this.others;
     for (const key of kind === NODE ? [id, element.get('uname') ?? ''] : [id]) {

@@ -12,7 +12,7 @@ import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
 import { kindOf } from '../kinds.js';
 import { enclosingObject, objectName } from '../objects.js';
 
-/** Others changed what the edits change, too. */
+/** The edits conflict with a concurrent change. */
 export class Conflicting extends CibError {
   constructor(message: string, details: readonly string[] = []) {
     super('old_data', message, {}, details);
@@ -43,7 +43,7 @@ export interface Author {
 
 export interface AttributedConflict {
   readonly conflict: Conflict;
-  /** Who changed their side, if the journal is readable. */
+  /** The author of the concurrent change, if the journal is readable. */
   readonly author: Author | undefined;
 }
 
@@ -104,7 +104,7 @@ export function conflictText(conflict: Conflict, secret?: RegExp): string {
   return `${subjectOf(conflict)}: was ${show(base)}, mine is ${show(mine)}, theirs is ${show(theirs)}${reasonOf(conflict)}`;
 }
 
-/** Stands above the three versions of the object, so it repeats only single values. */
+/** The heading above the three versions of an object. It repeats only single values. */
 export function conflictHeadline(conflict: Conflict, secret?: RegExp): string {
   const { kind, base, mine, theirs } = conflict;
   const isElement = (side: Side): boolean => typeof side === 'object' && 'kind' in side;

@@ -6,11 +6,11 @@ import { enclosingObject, topmost } from '../objects.js';
 import { assign, plainPairs } from '../settings/assign.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
-/** Meta-attributes that are set for a resource as a whole: its members must not say otherwise. */
+/** Sets a meta-attribute for a whole resource, and clears conflicting values in its members. */
 
 const MEMBERS = new Set(['primitive', 'group', 'clone', 'master']);
 
-/** Of these two only one makes sense. */
+/** Mutually exclusive attributes. */
 const OPPOSITES: Readonly<Record<string, string>> = { maintenance: 'is-managed', 'is-managed': 'maintenance' };
 export const oppositeOf = (name: string): string | undefined => OPPOSITES[name];
 
@@ -76,7 +76,7 @@ export function setAttribute(
   used: TakenIds,
   setId = `${owner.id}-${kind}`,
 ): void {
-  // Members stand last in their container.
+  // Members come last in their container.
   const firstMember = owner.children.findIndex((child) => child.kind === 'element' && MEMBERS.has(child.name));
   assign(owner, kind, name, value, {
     position: firstMember < 0 ? owner.children.length : firstMember,
@@ -88,7 +88,7 @@ export function setAttribute(
   });
 }
 
-/** An id that nothing has, taken now. */
+/** Reserve an unused id, with a numeric suffix if needed. */
 export function freeId(wanted: string, used: TakenIds): string {
   let id = wanted;
   for (let count = 0; used.has(id); count++) id = `${wanted}-${count}`;

@@ -5,18 +5,17 @@ import { CLONE, LOCATION, MASTER, PROPERTY } from '../kinds.js';
 import type { DraftObject } from '../objects.js';
 import type { Remark } from './remove.js';
 
-/** The first schema without some of what people have written for years. */
+/** The first schema that rejects legacy syntax such as `master` elements. */
 const WITHOUT_LEGACY = 'pacemaker-4.0';
 
-/** Options that a promotable clone had when it was a kind of its own. */
+/** The options of `master` elements, and their names in a promotable clone. */
 const RENAMED = new Map([
   ['master-max', 'promoted-max'],
   ['master-node-max', 'promoted-node-max'],
 ]);
 
 /**
- * An object as the schema of its CIB has it, where guides say it as older ones did. It can become
- * several: a location constraint has one rule now.
+ * Convert an object in legacy syntax to the CIB's schema. A location constraint becomes one for each rule.
  * @param schema value of `validate-with`
  * @param warn takes a line for each retired property
  */

@@ -4,7 +4,7 @@ export const nodesOf = (cib: Element): Element[] => [
   ...(cib.child('configuration')?.child('nodes')?.elements('node') ?? []),
 ];
 
-/** Names of remote and guest nodes, by the resources that are connections to them. */
+/** Names of remote and guest nodes, from their connection resources. */
 export function remoteNodesIn(cib: Element): string[] {
   const resources = cib.child('configuration')?.child('resources');
   const templates = new Map(resources?.elements('template').map((template) => [template.id, template]));
@@ -17,7 +17,7 @@ export function remoteNodesIn(cib: Element): string[] {
 }
 
 /**
- * The element of a node. A remote node has none before something is said of it: then it is made.
+ * The element of a node. It is created for a remote node that has none yet.
  * @returns undefined if there is no such node
  */
 export function nodeNamed(cib: Element, name: string): Element | undefined {

@@ -7,8 +7,8 @@ import { type ConfiguredObject, type DraftObject, idOf, REFERENCE } from '../obj
 import { isOptions } from '../precedence.js';
 import { addOptions, addToNode } from './add.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { constraintsOn, isConstraint, isPointless, renameIn, resourcesOf } from './constraints.js';
-import { keepHidden } from './hidden.js';
+import { constraintsOn, hasNoEffect, isConstraint, renameIn, resourcesOf } from './constraints.js';
+import { restoreSecrets } from './hidden.js';
 import { remarkOnPatterns } from './patterns.js';
 import { hanging, type Remark, removeObjects } from './remove.js';
 
@@ -16,8 +16,8 @@ import { hanging, type Remark, removeObjects } from './remove.js';
 type IsStated = (object: ConfiguredObject) => boolean;
 
 /**
- * Make the object of a draft. Options and nodes that exist are added to; any other id must be free.
- * @param remark takes what else changed
+ * Create an object from a draft. An existing option set or node is extended; any other id must be unused.
+ * @param remark receives the side effects
  * @returns the id
  */
 export function create(
@@ -27,7 +27,7 @@ export function create(
   isStated?: IsStated,
 ): string {
   const id = checkedId(kind, element);
-  keepHidden(editor, element, kind);
+  restoreSecrets(editor, element, kind);
   resolveReferences(element, (named) => editor.findResource(named)?.element);
   const existing = editor.findAs(kind, id);
   if (isOptions(kind) && (!existing || existing.kind === kind)) {
@@ -48,7 +48,7 @@ export function create(
   return place(editor, { kind, element }, { parent: editor.section(kind.section), remark, isStated });
 }
 
-/** Put a draft in the place of the object it is a new version of. */
+/** Replace an object by its new version. */
 export function replace(
   editor: ConfigurationEditor,
   draft: DraftObject,
@@ -80,17 +80,17 @@ function checkedId(kind: ObjectKind, element: Element): string {
 
 const silently: Remark = () => {};
 
-interface Spot {
+interface Destination {
   readonly parent: Element;
-  /** What stood there, if anything. */
+  /** The element to replace, if any. */
   readonly old?: Element;
   readonly remark: Remark;
   readonly isStated: IsStated | undefined;
 }
 
-/** Insert a complete element, in the place of an old one if there is one. */
-function place(editor: ConfigurationEditor, { kind, element }: DraftObject, spot: Spot): string {
-  const { parent, old } = spot;
+/** Insert a complete element, replacing the old one if there is one. */
+function place(editor: ConfigurationEditor, { kind, element }: DraftObject, destination: Destination): string {
+  const { parent, old } = destination;
   const id = idOf(kind, element);
   if (isConstraint(element)) checkConstraint(editor, id, element);
   const held = new Set([...(old?.elements() ?? [])].map((child) => child.id));
@@ -99,7 +99,7 @@ function place(editor: ConfigurationEditor, { kind, element }: DraftObject, spot
     editor.swap(old, element);
     releaseMembers(editor, old, members);
   } else editor.insert(parent, element);
-  for (const member of members) if (!held.has(member)) redirectConstraints(editor, member, id, spot);
+  for (const member of members) if (!held.has(member)) redirectConstraints(editor, member, id, destination);
   return id;
 }
 
@@ -124,13 +124,13 @@ function gatherMembers(
     return member;
   });
   const members = new Set(named.map((member) => member.id));
-  const brought = container.elements().filter(({ name, id = '' }) => MEMBERS.has(name) && !members.has(id));
-  const replaced = brought.flatMap(({ id = '' }) => editor.findResource(id) ?? []);
+  const nested = container.elements().filter(({ name, id = '' }) => MEMBERS.has(name) && !members.has(id));
+  const replaced = nested.flatMap(({ id = '' }) => editor.findResource(id) ?? []);
   for (const member of replaced) checkFree(container, member, old);
-  for (const { id = '' } of brought) members.add(id);
+  for (const { id = '' } of nested) members.add(id);
   if (members.size === 0 && container.name !== 'bundle') throw new CibError('EINVAL', `${id} has no resources in it`);
   for (const { element } of replaced) editor.detach(element);
-  // A bundle's resource stands where it was written, those of others at the end.
+  // A bundle's resource keeps its position. Other containers have their members last.
   if (container.name === 'bundle') {
     for (const [at, { element }] of named.entries()) editor.swap(references[at] as Element, element);
     return members;
@@ -161,26 +161,26 @@ function checkFree(container: Element, { kind, id, element }: ConfiguredObject, 
   throw new CibError('EINVAL', problem, { object: id });
 }
 
-/** Resources that a container no longer holds stand on their own. */
+/** Move the members that a container does not keep to the top level. */
 export function releaseMembers(editor: ConfigurationEditor, old: Element, kept: ReadonlySet<string | undefined>): void {
   for (const child of old.elements()) {
     if (MEMBERS.has(child.name) && !kept.has(child.id)) editor.insert(editor.section('resources'), child);
   }
 }
 
-/** What was said of a resource holds for the container that it has gone into. */
+/** Transfer a resource's constraints to the container that it has joined. */
 function redirectConstraints(
   editor: ConfigurationEditor,
   member: string,
   container: string,
-  { remark, isStated }: Spot,
+  { remark, isStated }: Destination,
 ): void {
   for (const constraint of constraintsOn(editor, member)) {
     const { kind, element, id } = constraint;
     if (id === container || isStated?.(constraint)) continue;
     renameIn(editor, constraint, container);
     editor.changed.add(id);
-    if (isPointless(editor, element)) {
+    if (hasNoEffect(editor, element)) {
       removeObjects(editor, [constraint], remark);
       remark(hanging(constraint));
     } else remark(`modified ${kind.name}:${id} from ${member} to ${container}`);

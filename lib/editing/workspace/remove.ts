@@ -3,16 +3,15 @@ import { CONTAINERS, RESOURCES_AND_TEMPLATES } from '../elements.js';
 import { kindOf, TEMPLATE } from '../kinds.js';
 import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, objectAt, topmost } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { constraintsOn, forgetIn, isConstraint, isPointless, renameIn, replaceByMembers } from './constraints.js';
+import { constraintsOn, hasNoEffect, isConstraint, removeFrom, renameIn, replaceByMembers } from './constraints.js';
 import { deleteThrough, referableIds } from './dependants.js';
 import { remarkOnPatterns } from './patterns.js';
 
-/** What else happened, a line each. */
+/** Receives one message for each side effect of an edit. */
 export type Remark = (text: string, about?: ConfiguredObject) => void;
 
 /**
- * Remove objects, and what hangs on them: containers left empty, constraints and tags that have no
- * meaning without them, primitives of a template.
+ * Remove objects and their dependants: emptied containers, constraints and tags, and the primitives of a template.
  * @throws CibError `ENXIO` if one does not exist
  */
 export function remove(editor: ConfigurationEditor, ids: readonly string[], remark: Remark): void {
@@ -35,27 +34,34 @@ export function removeObjects(
   allGone = objects,
 ): void {
   const found: ConfiguredObject[] = [];
-  const doomed = new Set(allGone.map(({ element }) => element));
+  const toRemove = new Set(allGone.map(({ element }) => element));
   for (const object of objects) {
     for (const user of object.kind === TEMPLATE ? usersOf(editor, object.id) : []) {
-      if (doomed.has(user.element)) continue;
+      if (toRemove.has(user.element)) continue;
       remark(hanging(user));
-      doomed.add(user.element);
+      toRemove.add(user.element);
       found.push(user);
     }
     found.push(object);
   }
-  // What contains goes before what it contains, which then stands on its own for a moment.
+  // Remove containers first, which moves their members to the top level.
   const ordered = inDisplayOrder(found).reverse();
   for (const object of ordered) {
-    const survivors = idsOf(membersOf(object.element).filter((member) => !doomed.has(member)));
+    const survivors = idsOf(membersOf(object.element).filter((member) => !toRemove.has(member)));
     if (survivors.length > 0) remarkOnInherited(editor, object, survivors, remark);
     removeWithEmptyParents(editor, object, remark);
   }
 }
 
 /** Meta attributes by which a container decides whether and where its members run. */
-const PLACING = ['target-role', 'is-managed', 'maintenance', 'resource-stickiness', 'priority', 'migration-threshold'];
+const PLACEMENT_META = [
+  'target-role',
+  'is-managed',
+  'maintenance',
+  'resource-stickiness',
+  'priority',
+  'migration-threshold',
+];
 
 /** Report what the members of a deleted container lose with it. */
 function remarkOnInherited(
@@ -68,7 +74,7 @@ function remarkOnInherited(
   const pairsIn = (name: string): Element[] => element.elements(name).flatMap((set) => set.elements('nvpair'));
   const lost = [
     ...pairsIn('meta_attributes')
-      .filter((pair) => PLACING.includes(pair.get('name') ?? '') && pair.get('value') !== 'Started')
+      .filter((pair) => PLACEMENT_META.includes(pair.get('name') ?? '') && pair.get('value') !== 'Started')
       .map((pair) => `${pair.get('name')}=${pair.get('value')}`),
     ...pairsIn('instance_attributes').map((pair) => `parameter ${pair.get('name') ?? pair.get('id-ref')}`),
     ...editor.referrersOf(id).flatMap(({ parent }) => (parent?.name === 'tag' ? `tag ${parent.id}` : [])),
@@ -116,25 +122,25 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
   const related = RESOURCES_AND_TEMPLATES.has(element.name) || element.name === 'tag' ? constraintsOn(editor, id) : [];
   const goneIds = referableIds(element);
   editor.detach(element);
-  editor.gone(id);
-  // As in crmsh, constraints pass to the members of a container and shrink rather than go.
+  editor.markRemoved(id);
+  // As in crmsh, constraints pass to the members of a container, and are deleted only if nothing useful remains.
   for (const constraint of related) {
     if (!constraint.element.parent) continue;
-    const heirs = idsOf(isPreference(constraint.element) ? members.slice(0, 1) : members);
-    if (heirs.length > 1) replaceByMembers(editor, constraint, heirs);
-    else if (heirs[0] !== undefined) renameIn(editor, constraint, heirs[0]);
-    else forgetIn(editor, constraint);
+    const successors = idsOf(isPreference(constraint.element) ? members.slice(0, 1) : members);
+    if (successors.length > 1) replaceByMembers(editor, constraint, successors);
+    else if (successors[0] !== undefined) renameIn(editor, constraint, successors[0]);
+    else removeFrom(editor, constraint);
     editor.changed.add(constraint.id);
-    if (isPointless(editor, constraint.element)) {
+    if (hasNoEffect(editor, constraint.element)) {
       removeOne(editor, constraint, remark);
       remark(hanging(constraint), constraint);
-    } else if (heirs.length === 0) remark(`constraint ${describe(constraint)} updated`, constraint);
-    else remark(`modified ${describe(constraint)} from ${id} to ${heirs.join(' ')}`, constraint);
+    } else if (successors.length === 0) remark(`constraint ${describe(constraint)} updated`, constraint);
+    else remark(`modified ${describe(constraint)} from ${id} to ${successors.join(' ')}`, constraint);
   }
   dropReferences(editor, goneIds, remark);
 }
 
-/** It goes to the first member alone, as with crmsh; what forbids a group something holds for all of them. */
+/** A group's positive location passes only to its first member, as in crmsh. A ban passes to all members. */
 const isPreference = (constraint: Element): boolean =>
   constraint.name === 'rsc_location' && constraint.has('rsc') && /^\+?[\di]/i.test(constraint.get('score') ?? '');
 
@@ -142,7 +148,7 @@ const isPreference = (constraint: Element): boolean =>
 function dropReferences(editor: ConfigurationEditor, ids: readonly string[], remark: Remark): void {
   const { removed, holders } = deleteThrough(editor, [], ids);
   for (const [id, element] of removed) {
-    editor.gone(id);
+    editor.markRemoved(id);
     remark(`hanging ${kindOf(element)?.name ?? element.name}:${id} deleted`, objectAt(element));
   }
   for (const holder of [...holders.values()].flat()) {

@@ -35,7 +35,7 @@ export function rename(
     return [to];
   }
   const changed = [to];
-  // Told in the order in which they stand in the configuration.
+  // Report them in document order.
   const constraints = constraintsOn(editor, from)
     .map((constraint) => ({ constraint, place: positionOf(constraint.element) }))
     .sort((a, b) => a.place - b.place);
@@ -52,12 +52,12 @@ export function rename(
   }
   if (RESOURCES.has(object.element.name)) for (const id of renameMentions(editor, object, to, remark)) changed.push(id);
   editor.set(object.element, 'id', to);
-  editor.gone(from);
+  editor.markRemoved(from);
   editor.renamed.push([from, to]);
   return changed;
 }
 
-/** Follow the uses of a resource's id that are not references, or report them. @returns ids of what changed */
+/** Update or report the uses of a resource's id in free text. @returns the ids of the changed objects */
 function renameMentions(
   editor: ConfigurationEditor,
   { id: from, element }: ConfiguredObject,
@@ -127,7 +127,7 @@ function renameRelocation(
     const wanted = renamed(part.id);
     if (wanted !== undefined && !editor.ids.has(wanted)) editor.set(part, 'id', wanted);
   }
-  editor.gone(id);
+  editor.markRemoved(id);
   editor.renamed.push([id, newId]);
   return newId;
 }

@@ -1,4 +1,4 @@
-/** What an edit of a workspace is known to have renamed and deleted, as changes in turn. */
+/** Derives the record of renames and deletions from an edit of a workspace. */
 import type { Rename, Renames } from '../../../cib/merge/recorded.js';
 import { NODE } from '../kinds.js';
 import type { ConfiguredObject } from '../objects.js';

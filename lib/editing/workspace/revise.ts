@@ -1,4 +1,4 @@
-/** Takes back a text that was shown and then edited. */
+/** Applies configuration text that the user has edited. */
 
 import { retarget } from '../../../cib/references/targets.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
@@ -16,7 +16,7 @@ import type { Workspace } from './workspace.js';
 /**
  * As `update`, but an object whose id alone was changed is renamed, so that references to it follow.
  * @param shown reads the text as it was before the edit
- * @returns what changed beyond the text, a line each
+ * @returns a message for each side effect
  */
 export function revise(
   workspace: Workspace,

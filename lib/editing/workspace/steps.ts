@@ -1,7 +1,7 @@
 import type { Element, Node } from '../../../cib/xml/element.js';
 import type { Lookup } from './lookup.js';
 
-/** The smallest change of a tree: other attributes, or at one position a child removed, inserted or both. */
+/** An elementary change of a tree: new attributes for an element, or a child removed, inserted or replaced. */
 export type Step =
   | { readonly element: Element; readonly flat: readonly string[] }
   | { readonly parent: Element; readonly at: number; readonly removes: boolean; readonly inserts: Node | undefined };
@@ -41,6 +41,6 @@ export function perform(lookup: Lookup, step: Step): Step {
   return { parent, at, removes: inserts !== undefined, inserts: removed };
 }
 
-/** Perform the reverting steps of a change, last first. @returns those that revert this in turn */
+/** Perform the inverse steps of a change in reverse order. @returns the steps that redo it */
 export const revert = (lookup: Lookup, steps: readonly Step[]): Step[] =>
   steps.toReversed().map((step) => perform(lookup, step));

@@ -4,8 +4,8 @@ import type { Configuration } from './configuration.js';
 const AGENT = ['class', 'provider', 'type'];
 
 /**
- * A primitive as the cluster sees it: with what its template gives it. A copy, if there is one;
- * undefined if the template is missing.
+ * A copy of a primitive merged with its template, or the primitive itself if it uses none. Undefined if the template is
+ * missing.
  */
 export function withTemplate(configuration: Configuration, primitive: Element): Element | undefined {
   const name = primitive.get('template');
@@ -23,7 +23,7 @@ export function withTemplate(configuration: Configuration, primitive: Element): 
   return whole;
 }
 
-/** What the primitive says itself goes before what the template says. */
+/** The primitive's own settings override the template's. */
 function mergeInto(primitive: Element, child: Element): void {
   const own = primitive.child(child.name);
   if (!own || child.has('id-ref')) {

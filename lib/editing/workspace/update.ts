@@ -11,7 +11,7 @@ import { keepNodeState } from './add.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { isConstraint } from './constraints.js';
 import { draftsByKey, existingOf, keyOf } from './drafts.js';
-import { keepHidden } from './hidden.js';
+import { restoreSecrets } from './hidden.js';
 import { hasFormerParts, numberParts } from './location-parts.js';
 import { modernized } from './modern.js';
 import { create, releaseMembers, replace } from './put.js';
@@ -19,10 +19,10 @@ import { describe, hanging, type Remark, removeObjects } from './remove.js';
 import type { Workspace } from './workspace.js';
 
 /**
- * Make the configuration, or a part of it, say what the drafts say: new objects are created, known
- * ones replaced. An object whose text is unchanged keeps its XML.
- * @param part objects that the drafts stand for: those of them that no draft names are removed
- * @param remark takes what else changed, once the update has succeeded
+ * Apply drafts to the configuration: create new objects and replace existing ones. An object whose text is unchanged
+ * keeps its XML.
+ * @param part the objects that the text covers; those without a draft are removed
+ * @param remark receives the side effects, once the update has succeeded
  * @param adding sets of options keep what the drafts do not name, and nodes their standby and maintenance mode
  */
 export function update(
@@ -59,7 +59,7 @@ export function updateThrough(
   const drafts = [...stated.values()];
   const needsValues = Number(versionOf(editor.cib.get('validate-with'))) >= 4;
   for (const draft of drafts.filter(({ isUnchanged }) => !isUnchanged)) {
-    located(draft.line, () => keepHidden(editor, draft.element, draft.kind));
+    located(draft.line, () => restoreSecrets(editor, draft.element, draft.kind));
     if (needsValues) located(draft.line, () => checkValues(draft));
     completeIntervals(draft.element);
     reserveIds(draft.element, editor.ids);
@@ -114,7 +114,7 @@ function checkValues({ kind, element }: DraftObject): void {
   }
 }
 
-/** The objects of drafts. Read from XML, an object may bring resources with it. */
+/** The objects in drafts, including the members nested in XML containers. */
 export function objectsByKey(drafts: readonly DraftObject[]): Map<string, ConfiguredObject> {
   const objects = drafts.flatMap(({ kind, element }) => [
     { kind, id: idOf(kind, element), element },
@@ -136,12 +136,12 @@ interface Update {
 function putAll(editor: ConfigurationEditor, update: Update): string[] {
   const { stated, gone, retyped, remark } = update;
   const drafts = [...stated.values()];
-  // What holds resources goes before they are put elsewhere, and what is only held goes last.
-  const goesFirst = ({ element }: ConfiguredObject) => isConstraint(element) || CONTAINERS.has(element.name);
+  // Remove containers and constraints first, to free their resources. Other objects are removed last.
+  const isRemovedFirst = ({ element }: ConfiguredObject) => isConstraint(element) || CONTAINERS.has(element.name);
   const unlessRestored: Remark = (text, about) => {
     if (!about || !stated.has(keyOf(about))) remark(text);
   };
-  removeObjects(editor, gone.filter(goesFirst), unlessRestored, gone);
+  removeObjects(editor, gone.filter(isRemovedFirst), unlessRestored, gone);
   for (const object of retyped.filter((each) => !isSameKind(each, stated.get(keyOf(each)) as DraftObject))) {
     releaseMembers(editor, object.element, new Set());
     editor.detach(object.element);
@@ -169,7 +169,7 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
   for (const id of changed) editor.changed.delete(id);
   removeObjects(
     editor,
-    gone.filter((object) => !goesFirst(object) && editor.contains(object.element)),
+    gone.filter((object) => !isRemovedFirst(object) && editor.contains(object.element)),
     remark,
   );
   return changed;
@@ -213,14 +213,14 @@ function putInOrder(editor: ConfigurationEditor, sets: readonly Element[]): void
   for (const [at, set] of sets.entries()) editor.insert(section, set, positions[at]);
 }
 
-/** What a container gives up, another may take, whichever of them comes first. */
+/** Release dropped members early, so that another container can take them regardless of statement order. */
 function release(editor: ConfigurationEditor, draft: DraftObject): void {
   const existing = CONTAINERS.has(draft.element.name) && existingOf(editor, draft);
   if (!existing || !isSameKind(existing, draft)) return;
   releaseMembers(editor, existing.element, new Set(draft.element.elements().map(({ id }) => id)));
 }
 
-/** A failure names the line it comes from. */
+/** Add a line number to the errors of an action. */
 function located<T>(line: number, action: () => T): T {
   try {
     return action();

@@ -4,24 +4,24 @@ import { CibError } from '../../../cib/result/error.js';
 import { isKnown, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
-import { impossibleValues } from '../checks/values.js';
+import { invalidEnumValues } from '../checks/values.js';
 import { enclosingObject, objectName } from '../objects.js';
 import { referrersIn } from './dependants.js';
 import type { Workspace } from './workspace.js';
 
-/** Does the edited configuration conform to its schema, and do its references resolve? A line for each that does not. */
+/** Validate a configuration against its schema, and check its references. @returns the errors */
 export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<string[]> {
   const { validateConfigured } = await import('../../../cib/schema/validate.js');
   const findings = await validateConfigured(workspace.cib);
   if (findings.length === 0) return [];
   const { retiredOptions } = await import('../checks/retired.js');
-  const told = [
-    ...(await idsTakenTwice(workspace.cib)),
-    ...impossibleValues(workspace.cib),
+  const explained = [
+    ...(await duplicateIds(workspace.cib)),
+    ...invalidEnumValues(workspace.cib),
     ...retiredOptions(workspace.cib),
     ...missingTargets(workspace.cib),
   ];
-  return told.length > 0 ? told : findings.map(({ path, message }) => `${path}: ${message}`);
+  return explained.length > 0 ? explained : findings.map(({ path, message }) => `${path}: ${message}`);
 }
 
 /** @throws CibError if a merged configuration is invalid and the cluster's is not. An ACL user's part of it may be. */
@@ -32,8 +32,8 @@ export async function validateMerge(current: Element, merged: Element): Promise<
   throw new CibError('schema_validation', 'the merged configuration is invalid; nothing was changed', {}, errors);
 }
 
-/** What a schema has to say of ids that are used twice is hard to understand. */
-async function idsTakenTwice(cib: Element): Promise<string[]> {
+/** Duplicate ids, for which the schema's own errors are hard to understand. */
+async function duplicateIds(cib: Element): Promise<string[]> {
   const version = versionOf(cib.get('validate-with'));
   if (version === undefined) return [];
   const { ReferenceIndex } = await import('../../../cib/references/index.js');

@@ -16,16 +16,16 @@ import { validate } from './validate.js';
 import { Workspace } from './workspace.js';
 
 export interface Verdict {
-  /** What makes the configuration unusable, a line each. */
+  /** Schema and reference errors. */
   readonly errors: readonly string[];
-  /** What is wrong by what agents and others say; whether it stops a commit is up to the user's options. */
+  /** Semantic problems. The user's options decide whether they block a commit. */
   readonly findings: readonly CheckFinding[];
-  /** Nothing found is reason enough not to commit it. */
+  /** No error or finding blocks the commit. */
   readonly accepted: boolean;
 }
 
-/** What the cluster itself will object to, as `crm_verify` says it. */
-async function objections(cib: Element, now: number): Promise<CheckFinding[]> {
+/** The scheduler's findings, as `crm_verify` reports them. */
+async function schedulerFindings(cib: Element, now: number): Promise<CheckFinding[]> {
   const [{ clusterFindings }, { NEEDS_FENCING }] = await Promise.all([
     import('../verification.js'),
     import('../../../cib/cluster/resources.js'),
@@ -35,17 +35,19 @@ async function objections(cib: Element, now: number): Promise<CheckFinding[]> {
     ...finding,
     serious: finding.level === 'error',
   }));
-  // A cluster that has no resources yet has nothing to fence for: its options may be set in any order.
+  // A cluster without resources needs no fencing yet, so its options may be set in any order.
   return (resources?.elements().length ?? 0) > 0 ? found : found.filter(({ text }) => text !== NEEDS_FENCING);
 }
 
 export interface CheckSettings {
   readonly env: Environment;
-  /** When agents are asked: whenever something is checked, or only if everything is. `never` checks the schema alone. */
+  /**
+   * When to check against agent metadata: on every change, or only in `verify`. `never` skips all checks of objects.
+   */
   readonly frequency: 'always' | 'on-verify' | 'never';
-  /** Errors that agents and others find stop a commit. */
+  /** Findings of level `error` block a commit. */
   readonly strict: boolean;
-  /** It is fine if an agent is not there to be asked. */
+  /** Do not report agents that are not installed. */
   readonly ignoreMissing: boolean;
   /** Deleting or renaming a running resource is an error, as in crmsh. */
   readonly refusesRunning?: boolean;
@@ -63,7 +65,7 @@ export const defaultChecks = (env: Environment): CheckSettings => ({
 
 const UNKNOWN_SCHEMA = warning('cannot validate the CIB: validate-with is not a known schema');
 
-/** Check a whole configuration against its schema, and what is in it against agents and itself. */
+/** Verify a whole configuration: its schema, its consistency, and its resources against agent metadata. */
 export async function verify(
   workspace: Workspace,
   client: CibClient,
@@ -72,9 +74,9 @@ export async function verify(
 ): Promise<Verdict> {
   const isChecked = isKnown(workspace.cib.get('validate-with'));
   const errors = isChecked ? await validate(workspace) : [];
-  // What the schema does not allow, the scheduler is not asked about.
+  // The scheduler needs a schema-valid configuration.
   const isUsable = isChecked && errors.length === 0;
-  const cluster = isUsable ? await objections(workspace.cib, now.getTime()) : [];
+  const cluster = isUsable ? await schedulerFindings(workspace.cib, now.getTime()) : [];
   const findings = [
     ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
     ...cluster,
@@ -88,8 +90,8 @@ export async function verify(
 }
 
 /**
- * Check what edits change. A problem that the configuration had before does not stop them: else nothing could be
- * repaired step by step. An ACL user's part of a configuration may even be invalid; the daemon decides then.
+ * Verify the changed objects. Existing problems do not block a commit, so that they can be repaired one at a time. An
+ * ACL user's view of the configuration may even be invalid; the daemon then decides.
  */
 export async function verifyChange(
   { base, cib }: Edits,
@@ -103,8 +105,8 @@ export async function verifyChange(
   const wasInvalid = invalid.length > 0 ? new Set(await validate({ cib: base })) : new Set<string>();
   const changes = changedObjects(base, cib);
   const known = new KnownProblems(changes);
-  const cluster = isChecked && invalid.length === 0 ? await objections(cib, now.getTime()) : [];
-  if (cluster.length > 0) known.add(await objections(base, now.getTime()));
+  const cluster = isChecked && invalid.length === 0 ? await schedulerFindings(cib, now.getTime()) : [];
+  if (cluster.length > 0) known.add(await schedulerFindings(base, now.getTime()));
   const newInCluster = cluster.filter((finding) => !known.match(finding));
   const checked = await checkObjects(workspace, affectedBy(changes, workspace), settings, false);
   if (checked.some((finding) => blocks(finding, settings))) {

@@ -16,7 +16,7 @@ interface Rebase {
   readonly cib: Element;
 }
 
-/** What reverts one edit: the tree that it replaced, or the steps that revert it in place. Or what reverts a rebase. */
+/** Undo data: the tree that an edit replaced, the inverse steps of an in-place edit, or the state before a rebase. */
 type Reversal = Element | Step[] | Rebase;
 
 const isRebase = (reversal: Reversal | undefined): reversal is Rebase => reversal !== undefined && 'base' in reversal;
@@ -25,34 +25,33 @@ const isRebase = (reversal: Reversal | undefined): reversal is Rebase => reversa
 interface Report {
   readonly changed: Iterable<string>;
   readonly removed: Iterable<string>;
-  /** One for each change that it made in turn. */
+  /** One entry for each change, in order. */
   readonly renames: readonly Renames[];
-  /** It is of a rebase, and its renames replace the earlier ones. */
+  /** The report belongs to a rebase, so its renames replace the earlier ones. */
   readonly isRebase?: true;
   readonly earlier: Report | undefined;
 }
 
-/** The way from the present state to the one before a command, or after it once it is undone. */
+/** The undo data of a command, or its redo data once it is undone. */
 interface Checkpoint {
   readonly label: string;
   readonly reversals: Reversal[];
   readonly report: Report | undefined;
 }
 
-/** It makes the changes through the editor, and returns the ids of the objects that it made or changed. */
+/** Edits through the editor, and returns the ids of the created or changed objects. */
 type Change = (editor: ConfigurationEditor) => Iterable<string>;
 
 /**
- * The configuration being edited: what was read, and what it has become. Nothing reaches the CIB
- * before it is committed.
+ * Staged edits: a base configuration and its edited version. Nothing reaches the CIB before a commit.
  */
 export class Workspace extends Configuration {
   private report: Report | undefined;
-  /** `isChanged` and `changed`, once they were asked for since the last edit. */
+  /** Caches of `isChanged` and `changed`, cleared by each edit. */
   private edited: boolean | undefined = false;
   private touched: ReadonlySet<string> | undefined;
   /** The tree that it was resumed with; never changed. */
-  private takenUp: Element | undefined;
+  private resumedCib: Element | undefined;
   private read: Configuration | undefined;
   /** The edits since the last checkpoint, and the report before them. */
   private pending: Reversal[] = [];
@@ -70,25 +69,25 @@ export class Workspace extends Configuration {
     return this.current;
   }
 
-  /** @throws CibError if there is no CIB to be had */
+  /** @throws CibError if the CIB cannot be read */
   static async open(client: CibClient): Promise<Workspace> {
     return new Workspace((await readCurrent(client)).cib);
   }
 
-  /** Edits that were made before. */
+  /** A workspace that starts with existing edits. */
   static resumed(base: Element, cib: Element, changed: readonly string[], renames: Renames = []): Workspace {
     const workspace = new Workspace(base);
     workspace.lookup = new Lookup(cib);
-    workspace.takenUp = cib;
+    workspace.resumedCib = cib;
     workspace.record(base, { changed, removed: [] }, [renames]);
     workspace.edited = true;
     workspace.touched = new Set(changed);
     return workspace;
   }
 
-  /** Whether it began with edits that were made before. */
+  /** Whether it started with existing edits. */
   get isResumed(): boolean {
-    return this.takenUp !== undefined;
+    return this.resumedCib !== undefined;
   }
 
   get isChanged(): boolean {
@@ -101,9 +100,9 @@ export class Workspace extends Configuration {
     return this.report ?? this.base;
   }
 
-  /** Ids of objects that were made or changed. */
+  /** Ids of the created or changed objects. */
   get changed(): ReadonlySet<string> {
-    this.touched ??= new Set([...this.reported().changed].filter((id) => !this.isAsRead(id)));
+    this.touched ??= new Set([...this.reported().changed].filter((id) => !this.equalsBase(id)));
     return this.touched;
   }
 
@@ -149,8 +148,7 @@ export class Workspace extends Configuration {
   }
 
   /**
-   * Change the configuration in any way. If `change` throws, everything is as it was: it works on a
-   * copy, so the cost is that of the whole configuration.
+   * Make an arbitrary edit, atomically. `change` works on a copy, so the cost grows with the whole configuration.
    */
   edit(change: Change): void {
     const before = new Configuration(this.lookup);
@@ -165,7 +163,7 @@ export class Workspace extends Configuration {
    * `change` must not touch an element of the configuration except through the editor's methods.
    */
   editInPlace(change: Change): void {
-    if (this.cib === this.base || this.cib === this.takenUp) this.lookup = new Lookup(this.cib.clone());
+    if (this.cib === this.base || this.cib === this.resumedCib) this.lookup = new Lookup(this.cib.clone());
     const editor = new ConfigurationEditor(this.lookup);
     try {
       for (const id of change(editor)) editor.changed.add(id);
@@ -240,7 +238,7 @@ export class Workspace extends Configuration {
     return moved.label;
   }
 
-  /** Revert edits, last first. @returns what reverts this in turn */
+  /** Revert edits in reverse order. @returns the data that redoes them */
   private reverse(reversals: readonly Reversal[]): Reversal[] {
     return reversals.toReversed().map((reversal) => {
       if (Array.isArray(reversal)) return revert(this.lookup, reversal);
@@ -255,7 +253,7 @@ export class Workspace extends Configuration {
     });
   }
 
-  /** What all edits together have reported, or those after one. */
+  /** The ids reported by all edits, or by those after `since`. */
   private reported(since?: Report): { readonly changed: ReadonlySet<string>; readonly removed: ReadonlySet<string> } {
     const reports: Report[] = [];
     for (let report = this.report; report && report !== since; report = report.earlier) reports.push(report);
@@ -270,14 +268,14 @@ export class Workspace extends Configuration {
     return { changed, removed };
   }
 
-  /** An object was written as it had been. */
-  private isAsRead(id: string): boolean {
+  /** Whether an object still equals its version in the base. */
+  private equalsBase(id: string): boolean {
     this.read ??= new Configuration(this.base);
     const [before, now] = [this.read.find(id)?.element, this.find(id)?.element];
     return before !== undefined && now !== undefined && before.parent?.id === now.parent?.id && equal(before, now);
   }
 
-  /** Compares objects by when they came: those that were read in their order, then those made since in theirs. */
+  /** Orders objects by creation: those of the base in document order, then the new ones. */
   get bySequence(): CompareObjects {
     const places = new Map<string, number>();
     const note = (id: string) => places.has(id) || places.set(id, places.size);

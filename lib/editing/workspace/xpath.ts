@@ -38,7 +38,7 @@ function stage(workspace: Workspace, change: (cib: Element) => void): void {
   workspace.edit((editor) => {
     change(editor.cib);
     const changes = changedObjects(workspace.cib, editor.cib);
-    for (const { id, change } of changes) if (change === 'delete') editor.gone(id);
+    for (const { id, change } of changes) if (change === 'delete') editor.markRemoved(id);
     return changes.filter(({ change }) => change !== 'delete').map(({ id }) => id);
   });
 }

@@ -57,7 +57,7 @@ const TEMPLATE = command({
         for (const attribute of ['class', 'provider', 'type']) primitive.unset(attribute);
         primitive.set('template', name);
       }
-      editor.forget();
+      editor.reindex();
       return [name, ...ids];
     });
     return { messages: [{ level: 'info', text: `Template created: ${name}` }] };

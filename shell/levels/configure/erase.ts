@@ -14,7 +14,7 @@ export const ERASE = command({
       for (const { kind, element, id } of editor.objects) {
         if ((kind === NODE) !== (nodes !== undefined)) continue;
         if (topmost(element) === element) element.remove();
-        editor.gone(id);
+        editor.markRemoved(id);
       }
       return [];
     });

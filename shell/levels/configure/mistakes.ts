@@ -3,7 +3,7 @@ import { check } from '../../../lib/editing/checks/check.js';
 import { type CheckFinding, error, withHint } from '../../../lib/editing/checks/finding.js';
 import { retiredOptions } from '../../../lib/editing/checks/retired.js';
 import { checkTypos } from '../../../lib/editing/checks/typos.js';
-import { impossibleValues } from '../../../lib/editing/checks/values.js';
+import { invalidEnumValues } from '../../../lib/editing/checks/values.js';
 import { NODE } from '../../../lib/editing/kinds.js';
 import type { ConfiguredObject } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
@@ -47,7 +47,7 @@ async function findingsOn(session: Session, workspace: Workspace, ids: ReadonlyS
   const objects = [...ids].flatMap((id) => workspace.named(id));
   const invalid = objects.flatMap(({ element }) => [
     ...retiredOptions(element),
-    ...impossibleValues(workspace.cib, element),
+    ...invalidEnumValues(workspace.cib, element),
   ]);
   const isLocal = session.prompter === undefined;
   return [

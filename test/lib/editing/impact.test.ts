@@ -31,7 +31,7 @@ const cib = (maintenance: boolean) =>
 t.test('a configuration of an older schema is understood', async (t) => {
   const { effects, interrupts, unknown } = await predict(cib(true), cib(false), NOW);
   t.equal(unknown, undefined);
-  t.same(effects, [], 'who is promoted stays so');
+  t.same(effects, [], 'the promoted instance keeps its role');
   t.notOk(interrupts);
 });
 

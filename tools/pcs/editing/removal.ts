@@ -32,7 +32,7 @@ export function removeElements(editor: ConfigurationEditor, ids: readonly string
   }
   const start = found.flatMap(({ element }) => (element && isRemovable(element) ? [element] : []));
   const deletion = deleteWithDependants(editor.cib, start);
-  editor.forget();
+  editor.reindex();
   return { ...deletion, asked: ids };
 }
 
@@ -56,7 +56,7 @@ export function forgetId(editor: ConfigurationEditor, id: string, say: (line: st
     if (set.parent?.elements('resource_set').length === 1) say(`Removing constraint ${set.parent.id}`);
   }
   deleteWithDependants(editor.cib, [], [id]);
-  editor.forget();
+  editor.reindex();
 }
 
 /** Tell what else goes. */

@@ -114,7 +114,7 @@ async function reset([id, ...words]: readonly string[], context: PcsContext): Pr
     mappings.storage(made.storage);
     warnUnchecked(reports, made.meta, 'bundle');
     reports.check();
-    editor.forget();
+    editor.reindex();
     changeBundle(editor, bundle, made);
     setValues(editor, bundle, 'meta_attributes', made.meta, 'first');
     if (context.has('disabled')) setDisabled(editor, bundle, true);

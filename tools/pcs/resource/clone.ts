@@ -165,7 +165,7 @@ export const unclone: PcsCommand = {
       if (group?.child('primitive')) return [resource.id ?? ''];
       forgetId(editor, clone.id ?? '');
       clone.remove();
-      editor.gone(clone.id ?? '');
+      editor.markRemoved(clone.id ?? '');
       return [resource.id ?? ''];
     });
     await context.commit(workspace);

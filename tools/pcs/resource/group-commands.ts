@@ -91,7 +91,7 @@ export const ungroup: PcsCommand = {
       }
       if (!group.child('primitive')) {
         group.remove();
-        editor.gone(id);
+        editor.markRemoved(id);
         forgetId(editor, id, (line) => context.reports.info(line));
       }
       return leaving.flatMap((resource) => resource.id ?? []);

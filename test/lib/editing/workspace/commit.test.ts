@@ -1,7 +1,7 @@
 import t from 'tap';
 import { bench } from '../../../shell/harness.js';
 
-t.test('changes that others made elsewhere are kept', async (t) => {
+t.test('concurrent changes to other objects are kept', async (t) => {
   const directory = t.testdir();
   const mine = bench(directory);
   await mine.run('configure', 'primitive a Dummy', 'property batch-limit=7');
@@ -12,7 +12,7 @@ t.test('changes that others made elsewhere are kept', async (t) => {
   t.not(mine.saved(), theirs);
 });
 
-t.test('changes that others made to other parts of the same thing are kept', async (t) => {
+t.test('concurrent changes to other parts of an object are kept', async (t) => {
   const directory = t.testdir();
   const mine = bench(directory);
   await mine.run('configure', 'set vip.ip 10.0.0.2');
@@ -31,7 +31,7 @@ t.test('a resource that others changed can be put into a group', async (t) => {
   t.match(mine.saved(), /<group id="g">\s*<primitive id="vip"[\s\S]*value="10.0.0.9"[\s\S]*<\/group>/);
 });
 
-t.test('changes that others made to the same thing are not overwritten', async (t) => {
+t.test('a conflicting concurrent change is not overwritten', async (t) => {
   const directory = t.testdir();
   const mine = bench(directory);
   await mine.run('configure', 'set vip.ip 10.0.0.2', 'delete web-with-vip');
@@ -48,7 +48,7 @@ t.test('changes that others made to the same thing are not overwritten', async (
   t.notMatch(mine.saved(), 'web-with-vip', 'what is not in conflict is merged');
 });
 
-t.test('mine may be preferred, too', async (t) => {
+t.test('a conflict can be resolved in favour of the staged edits', async (t) => {
   const directory = t.testdir();
   const mine = bench(directory);
   await mine.run('configure', 'set vip.ip 10.0.0.2');
@@ -57,7 +57,7 @@ t.test('mine may be preferred, too', async (t) => {
   t.match(mine.saved(), 'value="10.0.0.2"');
 });
 
-t.test('status may change all the time', async (t) => {
+t.test('status changes do not conflict', async (t) => {
   const directory = t.testdir();
   const mine = bench(directory);
   await mine.run('configure', 'primitive a Dummy');

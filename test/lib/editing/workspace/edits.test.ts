@@ -31,7 +31,7 @@ t.test('commands change the configuration', async (t) => {
     },
     { title: 'id= before an id', commands: ['primitive id=d Dummy'], show: 'd', expected: 'primitive d Dummy\n' },
     {
-      title: 'a group takes its members in, and their constraints',
+      title: 'a group takes over the constraints of its members',
       commands: ['group g vip web'],
       show: 'g type:location type:colocation',
       expected: 'group g vip web\nlocation vip-on-alpha g 100: alpha\n',
@@ -43,7 +43,7 @@ t.test('commands change the configuration', async (t) => {
       expected: 'group g vip\nclone c g\n',
     },
     {
-      title: 'options are added to those that are there',
+      title: 'options are added to the existing set',
       commands: ['property stonith-enabled=true batch-limit=5'],
       show: 'type:property',
       expected: 'property cib-bootstrap-options: \\\n\tstonith-enabled=true \\\n\tbatch-limit=5\n',
@@ -68,7 +68,7 @@ t.test('commands change the configuration', async (t) => {
         'primitive vip IPaddr2 \\\n\tparams ip=10.0.0.1 \\\n\top monitor interval=10s timeout=20s \\\n\top monitor role=Started interval=30s timeout=10s\n',
     },
     {
-      title: 'deletion takes along what makes no sense without it',
+      title: 'a deletion removes dependent objects',
       commands: ['delete vip'],
       show: 'type:primitive type:location type:colocation',
       expected: 'primitive web systemd:nginx\n',
@@ -81,7 +81,7 @@ t.test('commands change the configuration', async (t) => {
         'primitive vip IPaddr2 \\\n\tparams ip=10.0.0.1 \\\n\top monitor interval=10s timeout=20s\nprimitive web systemd:nginx\n',
     },
     {
-      title: 'what was said of a deleted group is said of all its members',
+      title: 'the constraints of a deleted group pass to all its members',
       commands: [
         ...['primitive a Dummy', 'primitive b Dummy', 'location l1 { a b } 5: alpha', 'order o1 ( a b ) web'],
         ...['colocation c1 inf: web ( a:Started b:Started )', 'group g a b', 'location l2 g rule 7: rack gt 2'],
@@ -101,13 +101,13 @@ t.test('commands change the configuration', async (t) => {
       expected: 'location l1 a 5: alpha\nlocation l2 { a b } -inf: beta\n',
     },
     {
-      title: 'the last member takes its group along',
+      title: 'deleting the last member deletes the group',
       commands: ['group g web', 'delete web'],
       show: 'type:group type:colocation',
       expected: '',
     },
     {
-      title: 'a reference to an object is one to the set in it',
+      title: 'an id-ref to an object resolves to its set',
       commands: [
         'primitive a Dummy operations $id=a-ops op monitor interval=10s',
         'primitive b Dummy operations $id-ref=a',
@@ -141,7 +141,7 @@ t.test('commands change the configuration', async (t) => {
       expected: 'colocation k inf: g b\norder o b g\n',
     },
     {
-      title: 'what one container gives up another takes, in one edit',
+      title: 'one edit moves a member between containers',
       commands: [
         ...['primitive a Dummy', 'primitive b Dummy', 'group g1 a vip', 'group g2 b web'],
         `filter "sed '/g1/s/ a/ b/;/g2/s/ b/ a/'"`,
@@ -156,13 +156,13 @@ t.test('commands change the configuration', async (t) => {
       expected: 'tag t ip web\nlocation vip-on-alpha ip 100: alpha\ncolocation web-with-vip inf: web ip\n',
     },
     {
-      title: 'members come and go',
+      title: 'members are added and removed',
       commands: ['primitive d Dummy', 'group g vip web', 'modgroup g add d before web', 'modgroup g remove vip'],
       show: 'g',
       expected: 'group g d web\n',
     },
     {
-      title: 'XML is taken as it stands',
+      title: 'XML is stored unchanged',
       commands: ['xml <rsc_order id="o" first="vip" then="web" require-all="false"/>'],
       show: 'o',
       expected: 'xml <rsc_order id="o" first="vip" then="web" require-all="false"/>\n',
@@ -181,7 +181,7 @@ t.test('commands change the configuration', async (t) => {
   }
 });
 
-t.test('what cannot be is refused, and nothing has changed', async (t) => {
+t.test('an invalid command is refused and changes nothing', async (t) => {
   const cases: [command: string, message: string][] = [
     ['primitive vip Dummy', "ERROR: Cannot create primitive with ID 'vip': Found existing primitive with same ID."],
     ['primitive 9x Dummy', 'ERROR: 9x: invalid object id'],
@@ -250,7 +250,7 @@ t.test('warnings do not stop a commit', async (t) => {
   t.match(saved(), /id="l"/);
 });
 
-t.test('what is loaded as an update adds to sets of options, and keeps the ids of nodes', async (t) => {
+t.test('load update extends option sets, and keeps node ids', async (t) => {
   const directory = t.testdir({
     'more.crm': 'node alpha attributes a=b\nproperty batch-limit=5\nrsc_defaults priority=1\n',
   });
@@ -292,7 +292,7 @@ t.test('members of a group', async (t) => {
   }
 });
 
-t.test('unsorted, objects are shown as they came', async (t) => {
+t.test('without sorting, objects are shown in creation order', async (t) => {
   const { run, output } = bench(t.testdir(), { options: { settings: [['core.sort_elements', 'no']] } });
   await run('configure', 'primitive a Dummy', 'delete vip', 'primitive vip Dummy', 'clone c a');
   output();
@@ -300,7 +300,7 @@ t.test('unsorted, objects are shown as they came', async (t) => {
   t.equal(output(), 'primitive web systemd:nginx\nprimitive a Dummy\nprimitive vip Dummy\n');
 });
 
-t.test('maintenance of all replaces that of some', async (t) => {
+t.test('cluster-wide maintenance mode replaces individual settings', async (t) => {
   const { run, output } = bench(t.testdir(), { answers: [true, false, true] });
   await run('configure', 'primitive a Dummy meta maintenance=true', 'primitive b Dummy meta is-managed=false');
   await run('node alpha attributes maintenance=on');
