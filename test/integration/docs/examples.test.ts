@@ -48,7 +48,7 @@ const withoutTimes = (text: string): string =>
   stable(text).replace(/(?:\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d|\d+\.\ds|(?<= to node)\d/g, '#');
 
 const { directory, env, lab, sh } = await startLab(t, 3);
-symlinkSync(join(CHECKOUT, 'build'), join(directory, 'build'));
+symlinkSync(join(CHECKOUT, 'examples'), join(directory, 'examples'));
 /** The README kills node1. */
 const run = (script: string): Promise<ShellRun> => sh(script, 'node3');
 
