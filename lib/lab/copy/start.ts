@@ -1,9 +1,11 @@
 /** Starts a new lab as a copy of a cluster. */
+
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Conditions } from '../../agents/stand-ins/model.js';
 import type { CopyStore } from '../../agents/stand-ins/store.js';
+import { openLive } from '../../clients/cib/live.js';
 import { connectLauncher } from '../../clients/launcher/launcher.js';
 import { copyNodeDirectory, copyOf } from '../../os/lab.js';
 import { LONGEST_PATH } from '../../os/net/sockets.js';
@@ -17,6 +19,7 @@ import { writeCopy } from './files.js';
 import { atOnce, untilIdle } from './idle.js';
 import { pendingDifference } from './pending.js';
 import type { CopyPlan } from './plan.js';
+import { copyStateOrder } from './state-order.js';
 
 export interface StartedCopy {
   readonly store: CopyStore;
@@ -75,6 +78,7 @@ function checkProbes({ records }: CopyStore, { instances, unclean }: CopyPlan): 
 async function restore(lab: Lab, plan: CopyPlan): Promise<void> {
   const via = lab.nodes.find((node) => !plan.offline.includes(node));
   if (via === undefined) throw new CibError('EINVAL', 'cannot copy the cluster: no node has joined it');
+  await withDaemon(lab, via, openLive, (client) => copyStateOrder(client, plan.cib));
   const attributes = Object.entries(plan.attributes).filter(([node]) => !plan.offline.includes(node));
   await setAttributes(lab, via, Object.fromEntries(attributes));
   const tickets = plan.cib.child('status')?.child('tickets')?.clone();

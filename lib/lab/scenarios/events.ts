@@ -17,7 +17,7 @@ import {
   shutDownNodes,
 } from './node-events.js';
 import { isOn, nodesOf, StepFailure, select, servicesOf } from './references.js';
-import type { Rehearsal } from './rehearsal.js';
+import { NotCopied, type Rehearsal } from './rehearsal.js';
 
 type Event<Kind> = ScenarioEvent & { readonly kind: Kind };
 
@@ -103,7 +103,10 @@ async function crashInstances(
   const unnoticed = instances.find(
     (each) => !results.some((end) => end.node === each.place && end.resource === each.resource),
   );
-  if (unnoticed) throw new StepFailure(`no monitor noticed the failure of ${unnoticed.service} on ${unnoticed.node}`);
+  if (!unnoticed) return;
+  if (primitivesNamed(rehearsal.plan.cluster, resource.id).some(({ managed, maintenance }) => !managed && !maintenance))
+    throw new NotCopied(`a lab does not copy the monitor of the unmanaged resource ${unnoticed.service}`);
+  throw new StepFailure(`no monitor noticed the failure of ${unnoticed.service} on ${unnoticed.node}`);
 }
 
 async function setTime({ lab, store, partitions }: Rehearsal, { ms, isRelative }: Event<'time'>): Promise<void> {
@@ -116,7 +119,7 @@ async function setTime({ lab, store, partitions }: Rehearsal, { ms, isRelative }
 
 function operate(rehearsal: Rehearsal, event: OperatorEvent, nodes: readonly string[]): Promise<void> {
   if (event.kind === 'cluster-maintenance')
-    return rehearsal.run('crm_attribute', '--name=maintenance-mode', `--update=${event.isOn}`);
+    return rehearsal.run('crm_attribute', '--name=maintenance-mode', `--update=${event.isOn}`, '--force');
   if (event.kind === 'node-mode')
     return forEach(rehearsal, nodes, (node) => setNodeMode(rehearsal, node, event.name, event.value));
   const { resource } = event;

@@ -67,3 +67,16 @@ t.test('a blocked instance may still be active', (t) =>
     expect ds started instances 1`,
   ),
 );
+
+t.test('of two equal replicas, the first in the status is promoted', async (t) => {
+  const configuration = `${[1, 2, 3].map((id) => `node ${id}: n${id} attributes master-db=${id === 1 ? 10 : 5}`).join('\n')}
+property stonith-enabled=false
+primitive db ocf:acme:db
+clone dbs db meta promotable=true\n`;
+  const { crm, env, file } = await prepare(t, configuration, 'scenario tie\nstandby n1\nexpect db promoted on n3\n');
+  const [program, ...args] = built('crm_simulate');
+  const events = '-q 1 -u n1 -u n3 -u n2'.split(' ');
+  execFileSync(program, [...args, '-x', env.CIB_file, ...events, '-S', '-O', env.CIB_file], { stdio: 'ignore' });
+  t.match((await crm('test', file)).stdout, /^PASS/);
+  t.match((await crm('test', '--lab', file)).stdout, /^PASS/);
+});
