@@ -1,12 +1,12 @@
 /** Drives `crm cluster health`: reads the CIB, collects the nodes' facts, and hands both to the checks. */
+
 import { hostname } from 'node:os';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
-import { isBound } from '../clients/cib/guard.js';
-import { openLive } from '../clients/cib/live.js';
+import { isRestricted } from '../clients/cib/restricted.js';
 import { pendingTrial } from '../clients/cib/trial.js';
 import { adviceOn } from '../editing/checks/advice.js';
 import type { SetupContext } from '../hosts/context.js';
@@ -95,13 +95,7 @@ export async function localSurvey(context: SetupContext, cib: Element): Promise<
 /** Facts describe the live cluster, and reveal more than ACLs may allow. */
 async function whyNoFacts(context: SetupContext): Promise<string | undefined> {
   if ((await context.cib()).backend !== 'live') return 'the CIB is a file or a shadow copy';
-  // The test subscribes to changes, so it gets a connection of its own.
-  const client = await openLive(context.env, 'crm');
-  try {
-    return (await isBound(client)) ? RESTRICTED : undefined;
-  } finally {
-    await client.close();
-  }
+  return (await isRestricted(context.env)) ? RESTRICTED : undefined;
 }
 
 async function readCluster(context: SetupContext): Promise<Cluster> {

@@ -1,6 +1,7 @@
 /** Applies an event to one possible course of a scenario. A race between the sides of a split yields several. */
+
 import { onlineNodes } from '../prediction/audit.js';
-import type { ClusterEvent } from '../prediction/engine/events.js';
+import { withoutFencingRetry } from '../prediction/engine/fencing-retry.js';
 import type { Outcome } from '../prediction/engine/predict.js';
 import { heal, isolate, predictSides, type Situation, split, undivided } from '../prediction/engine/split.js';
 import type { Fault } from '../prediction/engine/world.js';
@@ -119,15 +120,17 @@ function applyToSides(branch: Branch, given: SideEvent): Applied {
     }
   });
   if (refusals.length === concerned.length) throw refusals[0];
-  const eventsAt = (at: number): readonly ClusterEvent[] => resolved[at]?.events ?? [];
+  const events = resolved.flatMap((each) => each.events);
+  // A repair takes effect also on the sides that the command does not reach.
+  const repairs = events.filter(({ kind }) => kind === 'repair');
   const sides = situation.sides.map((side, at) => ({
     from: { ...side, assumptions: current.assumptions },
     members: side.members,
-    events: eventsAt(at),
+    events: resolved[at]?.events ?? repairs,
   }));
   return {
-    situations: predictSides(current, sides),
+    situations: [...predictSides(current, sides), ...withoutFencingRetry(current, sides)],
     nodes: resolved.find(({ nodes }) => nodes)?.nodes,
-    events: resolved.flatMap(({ events }) => events),
+    events,
   };
 }

@@ -78,7 +78,10 @@ function firstService(cluster: Cluster, id: string): Primitive[] {
 function cleanupEvents(cluster: Cluster, id: string): ClusterEvent[] {
   const named = primitivesNamed(cluster, id);
   const all = named[0] ? primitivesNamed(cluster, outermost(named[0]).id) : [];
-  return all.map((primitive) => ({ kind: 'cleanup', primitive, isRepaired: named.includes(primitive) }));
+  return [
+    ...named.map((primitive): ClusterEvent => ({ kind: 'repair', primitive })),
+    ...all.map((primitive): ClusterEvent => ({ kind: 'cleanup', primitive })),
+  ];
 }
 
 const POWER_EVENTS = { 'fail-node': 'node-fails', return: 'node-returns', shutdown: 'shutdown' } as const;

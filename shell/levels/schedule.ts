@@ -43,8 +43,11 @@ export const exposureFinder =
     return addedExposures(change, await votesOf(session, change.after));
   };
 
-export async function warnOfOtherScheduler(session: Session, client: CibClient): Promise<void> {
+export async function warnIfUnreliable(session: Session, client: CibClient): Promise<void> {
   const { schedulerWarning } = await import('../../lib/prediction/start.js');
   const warning = await schedulerWarning(client, session.now().getTime());
   if (warning !== undefined) session.say('warning', warning);
+  const { isRestricted } = await import('../../lib/clients/cib/restricted.js');
+  if (client.backend === 'live' && (await isRestricted(session.env)))
+    session.say('warning', 'the prediction may be wrong: ACLs restrict this user, so it covers only the readable CIB');
 }

@@ -8,7 +8,7 @@ import { baselineAfterCommit } from '../../lib/prediction/start.js';
 import { runScenarios, type ScenarioResult } from '../../lib/scenarios/run.js';
 import type { TestFile } from '../../lib/scenarios/scenario.js';
 import { contentOf } from '../levels/configure/load.js';
-import { warnOfOtherScheduler, withCurrentStatus } from '../levels/schedule.js';
+import { warnIfUnreliable, withCurrentStatus } from '../levels/schedule.js';
 import type { Session } from '../session.js';
 import { readTestFile } from './read.js';
 import { countText, resultText } from './text.js';
@@ -41,7 +41,7 @@ export async function testGate(session: Session, file: string): Promise<NonNulla
   const tests = await loadTests(session, file);
   return async (cib, client) => {
     const results = await runTests(session, tests, await withCurrentStatus(client, cib), client);
-    await warnOfOtherScheduler(session, client);
+    await warnIfUnreliable(session, client);
     const failed = results.filter(({ passed }) => !passed);
     for (const each of results.filter(({ passed }) => passed))
       for (const text of each.warnings ?? []) session.say('warning', `${each.name}: ${text}`);

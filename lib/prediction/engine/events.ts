@@ -40,8 +40,8 @@ export type ClusterEvent =
   /** An active instance ends, and its monitor reports that. If that is permanent, it cannot start there again. */
   | { readonly kind: 'crash'; readonly primitive: Primitive; readonly isPermanent: boolean }
   | { readonly kind: 'fault'; readonly fault: Fault }
-  /** The failures of a primitive are cleaned up. A repair also removes its faults. */
-  | { readonly kind: 'cleanup'; readonly primitive: Primitive; readonly isRepaired: boolean }
+  /** The faults of a primitive end, or its failures are cleaned up. */
+  | { readonly kind: 'repair' | 'cleanup'; readonly primitive: Primitive }
   | { readonly kind: 'ticket'; readonly ticket: string; readonly change: TicketChange }
   /** `now` is in milliseconds since 1970. */
   | { readonly kind: 'time'; readonly now: number };
@@ -81,7 +81,7 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
     case 'node-returns':
       world.powerOn(event.node);
       withdrawAttributes(world, cluster, event.node);
-      if (isPrimitive(event.node.remote)) cleanUp(world, event.node.remote);
+      restoreConnection(world, event.node);
       break;
     case 'attribute':
       setAttribute(world, event.node, event.name, event.value);
@@ -92,8 +92,11 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
     case 'fault':
       world.facts.faults = [...world.facts.faults, event.fault];
       break;
+    case 'repair':
+      repair(world, event.primitive);
+      break;
     case 'cleanup':
-      cleanUp(world, event.primitive, event.isRepaired);
+      cleanUp(world, event.primitive);
       break;
     case 'ticket':
       changeTicket(world, cluster, event.ticket, event.change);
@@ -120,8 +123,10 @@ function failStops(world: World, node: Node): void {
 }
 
 function merge(world: World, node: Node, state: Element): void {
-  world.stateOf(node).remove();
-  world.cib.child('status')?.append(state.clone());
+  // The order of the states decides which of two copies of a clone instance is kept.
+  const old = world.stateOf(node);
+  old.parent?.insert(state.clone(), old.parent.children.indexOf(old));
+  old.remove();
   world.facts.off.delete(node.name);
 }
 
@@ -129,7 +134,7 @@ function merge(world: World, node: Node, state: Element): void {
 function reconnect(world: World, node: Node): void {
   const strays = world.facts.strays.filter(({ place }) => place.name === node.name);
   world.powerOn(node);
-  if (isPrimitive(node.remote)) cleanUp(world, node.remote);
+  restoreConnection(world, node);
   world.facts.strays = [...world.facts.strays, ...strays];
   for (const { primitive } of strays) probeFinds(world, { primitive, node, task: 'monitor', intervalMs: 0 });
 }
@@ -176,10 +181,21 @@ export function crash(world: World, primitive: Resource, isPermanent: boolean): 
     world.facts.faults = [...world.facts.faults, { resource: primitive.xml.id ?? '', task: 'start', node: node.name }];
 }
 
-function cleanUp(world: World, primitive: Primitive, isRepaired = true): void {
+function restoreConnection(world: World, { remote }: Node): void {
+  if (!isPrimitive(remote)) return;
+  repair(world, remote);
+  cleanUp(world, remote);
+}
+
+export const faultsAfterRepair = (faults: readonly Fault[], { xml }: Primitive): readonly Fault[] =>
+  faults.filter(({ resource, exit }) => resource !== xml.id || exit !== undefined);
+
+function repair({ facts }: World, primitive: Primitive): void {
+  facts.faults = faultsAfterRepair(facts.faults, primitive);
+}
+
+function cleanUp(world: World, primitive: Primitive): void {
   const { facts, nodes } = world;
-  if (isRepaired)
-    facts.faults = facts.faults.filter(({ resource, exit }) => resource !== primitive.xml.id || exit !== undefined);
   for (const node of nodes.filter(({ online }) => online)) {
     clearFailures(world, primitive, node);
     // The probe after the cleanup finds its real state.

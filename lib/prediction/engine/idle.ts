@@ -3,8 +3,8 @@
  * the next event or recheck. The prediction plays it at once, unless that would hide an outage or never end.
  */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { cloneOf, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
-import { placementOf, servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
+import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
+import { placementOf, promotedOf, servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
 import { attributeOf } from './attributes.js';
 import type { PlayedOperation, PlayedTransition } from './play.js';
 
@@ -12,7 +12,7 @@ const abortsBy = ({ fault, primitive, task }: PlayedOperation): boolean =>
   fault !== undefined ||
   ['clear_failcount', 'delete', 'lrm_delete'].includes(task) ||
   (primitive.isRemoteConnection && task !== 'stop') ||
-  (task !== 'monitor' && (cloneOf(primitive)?.promotable === true || attributeOf(primitive) !== undefined));
+  (task !== 'monitor' && attributeOf(primitive) !== undefined);
 
 const isAborted = ({ changesNodes, hasNewState = false, operations }: PlayedTransition): boolean =>
   changesNodes || hasNewState || operations.some(abortsBy);
@@ -29,7 +29,7 @@ export function whyIdle(
 ): string | undefined {
   const quiet = transitions.slice(transitions.findLastIndex(isAborted) + 1);
   if (quiet.length === 0 || next.changes.length === 0) return undefined;
-  const late = playsLateStarts ? [] : lateStarts(next);
+  const late = playsLateStarts ? [] : lateServices(next);
   if (late.length > 0)
     return `${late.join(', ')} stays down until the next event or cluster-recheck-interval makes the scheduler run again`;
   const keys = quiet.map(({ operations }) =>
@@ -39,17 +39,27 @@ export function whyIdle(
   return `the cluster is idle, although its next transition would repeat the ${repeatedAction(transitions)}`;
 }
 
-function lateStarts(cluster: Cluster): string[] {
-  const starting = new Set(
+/** The services that have no instance, or no primary, and would get one. */
+function lateServices(cluster: Cluster): string[] {
+  const placement = placementOf(cluster);
+  return [
+    ...servicesWith(cluster, 'Start').filter((service) => placement.get(service)?.length === 0),
+    ...servicesWith(cluster, 'Promote')
+      .filter((service) => promotedOf(placement.get(service)).length === 0)
+      .map((service) => `the primary of ${service}`),
+  ];
+}
+
+function servicesWith(cluster: Cluster, change: 'Start' | 'Promote'): string[] {
+  const changing = new Set(
     cluster.changes.flatMap((each) =>
-      each.kind === 'resource' && each.change === 'Start' && !each.blocked ? each.resource : [],
+      each.kind === 'resource' && each.change === change && !each.blocked ? each.resource : [],
     ),
   );
-  const placement = placementOf(cluster);
   const services = primitivesOf(cluster).flatMap(
-    (each) => (starting.has(each.id) && servesClients(each) && serviceOf(each)) || [],
+    (each) => (changing.has(each.id) && servesClients(each) && serviceOf(each)) || [],
   );
-  return [...new Set(services)].filter((service) => placement.get(service)?.length === 0);
+  return [...new Set(services)];
 }
 
 export function repeatedAction(transitions: readonly PlayedTransition[]): string {

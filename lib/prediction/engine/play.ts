@@ -26,6 +26,7 @@ import {
   setShutdownLock,
 } from './history.js';
 import { isImpossibleFencing, performOnNode } from './node-actions.js';
+import { updateScores } from './promotion.js';
 import { forgetRemote, probeFinds } from './reconnection.js';
 import { endStray, keepUnstopped } from './strays.js';
 import { type Fault, instanceKey, type World } from './world.js';
@@ -42,23 +43,24 @@ export interface PlayedTransition {
   readonly operations: PlayedOperation[];
   /** A node was fenced, unfenced or shut down. */
   changesNodes: boolean;
-  /** A probe has found an instance. */
+  /** A probe has found an instance, or a promotion score has changed. */
   hasNewState?: boolean;
   /** With the least and the most seconds until each target is hit. */
   readonly fencings: { readonly target: string; readonly min: number; readonly max: number }[];
 }
 
-export function play(world: World, cluster: Cluster): PlayedTransition {
+/** @param origin the cluster before the events */
+export function play(world: World, origin: Cluster, cluster: Cluster): PlayedTransition {
   const played: PlayedTransition = { cluster, operations: [], changesNodes: false, fencings: [] };
   if (world.controllers.length === 0) return played;
   const all = cluster.graph?.synapses ?? [];
   // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
   const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
-  execute({ synapses }, ({ action }) => perform(world, action, played), true);
+  execute({ synapses }, ({ action }) => perform(world, origin, action, played), true);
   return played;
 }
 
-function perform(world: World, action: Action, played: PlayedTransition): ActionResult {
+function perform(world: World, origin: Cluster, action: Action, played: PlayedTransition): ActionResult {
   const { task, node, resource, meta } = action;
   if (!node) return 'done';
   if (task === 'stonith' || task === 'do_shutdown') return performOnNode(world, node, action, played);
@@ -78,6 +80,11 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
   else if (task === 'monitor' && operation.intervalMs === 0)
     record(world, operation, fault.exit ?? Exit.error, expected);
   else fail(world, operation, fault);
+  if (!fault && updateScores(world, origin, operation)) {
+    played.hasNewState = true;
+    // A new score aborts the transition before the promotion, which may then go to another node.
+    if (task === 'start') return 'failed';
+  }
   return fault || updateAttribute(world, operation) || forgetRemote(world, operation, played.operations)
     ? 'failed'
     : 'done';

@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import {
@@ -20,7 +20,7 @@ import { applyEvent, type ClusterEvent } from './events.js';
 import { attributesInRules, completePending, hostFaults } from './history.js';
 import { repeatedAction, whyIdle } from './idle.js';
 import { type PlayedTransition, play } from './play.js';
-import { assumeScores, updateScores } from './promotion.js';
+import { assumeScores } from './promotion.js';
 import { type DoubleRun, doubleRunsIn, unionOf } from './strays.js';
 import { type Infrastructure, instanceKey, World, type WorldState } from './world.js';
 
@@ -120,7 +120,8 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
   const transitions: PlayedTransition[] = [];
   // Each start and stop of these can abort a transition, as can each fault.
   const aborts =
-    primitivesOf(first).filter(({ agent }) => agent.type === 'attribute').length + world.facts.faults.length;
+    primitivesOf(first).filter((each) => each.agent.type === 'attribute' || cloneOf(each)?.promotable).length +
+    world.facts.faults.length;
   for (let cluster = first; ; cluster = world.schedule()) {
     for (const last of transitions.slice(-1)) noteDoubleRuns(world, cluster, last);
     if (transitions.length > MAX_TRANSITIONS + world.nodes.length + 2 * aborts) {
@@ -135,12 +136,11 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
       world.assumptions.add(reason);
       return outcomeOf(world, cluster, { before, transitions, stalled: undefined });
     }
-    const played = play(world, cluster);
+    const played = play(world, origin, cluster);
     if (played.operations.length === 0 && !played.changesNodes) {
       return outcomeOf(world, cluster, { before, transitions, stalled: stallText(cluster) });
     }
     transitions.push(played);
-    for (const operation of played.operations) if (!operation.fault) updateScores(world, origin, operation);
   }
 }
 

@@ -51,9 +51,10 @@ export function assumeScores({ assumptions }: World, primary: Primitive, loss: '
 /**
  * An instance that starts gets the lowest positive score of its peers, and a new primary trades scores with the old one.
  * @param before the cluster before the events
+ * @returns whether a score has changed
  */
-export function updateScores(world: World, before: Cluster, { primitive, node, task }: Operation): void {
-  if (!cloneOf(primitive)?.promotable || (task !== 'start' && task !== 'promote')) return;
+export function updateScores(world: World, before: Cluster, { primitive, node, task }: Operation): boolean {
+  if (!cloneOf(primitive)?.promotable || (task !== 'start' && task !== 'promote')) return false;
   const peers = primitivesOf(before)
     .filter(({ xml }) => xml.id === primitive.xml.id)
     .flatMap((peer) => peer.activeNodes.map((at) => ({ ...scoreOf(peer, at, 'current'), peer })));
@@ -61,14 +62,15 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
   if (task === 'start') {
     const scores = peers.flatMap(({ value }) => (value !== undefined && value > 0 ? value : []));
     // An agent that has given no running instance a score will not give this one a score either.
-    if (own.value !== undefined || (scores.length === 0 && peers.some(({ holder }) => holder.online))) return;
+    if (own.value !== undefined || (scores.length === 0 && peers.some(({ holder }) => holder.online))) return false;
     world.setAttribute(own.holder, own.name, String(scores.length > 0 ? Math.min(...scores) : FIRST_SCORE));
     world.assumptions.add(`an instance of ${primitive.xml.id} that starts gets a positive promotion score`);
-    return;
+    return true;
   }
   const [old, second] = peers.filter(({ peer }) => peer.role === Role.promoted);
-  if (second || old?.value === undefined || own.value === undefined || old.value <= own.value) return;
+  if (second || old?.value === undefined || own.value === undefined || old.value <= own.value) return false;
   world.setAttribute(own.holder, own.name, String(old.value));
   if (!world.facts.off.has(old.holder.name)) world.setAttribute(old.holder, old.name, String(own.value));
   world.assumptions.add(`a new primary of ${primitive.xml.id} gets the promotion score of the old one`);
+  return true;
 }

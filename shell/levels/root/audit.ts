@@ -2,7 +2,7 @@ import type { Consequence } from '../../../lib/prediction/audit.js';
 import { either, flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { flags } from '../../grammar/argument.js';
 import { command } from '../../level.js';
-import { stagedCib, warnOfOtherScheduler } from '../schedule.js';
+import { stagedCib, warnIfUnreliable } from '../schedule.js';
 
 const RESOURCES = list('resource', text());
 const SHIFTS = list('resource', object({ resource: text(), from: list('node', text()), to: list('node', text()) }));
@@ -67,7 +67,7 @@ export const AUDIT = command({
     const { fencingDoubts } = await import('../../../lib/prediction/engine/doubts.js');
     const { timedBaseline } = await import('../../../lib/health/timed-baseline.js');
     const { start, timing } = await timedBaseline(session, await stagedCib(session));
-    await warnOfOtherScheduler(session, await session.cib());
+    await warnIfUnreliable(session, await session.cib());
     const isText = session.options.format === 'text';
     const progress = session.isOnTerminal ? session.console.progress : undefined;
     const faults = existingFaults(start);

@@ -2,7 +2,7 @@ import { flag, list, maybe, number, object, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
-import { stagedCib, warnOfOtherScheduler } from '../schedule.js';
+import { stagedCib, warnIfUnreliable } from '../schedule.js';
 
 const GRAMMAR: Grammar<{ readonly file: string; readonly isTap: boolean; readonly isLab: boolean }> = {
   usage: '[--lab] [--tap] <file>',
@@ -102,7 +102,7 @@ export const TEST = command({
     }
     const target = session.openWorkspace?.isChanged ? await session.cib() : undefined;
     const results = await runTests(session, await loadTests(session, file), await stagedCib(session), target);
-    await warnOfOtherScheduler(session, await session.cib());
+    await warnIfUnreliable(session, await session.cib());
     const failed = results.some(({ passed }) => !passed);
     if (session.options.format !== 'text') return { failed, value: results };
     session.console.out(isTap ? tapText(results) : resultsText(results, session.console.paint));

@@ -396,3 +396,27 @@ t.test('monitors that share an interval do not run', async (t) => {
     said: 'would not notice',
   });
 });
+
+t.test('a repaired device serves both sides of a split', async (t) => {
+  const on = await running([POWER, ...WEB], 2);
+  await check(
+    t,
+    on,
+    'fail device power; isolate node1; cleanup power; time +15m; expect node1 fenced',
+    /node1 fences first/,
+  );
+});
+
+t.test('a cleanup that changes nothing does not retry fencing', async (t) => {
+  const on = await running([POWER, 'location p power inf: node2', ...WEB]);
+  const repaired = 'fail device power; isolate node1; cleanup power';
+  await check(t, on, `${repaired}; expect web started`, /has given up fencing/);
+  await check(t, on, `${repaired}; time +15m; expect node1 fenced; expect web started`);
+});
+
+t.test('a replica that starts competes for the promotion', async (t) => {
+  const places = ['location a dbs 100: node1', 'location b dbs 1: node2', 'location c dbs role=Promoted 50: node3'];
+  const on = await running([POWER, `${DATABASE} clone-max=2`, ...places]);
+  const before = 'attribute node1 master-db=1000; expect db started not on node3';
+  await check(t, on, `${before}; fail node1; expect db promoted on node3`);
+});

@@ -78,6 +78,8 @@ t.test('a lab of two nodes', async (t) => {
   );
   await expect('ACLs keep a user from the devices', ['not-checked'], `CIB_user=nobody ${HEALTH}`);
   t.match(await sh('CIB_user=nobody crm cluster health --facts=node1'), { status: 1, output: /ACLs restrict/ });
+  t.match((await sh('CIB_user=nobody crm audit')).output, /prediction may be wrong: ACLs restrict/);
+  t.notMatch((await sh('crm audit')).output, /ACLs/);
   await run('crm configure role owner read ref:web; crm configure acl_target daemon owner');
   t.match(await run('CIB_user=daemon crm cluster health --cib-only'), /^WARNING .*ACLs hide too much.*\n$/);
 

@@ -1,0 +1,34 @@
+/** After `stonith-max-attempts`, the DC fences again only in a new transition. A repair does not start one. */
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { faultsAfterRepair } from './events.js';
+import type { Outcome } from './predict.js';
+import { predictSides, type SideEvents, type Situation } from './split.js';
+
+const GIVEN_UP = 'the DC has given up fencing until the next event or recheck';
+
+const hasFailCount = ({ cluster, xml }: Primitive): boolean =>
+  cluster.nodes.some(
+    ({ online, attributes }) =>
+      online && [...attributes.keys()].some((name) => name.startsWith(`fail-count-${xml.id}#`)),
+  );
+
+/** The further results of cleaning up a fence device that has no recorded failure, which does not change the CIB. */
+export function withoutFencingRetry(before: Outcome, sides: readonly SideEvents[]): Situation[] {
+  const devices = (sides[0]?.events ?? []).flatMap((event) =>
+    event.kind === 'repair' && event.primitive.fenceDevice ? event.primitive : [],
+  );
+  if (before.unfenced.length === 0 || devices.length === 0 || devices.some(hasFailCount)) return [];
+  const repaired = (outcome: Outcome): Outcome => ({
+    ...outcome,
+    facts: { ...outcome.facts, faults: devices.reduce(faultsAfterRepair, outcome.facts.faults) },
+  });
+  const unchanged = predictSides(
+    before,
+    sides.map((side) => ({ ...side, events: [] })),
+  );
+  return unchanged.map(({ sides: [main, ...others], whole, conditions }) => ({
+    sides: [repaired(main), ...others.map(repaired)],
+    whole: repaired(whole),
+    conditions: [GIVEN_UP, ...conditions],
+  }));
+}
