@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { CibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -67,4 +68,13 @@ export async function cibAtHand(setup: Setup, stacks: readonly StackTools[]): Pr
 export async function cibOnDisk({ runner }: Setup, node: Host): Promise<Element | undefined> {
   const text = await runner.read(node, join(CIB_DIRECTORY, CIB_FILE));
   return text && parseXml(text.toString());
+}
+
+/** `begin` changes one nvpair. If that had no effect, stopping the daemons would stop the resources. */
+export function checkMaintenanceSettable(cib: Element): void {
+  const sets = cib.child('configuration')?.child('crm_config')?.elements() ?? [];
+  const holders = sets.filter((set) => set.elements('nvpair').some((pair) => pair.get('name') === MAINTENANCE));
+  if (holders.length < 2 && !holders[0]?.child('rule')) return;
+  const problem = `${MAINTENANCE} depends on a rule or is set more than once (${holders.map(({ id }) => id).join(', ')})`;
+  throw new CibError('ENOTSUP', `${problem}: keep at most one value, without a rule`);
 }

@@ -5,7 +5,7 @@ import { everywhere, onEach } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
 import type { Fanout } from '../../hosts/steps/stack.js';
 import { isActive } from '../../os/processes/services.js';
-import { begin, end, MAINTENANCE, type MigrationRecord } from '../migration/record.js';
+import { begin, checkMaintenanceSettable, end, MAINTENANCE, type MigrationRecord } from '../migration/record.js';
 import { restartPcsd } from '../migration/service.js';
 import type { ClusterState, StackTools } from '../migration/stack.js';
 import {
@@ -70,7 +70,9 @@ export function enterStep(maintenance: Maintenance): Step {
         ? await withoutRebooted(setup, maintenance.record, [])
         : { ...maintenance.record, maintenance: (await tools.property(MAINTENANCE)) ?? null };
       const save = async (state: ClusterState): Promise<void> => {
-        maintenance.record = withPresentState(before, state, await tools.cib());
+        const cib = await tools.cib();
+        if (!isResumed) checkMaintenanceSettable(cib);
+        maintenance.record = withPresentState(before, state, cib);
         hasBegun = true;
         await begin(tools, maintenance.record);
       };

@@ -224,3 +224,16 @@ for (const release of ['7bf8c117', 'd352b256'])
       t.doesNotThrow(() => checkResult(cluster, operation), operation.name);
     }
   });
+
+t.test('no daemon stops while another property set could override maintenance mode', async (t) => {
+  const pair = '<nvpair id="window-mode" name="maintenance-mode" value="true"/>';
+  const rule = '<rule id="r" score="0"><date_expression id="d" operation="lt" end="2020-01-01"/></rule>';
+  for (const operation of [UPGRADE, MIGRATE])
+    for (const content of [rule + pair, pair]) {
+      const cluster = clusterFor(operation);
+      if (content === pair) cluster.options.set('maintenance-mode', 'false');
+      cluster.otherSets = `<cluster_property_set id="window">${content}</cluster_property_set>`;
+      t.match(await run(cluster, operation), /maintenance-mode depends on a rule or is set more than once .*window/);
+      t.same([...cluster.daemons.values()], [operation.initial, operation.initial]);
+    }
+});

@@ -29,6 +29,8 @@ export class RunningSite {
   readonly pcsd = new Map<string, string>();
   /** The cluster properties. */
   readonly options = new Map([['stonith-enabled', 'false']]);
+  /** Further property sets, as XML. They have no effect on the simulation. */
+  otherSets = '';
   readonly standby = new Set<string>();
   /** The nodes that have a transient attribute, which ends with their daemons. */
   readonly scored: Set<string>;
@@ -183,7 +185,7 @@ export class RunningSite {
       return `<node ${identity(name)}>${attributes}</node>`;
     };
     return cibWith({
-      crm_config: [...this.options].map(option).join(''),
+      crm_config: this.otherSets + [...this.options].map(option).join(''),
       nodes: this.members.map(node).join(''),
       resources: primitive('web', meta('web', { 'resource-stickiness': 100 })),
       status: online.map((name) => this.nodeState(name)).join(''),
