@@ -44,7 +44,13 @@ export async function guardEditedFile(engine: HostEngine, nodes: readonly string
   const configuration = view ? withRunningVotes(text, view) : files.find((other) => other && other !== text);
   if (configuration === undefined) return;
   const present = await readSetupToJudge(engine, nodes);
-  if (present) await guardProtection(engine, { ...present, configuration }, [writesConfiguration(text)], UNFENCED);
+  if (present)
+    await guardProtection(
+      engine,
+      { ...present, configuration },
+      [writesConfiguration(text)],
+      [...UNFENCED, 'fencing-race'],
+    );
 }
 
 /** For an edit of the local file alone. It contacts no other node, and assumes that all have this node's SBD. */

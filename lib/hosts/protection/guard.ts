@@ -1,9 +1,11 @@
 /** Judges each state that a plan passes through, by the rules of the health check. */
+
 import { CibError } from '../../../cib/result/error.js';
 import type { ProtectionCode, ProtectionFinding } from '../../protection/findings.js';
 import { judge } from '../../protection/judge.js';
 import type { HostEngine } from '../hosts.js';
-import type { Effect } from './effects.js';
+import { fitRace } from '../steps/race.js';
+import { type Effect, editsCib } from './effects.js';
 import { type ClusterSetup, protectionOf } from './setup.js';
 
 /** These two are one fault, on a running and on a stopped node. */
@@ -42,6 +44,14 @@ export function findingLines(findings: readonly ProtectionFinding[]): string[] {
   });
 }
 
+const isRace = ({ code }: ProtectionFinding): boolean => code === 'fencing-race';
+
+/** Whether a race arises only because the plan cannot set the default delays. Otherwise it is the operator's choice. */
+async function delaysWouldHelp(present: ClusterSetup, effects: readonly Effect[], now: number): Promise<boolean> {
+  const addDelays: Effect = (setup) => editsCib((cib) => fitRace(cib, setup.configuration, now))(setup);
+  return !(await newFindings(present, [...effects, addDelays], now)).some(isRace);
+}
+
 /**
  * @param tolerated errors that are only warnings for this operation
  * @throws CibError `EBUSY` for a new error, unless the operation is forced
@@ -52,11 +62,16 @@ export async function guardProtection(
   effects: readonly Effect[],
   tolerated: readonly ProtectionCode[] = [],
 ): Promise<void> {
-  const findings = await newFindings(present, effects, context.now().getTime());
-  const errors = findings.filter(({ state, code }) => state === 'error' && !tolerated.includes(code));
+  const now = context.now().getTime();
+  const findings = await newFindings(present, effects, now);
+  const lacksDelays = findings.some(isRace) && (await delaysWouldHelp(present, effects, now));
+  const errors = findings.filter(
+    (each) => (each.state === 'error' || (lacksDelays && isRace(each))) && !tolerated.includes(each.code),
+  );
   if (errors.length > 0 && !isForced)
     throw new CibError('EBUSY', 'This change would leave the cluster unsafe:', {}, [
       ...findingLines(errors),
+      ...errors.filter(isRace).map(({ fix }) => `First set a fencing delay, on a remaining node that runs: ${fix}`),
       'Nothing was changed. To accept this, put --force before the command',
     ]);
   for (const line of findingLines(findings)) warn(line);

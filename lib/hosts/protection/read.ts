@@ -30,7 +30,10 @@ export async function readSetup(engine: HostEngine, candidates: readonly string[
   });
   const reachable = namesIn(root).filter((node) => sbd.has(node));
   const views = await viewsOf(engine, reachable);
-  const { cib } = await currentCib(engine, [...views.keys()], reachable[0]);
+  const { cib, isLive, source = '' } = await currentCib(engine, [...views.keys()], reachable[0]);
+  // This host may have another name than its node.
+  const isEditable = isLive && (source === engine.context.host || !sbd.has(engine.context.host));
+  const ids = views.get(source)?.members.map(({ id }) => id) ?? [];
   const written = fencingDisks(cib);
   const unaware = reachable.filter((node) => written.some((disk) => !sbd.get(node)?.configured?.disks.includes(disk)));
   await everywhere(unaware, async (node) => void sbd.set(node, await hosts.readSbd(node, written)));
@@ -41,6 +44,7 @@ export async function readSetup(engine: HostEngine, candidates: readonly string[
     cib,
     sbd,
     running: new Set(views.keys()),
+    partition: isEditable ? [...views].flatMap(([node, { self }]) => (ids.includes(self) ? node : [])) : undefined,
     runsTieBreaker: isSuspended || [...views.values()].every(({ tieBreaker }) => tieBreaker !== undefined),
   };
 }

@@ -20,6 +20,8 @@ export interface ClusterSetup {
   readonly running: ReadonlySet<string>;
   /** Whether they started with `auto_tie_breaker`, which a reload does not change. */
   readonly runsTieBreaker: boolean;
+  /** The nodes that an edit of the CIB on this host reaches. Undefined if Pacemaker does not run here. */
+  readonly partition?: readonly string[] | undefined;
 }
 
 export async function protectionOf(setup: ClusterSetup, now: number): Promise<Protection> {

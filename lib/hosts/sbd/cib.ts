@@ -18,7 +18,7 @@ import { remove } from '../../editing/workspace/remove.js';
 import { updateThrough } from '../../editing/workspace/update.js';
 import { includesName, readAliases, readTargets } from '../../fencing/device.js';
 import { diskParameter, joinDisks, SBD_AGENTS } from '../../protection/sbd-devices.js';
-import { fenceDevices, parametersOf } from '../steps/cib.js';
+import { agentOf, fenceDevices, parametersOf } from '../steps/cib.js';
 import type { SbdChange } from './change.js';
 
 export interface SbdFit {
@@ -62,7 +62,7 @@ function targetsAny(device: Element, nodes: readonly string[]): boolean {
 }
 
 function fitDevice(device: Element, disks: readonly string[] | undefined, crashdump: boolean | undefined): void {
-  const agent = device.get('type');
+  const agent = agentOf(device);
   for (const pair of parametersOf(device, diskParameter(agent))) if (disks) pair.set('value', joinDisks(agent, disks));
   if (crashdump === undefined) return;
   assign(device, 'instance_attributes', 'crashdump', crashdump ? '1' : undefined, {

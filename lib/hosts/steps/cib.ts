@@ -1,4 +1,5 @@
 /** Edits of the CIB's fencing, as pure functions that serve both a step and its effect. */
+import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { retrying } from '../../clients/cib/retry.js';
@@ -10,9 +11,20 @@ import type { HostEngine } from '../hosts.js';
 
 export type CibEdit = (cib: Element) => void;
 
+export function templateOf(device: Element): Element | undefined {
+  const name = device.get('template');
+  if (name === undefined) return undefined;
+  let section = device;
+  while (section.parent && section.name !== 'resources') section = section.parent;
+  return section.elements('template').find(({ id }) => id === name);
+}
+
+export const agentOf = (device: Element): string => (templateOf(device) ?? device).get('type') ?? '';
+
+/** Includes their templates, which can hold parameters too. */
 export const fenceDevices = (cib: Element | undefined, agents?: readonly string[]): Element[] =>
   [...(cib?.child('configuration')?.child('resources')?.walk() ?? [])].filter(
-    (each) => each.get('class') === 'stonith' && (agents?.includes(each.get('type') ?? '') ?? true),
+    (each) => (templateOf(each) ?? each).get('class') === 'stonith' && (agents?.includes(agentOf(each)) ?? true),
   );
 
 export const parametersOf = (device: Element, name: string): Element[] =>
@@ -21,7 +33,7 @@ export const parametersOf = (device: Element, name: string): Element[] =>
 /** The disks that fencing writes to. sbd may know them by other paths, or no longer read them. */
 export const fencingDisks = (cib: Element | undefined): string[] =>
   fenceDevices(cib, SBD_AGENTS)
-    .flatMap((device) => parametersOf(device, diskParameter(device.get('type'))))
+    .flatMap((device) => parametersOf(device, diskParameter(agentOf(device))))
     .flatMap((pair) => splitDisks(pair.get('value')));
 
 /** @returns whether the edit changed the CIB */
@@ -33,7 +45,10 @@ export function applyEdit(cib: Element, edit: CibEdit): boolean {
 
 /** Edits the CIB of this host's cluster. @returns whether it changed */
 export async function editCib({ hosts }: HostEngine, edit: CibEdit): Promise<boolean> {
-  const client = await hosts.openCib();
+  const client = await hosts.openCib().catch((error) => {
+    if (!(error instanceof CibError) || error.code !== 'ENOTCONN') throw error;
+    throw new CibError('ENOTCONN', 'Cannot edit the CIB: start the cluster on this node, or use a node where it runs');
+  });
   return retrying(
     () => readCurrent(client),
     async (current) => {

@@ -12,7 +12,7 @@ import { addPair } from '../../editing/settings/assign.js';
 import type { Step } from '../driver.js';
 import type { HostEngine } from '../hosts.js';
 import { editsCib } from '../protection/effects.js';
-import { editCib, fenceDevices } from './cib.js';
+import { agentOf, editCib, fenceDevices, templateOf } from './cib.js';
 
 /** The winner's head start. */
 const RACE_DELAY_SECONDS = 15;
@@ -30,11 +30,14 @@ const operatorValues = (owner: Element, names: readonly string[]): string[] =>
     (pair) => (names.includes(pair.get('name') ?? '') && !isOurs(pair) ? pair.get('value') : undefined) ?? [],
   );
 
+const deviceValues = (device: Element, names: readonly string[]): string[] =>
+  [device, templateOf(device)].flatMap((owner) => (owner ? operatorValues(owner, names) : []));
+
 /** A changed parameter of an unfencing device would restart resources. */
 const takesDelay = (device: Element): boolean =>
   device.name === 'primitive' &&
-  !/^fence_(watchdog|kdump|heuristics_)/.test(device.get('type') ?? '') &&
-  !operatorValues(device, ['provides']).includes('unfencing');
+  !/^fence_(watchdog|kdump|heuristics_)/.test(agentOf(device)) &&
+  !deviceValues(device, ['provides']).includes('unfencing');
 
 /** Each value is a time, or a map such as `node1:5s;node2:0`. */
 const longestDelay = (values: readonly string[]): number =>
@@ -59,7 +62,7 @@ function wantedPairs(cib: Element, winner: string, now: number): Wanted[] {
   const delay = given.length > 0 ? longestDelay(given) : Math.min(RACE_DELAY_SECONDS, Math.floor(limit / 2 / count));
   const delays = devices.map((each): Wanted => [each, 'instance_attributes', 'pcmk_delay_base', `${winner}:${delay}s`]);
   // With a fixed delay, the operator has chosen the winner.
-  const isRandom = devices.every((each) => operatorValues(each, ['pcmk_delay_base', 'delay']).length === 0);
+  const isRandom = devices.every((each) => deviceValues(each, ['pcmk_delay_base', 'delay']).length === 0);
   if (delay === 0 || !isRandom) return [];
   if (hasPriorityDelay) return given.length > 0 ? [] : delays;
   const defaults = configuration.child('rsc_defaults') ?? configuration.append(new Element('rsc_defaults'));
@@ -95,7 +98,7 @@ export function fitRace(cib: Element, configuration: string | undefined, now: nu
 }
 
 /**
- * Adds the delays before the steps create a pair, or removes them afterwards. This host must run the cluster by then.
+ * Adds the delays before the steps create a pair, or removes them afterwards. If this host cannot, the guard refuses.
  * @param configuration corosync.conf after the steps
  * @param startsHost an earlier step starts the cluster on this host
  */
@@ -120,8 +123,10 @@ export function withRaceDelays(
   const step: Step = {
     name: 'fencing',
     effect(setup) {
-      const isStopped = !startsHost && setup.sbd.has(context.host) && !setup.running.has(context.host);
-      return setup.running.size === 0 || isStopped ? setup : editsCib(fitting(configuration))(setup);
+      const { partition, running } = setup;
+      const { nodes } = votesIn(parseLeniently(configuration));
+      const reachesAll = partition && nodes.every(({ name }) => partition.includes(name) || !running.has(name));
+      return startsHost || reachesAll ? editsCib(fitting(configuration))(setup) : setup;
     },
     async run() {
       hasChanged = await apply(configuration);

@@ -1,6 +1,7 @@
 /** Runs a change of `crm sbd`. Its record lets a second run finish it although the settings have already changed. */
 
 import type { SbdReport } from '../../clients/sbd/node.js';
+import { settingOf } from '../../clients/sbd/sysconfig.js';
 import { parseLeniently } from '../../corosync/document.js';
 import { hasDevice } from '../../corosync/stack.js';
 import { type HostOperation, runOperation, type Step } from '../../hosts/driver.js';
@@ -24,13 +25,21 @@ export interface SbdOperation extends Pick<HostOperation, 'nodes' | 'tolerated'>
   plan(local: SbdReport, setup: Setup): Promise<SbdRecord | undefined>;
 }
 
+/** Three lines: the command, its plan, and the local settings file before it. Older builds omit the third. */
 const RECORD = `${SETUP_DIRECTORY}/sbd.json`;
 
-async function unfinishedChange({ runner }: Setup, command: string): Promise<SbdRecord | undefined> {
-  const [recorded, json] = (await runner.read(undefined, RECORD))?.toString('utf8').split('\n') ?? [];
+async function unfinishedChange({ runner }: Setup, command: string, text: string): Promise<SbdRecord | undefined> {
+  const [recorded, json, basis] = (await runner.read(undefined, RECORD))?.toString('utf8').split('\n') ?? [];
   if (recorded !== command || !json) return undefined;
   // Older builds recorded these three fields.
   const { properties, propertiesAfterRestart, disables, ...change } = JSON.parse(json);
+  // The recorded plan would revert what another node or client has changed since.
+  const isOutdated = Object.keys(change.settings ?? {}).some((name) => {
+    const known = basis && [settingOf({ text: JSON.parse(basis) }, name) ?? '', change.settings[name]];
+    // The node's name moves within SBD_OPTS when that is written.
+    return known && name !== 'SBD_OPTS' && !known.includes(settingOf({ text }, name) ?? '');
+  });
+  if (isOutdated) return undefined;
   const setsWait = Boolean(properties ?? propertiesAfterRestart);
   return { setsWait, ...(disables && { service: 'disable', fences: false }), ...change };
 }
@@ -39,16 +48,17 @@ async function unfinishedChange({ runner }: Setup, command: string): Promise<Sbd
 export async function changeSbd(setup: Setup, operation: SbdOperation): Promise<string | undefined> {
   const { command, nodes, restarts } = operation;
   let change: SbdRecord | undefined;
-  const save = (): Promise<void> =>
-    setup.runner.write(undefined, RECORD, `${command}\n${JSON.stringify(change)}\n`, 0o600);
+  const save = (basis: string): Promise<void> =>
+    setup.runner.write(undefined, RECORD, `${command}\n${JSON.stringify(change)}\n${JSON.stringify(basis)}\n`, 0o600);
   const clear = (): Promise<unknown> => must(setup, undefined, ['rm', '-f', nodeFile(setup.context.env, RECORD)]);
   const plan = async (): Promise<Step[]> => {
-    const unfinished = await unfinishedChange(setup, command);
+    const local = await setup.hosts.readSbd(setup.context.host);
+    const unfinished = await unfinishedChange(setup, command, local.text);
     if (unfinished) setup.note('Resuming an interrupted change');
-    change = unfinished ?? (await operation.plan(await setup.hosts.readSbd(setup.context.host), setup));
+    change = unfinished ?? (await operation.plan(local, setup));
     if (!change) return [];
     return [
-      ...(unfinished ? [] : [{ name: 'record', run: save, undo: clear }]),
+      ...(unfinished ? [] : [{ name: 'record', run: () => save(local.text), undo: clear }]),
       ...(await sbdSteps(setup, nodes, change, { restart: restarts ? await restartSteps(setup, nodes) : undefined })),
       { name: 'record', isIrreversible: true, run: clear },
     ];

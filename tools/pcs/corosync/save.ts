@@ -76,7 +76,8 @@ async function update(
   const nodes = await readyNodes(context, root, stopped);
   const configuration = layout(root);
   // A node is renamed in corosync.conf before it is in the fence devices.
-  await changeHosts(context, 'reconfiguration', { nodes, tolerated: UNFENCED }, async (engine) => {
+  const tolerated = quorum ? UNFENCED : [...UNFENCED, 'fencing-race' as const];
+  await changeHosts(context, 'reconfiguration', { nodes, tolerated }, async (engine) => {
     if (device || quorum) await checkSkipped(engine, nodes, root);
     if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
     if (!stopped) await checkVotes(engine, nodes, configuration);

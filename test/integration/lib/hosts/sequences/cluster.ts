@@ -7,7 +7,7 @@ import type { FakeNode, Program } from '../../../../lib/hosts/fake.js';
 import { SharedDisks } from '../../../../lib/hosts/sbd/disks.js';
 import { FIVE_NAMES, SBD_FILE } from '../../../../lib/hosts/site.js';
 import { PcsdSite } from '../pcsd-site.js';
-import { faultsOf, type ModelNode, NO_HEADER, nodeList, RACE, type SbdDaemon, startSbd, TIE } from './model.js';
+import { faultsOf, type ModelNode, NO_HEADER, nodeList, type SbdDaemon, startSbd, TIE } from './model.js';
 import { failNode, type Outage, repairNodes } from './outages.js';
 
 export interface Start {
@@ -23,12 +23,6 @@ export interface Start {
 }
 
 const STORED_CIB = '/var/lib/pacemaker/cib/cib.xml';
-/** The outages of which the commands only warn, with the code of the warning. */
-const WARNINGS = [
-  [TIE, '[sbd-even-split]'],
-  [RACE, '[fencing-race]'],
-] as const;
-
 const hasCib = ({ services }: FakeNode): boolean => services.get('pacemaker')?.active === true;
 const withoutNames = (fault: string): string => fault.replace(new RegExp(`(${FIVE_NAMES.join('|')}|,)+`, 'g'), 'NODE');
 const idOf = (name: string): number => FIVE_NAMES.indexOf(name) + 1;
@@ -61,7 +55,7 @@ export class Cluster {
   outage: Outage | undefined;
   /** What commands have made worse during an outage. */
   private readonly harm: string[] = [];
-  private readonly site: PcsdSite;
+  readonly site: PcsdSite;
   private readonly daemons = new Map<FakeNode, SbdDaemon>();
 
   constructor(directory: string, start: Start) {
@@ -163,8 +157,8 @@ export class Cluster {
   }
 
   unannouncedFaults(): string[] {
-    const warned = WARNINGS.filter(([, code]) => this.transcript.some((line) => line.endsWith(code)));
-    return [...this.harm, ...this.faults()].filter((fault) => !warned.some(([text]) => fault.endsWith(text)));
+    const warnedOfTie = this.transcript.some((line) => line.endsWith('[sbd-even-split]'));
+    return [...this.harm, ...this.faults()].filter((fault) => !(warnedOfTie && fault.endsWith(TIE)));
   }
 
   /** Once the outage has ended. */

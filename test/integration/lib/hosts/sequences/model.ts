@@ -28,7 +28,7 @@ export interface Model {
 type Side = readonly ModelNode[];
 
 export const TIE = 'a tie of weighted votes resets every node';
-export const RACE = 'both nodes fence at once';
+const RACE = 'both nodes fence at once';
 export const NO_HEADER = 'has a disk without a header';
 const DEVICE_SYNC_SECONDS = 30;
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);

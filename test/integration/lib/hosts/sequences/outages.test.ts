@@ -1,5 +1,6 @@
 /** Sequences with an outage that are too rare for the random test. */
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import t from 'tap';
 import { Cluster } from './cluster.js';
 
@@ -73,10 +74,42 @@ for (const [kind, line, reason] of [
     t.match(await run(cluster, line), /^done/);
   });
 
-t.test('a stopped node warns that it leaves a pair without fencing delays', async (t) => {
+for (const [name, removed, degrade] of [
+  ['a stopped node', 'host', (cluster) => cluster.fail('stopped', 'host')],
+  ['a stopped cluster', 'gamma', (cluster) => cluster.run('pcs cluster stop --all')],
+  ['a node in another partition', 'host', (cluster) => cluster.fail('split', 'host')],
+  [
+    'a node that runs only Corosync',
+    'gamma',
+    ({ site }) => site.shell.runner.run('host', ['systemctl', 'stop', 'pacemaker.service']),
+  ],
+] satisfies [string, string, (cluster: Cluster) => unknown][])
+  t.test(`${name} needs --force to leave a pair without fencing delays`, async (t) => {
+    const cluster = clusterWith(['/dev/a']);
+    await degrade(cluster);
+    const [line, before] = [`cluster node remove ${removed}`, cluster.site.fingerprint()];
+    t.notOk(await cluster.run(`pcs ${line}`));
+    t.match(cluster.transcript.join('\n'), /fencing-race/);
+    t.ok(cluster.site.fingerprint() === before, 'nothing has changed');
+    t.match(await cluster.site.pcs(`${line} --force`), { code: 0, stderr: /fencing-race/ });
+  });
+
+t.test('a stopped cluster with a fencing delay shrinks to a pair', async (t) => {
   const cluster = clusterWith(['/dev/a']);
-  cluster.fail('stopped', 'host');
-  t.match(await run(cluster, 'pcs cluster node remove host'), /^done.*fencing-race/s);
+  await run(cluster, 'crm resource param fence_sbd set pcmk_delay_base host:15s');
+  await cluster.run('pcs cluster stop --all');
+  t.ok(await cluster.run('pcs cluster node remove gamma'));
+  await run(cluster, 'pcs cluster start --all');
+});
+
+t.test('repeating a failed SBD change keeps a change that was made since', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  cluster.fail('disk', '/dev/b');
+  t.match(await run(cluster, 'crm sbd device add /dev/b'), /^refused/);
+  await cluster.repair();
+  await run(cluster, `${SETUP} device=/dev/c watchdog-timeout=35 msgwait-timeout=70`);
+  await run(cluster, `${ENABLE} device=/dev/a device=/dev/c`, 'crm cluster restart --all', 'crm sbd device add /dev/b');
+  t.same(cluster.disks, ['/dev/a', '/dev/c', '/dev/b']);
 });
 
 t.test('a node joins only once fencing no longer needs a failed disk', async (t) => {
@@ -94,4 +127,25 @@ t.test('a quorum device is not added past a node with an unknown watchdog timeou
   await run(cluster, `${ENABLE} SBD_WATCHDOG_TIMEOUT=35 --skip-offline`, 'crm cluster restart --all');
   const add = 'pcs quorum device add model net host=arbiter algorithm=ffsplit --skip-offline';
   t.match(await run(cluster, add), /Cannot check that SBD_WATCHDOG_TIMEOUT on 'gamma'/);
+});
+
+t.test('turning off the tie breaker of a pair needs a fencing delay', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  const update = 'pcs quorum update auto_tie_breaker';
+  for (const line of ['pcs cluster stop --all', `${update}=1`, 'pcs cluster node remove gamma'])
+    t.ok(await cluster.run(line), line);
+  t.notOk(await cluster.run(`${update}=0`));
+  t.match(cluster.transcript.at(-1), /fencing-race/);
+});
+
+t.test('a fence device with a template gets the disks and the delays', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  const { file, saved } = cluster.site.shell;
+  const templated = '<template id="base" $1/><primitive id="fence_sbd" template="base">';
+  writeFileSync(file, saved().replace(/<primitive id="fence_sbd" (.*?)>/, templated));
+  await run(cluster, 'crm sbd device add /dev/b', 'crm cluster remove -y gamma');
+  t.same(cluster.members, ['host', 'beta']);
+  t.match(saved(), '/dev/a,/dev/b');
+  t.ok(await cluster.run('crm sbd purge'));
+  t.notMatch(saved(), 'fence_sbd');
 });
