@@ -39,7 +39,7 @@ export function parseDocument(text: string, file?: string): Section {
       throw new CibError('EINVAL', problem, { line: index + 1, ...place });
     };
     const { entries } = open.at(-1) as Section;
-    const [, name, key, value = ''] = /^(?:([\w.-]+)\s*\{|([\w.-]+)\s*:\s*(.*))$/.exec(line) ?? [];
+    const [, name, key, value = ''] = /^(?:([\w.-]+)\s*\{|([\w./-]+)\s*:\s*(.*))$/.exec(line) ?? [];
     if (line === '' || line.startsWith('#')) entries.push({ kind: 'other', text: line });
     else if (line === '}') {
       if (open.length === 1) fail('Unbalanced brace');
@@ -126,25 +126,29 @@ export function removeSection(parent: Section, section: Section): void {
   if (at >= 0) parent.entries.splice(at, 1);
 }
 
-/** Of these there may be several. */
-const LISTS = new Set(['totem.interface', 'nodelist.node']);
+/** Each of these sections is an item of a list. Corosync merges other sections of one name. */
+const LISTS = new Set(['totem.interface', 'nodelist.node', 'logging.logger_subsys', 'uidgid']);
 
 /**
- * Set the value of a path, making the sections it leads through.
- * @param index which of several sections, from 0; one more than there are makes another
- * @throws CibError `EINVAL` if there are fewer
+ * Sets the value at a path, and creates missing sections.
+ * @param index selects an item of a list, from 0; the next unused index appends one
+ * @throws CibError `EINVAL`
  */
 export function setAt(root: Section, path: string, value: string, index = 0): void {
+  if (!/^([\w-]+\.)*[\w/-]+$/.test(path))
+    throw new CibError('EINVAL', `Invalid path '${path}': expected names with dots, such as totem.token`);
   const names = path.split('.');
   const key = names.pop() as string;
-  let at = root;
+  const listDepth = names.findIndex((_, depth) => LISTS.has(names.slice(0, depth + 1).join('.')));
+  if (index > (listDepth < 0 ? 0 : sectionsAt(root, names.slice(0, listDepth + 1)).length))
+    throw new CibError('EINVAL', `Index ${index} out of range at path "${path}"`);
+  let sections = [root];
   for (const [depth, name] of names.entries()) {
-    const sections = sectionsIn(at, name);
-    const wanted = LISTS.has(names.slice(0, depth + 1).join('.')) ? index : 0;
-    if (wanted > sections.length) throw new CibError('EINVAL', `Index ${index} out of range at path "${path}"`);
-    at = sections[wanted] ?? addSection(at, name);
+    const all = sections.flatMap((section) => sectionsIn(section, name));
+    const found = depth === listDepth ? all.slice(index, index + 1) : all;
+    sections = found.length > 0 ? found : [addSection(sections.at(-1) as Section, name)];
   }
-  setValue(at, key, value);
+  for (const section of sections) setValue(section, key, section === sections.at(-1) ? value : undefined);
 }
 
 /** All paths that have a value, sorted. */

@@ -67,7 +67,8 @@ async function differences(path: string, versions: readonly Version[], self: str
   const { createTwoFilesPatch, FILE_HEADERS_ONLY } = await import('diff');
   const texts = pairs.map(([one, other]) => {
     const [a, b] = [one, other].map(({ content }) => content.toString('utf8')) as [string, string];
-    if (a === b) return '';
+    if (a === b)
+      return one.content.equals(other.content) ? '' : `Binary files on ${one.node} and ${other.node} differ\n`;
     const options = { context: 0, headerOptions: FILE_HEADERS_ONLY };
     return createTwoFilesPatch(one.node, other.node, a, b, undefined, undefined, options);
   });

@@ -1,20 +1,20 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Section } from '../corosync/document.js';
+import { parseLeniently, type Section, valuesAt } from '../corosync/document.js';
 import type { SetupContext } from './context.js';
 import { nodeSections } from './corosync/edit.js';
-import { configurationFile, readConfiguration } from './corosync/file.js';
+import { configurationFile, configurationText, readConfiguration } from './corosync/file.js';
 import { labelsOf } from './corosync/nodes.js';
 import { withUnrecordedNodes } from './corosync/unrecorded.js';
 
 /**
- * Names of the nodes of the cluster that can be logged in to: those of the CIB, remote nodes by
- * their own name left out; without a CIB, those of corosync.conf.
- * @throws CibError `ENXIO` if nothing names them
+ * The nodes that SSH reaches by name: those of the CIB, except remote nodes with a `server` parameter. Without a CIB,
+ * those of corosync.conf.
+ * @throws CibError `ENXIO` if there are none
  */
-export async function clusterNodes(context: SetupContext): Promise<string[]> {
-  const names = (await namesInCib(context)) ?? namesInConfiguration(context);
+export async function clusterNodes(context: SetupContext, includesRemote = true): Promise<string[]> {
+  const names = (await namesInCib(context, includesRemote)) ?? namesInConfiguration(context);
   if (names.length === 0) throw new CibError('ENXIO', 'Cannot get the node list from cluster');
   return names;
 }
@@ -23,7 +23,17 @@ export async function clusterNodes(context: SetupContext): Promise<string[]> {
 export const otherNodes = async (context: SetupContext): Promise<string[]> =>
   (await clusterNodes(context)).filter((name) => name !== context.host);
 
-async function namesInCib(context: SetupContext): Promise<string[] | undefined> {
+/** The nodes that run Corosync. The CIB can lack one that has never started. @throws CibError as `clusterNodes` */
+export async function corosyncNodes(context: SetupContext): Promise<string[]> {
+  const { env } = context;
+  const recorded = await clusterNodes(context, false);
+  const text = existsSync(configurationFile(env)) ? configurationText(env) : '';
+  const listed = valuesAt(parseLeniently(text), 'nodelist.node.name');
+  // With a CIB file, this host's corosync.conf may describe another cluster.
+  return listed.some((name) => recorded.includes(name)) ? [...new Set([...recorded, ...listed])] : recorded;
+}
+
+async function namesInCib(context: SetupContext, includesRemote: boolean): Promise<string[] | undefined> {
   let cib: Element | undefined;
   try {
     const client = await context.cib();
@@ -42,7 +52,7 @@ async function namesInCib(context: SetupContext): Promise<string[] | undefined> 
   );
   return [...(configuration?.child('nodes')?.elements('node') ?? [])].flatMap((node) => {
     const name = node.get('uname') ?? node.id ?? '';
-    return name === '' || (node.get('type') === 'remote' && connections.has(name)) ? [] : [name];
+    return name === '' || (node.get('type') === 'remote' && (!includesRemote || connections.has(name))) ? [] : [name];
   });
 }
 

@@ -144,7 +144,13 @@ export function sshRunner(settings: SshSettings): Runner {
   const at = (host: Host, path: string): string =>
     host === undefined || isHere(host) ? nodeFile(settings.env, path) : (settings.place?.(host, path) ?? path);
 
-  const runner: Runner = {
+  async function write(host: Host, name: string, content: string | Uint8Array, mode = 0o644, keepsOwner = false) {
+    const path = at(host, name);
+    if (isHere(host)) return writeHere(path, content, mode);
+    const done = await remote(host, writing(path, mode, Buffer.byteLength(content), keepsOwner), content);
+    if (done.status !== 0) throw failed(host, `cannot write ${path}`, done);
+  }
+  return {
     async run(host, argv, input) {
       const problem = withheld(settings.env, argv[0] ?? '');
       if (problem !== undefined) return { status: 127, stdout: '', stderr: `${problem}\n` };
@@ -160,7 +166,7 @@ export function sshRunner(settings: SshSettings): Runner {
       if (settings.place?.(host, to) === nodeFile(settings.env, from)) return;
       const content = readHere(from);
       if (!content) throw new CibError('ENOENT', `${from}: No such file`);
-      await runner.write(host, to, content, statSync(from).mode & 0o7777);
+      await write(host, to, content, statSync(from).mode & 0o7777, true);
     },
     async read(host, name) {
       const path = at(host, name);
@@ -170,18 +176,12 @@ export function sshRunner(settings: SshSettings): Runner {
       if (done.status !== 0) throw failed(host, `cannot read ${path}`, done);
       return done.stdout;
     },
-    async write(host, name, content, mode = 0o644) {
-      const path = at(host, name);
-      if (isHere(host)) return writeHere(path, content, mode);
-      const done = await remote(host, writing(path, mode, Buffer.byteLength(content)), content);
-      if (done.status !== 0) throw failed(host, `cannot write ${path}`, done);
-    },
+    write,
   };
-  return runner;
 }
 
 /** A shell's commands that write a file beside its place, and then put it there. */
-function writing(path: string, mode: number, bytes: number): string {
+function writing(path: string, mode: number, bytes: number, keepsOwner: boolean): string {
   const file = shellLine([path]);
   // The nodes of a lab share some files.
   const part = `${file}.part$$`;
@@ -190,7 +190,9 @@ function writing(path: string, mode: number, bytes: number): string {
   const bits = mode.toString(8);
   // A broken connection looks like the end of the input.
   const receive = `cat > ${part} && [ $(wc -c < ${part}) = ${bytes} ] && sync ${part}`;
-  return `${cleanUp}; umask 077 && mkdir -p ${directory} && ${receive} && chmod ${bits} ${part} && mv -f ${part} ${file}`;
+  // This fails for a new file, and for a user who may not give files away.
+  const chown = keepsOwner ? `{ chown --reference=${file} ${part} 2>/dev/null || :; } && ` : '';
+  return `${cleanUp}; umask 077 && mkdir -p ${directory} && ${receive} && ${chown}chmod ${bits} ${part} && mv -f ${part} ${file}`;
 }
 
 function readHere(path: string): Buffer | undefined {

@@ -72,7 +72,7 @@ export const deleteNodes = (root: Section, nodes: readonly Section[]): void => d
 /** An interface section without a number is that of link 0. */
 export const interfacesOf = (root: Section, link: number | string): Section[] =>
   sectionsAt(root, ['totem', 'interface']).filter(
-    (section) => (valueIn(section, 'linknumber') ?? '0') === String(link),
+    (section) => (valueIn(section, 'linknumber') ?? valueIn(section, 'ringnumber') ?? '0') === String(link),
   );
 
 /** Set the options of a link. Its section exists only while it has some. */

@@ -10,8 +10,16 @@ import { lossByChange, refuseLoss, refuseLossInRollback, viewsOf } from '../quor
 import { nodesRunning } from '../running.js';
 import { hasQuorum, matchesConfiguration, type QuorumView, withConfiguration } from '../votes.js';
 
-export const lossByLoading = (views: ReadonlyMap<string, QuorumView>, text: string): string | undefined =>
-  lossByChange(views, 'Reloading corosync.conf', (tally) => withConfiguration(tally, parseLeniently(text)));
+/** Describes the harm of a reload: a partition loses quorum, or gains it beside another. */
+export function lossByLoading(views: ReadonlyMap<string, QuorumView>, text: string): string | undefined {
+  const root = parseLeniently(text);
+  const quorate = [...views.values()].filter((view) => hasQuorum(withConfiguration(view, root)));
+  const isApart = ({ self }: QuorumView): boolean =>
+    quorate.some(({ members }) => !members.some(({ id }) => id === self));
+  if (quorate.some((view) => !view.isQuorate && !hasQuorum(view) && isApart(view)))
+    return 'Reloading corosync.conf would give quorum to separate partitions';
+  return lossByChange(views, 'Reloading corosync.conf', (tally) => withConfiguration(tally, root));
+}
 
 /** For a plan: refuses before the first change what the step would refuse later. */
 export async function checkVotes(engine: HostEngine, nodes: readonly string[], text: string): Promise<void> {

@@ -65,6 +65,7 @@ export async function joinSteps(engine: HostEngine, join: NodeJoin): Promise<Ste
       await engine.hosts.installFiles([node], files);
       if (certificate) await installCertificate(engine.hosts, node, certificate);
     },
+    ...(progress === 'none' && !join.hasSnapshot && { undo: () => engine.hosts.wipe(node, 'leave') }),
   };
   const wipe = { ...wipeStep(engine, [node]), isIrreversible: !join.hasSnapshot };
   return [...(progress === 'none' ? [wipe] : []), copy, ...join.sbd, admit];

@@ -1,8 +1,9 @@
+import { isIPv6 } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
 import { readSharedFiles } from '../../clients/node/shared-files.js';
 import { parseDocument, type Section, valuesAt, writeDocument } from '../../corosync/document.js';
 import { hasDevice } from '../../corosync/stack.js';
-import { linkNumbers } from '../../hosts/corosync/edit.js';
+import { addressKey, linkNumbers } from '../../hosts/corosync/edit.js';
 import { configurationFile } from '../../hosts/corosync/file.js';
 import { addNode, nodeNamed } from '../../hosts/corosync/nodes.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
@@ -190,7 +191,8 @@ function quorumPolicyStep(setup: Setup): Step {
 /** As many addresses as the other nodes have links. */
 async function ownAddresses(setup: Setup, root: Section, interfaces: readonly string[]): Promise<string[]> {
   const links = Math.max(1, linkNumbers(root).length);
-  const ipv6 = valuesAt(root, 'totem.ip_version')[0] === 'ipv6';
+  const others = valuesAt(root, `nodelist.node.${addressKey(linkNumbers(root)[0] ?? 0)}`);
+  const ipv6 = valuesAt(root, 'totem.ip_version')[0] === 'ipv6' || others.some(isIPv6);
   const addresses = await linkAddresses(setup, interfaces, { ipv6, second: links > 1 });
   if (addresses.length < links) {
     throw new CibError('EINVAL', `the cluster has ${links} links: specify one interface per link with -i`);

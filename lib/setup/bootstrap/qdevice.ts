@@ -3,6 +3,7 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, sectionsAt, valuesAt, valuesIn, writeDocument } from '../../corosync/document.js';
 import { hasDevice, QDEVICE } from '../../corosync/stack.js';
+import { votersIn } from '../../corosync/votes.js';
 import { type Device, removeDevice, setDevice } from '../../hosts/corosync/device.js';
 import { readConfiguration } from '../../hosts/corosync/file.js';
 import { runOperation, type Step, waitUntil } from '../../hosts/driver.js';
@@ -39,7 +40,7 @@ export async function checkDevice(
   const { host } = parseAddress(address);
   const own = (await localAddresses(setup, host.includes(':'))).map((each) => each.address);
   if ([setup.context.host, ...own].includes(host)) wrong('host for qnetd must be a remote one');
-  if (port !== undefined && !(Number(port) > 1024 && Number(port) < 65536))
+  if (port !== undefined && !(Number(port) >= 1024 && Number(port) < 65536))
     wrong('invalid qdevice port range(1024 - 65535)');
   if (!/^(lowest|highest|\d+)$/.test(tieBreaker)) wrong('invalid qdevice tie_breaker(lowest/highest/valid_node_id)');
   if (!(heuristics?.commands ?? []).map(programOf).every(isAbsolute))
@@ -97,10 +98,23 @@ async function changeSteps(
   ];
 }
 
-/** Apart from the SSH key for the server, planning changes nothing. @param before the text of corosync.conf */
-export async function addDeviceSteps(setup: Setup, request: DeviceRequest, before: string): Promise<Step[]> {
+/**
+ * Apart from the SSH key for the server, planning changes nothing.
+ * @param before the text of corosync.conf
+ * @param joining the number of nodes that this command adds afterwards
+ */
+export async function addDeviceSteps(
+  setup: Setup,
+  request: DeviceRequest,
+  before: string,
+  joining = 0,
+): Promise<Step[]> {
   const root = parseDocument(before);
   const nodes = namesIn(root);
+  const id = Number(request.tieBreaker);
+  const isOfJoiningNode = id > nodes.length && id <= nodes.length + joining;
+  if (!Number.isNaN(id) && !isOfJoiningNode && !votersIn(root).some((node) => node.id === id))
+    throw new CibError('EINVAL', `invalid qdevice tie_breaker: no node has the id ${id}`);
   const [cluster = 'hacluster'] = valuesAt(root, 'totem.cluster_name');
   if (hasDevice(root) && !(await setup.confirm('Qdevice is already configured - overwrite?'))) return [];
   const host = useAddress(setup, request.host);

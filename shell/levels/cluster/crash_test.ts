@@ -1,10 +1,18 @@
+import { isIPv6 } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
+import { valueIn } from '../../../lib/corosync/document.js';
+import { addressKey, linkNumbers, nodeSections } from '../../../lib/hosts/corosync/edit.js';
+import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
+import { labelsOf } from '../../../lib/hosts/corosync/nodes.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
+import { Interruption } from '../../../lib/hosts/interruption.js';
 import { clusterNodes } from '../../../lib/hosts/members.js';
+import { must } from '../../../lib/hosts/setup.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
 import { made } from '../../grammar/argument.js';
 import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
+import { withOwnInterruption } from '../../interruption.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks, succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -106,28 +114,37 @@ async function fenced(session: Session, node: string, options: Options): Promise
   return succeeded(await showTool(session, 'crm_attribute', request));
 }
 
-/** Drop what other nodes send, for a while; the rules go even if this is interrupted by an error. */
+/** Drops the traffic on all of Corosync's links, which need not use the addresses that the node names resolve to. */
 async function split(session: Session, options: Options): Promise<CommandResult<never>> {
   const runner = await session.runner();
-  const others = (await clusterNodes(session)).filter((node) => node !== session.host);
-  if (others.length === 0) throw new CibError('ENXIO', 'a split brain test requires at least two nodes');
+  const root = readConfiguration(session.env);
+  const peers = nodeSections(root).filter((node) => !labelsOf(node).includes(session.host));
+  if (peers.length === 0) throw new CibError('ENXIO', 'a split brain test requires at least two nodes');
   if (!(await agreed(session, options, 'This node will be isolated from the others. One partition will be fenced.'))) {
     return { failed: true };
   }
-  const rules = others.flatMap((node) => [
-    ['INPUT', '-s', node, '-j', 'DROP'],
-    ['OUTPUT', '-d', node, '-j', 'DROP'],
-  ]);
-  try {
-    for (const rule of rules) {
-      const { status, stderr } = await runner.run(undefined, ['iptables', '-w', '-I', ...rule]);
-      if (status !== 0) throw new CibError('EIO', `iptables failed: ${stderr.trim()}`);
+  const addresses = peers.flatMap((node) => linkNumbers(root).flatMap((link) => valueIn(node, addressKey(link)) ?? []));
+  const commands = (action: string): string[][] =>
+    addresses.flatMap((address) => {
+      const start = [isIPv6(address) ? 'ip6tables' : 'iptables', '-w', action];
+      return [
+        [...start, 'INPUT', '-s', address, '-j', 'DROP'],
+        [...start, 'OUTPUT', '-d', address, '-j', 'DROP'],
+      ];
+    });
+  const interruption = new Interruption(withOwnInterruption);
+  await interruption.during(async () => {
+    try {
+      for (const argv of commands('-I')) await must({ runner }, undefined, argv);
+      const seconds = Math.ceil((longestStallMs(session.env) + FENCING_TIMEOUT_MS) / 1000);
+      session.say('info', `Isolated from ${peers.map((node) => labelsOf(node)[0]).join(', ')} for ${seconds} seconds`);
+      for (let elapsed = 0; elapsed < seconds; elapsed++) {
+        await session.sleep(1000);
+        interruption.check();
+      }
+    } finally {
+      for (const argv of commands('-D')) await runner.run(undefined, argv);
     }
-    const seconds = Math.ceil((longestStallMs(session.env) + FENCING_TIMEOUT_MS) / 1000);
-    session.say('info', `Isolated from ${others.join(', ')} for ${seconds} seconds`);
-    await session.sleep(1000 * seconds);
-  } finally {
-    for (const rule of rules) await runner.run(undefined, ['iptables', '-w', '-D', ...rule]);
-  }
+  });
   return remarks('Connectivity restored; this node was not fenced');
 }

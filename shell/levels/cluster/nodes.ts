@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { clusterNodes } from '../../../lib/hosts/members.js';
+import { corosyncNodes } from '../../../lib/hosts/members.js';
 import { flags, type Grammar } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
@@ -39,7 +39,7 @@ export const nodeChoice = (withNow = false): Grammar<NodeChoice> => ({
 export async function chosenNodes(session: Session, { all, nodes }: NodeChoice): Promise<string[]> {
   if (all && nodes.length > 0) throw new CibError('EINVAL', 'Should either use --all or specific node(s)');
   if (!all && nodes.length === 0) return [session.host];
-  const known = await clusterNodes(session);
+  const known = await corosyncNodes(session);
   const strange = nodes.find((node) => !known.includes(node));
   if (strange !== undefined) throw new CibError('ENXIO', `Node "${strange}" is not a cluster node`);
   return all ? known : [...new Set(nodes)];

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently, setAt, valuesAt, writeDocument } from '../../../lib/corosync/document.js';
+import { quorumOption } from '../../../lib/corosync/votes.js';
 import { clusterOptions } from '../../../lib/editing/make.js';
 import { configure } from '../../../lib/editing/workspace/configure.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
@@ -36,6 +37,14 @@ export const RENAME = command({
       );
       if (pending.length === 0) throw new CibError('EINVAL', 'Expected a different name');
       const root = readConfiguration(session.env);
+      if (
+        quorumOption(root, 'device.model') === 'net' &&
+        quorumOption(root, 'device.net.tls') !== 'off' &&
+        !setup.isForced
+      )
+        throw new CibError('EBUSY', "Cannot rename the cluster: the quorum device's certificate has the old name", {}, [
+          "Run 'crm cluster remove --qdevice' first, and add the device again after the restart",
+        ]);
       const former = nameIn(writeDocument(root)) ?? name;
       setAt(root, 'totem.cluster_name', name);
       return [

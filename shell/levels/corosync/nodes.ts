@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, writeDocument } from '../../../lib/corosync/document.js';
 import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { runOperation, type Step } from '../../../lib/hosts/driver.js';
-import { otherNodes } from '../../../lib/hosts/members.js';
+import { corosyncNodes } from '../../../lib/hosts/members.js';
 import { viewsOf } from '../../../lib/hosts/quorum.js';
 import { checkEditedFile, lossByLoading, reloadSteps } from '../../../lib/hosts/steps/configuration.js';
 import { many, nothing } from '../../grammar/argument.js';
@@ -25,7 +25,7 @@ export const PUSH = command({
   async run({ input, dryRun }, session) {
     const setup = await engineFor(session, dryRun);
     const text = writeDocument(readConfiguration(session.env));
-    const nodes = input.length > 0 ? input : await otherNodes(session);
+    const nodes = input.length > 0 ? input : (await corosyncNodes(session)).filter((name) => name !== session.host);
     let result: CommandResult<never> = {};
     const run = async (): Promise<void> => {
       result = await push(session, configurationFile(session.env), nodes);

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { SbdReport } from '../../../lib/clients/sbd/node.js';
 import { devicesOf, readSettings, type Settings } from '../../../lib/clients/sbd/sysconfig.js';
-import { clusterNodes } from '../../../lib/hosts/members.js';
+import { corosyncNodes } from '../../../lib/hosts/members.js';
 import type { Runner } from '../../../lib/hosts/runner.js';
 import { type Services, servicesBy } from '../../../lib/os/processes/services.js';
 import { changeSbd, type SbdOperation } from '../../../lib/setup/sbd/change.js';
@@ -27,7 +27,7 @@ export async function sbdState(session: Session): Promise<SbdState> {
   const runner = await session.runner();
   const settings = await readSettings(runner, undefined);
   if (!settings.exists) throw new CibError('ENOENT', `SBD configuration file ${settings.path} not found`);
-  const nodes = await clusterNodes(session).catch((error) => {
+  const nodes = await corosyncNodes(session).catch((error) => {
     if (error instanceof CibError) return [session.host];
     throw error;
   });

@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { type SshSettings, sshRunner } from '../../../lib/hosts/ssh.js';
@@ -128,3 +128,15 @@ t.test('a login that runs no command gives no answer', async (t) => {
   const root = runner(directory, { env: { PATH: directory } });
   await t.rejects(root.at.run('cloud', ['true']), { code: 'EACCES', message: /did not run the command: Please login/ });
 });
+
+t.test(
+  'a copy keeps the owner of the file that it replaces',
+  { skip: process.getuid?.() !== 0 && 'needs root' },
+  async (t) => {
+    const directory = t.testdir({ from: 'new', to: 'old' });
+    const to = join(directory, 'to');
+    chownSync(to, 1, 2);
+    await runner(directory).at.copy('other', join(directory, 'from'), to);
+    t.same([readFileSync(to, 'utf8'), statSync(to).uid, statSync(to).gid], ['new', 1, 2]);
+  },
+);
