@@ -233,7 +233,7 @@ export class Session implements SetupContext {
   /** Name of the node that coordinates the cluster; undefined if there is none, or no cluster. */
   async coordinator(): Promise<string | undefined> {
     if (this.outside.coordinator) return this.outside.coordinator();
-    return (await import('../lib/hosts/controller.js')).askForCoordinator(this);
+    return (await import('../lib/hosts/controller.js')).lookUpDc(this);
   }
 
   async sleep(milliseconds: number, signal?: AbortSignal): Promise<void> {

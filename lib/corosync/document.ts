@@ -1,15 +1,12 @@
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 
-/**
- * corosync.conf: sections in braces, `key: value` lines, comments. What is not changed stays as it
- * is written, comments and layout included.
- */
+/** A section of corosync.conf. Edits preserve comments, empty lines and the order of entries. */
 export interface Section {
   readonly kind: 'section';
   readonly name: string;
   readonly entries: Entry[];
-  /** Where it was read, from 1. */
+  /** The line number in the source, from 1. */
   readonly line?: number;
 }
 
@@ -83,7 +80,7 @@ export const sectionsIn = (section: Section, name: string): Section[] =>
 const pairsIn = (section: Section, key: string): Pair[] =>
   section.entries.filter((entry): entry is Pair => entry.kind === 'pair' && entry.key === key);
 
-/** Sections at the end of a path, each a way to get there. */
+/** All sections that match a path. */
 export const sectionsAt = (root: Section, path: readonly string[]): Section[] =>
   path.reduce<Section[]>((sections, name) => sections.flatMap((section) => sectionsIn(section, name)), [root]);
 
@@ -94,13 +91,14 @@ export function valuesAt(root: Section, path: string): string[] {
   return sectionsAt(root, names).flatMap((section) => pairsIn(section, key).map(({ value }) => value));
 }
 
-/** Folders of Corosync's logs. It does not start where one is missing, and not every package has made it. */
-export const logFolders = (root: Section): string[] => valuesAt(root, 'logging.logfile').map((file) => dirname(file));
+/** The directories of the log files. Corosync fails to start without them, and some packages do not create them. */
+export const logDirectories = (root: Section): string[] =>
+  valuesAt(root, 'logging.logfile').map((file) => dirname(file));
 
-/** The value of a key; where it is written again and again, Corosync takes the last. */
+/** Corosync uses the last value of a repeated key. */
 export const valueIn = (section: Section, key: string): string | undefined => pairsIn(section, key).at(-1)?.value;
 
-/** Set a key of a section, undefined to remove it. */
+/** An undefined value removes the key. */
 export function setValue(section: Section, key: string, value: string | undefined): void {
   const [first, ...others] = pairsIn(section, key);
   for (const pair of value === undefined && first ? [first, ...others] : others) {
@@ -111,7 +109,6 @@ export function setValue(section: Section, key: string, value: string | undefine
   else section.entries.push({ kind: 'pair', key, value });
 }
 
-/** The keys of a section with their values. */
 export const valuesIn = (section: Section): Map<string, string> =>
   new Map(section.entries.flatMap((entry) => (entry.kind === 'pair' ? [[entry.key, entry.value] as const] : [])));
 

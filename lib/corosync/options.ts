@@ -1,8 +1,8 @@
-/** What corosync.conf(5), votequorum(5) and corosync-qdevice(8) allow each option to be. */
+/** The valid option values, according to corosync.conf(5), votequorum(5) and corosync-qdevice(8). */
 import { CibError } from '../../cib/result/error.js';
 import type { Pair, Section } from './document.js';
 
-/** @returns what is wrong with a value, if anything is */
+/** @returns the error, or undefined for a valid value */
 type Check = (value: string) => string | undefined;
 
 const number =
@@ -37,7 +37,7 @@ const LOGGING: Readonly<Record<string, Check>> = {
 
 const counts = (...names: readonly string[]) => Object.fromEntries(names.map((name) => [name, count]));
 
-/** Options by section; sections that are not here are other programs'. */
+/** Options by section. Other sections belong to other programs, and are not checked. */
 const SECTIONS: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
   totem: {
     version: (value) => (value === '2' ? undefined : 'must be 2'),
@@ -109,6 +109,6 @@ export function checkOptions(section: Section, file: string, path = ''): void {
   }
 }
 
-/** An error about a place in the file. */
+/** An error with the entry's file and line. */
 export const invalid = (file: string, entry: Pair | Section | undefined, problem: string): CibError =>
   new CibError('EINVAL', problem, { file, ...(entry?.line === undefined ? {} : { line: entry.line }) });

@@ -8,7 +8,7 @@ import { clusterNodes } from './members.js';
 /** How a file differs between nodes. */
 export interface Comparison {
   readonly path: string;
-  /** Unified differences, or lines of a table of checksums. */
+  /** A unified diff, or a table of checksums. */
   readonly text: string;
   readonly same: boolean;
 }
@@ -19,20 +19,20 @@ interface Version {
 }
 
 /**
- * Compare a file of this node with that of others; if only others are named, the first two of them.
- * @param nodes all of the cluster if empty
+ * Compares a local file with its copies on other nodes. If only other nodes are named, compares the first two.
+ * @param nodes all cluster nodes if empty
  * @throws CibError `ENOENT` if a node does not have it, and those of Runner
  */
 export async function compareFile(context: SetupContext, path: string, nodes: readonly string[], checksum: boolean) {
   const wanted = [...new Set(nodes.length > 0 ? nodes : await clusterNodes(context))];
   const others = wanted.filter((node) => node !== context.host);
-  const own = wanted.length === 1 || others.length < wanted.length || checksum;
-  const versions = [...(own ? [await versionOf(context, path, context.host)] : [])];
-  versions.push(...(await fetched(context, path, others)));
+  const includesLocal = wanted.length === 1 || others.length < wanted.length || checksum;
+  const versions = [...(includesLocal ? [await versionOf(context, path, context.host)] : [])];
+  versions.push(...(await fetchVersions(context, path, others)));
   return checksum ? checksums(path, versions) : differences(path, versions, context.host);
 }
 
-async function fetched(context: SetupContext, path: string, nodes: readonly string[]): Promise<Version[]> {
+async function fetchVersions(context: SetupContext, path: string, nodes: readonly string[]): Promise<Version[]> {
   const results = await onEach(nodes, (node) => versionOf(context, path, node));
   return results.map((result) => {
     if (result.ok) return result.value;
@@ -57,9 +57,8 @@ function checksums(path: string, versions: readonly Version[]): Comparison {
 
 async function differences(path: string, versions: readonly Version[], self: string): Promise<Comparison> {
   const [first, ...rest] = versions;
-  const own = first?.node === self;
-  // Each of the others is compared with this node's; without that, the first two with one another.
-  const pairs = own
+  const includesLocal = first?.node === self;
+  const pairs = includesLocal
     ? rest.map((other) => [other, first] as const)
     : rest[0] && first
       ? [[first, rest[0]] as const]

@@ -1,16 +1,16 @@
 import type { CibClient } from '../clients/cib/client.js';
 import type { Login, Runner } from './runner.js';
 
-/** What a tool did that was run in this process. */
+/** The result of a tool that ran in this process. */
 export interface ToolRun {
-  /** Its exit status. */
+  /** The exit status. */
   readonly status: number;
   readonly output: string;
-  /** What it complained of, as printed. */
+  /** Standard error. */
   readonly complaints: string;
 }
 
-/** The node that things are done from, and the ways to the cluster: handed in by whoever asks for them. */
+/** The local node and its access to the cluster, supplied by the front end. */
 export interface SetupContext {
   readonly env: Record<string, string | undefined>;
   /** Name of this node. */
@@ -18,10 +18,10 @@ export interface SetupContext {
   readonly now: () => Date;
   sleep(milliseconds: number): Promise<void>;
   cib(): Promise<CibClient>;
-  /** Programs and files of this node and of others. */
+  /** Runs programs and accesses files, locally or on other nodes. */
   runner(login?: Login): Promise<Runner>;
-  /** Run one of our tools on the CIB at hand. @throws CibError `ENOTSUP` if there is no such tool */
+  /** Runs one of our tools on the current CIB. @throws CibError `ENOTSUP` if there is no such tool */
   runTool(name: string, args: readonly string[]): Promise<ToolRun>;
-  /** Name of the node that coordinates the cluster; undefined if there is none, or no cluster. */
+  /** The DC's name; undefined if there is no DC or no cluster. */
   coordinator(): Promise<string | undefined>;
 }

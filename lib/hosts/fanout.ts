@@ -1,13 +1,13 @@
 import { CibError } from '../../cib/result/error.js';
 import { HostError, reasonOn } from '../os/processes/host-error.js';
 
-/** What came of a task on a node. */
+/** The result of a task on one node. */
 export type NodeResult<Value> = { readonly node: string } & (
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: CibError }
 );
 
-/** Do something on several nodes at once; that it fails on one is no hindrance for the others. */
+/** Runs a task on the nodes in parallel. A failure on one node does not affect the others. */
 export function onEach<Value>(
   nodes: readonly string[],
   task: (node: string) => Promise<Value>,
@@ -27,7 +27,7 @@ export function onEach<Value>(
 /** The error's text, which names the node. */
 export const nodeError = (node: string, error: CibError): string => `${node}: ${reasonOn(node, error)}`;
 
-/** @throws CibError the first fault, with the name of its node */
+/** @throws CibError the first error, with the name of its node */
 export async function everywhere(nodes: readonly string[], task: (node: string) => Promise<unknown>): Promise<void> {
   for (const result of await onEach(nodes, task))
     if (!result.ok)

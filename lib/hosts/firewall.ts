@@ -16,7 +16,7 @@ export async function openFirewall(setup: Commands, host: Host, port?: string): 
     for (const each of port ? [port] : PORTS) await must(setup, host, ['ufw', 'allow', each]);
 }
 
-/** ufw's rules stay: they cannot be told from the administrator's. */
+/** ufw's rules stay, because they are indistinguishable from the administrator's. */
 export async function closeFirewall(setup: Commands, host: Host): Promise<void> {
   if (await has(setup, host, 'firewall-cmd')) await changeFirewalld(setup, host, '--remove-service=high-availability');
 }

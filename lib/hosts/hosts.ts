@@ -1,4 +1,4 @@
-/** What the steps that crm and pcs share need from their front end. */
+/** The interfaces that crm and pcs implement for the shared steps. */
 
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';

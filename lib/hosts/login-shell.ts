@@ -35,7 +35,8 @@ const shellCommand = (prefix: readonly string[], wrapper: string, script: string
 export const loginCommand = (script: string): string => shellCommand([], RUN_LINES, script);
 
 /**
- * The same for `markedResult`. The script also finds the directories that sudo's `secure_path` or a user's PATH may lack.
+ * Like `loginCommand`, with the markers for `markedResult`. It adds the directories that sudo's `secure_path` or a
+ * user's PATH may lack.
  * @param prefix a program that starts the shell, such as sudo
  */
 export function markedCommand(script: string, prefix: readonly string[]): string {

@@ -19,7 +19,7 @@ export async function clusterNodes(context: SetupContext, includesRemote = true)
   return names;
 }
 
-/** The same without this node. */
+/** `clusterNodes` without the local node. */
 export const otherNodes = async (context: SetupContext): Promise<string[]> =>
   (await clusterNodes(context)).filter((name) => name !== context.host);
 

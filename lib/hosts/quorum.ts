@@ -70,7 +70,7 @@ export async function lossByStopping(engine: HostEngine, nodes: readonly string[
   );
 }
 
-/** The same for a change of the votes. */
+/** Describes the loss of quorum that a change of the votes would cause, if any. */
 export const lossByChange = (
   views: ReadonlyMap<string, QuorumView>,
   action: string,

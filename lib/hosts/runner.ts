@@ -1,35 +1,36 @@
 import { shellLine } from '../os/processes/shell-line.js';
 import { loginCommand } from './login-shell.js';
 
-/** What a program did. */
+/** A program's exit status and output. */
 export interface Ran {
-  /** Exit status; 127 if there is no such program, 128 and the signal's number if one ended it. */
+  /** 127 if the program does not exist; 128 plus the signal number if it was killed. */
   readonly status: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** A node by its name or address; undefined is this one. */
+/** A node's name or address; undefined for the local node. */
 export type Host = string | undefined;
 
 /**
- * Programs and files, of this node and of others. Everything that the shell does outside its own
- * process and the CIB goes through it.
- *
- * Every method throws CibError `ENOTCONN`, which names the node, if that cannot be reached.
+ * Runs programs and accesses files, locally or on other nodes. Every method throws CibError `ENOTCONN`, with the node's
+ * name, if the node is unreachable.
  */
 export interface Runner {
-  /** @param argv program and arguments, as they are: no shell reads them, here or there */
+  /** @param argv the program and its arguments, passed without shell expansion */
   run(host: Host, argv: readonly string[], input?: string | Uint8Array): Promise<Ran>;
-  /** Copy a file of this node to another, with its permissions. @throws CibError `EIO` if it cannot be written */
+  /**
+   * Copies a local file to a node, with its permissions. A replaced file keeps its owner.
+   * @throws CibError `EIO` if it cannot be written
+   */
   copy(host: string, from: string, to: string): Promise<void>;
-  /** What a file holds; undefined if there is none. @throws CibError `EIO` if it cannot be read */
+  /** Undefined if the file does not exist. @throws CibError `EIO` if it cannot be read */
   read(host: Host, path: string): Promise<Buffer | undefined>;
-  /** Write a file, whole or not at all. @throws CibError `EIO` if it cannot be written */
+  /** Writes a file atomically. @throws CibError `EIO` if it cannot be written */
   write(host: Host, path: string, content: string | Uint8Array, mode?: number): Promise<void>;
 }
 
-/** How to log in to other nodes, if not as usual. */
+/** Overrides for the SSH login. */
 export interface Login {
   readonly user?: string;
   /** Commands run as the user who logs in, not as root through sudo. */
@@ -37,7 +38,7 @@ export interface Login {
   readonly forwardsAgent?: boolean;
   /** Requests to a host share one login. Not for an operation that reboots hosts. */
   readonly sharesConnection?: boolean;
-  /** For ssh. */
+  /** Additional arguments for ssh. */
   readonly options?: readonly string[];
 }
 

@@ -5,16 +5,16 @@ import type { SetupContext } from './context.js';
 import type { HostEngine } from './hosts.js';
 import type { Runner } from './runner.js';
 
-/** How nodes are set up: what every step needs. */
+/** The host engine of crm, with the prompts and SSH settings that its steps need. */
 export interface Setup extends HostEngine {
   readonly context: SetupContext;
   readonly runner: Runner;
   readonly services: Services;
-  /** Yes or no; --yes says yes to all. */
+  /** Prompts for confirmation; always true with --yes. */
   confirm(question: string): Promise<boolean>;
   /** Seconds to wait for other nodes that change the membership. */
   readonly lockTimeoutSeconds: number;
-  /** A key for ssh is made if there is none. */
+  /** Whether a missing SSH key is generated. */
   readonly makesKeys: boolean;
   /** The keys of an SSH agent are used instead of generating one. */
   readonly usesAgent: boolean;
@@ -30,7 +30,7 @@ export interface Setup extends HostEngine {
 
 const QUOTED_LINES = 10;
 
-/** Run a program that has to succeed. @throws CibError `EIO` with what it said */
+/** Runs a program and returns its output. @throws CibError `EIO` with its error output if it fails */
 export async function must(
   { runner }: Pick<Setup, 'runner'>,
   host: string | undefined,
@@ -55,7 +55,7 @@ export async function mustRunTool(
   if (status !== 0) throw new CibError('EIO', complaints.trim());
 }
 
-/** Whether a program is there. */
+/** Whether a program is in the host's PATH. */
 export async function has(
   { runner }: Pick<Setup, 'runner'>,
   host: string | undefined,

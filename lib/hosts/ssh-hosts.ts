@@ -7,7 +7,7 @@ import { handleCertificate } from '../clients/node/certificates.js';
 import { installSharedFiles } from '../clients/node/shared-files.js';
 import { wipe } from '../clients/node/wipe.js';
 import { skipStartDelay } from '../clients/sbd/node.js';
-import { logFolders, parseLeniently } from '../corosync/document.js';
+import { logDirectories, parseLeniently } from '../corosync/document.js';
 import { COMPONENTS, QDEVICE, unitsToStart, unitsToStop } from '../corosync/stack.js';
 import { mayBeRunning, processCommand, swapCommand } from '../os/cluster-lock.js';
 import { HostError } from '../os/processes/host-error.js';
@@ -59,7 +59,7 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
     state: (node, unit) => on(node).state(unit),
     async start(node) {
       const root = parseLeniently(await read(node));
-      for (const directory of logFolders(root)) await run(node, ['mkdir', '-p', directory]);
+      for (const directory of logDirectories(root)) await run(node, ['mkdir', '-p', directory]);
       await skipStartDelay(on(node));
       // Without systemd, starting a daemon twice fails.
       for (const unit of unitsToStart(root))

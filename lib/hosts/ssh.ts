@@ -14,27 +14,27 @@ import { hasStarted, markedCommand, markedResult, type RawResult, withoutMarkers
 import { BATCH_MODE, type Host, type Login, parseAddress, type Runner, SSH_OPTIONS } from './runner.js';
 
 export interface SshSettings extends Login {
-  /** Names of this node: what is asked of them is done here. */
+  /** The local node's names. Requests for them run without SSH. */
   readonly self: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** `user@host`: whom to log in as. */
+  /** The login for each host, as `user@host`. */
   readonly users: readonly string[];
   /** Never connect to other nodes. */
   readonly disabled: boolean;
-  /** User that programs run as here, by sudo. */
+  /** The user that runs local programs, through sudo. */
   readonly as?: string | undefined;
-  /** The program that runs a shell's line on a host which takes no ssh to reach. */
+  /** The command that runs a shell line on a host that needs no SSH, such as a lab node. */
   inside?(host: string, line: string): readonly string[] | undefined;
-  /** Where such a host has a file, if not where others have it. */
+  /** Maps a path to its location for such a host. */
   place?(host: string, path: string): string;
-  /** Takes what is run. */
+  /** Logs each command. */
   trace?(text: string): void;
-  /** Somebody can answer what ssh asks. */
+  /** Whether ssh may prompt the user. */
   readonly interactive: boolean;
 }
 
-/** What ssh itself exits with if it does not get through. */
-const UNREACHED = 255;
+/** The exit status of ssh after a connection failure. */
+const SSH_FAILURE = 255;
 const INTERRUPTED = 128 + constants.signals.SIGINT;
 export const SSH_NOT_FOUND = 'ssh: command not found';
 
@@ -59,14 +59,14 @@ function sharingOptions(): string[] {
   return ['-o', 'ControlMaster=auto', '-o', `ControlPath=/run/crm-ssh-${process.pid}-%C`, '-o', 'ControlPersist=5'];
 }
 
-/** Runs a shell's line on another host, as root or through sudo. */
+/** Runs a shell command on another host, as root or through sudo. */
 function remoteShell(
   settings: SshSettings,
 ): (address: string, line: string, input?: string | Uint8Array) => Promise<RawResult> {
   const { env, forwardsAgent } = settings;
   const options = [
     ...SSH_OPTIONS,
-    // A node that dies meanwhile does not say so.
+    // A crashed node does not close the connection.
     ...['-o', 'ServerAliveInterval=10', '-o', 'ServerAliveCountMax=3'],
     ...(forwardsAgent ? ['-o', 'ForwardAgent=yes'] : []),
     ...(settings.sharesConnection ? sharingOptions() : []),
@@ -91,7 +91,7 @@ function remoteShell(
     settings.trace?.(`on ${host}: ${line}`);
     const command = markedCommand(line, needsSudo ? sudo : []);
     const done = await execute(['ssh', ...(mayPrompt ? [] : BATCH_MODE), ...options, ...login, command], env, input);
-    const result = done.status === UNREACHED ? undefined : markedResult(done);
+    const result = done.status === SSH_FAILURE ? undefined : markedResult(done);
     if (result) return result;
     // After Ctrl-C at a password prompt, the rollback must not ask again.
     if (done.status === INTERRUPTED) mayPrompt = false;
@@ -108,7 +108,7 @@ function loginError(host: string, done: RawResult, sudoer: string | undefined): 
   const { status, stdout } = done;
   const isKilled = status === INTERRUPTED || (status > 128 && hasStarted(done));
   const stderr = withoutMarkers(done.stderr);
-  if (status === UNREACHED || isKilled || stderr === `${SSH_NOT_FOUND}\n`) return unreached(host, stderr);
+  if (status === SSH_FAILURE || isKilled || stderr === `${SSH_NOT_FOUND}\n`) return unreachableError(host, stderr);
   if (hasStarted(done))
     return new HostError(
       'EIO',
@@ -124,7 +124,7 @@ function loginError(host: string, done: RawResult, sudoer: string | undefined): 
 
 export const isHostKeyChanged = (stderr: string): boolean => stderr.includes('REMOTE HOST IDENTIFICATION HAS CHANGED');
 
-function unreached(host: string, stderr: string): CibError {
+function unreachableError(host: string, stderr: string): CibError {
   const reason = stderr.trim() === '' ? '' : `: ${lastLine(stderr)}`;
   const forget = /^ +(ssh-keygen -f .*)/m.exec(stderr)?.[1] ?? shellLine(['ssh-keygen', '-R', host]);
   const remedy = isHostKeyChanged(stderr) ? ` If ${host} was reinstalled, remove its old key: ${forget}` : '';
@@ -139,49 +139,49 @@ function withOwnCommands(env: SshSettings['env']): SshSettings['env'] {
 
 /** Runs programs here, and on other nodes by ssh. */
 export function sshRunner(settings: SshSettings): Runner {
-  const isHere = (host: Host): host is undefined => host === undefined || settings.self.includes(host);
+  const isLocal = (host: Host): host is undefined => host === undefined || settings.self.includes(host);
   const remote = remoteShell(settings);
   const at = (host: Host, path: string): string =>
-    host === undefined || isHere(host) ? nodeFile(settings.env, path) : (settings.place?.(host, path) ?? path);
+    host === undefined || isLocal(host) ? nodeFile(settings.env, path) : (settings.place?.(host, path) ?? path);
 
   async function write(host: Host, name: string, content: string | Uint8Array, mode = 0o644, keepsOwner = false) {
     const path = at(host, name);
-    if (isHere(host)) return writeHere(path, content, mode);
-    const done = await remote(host, writing(path, mode, Buffer.byteLength(content), keepsOwner), content);
-    if (done.status !== 0) throw failed(host, `cannot write ${path}`, done);
+    if (isLocal(host)) return writeLocal(path, content, mode);
+    const done = await remote(host, writeScript(path, mode, Buffer.byteLength(content), keepsOwner), content);
+    if (done.status !== 0) throw fileError(host, `cannot write ${path}`, done);
   }
   return {
     async run(host, argv, input) {
       const problem = withheld(settings.env, argv[0] ?? '');
       if (problem !== undefined) return { status: 127, stdout: '', stderr: `${problem}\n` };
       const local = settings.as ? ['sudo', '-E', '-u', settings.as, ...argv] : argv;
-      if (isHere(host)) settings.trace?.(shellLine(local));
-      const { stdout, ...done } = isHere(host)
+      if (isLocal(host)) settings.trace?.(shellLine(local));
+      const { stdout, ...done } = isLocal(host)
         ? await execute(local, withOwnCommands(settings.env), input)
         : await remote(host, shellLine(argv), input);
       return { ...done, stdout: stdout.toString('utf8') };
     },
     async copy(host, from, to) {
-      // Nodes of a lab share some.
+      // The nodes of a lab share some files.
       if (settings.place?.(host, to) === nodeFile(settings.env, from)) return;
-      const content = readHere(from);
+      const content = readLocal(from);
       if (!content) throw new CibError('ENOENT', `${from}: No such file`);
       await write(host, to, content, statSync(from).mode & 0o7777, true);
     },
     async read(host, name) {
       const path = at(host, name);
-      if (isHere(host)) return readHere(path);
+      if (isLocal(host)) return readLocal(path);
       const done = await remote(host, `test -e ${shellLine([path])} || exit 66; ${shellLine(['cat', '--', path])}`);
       if (done.status === 66) return undefined;
-      if (done.status !== 0) throw failed(host, `cannot read ${path}`, done);
+      if (done.status !== 0) throw fileError(host, `cannot read ${path}`, done);
       return done.stdout;
     },
     write,
   };
 }
 
-/** A shell's commands that write a file beside its place, and then put it there. */
-function writing(path: string, mode: number, bytes: number, keepsOwner: boolean): string {
+/** A script that writes its input to a temporary file, and renames that to the path. */
+function writeScript(path: string, mode: number, bytes: number, keepsOwner: boolean): string {
   const file = shellLine([path]);
   // The nodes of a lab share some files.
   const part = `${file}.part$$`;
@@ -195,7 +195,7 @@ function writing(path: string, mode: number, bytes: number, keepsOwner: boolean)
   return `${cleanUp}; umask 077 && mkdir -p ${directory} && ${receive} && ${chown}chmod ${bits} ${part} && mv -f ${part} ${file}`;
 }
 
-function readHere(path: string): Buffer | undefined {
+function readLocal(path: string): Buffer | undefined {
   try {
     return readFileSync(path);
   } catch (error) {
@@ -204,7 +204,7 @@ function readHere(path: string): Buffer | undefined {
   }
 }
 
-function writeHere(path: string, content: string | Uint8Array, mode: number): void {
+function writeLocal(path: string, content: string | Uint8Array, mode: number): void {
   try {
     mkdirSync(dirname(path), { recursive: true });
     writeDurably(path, content, mode);
@@ -214,7 +214,7 @@ function writeHere(path: string, content: string | Uint8Array, mode: number): vo
   }
 }
 
-const failed = (host: string, what: string, { status, stderr }: { status: number; stderr: string }): CibError =>
+const fileError = (host: string, what: string, { status, stderr }: { status: number; stderr: string }): CibError =>
   new HostError('EIO', host, `${what}: ${lastLine(stderr) || `exit status ${status}`}`);
 
 const lastLine = (text: string): string => text.trim().split('\n').at(-1) ?? '';
@@ -237,7 +237,7 @@ function execute(
       const status = code ?? 128 + (signal ? (constants.signals[signal] ?? 0) : 0);
       resolve({ status, stdout: Buffer.concat(out), stderr: Buffer.concat(err).toString('utf8') });
     });
-    // It may end without reading what it is given.
+    // The program may exit without reading its input.
     child.stdin.on('error', () => {});
     child.stdin.end(input);
   });

@@ -1,6 +1,6 @@
 import { wipe } from '../clients/node/wipe.js';
 import { skipStartDelay } from '../clients/sbd/node.js';
-import { logFolders, parseLeniently, type Section } from '../corosync/document.js';
+import { logDirectories, parseLeniently, type Section } from '../corosync/document.js';
 import { COMPONENTS, unitsToStart, unitsToStop } from '../corosync/stack.js';
 import { accessTo, PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
 
@@ -29,7 +29,7 @@ export async function startCluster(host: PcsdHost): Promise<Ran> {
   if (!host.read(PATHS.corosync)?.length) {
     return { status: 1, output: 'Error: cluster is not currently configured on this node\n' };
   }
-  for (const folder of logFolders(configurationOf(host))) await host.run('mkdir', ['-p', folder]);
+  for (const folder of logDirectories(configurationOf(host))) await host.run('mkdir', ['-p', folder]);
   await skipStartDelay(accessTo(host));
   const done = await controlAll(host, unitsToStart(configurationOf(host)), 'start');
   return done.status === 0 ? { status: 0, output: 'Starting Cluster...\n' } : done;

@@ -32,7 +32,7 @@ interface Details {
   readonly resource?: string;
   /** A shell command line that clears the finding. */
   readonly fix?: string | undefined;
-  /** Where no command can know the remedy: one that helps to find it. */
+  /** A diagnostic command, for a finding without an automatic fix. */
   readonly inspect?: string | undefined;
 }
 

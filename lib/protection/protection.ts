@@ -1,4 +1,6 @@
-/** What protects a cluster from split brain. Health describes the present cluster so, and host commands a planned one. */
+/**
+ * A cluster's protection from split brain: the present state for the health check, or a planned one for host commands.
+ */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import type { NodeSbd, SbdSetup } from '../clients/sbd/description.js';
@@ -16,15 +18,15 @@ export interface Protection {
   readonly sbd: ReadonlyMap<string, NodeSbd>;
   /** The nodes that run the cluster. */
   readonly running: ReadonlySet<string>;
-  /** Of the running Corosync, if known. */
+  /** The votes of the running Corosync, if known. */
   readonly votes: QuorumVotes | undefined;
-  /** After a restart, if known. */
+  /** The votes after a restart, if known. */
   readonly configuredVotes: QuorumVotes | undefined;
   /** The quorum device's `sync_timeout` in seconds; 0 without a device. */
   readonly deviceSyncTimeout: number;
 }
 
-/** What a device answered about a target that the fencer would use it for. */
+/** A fence device's response to a query about one of its targets. */
 export interface TargetRehearsal {
   readonly target: string;
   /** For an agent without `status`: `listed` if the device answered another query, otherwise `untested`. */

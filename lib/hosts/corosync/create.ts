@@ -1,10 +1,10 @@
 import { parseDocument, type Section, valuesAt } from '../../corosync/document.js';
 
-/** What a new configuration is made of. */
+/** The parameters of a new corosync.conf. */
 export interface NewCluster {
   readonly name: string;
   readonly transport: 'knet' | 'udpu' | 'udp';
-  /** Of the first node: one for each link. */
+  /** The first node's addresses, one for each link. */
   readonly addresses: readonly string[];
   readonly node: string;
   readonly ipv6: boolean;

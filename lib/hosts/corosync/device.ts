@@ -2,7 +2,7 @@ import type { Section } from '../../corosync/document.js';
 import { deleteDevice, replaceDevice } from './edit.js';
 import { updateVotes } from './voters.js';
 
-/** A device outside the cluster that votes with its nodes. */
+/** The settings of a quorum device (qdevice). */
 export interface Device {
   readonly host: string;
   readonly port: string;
@@ -10,11 +10,11 @@ export interface Device {
   /** `lowest`, `highest` or the id of a node. */
   readonly tieBreaker: string;
   readonly tls: 'on' | 'off' | 'required';
-  /** Commands, absolute paths; when they are run. */
+  /** The commands have absolute paths. */
   readonly heuristics?: { readonly commands: readonly string[]; readonly mode: string };
 }
 
-/** Let a device vote, in the place of one that may be there. */
+/** Configures the quorum device, replacing any other. */
 export function setDevice(root: Section, { host, port, algorithm, tieBreaker, tls, heuristics }: Device): void {
   const scripts = heuristics?.commands.map((line, at) => [`exec_script${at + 1}`, line] as const) ?? [];
   replaceDevice(root, Object.entries({ model: 'net', votes: '1' }), {

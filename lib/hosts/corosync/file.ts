@@ -8,7 +8,7 @@ import { nodeFile } from '../../os/lab.js';
 export const configurationFile = (env: Environment): string =>
   env['COROSYNC_MAIN_CONFIG_FILE'] || nodeFile(env, '/etc/corosync/corosync.conf');
 
-/** @throws CibError if it cannot be read, or is no configuration of Corosync */
+/** @throws CibError if the file cannot be read or parsed */
 export function readConfiguration(env: Environment): Section {
   return parseDocument(configurationText(env), configurationFile(env));
 }
@@ -23,7 +23,7 @@ export function configurationText(env: Environment): string {
   }
 }
 
-/** Write it all or nothing. @throws CibError if it cannot be written */
+/** Replaces the file atomically. @throws CibError if it cannot be written */
 export function writeConfiguration(root: Section, env: Environment): void {
   const file = configurationFile(env);
   try {

@@ -3,7 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { type Section, sectionsAt, setValue, valueIn } from '../../corosync/document.js';
 import { addressKey, deleteLink, interfacesOf, nodeSections, setLinkOptions } from './edit.js';
 
-/** Links of the knet transport: each an address of every node, and options. */
+/** A knet link: one address for each node, and options. */
 export interface Link {
   readonly number: number;
   readonly nodes: readonly { readonly id: number; readonly name: string; readonly address: string }[];
@@ -12,10 +12,10 @@ export interface Link {
 
 /** Changes by name; undefined sets an option back to its default. */
 export type LinkOptions = Readonly<Record<string, string | undefined>>;
-/** Addresses by name of the node. */
+/** Addresses by node name. */
 export type Addresses = Readonly<Record<string, string>>;
 
-const MOST = 8;
+const MAX_LINKS = 8;
 const OPTIONS = [
   'mcastport',
   'knet_link_priority',
@@ -30,13 +30,13 @@ const invalid = (message: string): CibError => new CibError('EINVAL', message);
 
 const nameOf = (node: Section): string => valueIn(node, 'name') ?? valueIn(node, 'nodeid') ?? '';
 
-/** @throws CibError `EINVAL` if the transport is another */
+/** @throws CibError `EINVAL` unless the transport is knet */
 export function linksOf(root: Section): Link[] {
   const transport = sectionsAt(root, ['totem']).map((totem) => valueIn(totem, 'transport'))[0] ?? 'knet';
   if (transport !== 'knet') throw invalid('Corosync is not using knet transport');
   const nodes = nodeSections(root);
   const links: Link[] = [];
-  for (let number = 0; number < MOST; number++) {
+  for (let number = 0; number < MAX_LINKS; number++) {
     if (valueIn(nodes[0] ?? root, addressKey(number)) === undefined) continue;
     const members = nodes.map((node) => ({
       id: Number(valueIn(node, 'nodeid') ?? 0),
@@ -68,9 +68,9 @@ export function updateLink(root: Section, number: number, addresses: Addresses, 
 /** @returns the number of the new link @throws CibError `EINVAL` */
 export function addLink(root: Section, addresses: Addresses, options: LinkOptions): number {
   const taken = new Set(linksOf(root).map(({ number }) => number));
-  const number = Array.from({ length: MOST }, (_, at) => at).find((at) => !taken.has(at));
+  const number = Array.from({ length: MAX_LINKS }, (_, at) => at).find((at) => !taken.has(at));
   if (number === undefined) {
-    throw invalid(`Cannot add a new link. The maximum number of links supported is ${MOST}.`);
+    throw invalid(`Cannot add a new link. The maximum number of links supported is ${MAX_LINKS}.`);
   }
   const missing = nodeSections(root)
     .map(nameOf)
@@ -87,7 +87,7 @@ export function addLink(root: Section, addresses: Addresses, options: LinkOption
   return number;
 }
 
-/** @throws CibError `EINVAL` if there is no such link, or no other */
+/** @throws CibError `EINVAL` if the link does not exist or is the last one */
 export function removeLink(root: Section, number: number): void {
   const links = linksOf(root);
   if (!links.some((link) => link.number === number)) throw invalid(`Link ${number} does not exist.`);

@@ -6,14 +6,14 @@ import { type OptionStyle, updateVotes } from './voters.js';
 
 /** The nodes of corosync.conf. */
 
-/** Of one node: name and addresses, of the first link first. */
+/** A node's name, followed by its addresses in link order. */
 export const labelsOf = (node: Section): string[] =>
   ['name', ...Array.from({ length: 8 }, (_, link) => `ring${link}_addr`)].flatMap((key) => valueIn(node, key) ?? []);
 
-export const nodeNamed = (root: Section, which: string): Section | undefined =>
-  nodeSections(root).find((node) => labelsOf(node).includes(which));
+export const nodeNamed = (root: Section, nameOrAddress: string): Section | undefined =>
+  nodeSections(root).find((node) => labelsOf(node).includes(nameOrAddress));
 
-/** Add a node with the lowest id that is free. @throws CibError `EEXIST` if it is there already */
+/** Adds a node with the lowest free id. @throws CibError `EEXIST` if its name or an address is in use */
 export function addNode(root: Section, addresses: readonly string[], name: string | undefined): void {
   const taken = [name, ...addresses].find((label) => label !== undefined && nodeNamed(root, label));
   if (taken !== undefined) throw new CibError('EEXIST', `node ${name ?? taken} is already configured`);
@@ -22,9 +22,9 @@ export function addNode(root: Section, addresses: readonly string[], name: strin
 }
 
 /** @throws CibError `ENXIO` if there is no such node */
-export function removeNode(root: Section, which: string): void {
-  const found = nodeNamed(root, which);
-  if (!found) throw new CibError('ENXIO', `node ${which} not found in corosync.conf`);
+export function removeNode(root: Section, nameOrAddress: string): void {
+  const found = nodeNamed(root, nameOrAddress);
+  if (!found) throw new CibError('ENXIO', `node ${nameOrAddress} not found in corosync.conf`);
   removeNodes(root, [found]);
 }
 

@@ -3,7 +3,11 @@ import { HostError } from '../../os/processes/host-error.js';
 import type { SetupContext } from '../context.js';
 import type { Host } from '../runner.js';
 
-/** Have Corosync on all nodes read its file again. @param host who tells the others @throws CibError `EIO` */
+/**
+ * Reloads corosync.conf on all members.
+ * @param host the node that sends the request
+ * @throws CibError `EIO`
+ */
 export async function reload(context: SetupContext, host: Host): Promise<void> {
   const runner = await context.runner();
   const { status, stdout, stderr } = await whileBusy(
@@ -12,6 +16,6 @@ export async function reload(context: SetupContext, host: Host): Promise<void> {
     (milliseconds) => context.sleep(milliseconds),
   );
   if (status === 0) return;
-  const said = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
-  throw new HostError('EIO', host, `Corosync cannot reload its configuration: ${said}`);
+  const reason = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
+  throw new HostError('EIO', host, `Corosync cannot reload its configuration: ${reason}`);
 }

@@ -50,7 +50,7 @@ export interface SbdChange {
   readonly skipsNodes?: boolean;
 }
 
-export interface SbdManner {
+export interface SbdPlanOptions {
   /** Steps that restart the cluster at once. */
   readonly restart?: { readonly stop: readonly Step[]; readonly start: readonly Step[] } | undefined;
   /** Replaces the edits of the CIB, for a client that cannot reach it. */
@@ -103,23 +103,23 @@ export async function sbdSteps(
   engine: HostEngine,
   nodes: readonly string[],
   change: SbdChange,
-  manner: SbdManner = {},
+  options: SbdPlanOptions = {},
 ): Promise<Step[]> {
-  const { restart } = manner;
+  const { restart } = options;
   const plans = await Promise.all(nodes.map((node) => planNode(engine, node, change)));
   const local = plans.find(({ node }) => node === engine.context.host) ?? plans[0];
   if (!local) return [];
   for (const plan of plans) checkKeptDisks(engine, plan);
   const disks = diskSteps(engine, plans, local, change, restart !== undefined);
-  const [first, last]: [Step[], Step[]] = manner.cibStep
-    ? [[manner.cibStep], []]
+  const [first, last]: [Step[], Step[]] = options.cibStep
+    ? [[options.cibStep], []]
     : await cibSteps(engine, plans, change);
   if (first.length > 0) await checkOnePartition(engine, nodes, change.skipsNodes);
   const isUnfinished = !restart && (disks.isDeferred || last.length > 0);
   return [
     ...disks.fresh,
     ...first,
-    ...nodeSteps(engine, plans, change, manner),
+    ...nodeSteps(engine, plans, change, options),
     ...(restart ? [...restart.stop, ...disks.used, ...restart.start, ...last] : disks.used),
     ...(isUnfinished ? [{ run: async () => engine.warn(REPEAT) }] : []),
   ];
@@ -219,7 +219,7 @@ function nodeSteps(
   { hosts }: HostEngine,
   plans: readonly NodePlan[],
   { settings, files, disks, service }: SbdChange,
-  { writing = everywhere, switching = everywhere }: SbdManner,
+  { writing = everywhere, switching = everywhere }: SbdPlanOptions,
 ): Step[] {
   const nodes = plans.map(({ node }) => node);
   const planOf = (node: string): NodePlan => plans[nodes.indexOf(node)] as NodePlan;

@@ -23,9 +23,9 @@ import type { SbdChange } from './change.js';
 
 export interface SbdFit {
   readonly nodes: readonly string[];
-  /** Of each node, once it has restarted. */
+  /** Each node's settings after its restart. */
   readonly target: readonly SbdSetup[];
-  /** Those that some node may still run with. */
+  /** The settings that a node may still run with. */
   readonly former: readonly SbdSetup[];
   /** The disks whose header some node can read. */
   readonly readable: readonly string[];

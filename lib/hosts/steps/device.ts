@@ -14,7 +14,7 @@ import { withRaceDelays } from './race.js';
 
 export interface DeviceChange {
   readonly nodes: readonly string[];
-  /** corosync.conf as it is to be. */
+  /** corosync.conf after the change. */
   readonly configuration: string;
   /** Prepare the server and the certificates, while corosync-qdevice is stopped. */
   readonly preparation?: readonly Step[];

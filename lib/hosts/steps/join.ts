@@ -27,7 +27,7 @@ export interface NodeJoin {
   readonly hasSnapshot?: boolean;
 }
 
-export function nameCopy({ warn }: HostEngine, node: string, directory: string | undefined): void {
+export function reportBackup({ warn }: HostEngine, node: string, directory: string | undefined): void {
   if (directory) warn(`Replacing the cluster configuration on ${node}: a copy is kept there in ${directory}`);
 }
 
@@ -35,7 +35,7 @@ export const wipeStep = (engine: HostEngine, nodes: readonly string[], fanout = 
   name: 'wipe',
   title: `Deleting any former cluster configuration on ${nodes.join(', ')}`,
   isIrreversible: true,
-  run: () => fanout(nodes, async (node) => nameCopy(engine, node, await engine.hosts.wipe(node, 'join'))),
+  run: () => fanout(nodes, async (node) => reportBackup(engine, node, await engine.hosts.wipe(node, 'join'))),
 });
 
 function needsKeyFile(root: Section): boolean {

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { logFolders } from '../../corosync/document.js';
+import { logDirectories } from '../../corosync/document.js';
 import { COMPONENTS, unitsToStart } from '../../corosync/stack.js';
 import { nodesOf } from '../../editing/workspace/nodes.js';
 import { configurationText, readConfiguration } from '../../hosts/corosync/file.js';
@@ -45,7 +45,7 @@ export function firstStartSteps(setup: Setup, verifyMembership?: Step['verify'])
       title: 'Starting corosync',
       isDone: () => isClusterActive(setup),
       async run() {
-        for (const directory of logFolders(readConfiguration(env)))
+        for (const directory of logDirectories(readConfiguration(env)))
           await must(setup, undefined, ['mkdir', '-p', directory]);
         const rejection = await rejectionOf(context, setup.runner, undefined, configurationText(env));
         if (rejection) throw rejection;

@@ -15,7 +15,7 @@ import { isActive } from '../../os/processes/services.js';
 import { localCib } from './cluster.js';
 import { arrangeLoginTo, useAddress } from './logins.js';
 
-/** Clusters at several sites, and tickets that say which of them may run what: the work of booth. */
+/** Sets up booth for a geo cluster, whose tickets decide which site runs a resource. */
 
 const CONFIG = '/etc/booth/booth.conf';
 const KEY = '/etc/booth/authkey';
@@ -26,7 +26,7 @@ const ARBITRATOR = 'booth@booth';
 type BoothFiles = ReadonlyMap<string, Buffer>;
 
 export interface Geo {
-  /** Addresses of the sites by the names of their clusters. */
+  /** Site addresses by cluster name. */
   readonly clusters: ReadonlyMap<string, string>;
   readonly arbitrator: string | undefined;
   readonly tickets: readonly string[];
@@ -44,7 +44,7 @@ export function parseClusters(text: string): ReadonlyMap<string, string> {
   return new Map(pairs.map((pair) => [pair?.[1] as string, pair?.[2] as string]));
 }
 
-async function needsBooth(setup: Setup, node: string): Promise<void> {
+async function requireBooth(setup: Setup, node: string): Promise<void> {
   if (await has(setup, node, 'booth')) return;
   throw new HostError('ENOENT', node, 'Booth not installed - Not configurable as a geo cluster node.');
 }
@@ -69,7 +69,7 @@ function boothConf({ clusters, arbitrator, tickets }: Geo): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** Make this cluster the first of a geo cluster. */
+/** Makes this cluster the first site of a geo cluster. */
 export function initGeo(setup: Setup, geo: Geo): Promise<void> {
   const { runner, confirm } = setup;
   return setUpSite(setup, geo.clusters, async () => {
@@ -96,7 +96,7 @@ async function setUpSite(
   checkName(setup, clusters);
   const nodes = namesInConfiguration(setup.context);
   const plan = async (): Promise<Step[]> => {
-    await everywhere(nodes, (node) => needsBooth(setup, node));
+    await everywhere(nodes, (node) => requireBooth(setup, node));
     if (!(await localCib(setup))) throw new CibError('ENOTCONN', 'The cluster is not running on this node');
     const files = await getFiles();
     if (!files) return [];
@@ -106,10 +106,10 @@ async function setUpSite(
   await runOperation(setup, { name: 'geo', nodes, plan });
 }
 
-/** Make this host the one that decides between the sites. @param address as for `joinGeo` */
+/** Makes this host the arbitrator. @param address as for `joinGeo` */
 export async function initArbitrator(setup: Setup, address: string): Promise<void> {
   const { context, services } = setup;
-  await needsBooth(setup, context.host);
+  await requireBooth(setup, context.host);
   const plan = async (): Promise<Step[]> => {
     const files = await fetchFiles(setup, address);
     const port = /^\s*port\s*=\s*"?(\d+)/m.exec(String(files.get(CONFIG)))?.[1] ?? PORT;
@@ -182,7 +182,7 @@ async function configureSite({ context }: Setup, clusters: Geo['clusters']): Pro
   await configure(await context.cib(), [address, site, both]);
 }
 
-/** Parameters that hold at the site whose cluster has this name. */
+/** Instance attributes that apply only in the named cluster. */
 function addressAt(name: string, ip: string): Element {
   const here = new Element('expression', { attribute: '#cluster-name', operation: 'eq', value: name });
   const rule = new Element('rule', { score: 'INFINITY' }, [here]);

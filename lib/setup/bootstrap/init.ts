@@ -18,7 +18,7 @@ import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress, type Runner } from '../../hosts/runner.js';
 import { must, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
-import { nameCopy } from '../../hosts/steps/join.js';
+import { reportBackup } from '../../hosts/steps/join.js';
 import { shellLine } from '../../os/processes/shell-line.js';
 import { checkRunning, firstStartSteps, requireCib } from './cluster.js';
 import { arrangeLogins, findKey, loginUser, ownUser } from './logins.js';
@@ -29,7 +29,7 @@ import { addDeviceSteps, checkDevice, type DeviceRequest } from './qdevice.js';
 import { finishStep, isUnfinished, snapshotStep } from './rollback.js';
 import { addSbdSteps, checkSbd, enableFencingSteps, prepareSbdSteps, type SbdOptions } from './sbd.js';
 
-/** What the new cluster is to be. */
+/** The options of `crm cluster init`. */
 export interface InitRequest {
   readonly name: string;
   /** Further nodes, which join when this one is up. */
@@ -56,14 +56,11 @@ export const INIT_STAGES = [
 ] as const;
 export type InitStage = (typeof INIT_STAGES)[number];
 
-/** These need a cluster that runs; all others but `ssh` one that does not. */
-const RUNNING: readonly InitStage[] = ['admin', 'qdevice'];
-const EITHER: readonly InitStage[] = ['ssh', 'firewalld', 'csync2', 'sbd'];
+/** These stages need a running cluster. Stages in neither list need a stopped one. */
+const RUNNING_STAGES: readonly InitStage[] = ['admin', 'qdevice'];
+const ANY_STATE_STAGES: readonly InitStage[] = ['ssh', 'firewalld', 'csync2', 'sbd'];
 
-/**
- * Make a cluster of this node, or take one step of that.
- * @throws CibError with the step, and the node, that it stopped at
- */
+/** Creates a cluster on this node, or runs one stage of that. @throws CibError with the failed step and node */
 export async function init(setup: Setup, request: InitRequest, stage: InitStage | undefined): Promise<void> {
   const { context } = setup;
   const isResumed = (stage === undefined || stage === 'cluster') && (await isUnfinished(setup, 'init'));
@@ -116,9 +113,13 @@ async function checkOptions(
   const { adminAddress, device, nodes, interfaces, sbd, transport, name } = request;
   const which = stage === undefined ? '' : ` ${stage} stage`;
   const continues = isResumed && (await isSameRequest(setup, request));
-  if (stage !== undefined && RUNNING.includes(stage)) {
+  if (stage !== undefined && RUNNING_STAGES.includes(stage)) {
     await checkRunning(setup, `Cluster is inactive - can't run${which}`);
-  } else if (!continues && (await isClusterActive(setup)) && !(stage !== undefined && EITHER.includes(stage))) {
+  } else if (
+    !continues &&
+    (await isClusterActive(setup)) &&
+    !(stage !== undefined && ANY_STATE_STAGES.includes(stage))
+  ) {
     throw new CibError('EBUSY', `Cluster is currently active - can't run${which}`);
   }
   if (name.trim() === '') throw new CibError('EINVAL', 'Empty value not allowed for -n/--name');
@@ -126,8 +127,8 @@ async function checkOptions(
     throw new CibError('EINVAL', `Only one link is allowed for the '${transport}' transport type`);
   if (stage === 'cluster' && (!existsSync(configurationFile(setup.context.env)) || (await hasSampleCluster(setup))))
     throw new CibError('ENOENT', "Please run 'corosync' stage first");
-  const twice = nodes.find((node, at) => nodes.indexOf(node) !== at);
-  if (twice !== undefined) throw new CibError('EINVAL', 'Duplicated input for -N/--nodes option');
+  const duplicate = nodes.find((node, at) => nodes.indexOf(node) !== at);
+  if (duplicate !== undefined) throw new CibError('EINVAL', 'Duplicated input for -N/--nodes option');
   if (nodes.length > 0 && stage !== undefined) {
     throw new CibError('EINVAL', `Can't use -N/--nodes option and stage(${stage}) together`);
   }
@@ -157,7 +158,8 @@ const accessSteps = (setup: Setup, members: readonly string[], joining: readonly
 const copyStep = (setup: Setup, name: InitStage): Step => ({
   name,
   isDone: () => isClusterActive(setup),
-  run: async () => nameCopy(setup, setup.context.host, await keepCopy(accessTo(setup), setup.context.now().getTime())),
+  run: async () =>
+    reportBackup(setup, setup.context.host, await keepCopy(accessTo(setup), setup.context.now().getTime())),
 });
 
 async function makeKey({ context, hosts, runner, confirm }: Setup, path: string, bytes: number): Promise<void> {
@@ -218,14 +220,14 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
   return [...steps, { name: 'admin', title, run: async () => configure(await context.cib(), [address]) }];
 }
 
-/** Until there are fence devices, nothing is fenced: everything else is what most people want. */
+/** The initial configuration. Fencing is disabled until a fence device exists. */
 const INITIAL = [
   clusterOptions({ 'stonith-enabled': 'false' }),
   defaultsOf(OP_DEFAULTS, { timeout: '600', 'record-pending': 'true' }),
   defaultsOf(RSC_DEFAULTS, { 'migration-threshold': '3', 'resource-stickiness': '1' }),
 ];
 
-/** The new corosync.conf, or the existing one if that is to stay. */
+/** The new corosync.conf, or the existing one if it is kept. */
 async function corosyncText(setup: Setup, { name, transport, interfaces, second, ipv6 }: InitRequest): Promise<string> {
   const { context, confirm } = setup;
   const file = configurationFile(context.env);
@@ -262,7 +264,7 @@ function joinStep(setup: Setup, { interfaces }: InitRequest, address: string): S
     async run() {
       const user = ownUser(setup, await loginUser(setup, host));
       const seed = user === 'root' ? context.host : `${user}@${context.host}`;
-      // The other node has no terminal to ask on
+      // The other node has no terminal for prompts.
       const line = ['crm', 'cluster', 'join', '-y', '-c', seed, ...interfaces.flatMap((name) => ['-i', name])];
       setup.note(`Running command on ${host}: ${shellLine(line)}`);
       const forwardsAgent = setup.usesAgent && (await findKey(setup, host)) === undefined;

@@ -111,7 +111,7 @@ async function trustMembers(setup: Setup, seed: string, trusted: Set<string>): P
 
 const SEED_TIMEOUT_MS = 120_000;
 
-/** The other node may be starting itself. */
+/** The seed node may still be starting. */
 function seedStep({ services }: Setup, seed: string): Step {
   const isDone = (): Promise<boolean> => isActive(services, seed, 'pacemaker');
   return {
@@ -123,7 +123,7 @@ function seedStep({ services }: Setup, seed: string): Step {
   };
 }
 
-/** What the other node knows of hosts this one need not be asked about. */
+/** Copies the seed's known host keys, so that ssh does not prompt for them. */
 async function mergeKnownHosts(setup: Setup, seed: string): Promise<void> {
   const { runner } = setup;
   const path = `${sshDirectory(setup, undefined)}/known_hosts`;

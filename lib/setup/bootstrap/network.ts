@@ -2,13 +2,12 @@ import { isIP, isIPv6 } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
 import { must, type Setup } from '../../hosts/setup.js';
 
-/** An address of this node. */
 export interface Address {
   readonly interface: string;
   readonly address: string;
 }
 
-/** Addresses of this node by which others can reach it. */
+/** A host's addresses, without loopback and link-local ones. */
 export async function localAddresses(setup: Pick<Setup, 'runner'>, ipv6: boolean, host?: string): Promise<Address[]> {
   const text = await must(setup, host, ['ip', '-o', ipv6 ? '-6' : '-4', 'addr', 'show']);
   return text.split('\n').flatMap((line): Address[] => {
@@ -18,15 +17,15 @@ export async function localAddresses(setup: Pick<Setup, 'runner'>, ipv6: boolean
   });
 }
 
-/** The interface that the default route leads to. */
+/** The interface of the default route. */
 async function defaultInterface({ runner }: Setup, ipv6: boolean): Promise<string | undefined> {
   const { stdout } = await runner.run(undefined, ['ip', '-o', ipv6 ? '-6' : '-4', 'route', 'show', 'default']);
   return /\bdev (\S+)/.exec(stdout)?.[1];
 }
 
 /**
- * Addresses that this node takes part with, one for each link.
- * @param wanted interfaces or addresses; without any, what leads to the default route
+ * This node's Corosync addresses, one for each link.
+ * @param wanted interfaces or addresses; by default the interface of the default route
  * @throws CibError `ENXIO` if there is no such address
  */
 export async function linkAddresses(
@@ -58,7 +57,7 @@ export async function linkAddresses(
   return [first.address, ...(second && other ? [other.address] : [])];
 }
 
-/** Groups for multicast, told by the name of the cluster, so that two clusters have not the same. */
+/** Derives multicast groups from a digest of the cluster's name and addresses, so that clusters get different ones. */
 export function multicastGroups(digest: Uint8Array, links: number, ipv6: boolean): string[] {
   return Array.from({ length: links }, (_, link) => {
     const [a = 0, b = 0, c = 0] = digest.subarray(link * 3);
@@ -66,7 +65,7 @@ export function multicastGroups(digest: Uint8Array, links: number, ipv6: boolean
   });
 }
 
-/** @throws CibError `EINVAL` if it is no address, `EBUSY` if somebody has it */
+/** @throws CibError `EINVAL` for an invalid address, `EBUSY` if it is in use */
 export async function checkFreeAddress({ runner }: Setup, address: string): Promise<void> {
   if (isIP(address) === 0) throw new CibError('EINVAL', `invalid address ${address}`);
   const ping = isIPv6(address) ? ['ping', '-6'] : ['ping'];

@@ -5,7 +5,7 @@ import { has, must, type Setup } from '../../hosts/setup.js';
 import { isActive } from '../../os/processes/services.js';
 import { commitWarning } from '../memory.js';
 
-/** What a host needs before it becomes a node. */
+/** Checks the prerequisites of a new node. */
 
 const PROGRAMS = { ip: 'iproute2', ssh: 'the OpenSSH client', tar: 'tar' };
 const SERVICES = { corosync: 'corosync', pacemaker: 'metronome' };
@@ -28,7 +28,7 @@ export async function checkPrerequisites(setup: Setup): Promise<void> {
   if (shortage) setup.note(shortage);
 }
 
-/** Debian's Corosync package starts it. It is a real cluster if Pacemaker runs on it. */
+/** Debian's Corosync package starts a sample cluster. That counts as a real one if Pacemaker runs on it. */
 export const hasSampleCluster = async ({ hosts, services, context }: Setup): Promise<boolean> =>
   isSampleConfiguration(await hosts.readConfiguration(context.host)) &&
   !(await isActive(services, undefined, 'pacemaker'));

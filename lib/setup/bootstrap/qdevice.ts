@@ -34,17 +34,17 @@ export async function checkDevice(
   setup: Setup,
   { port, tieBreaker, heuristics, host: address }: DeviceRequest,
 ): Promise<void> {
-  const wrong = (text: string): never => {
+  const reject = (text: string): never => {
     throw new CibError('EINVAL', text);
   };
   const { host } = parseAddress(address);
   const own = (await localAddresses(setup, host.includes(':'))).map((each) => each.address);
-  if ([setup.context.host, ...own].includes(host)) wrong('host for qnetd must be a remote one');
+  if ([setup.context.host, ...own].includes(host)) reject('host for qnetd must be a remote one');
   if (port !== undefined && !(Number(port) >= 1024 && Number(port) < 65536))
-    wrong('invalid qdevice port range(1024 - 65535)');
-  if (!/^(lowest|highest|\d+)$/.test(tieBreaker)) wrong('invalid qdevice tie_breaker(lowest/highest/valid_node_id)');
+    reject('invalid qdevice port range(1024 - 65535)');
+  if (!/^(lowest|highest|\d+)$/.test(tieBreaker)) reject('invalid qdevice tie_breaker(lowest/highest/valid_node_id)');
   if (!(heuristics?.commands ?? []).map(programOf).every(isAbsolute))
-    wrong('commands for heuristics should be absolute path');
+    reject('commands for heuristics should be absolute path');
 }
 
 /** @throws CibError `ENOENT` if a node lacks corosync-qdevice, or a program of the heuristics */

@@ -19,7 +19,7 @@ import { checkRunning, localCib, requireCib } from './cluster.js';
 import { isClusterActive } from './prerequisites.js';
 
 interface Target {
-  /** As the CIB has it. */
+  /** The name as spelled in the CIB. */
   readonly name: string;
   readonly isRemote: boolean;
   /** Its section of corosync.conf, unless an interrupted run has deleted it. */

@@ -25,7 +25,7 @@ const RESTORE = `archive=$1; shift; [ -e "$archive" ] || exit 0
 export const isUnfinished = async ({ runner }: Setup, operation: Bootstrap, host?: string): Promise<boolean> =>
   (await runner.run(host, ['test', '-e', archiveOf(operation)])).status === 0;
 
-/** Undone, the host gets its files, CIB and services back. SSH keys, firewall rules and SBD disks stay as they are. */
+/** The undo restores the host's files, CIB and services, but not SSH keys, firewall rules or SBD disks. */
 export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
   const { services, context } = setup;
   const archive = archiveOf(operation);

@@ -1,4 +1,4 @@
-/** What a migration checks before it changes anything. */
+/** The checks before a migration. */
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -11,12 +11,13 @@ import type { ClusterState, StackTools } from './stack.js';
 /** @throws CibError unless the old stack runs on all nodes, and the next one can replace it */
 export async function checkStacks(setup: Setup, old: StackTools, next: StackTools): Promise<ClusterState> {
   const state = await old.state();
-  if (!state) throw new CibError('ENOTCONN', `${old.stack.name} (${old.stack.folder}) is not running on this node`);
-  const far = state.nodes.filter(({ remote }) => remote).map(({ name }) => name);
-  if (far.length > 0) throw new CibError('ENOTSUP', `remote nodes cannot be migrated online: ${far.join(', ')}`);
-  const away = state.nodes.filter(({ online }) => !online).map(({ name }) => name);
-  if (away.length > 0)
-    throw new CibError('EHOSTDOWN', `all nodes must be online, and these are not: ${away.join(', ')}`);
+  if (!state) throw new CibError('ENOTCONN', `${old.stack.name} (${old.stack.directory}) is not running on this node`);
+  const remoteNodes = state.nodes.filter(({ remote }) => remote).map(({ name }) => name);
+  if (remoteNodes.length > 0)
+    throw new CibError('ENOTSUP', `remote nodes cannot be migrated online: ${remoteNodes.join(', ')}`);
+  const offlineNodes = state.nodes.filter(({ online }) => !online).map(({ name }) => name);
+  if (offlineNodes.length > 0)
+    throw new CibError('EHOSTDOWN', `all nodes must be online, and these are not: ${offlineNodes.join(', ')}`);
   const [launcher] = next.command('pacemakerd');
   await everywhere(
     state.nodes.map(({ name }) => name),

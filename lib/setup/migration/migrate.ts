@@ -11,11 +11,11 @@ import type { Setup } from '../../hosts/setup.js';
 import { EMPTY_RECORD, finishNodes } from '../rolling/maintenance.js';
 import { DaemonRestart } from '../rolling/restart.js';
 import { checkStacks } from './checks.js';
-import { cibAtHand, recordIn, removeVoidRecord } from './record.js';
+import { liveOrStoredCib, recordIn, removeVoidRecord } from './record.js';
 import { redirectCommands, restoreCommands } from './redirect.js';
 import { restartPcsd, selectStack } from './service.js';
 import { memberNames, type Stack, StackTools } from './stack.js';
-import { standing } from './status.js';
+import { migrationStatus } from './status.js';
 import { migrationSteps, restartStragglers } from './steps.js';
 import { stopDaemons } from './stop.js';
 import { onSurvivors } from './survivors.js';
@@ -29,14 +29,14 @@ export async function migrate(setup: Setup, pacemaker: Stack, metronome: Stack, 
   const [theirs, ours] = [new StackTools(setup, pacemaker), new StackTools(setup, metronome)];
   const [old, next] = isBack ? [ours, theirs] : [theirs, ours];
   const restart = new DaemonRestart(setup, (node) => stopDaemons(setup, node, ours));
-  const known = await cibAtHand(setup, [ours, theirs]);
+  const known = await liveOrStoredCib(setup, [ours, theirs]);
   // The nodes of a lab share the commands of their host
   const hosts = known && !(env['METRONOME_LAB'] && env['METRONOME_ENGINE']) ? memberNames(known) : [];
   const onHosts = async (task: (node: string) => Promise<unknown>): Promise<void> => {
     const results = await onEach(hosts, task);
     setup.interruption.check();
     for (const result of results)
-      if (!result.ok) setup.note(`Could not update ${pacemaker.folder} on ${nodeError(result.node, result.error)}`);
+      if (!result.ok) setup.note(`Could not update ${pacemaker.directory} on ${nodeError(result.node, result.error)}`);
   };
   /** A repeated command removes what an earlier attempt or an earlier build has left. */
   const tidy = async (): Promise<never> => {
@@ -51,16 +51,16 @@ export async function migrate(setup: Setup, pacemaker: Stack, metronome: Stack, 
     nodes: namesInConfiguration(setup.context),
     async plan() {
       // The checks need Pacemaker's own commands.
-      await onHosts((node) => restoreCommands(setup, node, pacemaker.folder));
+      await onHosts((node) => restoreCommands(setup, node, pacemaker.directory));
       return (await plan(setup, old, next, restart)) ?? [{ run: tidy }];
     },
     async advice() {
-      const cib = await cibAtHand(setup, [next, old]);
-      return cib && recordIn(cib) ? standing(setup, [next.stack, old.stack]) : [];
+      const cib = await liveOrStoredCib(setup, [next, old]);
+      return cib && recordIn(cib) ? migrationStatus(setup, [next.stack, old.stack]) : [];
     },
     async cleanUp(hasFailed) {
       await onHosts(async (node) => {
-        if (await ours.runsOn(node)) await redirectCommands(setup, node, pacemaker.folder, metronome.folder);
+        if (await ours.runsOn(node)) await redirectCommands(setup, node, pacemaker.directory, metronome.directory);
       });
       if (hasFailed) await onEach(restart.stopped, (node) => restartPcsd(setup, node));
     },
@@ -74,7 +74,7 @@ async function plan(
   next: StackTools,
   restart: DaemonRestart,
 ): Promise<Step[] | undefined> {
-  const found = await cibAtHand(setup, [next, old]);
+  const found = await liveOrStoredCib(setup, [next, old]);
   const begun = found && recordIn(found);
   if (begun?.isUpgrade) throw new CibError('EBUSY', "An upgrade is unfinished; see 'crm cluster upgrade --status'");
   if (begun) setup.note('Resuming an interrupted migration');

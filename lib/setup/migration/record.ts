@@ -8,14 +8,14 @@ import type { Setup } from '../../hosts/setup.js';
 import type { ActiveService, StackTools, TransientAttribute } from './stack.js';
 
 export const MAINTENANCE = 'maintenance-mode';
-/** As good as `true`, which is what people and their tools set: it tells whose maintenance it is. */
+/** Equivalent to `true`, which operators and tools set. The spelling marks the maintenance mode as ours. */
 const OURS = 'yes';
-/** An option of the cluster that is there as long as a migration is not over. */
+/** The cluster property that holds the record while a migration is unfinished. */
 const RECORD = 'migration';
 
 /**
- * What is to be as it was. The CIB keeps it, as that is on every node, outlasts the daemons, and goes from one
- * stack to the other: whoever goes on with the migration finds it there.
+ * The state to restore afterwards. It is kept in the CIB, which is on every node, survives the daemons and passes
+ * between the stacks, so any node can resume the migration.
  */
 export interface MigrationRecord {
   /** The operator's own `maintenance-mode`; null if it was not set. */
@@ -26,11 +26,11 @@ export interface MigrationRecord {
   readonly isUpgrade?: boolean;
 }
 
-/** The cluster leaves its services alone from the same instant on at which it is written down. */
+/** Enters maintenance mode and saves the record, in one update. */
 export const begin = (tools: StackTools, record: MigrationRecord): Promise<void> =>
   tools.setOptions({ [MAINTENANCE]: OURS, [RECORD]: JSON.stringify(record) });
 
-/** Likewise the cluster is in charge and the record void at once; then what is left of both is removed. */
+/** Leaves maintenance mode and clears the record in one update, then deletes the leftover properties. */
 export async function end(tools: StackTools, { maintenance }: MigrationRecord): Promise<void> {
   await tools.setOptions({ [MAINTENANCE]: maintenance ?? 'false', [RECORD]: '' });
   if (maintenance === null) await tools.removeOption(MAINTENANCE);
@@ -56,8 +56,8 @@ export const isInProgress = (cib: Element): boolean => hasRecord(cib) && optionI
 export const recordIn = (cib: Element): MigrationRecord | undefined =>
   isInProgress(cib) ? (JSON.parse(optionIn(cib, RECORD) as string) as MigrationRecord) : undefined;
 
-/** The CIB as whoever runs here has it, or else as they left it; undefined if there is none. */
-export async function cibAtHand(setup: Setup, stacks: readonly StackTools[]): Promise<Element | undefined> {
+/** The CIB of the running stack, or else the one on disk; undefined if there is none. */
+export async function liveOrStoredCib(setup: Setup, stacks: readonly StackTools[]): Promise<Element | undefined> {
   for (const tools of stacks) {
     const { status, stdout } = await tools.run('cibadmin', '--query');
     if (status === 0) return parseXml(stdout);

@@ -16,16 +16,16 @@ const OUR_LINE = ' # set by crm cluster migrate';
 /** The line that earlier builds wrote instead. */
 const EARLIER_LINE = /^PATH=(?:\/usr\/sbin|[^:]*metronome[^:]*):\/usr\/sbin:\/usr\/bin:\/sbin:\/bin$/;
 
-/** From now on, also after a reboot. If the service starts that stack by itself, all overrides are removed. */
-export async function selectStack(setup: Setup, node: string, { folder }: Stack): Promise<void> {
+/** Selects the stack persistently. If it is the service's default, all overrides are removed. */
+export async function selectStack(setup: Setup, node: string, { directory }: Stack): Promise<void> {
   const hasSystemd = (await setup.runner.run(node, ['test', '-d', '/run/systemd/system'])).status === 0;
   const isOwn = hasSystemd
-    ? (await unitProgram(setup, node)) === join(folder, 'pacemakerd')
-    : INIT_SCRIPT_DIRECTORIES.includes(folder);
-  const override = isOwn ? undefined : folder;
+    ? (await unitProgram(setup, node)) === join(directory, 'pacemakerd')
+    : INIT_SCRIPT_DIRECTORIES.includes(directory);
+  const override = isOwn ? undefined : directory;
   await (hasSystemd ? overrideUnits : overrideInitScript)(setup, node, override);
   if (isOwn) await must(setup, node, ['rm', '-f', PROFILE]);
-  else await setup.runner.write(node, PROFILE, `PATH=${folder}:$PATH\n`);
+  else await setup.runner.write(node, PROFILE, `PATH=${directory}:$PATH\n`);
 }
 
 /** The program that pacemaker.service starts without our drop-in. */
@@ -37,10 +37,10 @@ async function unitProgram({ runner }: Setup, node: string): Promise<string | un
   return [...others.matchAll(/^ExecStart=(\S*)/gm)].at(-1)?.[1];
 }
 
-async function overrideUnits(setup: Setup, node: string, folder: string | undefined): Promise<void> {
+async function overrideUnits(setup: Setup, node: string, directory: string | undefined): Promise<void> {
   const { runner } = setup;
   for (const [service, name] of Object.entries({ pacemaker: 'pacemakerd', pcsd: 'pcsd' })) {
-    const program = folder && join(folder, name);
+    const program = directory && join(directory, name);
     if (program && (service === 'pacemaker' || (await runner.run(node, ['test', '-x', program])).status === 0)) {
       // Debian's pcsd.service has Type=notify, which our pcsd does not support.
       await runner.write(node, dropIn(service), `[Service]\nType=simple\nExecStart=\nExecStart=${program}\n`);
@@ -53,13 +53,14 @@ async function overrideUnits(setup: Setup, node: string, folder: string | undefi
   await must(setup, node, ['systemctl', 'daemon-reload']);
 }
 
-async function overrideInitScript({ runner }: Setup, node: string, folder: string | undefined): Promise<void> {
+async function overrideInitScript({ runner }: Setup, node: string, directory: string | undefined): Promise<void> {
   const before = (await runner.read(node, DEFAULTS))?.toString() ?? '';
   const kept = before
     .split(/^/m)
     .filter((line) => !line.trimEnd().endsWith(OUR_LINE) && !EARLIER_LINE.test(line.trimEnd()))
     .join('');
-  const after = folder === undefined ? kept : `${kept.replace(/[^\n]$/, '$&\n')}PATH=${folder}:$PATH${OUR_LINE}\n`;
+  const after =
+    directory === undefined ? kept : `${kept.replace(/[^\n]$/, '$&\n')}PATH=${directory}:$PATH${OUR_LINE}\n`;
   if (after !== before) await runner.write(node, DEFAULTS, after);
 }
 

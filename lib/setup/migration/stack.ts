@@ -7,14 +7,14 @@ import { serialize } from '../../../cib/xml/serialize.js';
 import type { Host, Ran } from '../../hosts/runner.js';
 import { must, type Setup } from '../../hosts/setup.js';
 
-/** One of the cluster stacks that are installed on every node: Pacemaker, or this one. They have the same commands. */
+/** An installed cluster stack: Pacemaker or metronome. Both have the same commands. */
 export interface Stack {
   readonly name: string;
-  /** Where its commands are. */
-  readonly folder: string;
+  /** The directory of its commands. */
+  readonly directory: string;
 }
 
-/** A service where it runs. Fence devices are none: they are wherever they are needed. */
+/** An active resource and its node. Fence devices are excluded, since their location does not matter. */
 export interface ActiveService {
   readonly node: string;
   /** `db Promoted on node1` */
@@ -35,29 +35,29 @@ export interface ClusterState {
   readonly services: readonly ReportedService[];
 }
 
-/** An attribute of a node that lasts as long as the daemons. */
+/** A node attribute that is lost when the daemons stop. */
 export interface TransientAttribute {
   readonly node: string;
   readonly name: string;
   readonly value: string;
 }
 
-const OPTION = ['--type', 'crm_config', '--name'];
-/** The set of options that counts before others. */
-const OPTIONS = 'cib-bootstrap-options';
-/** What Pacemaker called roles before 2.1. */
+const PROPERTY_ARGS = ['--type', 'crm_config', '--name'];
+/** The property set that takes precedence. */
+const BOOTSTRAP_SET = 'cib-bootstrap-options';
+/** Role names before Pacemaker 2.1. */
 const OLD_ROLES: Readonly<Record<string, string>> = { Master: 'Promoted', Slave: 'Unpromoted' };
 
-/** The cluster, as a stack's own commands tell it and do it: no other understands its daemons. */
+/** Queries and changes the cluster with one stack's commands, since only those can connect to its daemons. */
 export class StackTools {
   constructor(
     private readonly setup: Setup,
     readonly stack: Stack,
   ) {}
 
-  command = (name: string, ...args: readonly string[]): string[] => [join(this.stack.folder, name), ...args];
+  command = (name: string, ...args: readonly string[]): string[] => [join(this.stack.directory, name), ...args];
 
-  /** @throws CibError `EIO` with what it said */
+  /** @throws CibError `EIO` with the command's error output */
   must = (name: string, ...args: readonly string[]): Promise<string> =>
     must(this.setup, undefined, this.command(name, ...args));
 
@@ -72,13 +72,13 @@ export class StackTools {
     return status === 0 ? readState(parseXml(stdout)) : undefined;
   }
 
-  /** Wait until the cluster has nothing left to do. */
-  settled = (): Promise<string> => this.must('crm_resource', '--wait', '--timeout=300');
+  /** Waits until the cluster is idle. */
+  waitForIdle = (): Promise<string> => this.must('crm_resource', '--wait', '--timeout=300');
 
-  /** Whether its daemons run on a node; those of others do not answer. */
+  /** Whether this stack's daemons run on a node. Those of another stack do not answer. */
   async runsOn(node: string): Promise<boolean> {
-    const asked = this.command('crmadmin', '--pacemakerd', '--timeout=5s');
-    return (await this.setup.runner.run(node, asked)).status === 0;
+    const query = this.command('crmadmin', '--pacemakerd', '--timeout=5s');
+    return (await this.setup.runner.run(node, query)).status === 0;
   }
 
   /** The `crm_feature_set` of the version that is installed on a node. */
@@ -87,30 +87,32 @@ export class StackTools {
   }
 
   async property(name: string): Promise<string | undefined> {
-    const { status, stdout } = await this.run('crm_attribute', ...OPTION, name, '--query', '--quiet');
+    const { status, stdout } = await this.run('crm_attribute', ...PROPERTY_ARGS, name, '--query', '--quiet');
     return status === 0 ? stdout.trim() : undefined;
   }
 
-  removeOption = (name: string): Promise<string> => this.must('crm_attribute', ...OPTION, name, '--delete');
+  removeOption = (name: string): Promise<string> => this.must('crm_attribute', ...PROPERTY_ARGS, name, '--delete');
 
-  /** All of them change at once. */
+  /** Sets cluster properties in one update. */
   async setOptions(values: Readonly<Record<string, string>>): Promise<void> {
     const known = (await this.cib()).child('configuration')?.child('crm_config')?.elements() ?? [];
     const sets = new Map<string, Element>();
     for (const [name, value] of Object.entries(values)) {
-      const isIt = (pair: Element) => pair.get('name') === name;
-      const place = known.find((set) => set.elements('nvpair').some(isIt));
-      const id = place?.elements('nvpair').find(isIt)?.id ?? `${OPTIONS}-${name}`;
-      const set = sets.get(place?.id ?? OPTIONS) ?? new Element('cluster_property_set', { id: place?.id ?? OPTIONS });
+      const hasName = (pair: Element) => pair.get('name') === name;
+      const holder = known.find((set) => set.elements('nvpair').some(hasName));
+      const id = holder?.elements('nvpair').find(hasName)?.id ?? `${BOOTSTRAP_SET}-${name}`;
+      const set =
+        sets.get(holder?.id ?? BOOTSTRAP_SET) ??
+        new Element('cluster_property_set', { id: holder?.id ?? BOOTSTRAP_SET });
       set.append(new Element('nvpair', { id, name, value }));
-      sets.set(set.id ?? OPTIONS, set);
+      sets.set(set.id ?? BOOTSTRAP_SET, set);
     }
     const words = this.command('cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe');
     await must(this.setup, undefined, words, serialize(new Element('crm_config', {}, [...sets.values()])));
   }
 }
 
-/** What `crm_mon --output-as=xml` says. @throws CibError if it is something else */
+/** Parses the output of `crm_mon --output-as=xml`. @throws CibError if it lists no nodes */
 export function readState(root: Element): ClusterState {
   const nodes = root.child('nodes')?.elements('node') ?? [];
   if (nodes.length === 0) throw new CibError('EPROTO', 'crm_mon reported no nodes');
@@ -136,22 +138,24 @@ export function readState(root: Element): ClusterState {
   };
 }
 
-/** Without these nobody would be promoted again. */
+/** These include the promotion scores, without which no instance would be promoted again. */
 export function transientAttributes(cib: Element): TransientAttribute[] {
   const states = cib.child('status')?.elements('node_state') ?? [];
   return states.flatMap((state) => {
     const pairs = [...(state.child('transient_attributes')?.walk() ?? [])].filter(({ name }) => name === 'nvpair');
     return pairs.flatMap((pair) => {
       const name = pair.get('name') ?? '';
-      return OF_DAEMONS.test(name) ? [] : { node: state.get('uname') ?? '', name, value: pair.get('value') ?? '' };
+      return INTERNAL_ATTRIBUTES.test(name)
+        ? []
+        : { node: state.get('uname') ?? '', name, value: pair.get('value') ?? '' };
     });
   });
 }
 
-/** What daemons tell each other of themselves. */
-const OF_DAEMONS = /^(?:#.*|shutdown|terminate|probe_complete)$/;
+/** Attributes that the daemons manage themselves. */
+const INTERNAL_ATTRIBUTES = /^(?:#.*|shutdown|terminate|probe_complete)$/;
 
-/** Names of the nodes that run daemons. */
+/** The names of the cluster nodes, without remote nodes. */
 export const memberNames = (cib: Element): string[] =>
   (cib.child('configuration')?.child('nodes')?.elements('node') ?? []).flatMap((node) =>
     ['member', undefined].includes(node.get('type')) ? [node.get('uname') ?? ''] : [],

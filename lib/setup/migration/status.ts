@@ -1,12 +1,12 @@
 import { nodeError, onEach } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
-import { cibAtHand, MAINTENANCE, recordIn } from './record.js';
+import { liveOrStoredCib, MAINTENANCE, recordIn } from './record.js';
 import { memberNames, type Stack, StackTools } from './stack.js';
 
-/** How far a migration has come, and who is in charge of the cluster: a line each, for people. */
-export async function standing(setup: Setup, stacks: readonly Stack[]): Promise<string[]> {
+/** Lines that describe each node's stack and the state of the migration. */
+export async function migrationStatus(setup: Setup, stacks: readonly Stack[]): Promise<string[]> {
   const tools = stacks.map((stack) => new StackTools(setup, stack));
-  const cib = await cibAtHand(setup, tools);
+  const cib = await liveOrStoredCib(setup, tools);
   if (!cib) return ['No cluster found on this host'];
   const nodes = await onEach(memberNames(cib), async (node) => {
     const runs = await Promise.all(tools.map((each) => each.runsOn(node)));

@@ -63,7 +63,7 @@ function maintenanceStep(migration: Migration): Step {
 function daemonSteps(migration: Migration): Step[] {
   const { setup, nodes, fanout, old, next, restart, isIntact } = migration;
   const name = 'daemons';
-  let due: readonly string[] = [];
+  let pending: readonly string[] = [];
   const select: Step = {
     name,
     // From here on, a node that reboots starts the stack that the others will have.
@@ -75,20 +75,20 @@ function daemonSteps(migration: Migration): Step[] {
     // A node that has started alone, on a CIB of newer daemons, may never join, so it restarts too.
     async isDone() {
       const joined = (await next.state())?.nodes.filter(({ online }) => online) ?? [];
-      due = survivors(migration).filter((node) => !joined.some((each) => each.name === node));
-      return due.length === 0;
+      pending = survivors(migration).filter((node) => !joined.some((each) => each.name === node));
+      return pending.length === 0;
     },
     run() {
-      setup.note(`Stopping ${old.stack.name} on ${due.join(', ')}`);
-      return restart.stop(due, fanout);
+      setup.note(`Stopping ${old.stack.name} on ${pending.join(', ')}`);
+      return restart.stop(pending, fanout);
     },
   };
   const start: Step = {
     name,
     title: `Starting ${next.stack.name}`,
     isIrreversible: true,
-    isDone: async () => due.length === 0,
-    run: () => restart.start(next, (node) => adoptFeatures(setup, node, next), fanout),
+    isDone: async () => pending.length === 0,
+    run: () => restart.start(next, (node) => lowerFeatureSet(setup, node, next), fanout),
   };
   return [select, stop, start];
 }
@@ -97,7 +97,7 @@ function daemonSteps(migration: Migration): Step[] {
 async function revert(migration: Migration): Promise<void> {
   const { setup, old, restart } = migration;
   let remaining = survivors(migration);
-  const whereItWorks: Fanout = async (nodes, task) => {
+  const skippingFailures: Fanout = async (nodes, task) => {
     for (const result of await onEach(
       nodes.filter((node) => remaining.includes(node)),
       task,
@@ -108,13 +108,13 @@ async function revert(migration: Migration): Promise<void> {
     }
   };
   setup.note(`Reverting to ${old.stack.name}`);
-  await whereItWorks(remaining, (node) => selectStack(setup, node, old.stack));
+  await skippingFailures(remaining, (node) => selectStack(setup, node, old.stack));
   // After Ctrl-C, a stop may still be in progress.
   await onEach(
     restart.stopped.filter((node) => remaining.includes(node)),
     restart.stopNode,
   );
-  await restart.start(old, (node) => adoptFeatures(setup, node, old), whereItWorks);
+  await restart.start(old, (node) => lowerFeatureSet(setup, node, old), skippingFailures);
 }
 
 /** A node that was lost before it had selected the next stack boots the old one, still in maintenance mode. */
@@ -125,14 +125,14 @@ export async function restartStragglers(
   next: StackTools,
   restart: DaemonRestart,
 ): Promise<void> {
-  const due = await nodesWhere(
+  const pending = await nodesWhere(
     nodes,
     async (node) => (await ifReachable(old.runsOn(node))) && hasRecordOnDisk(setup, node),
   );
-  if (due.length > 0) setup.note(`Replacing ${old.stack.name} on ${due.join(', ')}`);
-  await restart.stop(due);
-  await restart.start(next, (node) => adoptFeatures(setup, node, next));
-  await everywhere(due, (node) =>
+  if (pending.length > 0) setup.note(`Replacing ${old.stack.name} on ${pending.join(', ')}`);
+  await restart.stop(pending);
+  await restart.start(next, (node) => lowerFeatureSet(setup, node, next));
+  await everywhere(pending, (node) =>
     waitUntil(setup, async () => ((await next.runsOn(node)) ? undefined : stillJoining(setup, node))),
   );
 }
@@ -142,8 +142,8 @@ async function hasRecordOnDisk(setup: Setup, node: string): Promise<boolean> {
   return cib !== undefined && isInProgress(cib);
 }
 
-/** An older Pacemaker refuses each change of a CIB that says it was made by a newer one. */
-async function adoptFeatures(setup: Setup, node: string, tools: StackTools): Promise<void> {
+/** An older Pacemaker rejects every change to a CIB with a newer feature set. */
+async function lowerFeatureSet(setup: Setup, node: string, tools: StackTools): Promise<void> {
   const written = (await cibOnDisk(setup, node))?.get('crm_feature_set');
   const own = await tools.featureSet(node);
   if (written === undefined || !isNewerFeatureSet(written, own)) return;

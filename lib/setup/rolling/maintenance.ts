@@ -19,7 +19,7 @@ import {
 } from './resources.js';
 import { REJOIN_TIMEOUT_MS, SERVICE, stillJoining } from './restart.js';
 
-/** What the steps of one period of maintenance mode share. */
+/** The state shared by the steps of one period of maintenance mode. */
 export interface Maintenance {
   readonly setup: Setup;
   readonly nodes: readonly string[];
@@ -78,7 +78,7 @@ export function enterStep(maintenance: Maintenance): Step {
       };
       const state = await healthyState(tools);
       await save(state);
-      await tools.settled();
+      await tools.waitForIdle();
       await save((await tools.state()) ?? state);
       await everywhere(nodes, (node) => setup.runner.write(node, MARK, ''));
     },

@@ -53,7 +53,7 @@ export async function restoreAttributes(next: StackTools, { attributes }: Migrat
 
 /** @throws CibError if a recorded resource is not active once the cluster is idle */
 export async function checkServices(next: StackTools, { services }: MigrationRecord): Promise<void> {
-  await next.settled();
+  await next.waitForIdle();
   const after = (await next.state())?.services ?? [];
   // An instance that was promoted after maintenance mode ended has not stopped
   const beforePromotion = after.flatMap((each) => (each.role === 'Promoted' ? { ...each, role: 'Unpromoted' } : []));

@@ -8,7 +8,7 @@ import { type HostOperation, runOperation, type Step } from '../../hosts/driver.
 import { everywhere } from '../../hosts/fanout.js';
 import { startsNodes, stopsNodes } from '../../hosts/protection/effects.js';
 import { viewOf } from '../../hosts/quorum.js';
-import { type SbdChange, type SbdManner, sbdSteps } from '../../hosts/sbd/change.js';
+import { type SbdChange, type SbdPlanOptions, sbdSteps } from '../../hosts/sbd/change.js';
 import { must, type Setup } from '../../hosts/setup.js';
 import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
@@ -67,7 +67,7 @@ export async function changeSbd(setup: Setup, operation: SbdOperation): Promise<
   return change?.summary;
 }
 
-async function restartSteps(setup: Setup, nodes: readonly string[]): Promise<SbdManner['restart']> {
+async function restartSteps(setup: Setup, nodes: readonly string[]): Promise<SbdPlanOptions['restart']> {
   const { hosts, context } = setup;
   const root = parseLeniently(await hosts.readConfiguration(context.host));
   // An interrupted restart must not leave the cluster down.

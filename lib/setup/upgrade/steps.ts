@@ -19,7 +19,7 @@ export interface Switch {
   readonly previous: NodeBuild | undefined;
 }
 
-export const stackOf = ({ id, commands }: NodeBuild): Stack => ({ name: id, folder: commands });
+export const stackOf = ({ id, commands }: NodeBuild): Stack => ({ name: id, directory: commands });
 
 /** The commands that match this node's daemons. */
 export async function localTools(setup: Setup, prefix: string): Promise<StackTools> {
@@ -57,7 +57,7 @@ export function batchSteps(
     run: async () => (maintenance.tools = await localTools(setup, change.prefix)),
   };
   return [
-    ...(isResumed ? [] : [findTools, { name: 'maintenance', run: () => maintenance.tools.settled() }]),
+    ...(isResumed ? [] : [findTools, { name: 'maintenance', run: () => maintenance.tools.waitForIdle() }]),
     enterStep(maintenance),
     {
       name: 'daemons',

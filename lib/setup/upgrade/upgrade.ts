@@ -4,7 +4,7 @@ import { runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesInConfiguration } from '../../hosts/members.js';
 import type { Setup } from '../../hosts/setup.js';
-import { cibAtHand, MAINTENANCE, type MigrationRecord, recordIn, removeVoidRecord } from '../migration/record.js';
+import { liveOrStoredCib, MAINTENANCE, type MigrationRecord, recordIn, removeVoidRecord } from '../migration/record.js';
 import { selectStack } from '../migration/service.js';
 import type { StackTools } from '../migration/stack.js';
 import { EMPTY_RECORD, finishNodes, healthyState, type Maintenance } from '../rolling/maintenance.js';
@@ -34,7 +34,7 @@ export const memberNodes = ({ context }: Setup): string[] => namesInConfiguratio
 
 /** The record of an upgrade or migration that holds the cluster in maintenance mode. */
 export async function openRecord(setup: Setup, tools: StackTools): Promise<MigrationRecord | undefined> {
-  const cib = await cibAtHand(setup, [tools]);
+  const cib = await liveOrStoredCib(setup, [tools]);
   return cib && recordIn(cib);
 }
 
@@ -107,13 +107,13 @@ async function plan(
   });
   return [
     tidy,
-    ...(replaced ? [rememberStep(setup, members, replaced)] : []),
+    ...(replaced ? [savePreviousStep(setup, members, replaced)] : []),
     ...(batches.length > 0 ? restarts : finishSteps(maintenanceWith(record), [])),
     { run: async () => setup.note(result) },
   ];
 }
 
-const rememberStep = (setup: Setup, nodes: readonly string[], previous: NodeBuild): Step => ({
+const savePreviousStep = (setup: Setup, nodes: readonly string[], previous: NodeBuild): Step => ({
   name: 'record',
   isIrreversible: true,
   run: () => everywhere(nodes, (node) => savePreviousBuild(setup, node, previous)),

@@ -18,7 +18,7 @@ import { remarks, succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { showTool } from '../../tool.js';
 
-/** Breaking something on purpose. */
+/** Fault injection on a real cluster. */
 
 const OPTIONS = {
   sbd: { flags: ['--kill-sbd'], summary: 'kill sbd: this node is fenced, or sbd is restarted' },
@@ -35,12 +35,11 @@ const OPTIONS = {
 
 type Options = GivenOptions<typeof OPTIONS>['options'];
 
-const CASES = ['sbd', 'corosync', 'pacemakerd'] as const;
+const DAEMONS = ['sbd', 'corosync', 'pacemakerd'] as const;
 const testsIn = (options: Options): boolean[] =>
-  [...CASES.map((name) => options[name]), options.fence !== undefined, options.split].filter(Boolean);
+  [...DAEMONS.map((name) => options[name]), options.fence !== undefined, options.split].filter(Boolean);
 
-/** How often a process may come back before a loop of kills gives up, and how long it may take. */
-const [MOST_KILLS, FENCING_TIMEOUT_MS, STEP] = [20, 60_000, 2000];
+const [MAX_KILLS, FENCING_TIMEOUT_MS, POLL_INTERVAL_MS] = [20, 60_000, 2000];
 
 export const CRASH_TEST = command({
   name: 'crash_test',
@@ -53,7 +52,7 @@ export const CRASH_TEST = command({
   }),
   misuse: 2,
   async run(options, session): Promise<CommandResult<never> | undefined> {
-    const kill = CASES.find((name) => options[name]);
+    const kill = DAEMONS.find((name) => options[name]);
     if (testsIn(options).length === 0) throw new CibError('EINVAL', 'no test specified: see `help crash_test`');
     if (options.loop && !kill) throw new CibError('EINVAL', '--kill-loop applies only to tests that kill a process');
     // Processes and the firewall are those of the host, and of other labs.
@@ -66,50 +65,50 @@ export const CRASH_TEST = command({
         throw new CibError('ENOTCONN', `Cluster not running! ${service}.service is not active on this node`);
       }
     }
-    if (kill) return killed(session, kill, options);
-    if (options.fence !== undefined) return fenced(session, options.fence, options);
+    if (kill) return killDaemon(session, kill, options);
+    if (options.fence !== undefined) return fenceNode(session, options.fence, options);
     return split(session, options);
   },
 });
 
-async function agreed(session: Session, { force }: Options, what: string): Promise<boolean> {
-  return force || session.options.force || session.ask(`${what} Run?`);
+async function confirm(session: Session, { force }: Options, consequence: string): Promise<boolean> {
+  return force || session.options.force || session.ask(`${consequence} Run?`);
 }
 
-async function processOf(session: Session, name: string): Promise<string | undefined> {
+async function pidOf(session: Session, name: string): Promise<string | undefined> {
   const { status, stdout } = await (await session.runner()).run(undefined, ['pidof', '-s', name]);
   return status === 0 ? stdout.trim() || undefined : undefined;
 }
 
-async function killed(session: Session, name: string, options: Options): Promise<CommandResult<never>> {
-  const what = options.loop ? 'This node will be fenced.' : 'This node may be fenced.';
-  if (!(await agreed(session, options, `Kill ${name}. ${what}`))) return { failed: true };
+async function killDaemon(session: Session, name: string, options: Options): Promise<CommandResult<never>> {
+  const consequence = options.loop ? 'This node will be fenced.' : 'This node may be fenced.';
+  if (!(await confirm(session, options, `Kill ${name}. ${consequence}`))) return { failed: true };
   const runner = await session.runner();
-  for (let times = 0; times < (options.loop ? MOST_KILLS : 1); times++) {
-    const before = await processOf(session, name);
+  for (let times = 0; times < (options.loop ? MAX_KILLS : 1); times++) {
+    const before = await pidOf(session, name);
     if (before === undefined) throw new CibError('ESRCH', `Process ${name} is not running!`);
     session.say('info', `Trying to run "kill -9 ${before}"`);
     await runner.run(undefined, ['kill', '-9', before]);
-    const after = await returned(session, name, before);
+    const after = await waitForRestart(session, name, before);
     session.say('info', `Success! Process ${name}(pid ${after}) is restarted!`);
   }
-  return remarks(options.loop ? `${name} was restarted all ${MOST_KILLS} times` : `${name} was restarted`);
+  return remarks(options.loop ? `${name} was restarted all ${MAX_KILLS} times` : `${name} was restarted`);
 }
 
-/** Wait until a process is there again. @throws CibError `ETIME` */
-async function returned(session: Session, name: string, before: string): Promise<string> {
+/** Waits for the process to restart, and returns its new pid. @throws CibError `ETIME` */
+async function waitForRestart(session: Session, name: string, before: string): Promise<string> {
   const end = session.now().getTime() + longestStallMs(session.env) + FENCING_TIMEOUT_MS;
   for (;;) {
-    const now = await processOf(session, name);
+    const now = await pidOf(session, name);
     if (now !== undefined && now !== before) return now;
     if (session.now().getTime() >= end) throw new CibError('ETIME', `Process ${name} is not restarted!`);
-    await session.sleep(STEP);
+    await session.sleep(POLL_INTERVAL_MS);
   }
 }
 
-async function fenced(session: Session, node: string, options: Options): Promise<CommandResult<never> | undefined> {
+async function fenceNode(session: Session, node: string, options: Options): Promise<CommandResult<never> | undefined> {
   if (!(await clusterNodes(session)).includes(node)) throw new CibError('ENXIO', `Node "${node}" not in cluster!`);
-  if (!(await agreed(session, options, `Node ${node} will be fenced.`))) return { failed: true };
+  if (!(await confirm(session, options, `Node ${node} will be fenced.`))) return { failed: true };
   const request = ['-t', 'status', '-N', node, '-n', 'terminate', '-v', 'true'];
   return succeeded(await showTool(session, 'crm_attribute', request));
 }
@@ -120,7 +119,7 @@ async function split(session: Session, options: Options): Promise<CommandResult<
   const root = readConfiguration(session.env);
   const peers = nodeSections(root).filter((node) => !labelsOf(node).includes(session.host));
   if (peers.length === 0) throw new CibError('ENXIO', 'a split brain test requires at least two nodes');
-  if (!(await agreed(session, options, 'This node will be isolated from the others. One partition will be fenced.'))) {
+  if (!(await confirm(session, options, 'This node will be isolated from the others. One partition will be fenced.'))) {
     return { failed: true };
   }
   const addresses = peers.flatMap((node) => linkNumbers(root).flatMap((link) => valueIn(node, addressKey(link)) ?? []));

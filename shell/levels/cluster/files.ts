@@ -57,7 +57,7 @@ export const RUN: Command = command({
   },
 });
 
-/** Copy a file to nodes, and tell which have it. */
+/** Copies a file to nodes, and reports the result for each. */
 export async function push(session: Session, path: string, nodes: readonly string[]): Promise<CommandResult<never>> {
   const results = await pushFile(session, path, nodes);
   return {

@@ -4,9 +4,9 @@ import { made } from '../../grammar/argument.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { setupFor } from './manner.js';
-import { AGENT, DRY_RUN, MANNER } from './setup.js';
+import { AGENT, COMMON_OPTIONS, DRY_RUN } from './setup.js';
 
-/** Clusters at several sites. */
+/** The commands for geo clusters. */
 
 const CLUSTERS = {
   flags: ['-s', '--clusters'],
@@ -21,14 +21,14 @@ const NODE = {
 } as const;
 
 const INIT = {
-  ...MANNER,
+  ...COMMON_OPTIONS,
   dryRun: DRY_RUN,
   clusters: CLUSTERS,
   arbitrator: { flags: ['-a', '--arbitrator'], value: 'IP', nonEmpty: true, summary: 'address of the arbitrator' },
   tickets: { flags: ['-t', '--tickets'], value: 'LIST', summary: 'tickets to create, separated by commas or spaces' },
 } as const satisfies OptionTable;
 
-const needed = (value: string | undefined, option: string): string => {
+const required = (value: string | undefined, option: string): string => {
   if (value !== undefined && value !== '') return value;
   throw new CibError('EINVAL', `The ${option} argument is required.`);
 };
@@ -41,7 +41,7 @@ export const GEO_INIT = command({
   examples: ['geo_init -y --clusters paris=192.168.10.10,lyon=192.168.11.10 --tickets ticketA'],
   grammar: made(withOptions(INIT), ({ options }) => ({
     ...options,
-    clusters: parseClusters(needed(options.clusters, '--clusters')),
+    clusters: parseClusters(required(options.clusters, '--clusters')),
     tickets: (options.tickets ?? '').split(/[ ,;]+/).filter(Boolean),
   })),
   misuse: 2,
@@ -52,7 +52,13 @@ export const GEO_INIT = command({
   },
 });
 
-const JOIN = { ...MANNER, dryRun: DRY_RUN, node: NODE, clusters: CLUSTERS, ...AGENT } as const satisfies OptionTable;
+const JOIN = {
+  ...COMMON_OPTIONS,
+  dryRun: DRY_RUN,
+  node: NODE,
+  clusters: CLUSTERS,
+  ...AGENT,
+} as const satisfies OptionTable;
 
 export const GEO_JOIN = command({
   name: 'geo_join',
@@ -62,8 +68,8 @@ export const GEO_JOIN = command({
   examples: ['geo_join -y -c 192.168.10.10 --clusters paris=192.168.10.10,lyon=192.168.11.10'],
   grammar: made(withOptions(JOIN), ({ options }) => ({
     ...options,
-    host: needed(options.node, '--cluster-node'),
-    clusters: parseClusters(needed(options.clusters, '--clusters')),
+    host: required(options.node, '--cluster-node'),
+    clusters: parseClusters(required(options.clusters, '--clusters')),
   })),
   misuse: 2,
   skill: 'administrator',
@@ -73,7 +79,7 @@ export const GEO_JOIN = command({
   },
 });
 
-const ARBITRATOR = { ...MANNER, dryRun: DRY_RUN, node: NODE, ...AGENT } as const satisfies OptionTable;
+const ARBITRATOR = { ...COMMON_OPTIONS, dryRun: DRY_RUN, node: NODE, ...AGENT } as const satisfies OptionTable;
 
 export const GEO_INIT_ARBITRATOR = command({
   name: 'geo_init_arbitrator',
@@ -83,7 +89,7 @@ export const GEO_INIT_ARBITRATOR = command({
   examples: ['geo_init_arbitrator -y -c 192.168.10.10'],
   grammar: made(withOptions(ARBITRATOR), ({ options }) => ({
     ...options,
-    host: needed(options.node, '--cluster-node'),
+    host: required(options.node, '--cluster-node'),
   })),
   misuse: 2,
   skill: 'administrator',

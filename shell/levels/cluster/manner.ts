@@ -14,10 +14,10 @@ import type { Preferences } from '../../preferences/preferences.js';
 import type { Session } from '../../session.js';
 import { loginsIn } from '../../ssh.js';
 
-export interface Manner {
+export interface SetupOptions {
   readonly quiet: boolean;
   readonly yes: boolean;
-  /** It changes nothing but what a lab has, too. */
+  /** The operation is allowed in a lab, since it changes no file of the host. */
   readonly inLab?: boolean;
   readonly dryRun?: boolean;
   readonly noAgent?: boolean;
@@ -27,19 +27,19 @@ export interface Manner {
 }
 
 /**
- * How nodes are set up, as the user wants it.
- * @throws CibError `ENOTSUP` if there are questions and nobody to answer them
+ * Creates the host engine for a command.
+ * @throws CibError `ENOTSUP` if confirmation is needed and there is no terminal
  */
-export async function setupFor(session: Session, manner: Manner): Promise<Setup> {
-  const { quiet, inLab, dryRun = false, sharesConnection = false } = manner;
-  const yes = manner.yes || dryRun;
+export async function setupFor(session: Session, options: SetupOptions): Promise<Setup> {
+  const { quiet, inLab, dryRun = false, sharesConnection = false } = options;
+  const yes = options.yes || dryRun;
   const requireConfirmation = (): void => {
     if (yes || session.canAsk || session.options.force) return;
     throw new CibError('ENOTSUP', 'No pseudo-tty detected! Use -t option to ssh if calling remotely.', {}, [
       'Confirmation requires a terminal: use --yes',
     ]);
   };
-  if (!manner.validatesFirst) requireConfirmation();
+  if (!options.validatesFirst) requireConfirmation();
   // It would change the host's own files.
   if (!inLab && isLab(session.env)) {
     throw new CibError(
@@ -64,7 +64,7 @@ export async function setupFor(session: Session, manner: Manner): Promise<Setup>
     interruption,
     isDryRun: dryRun,
     isForced: session.options.force,
-    usesAgent: Boolean(session.env['SSH_AUTH_SOCK']) && !manner.noAgent,
+    usesAgent: Boolean(session.env['SSH_AUTH_SOCK']) && !options.noAgent,
     requireConfirmation,
     ...loginSettings(preferences),
     warn: (text) => session.say('warning', text),

@@ -4,7 +4,7 @@ import { FINDING_CODES } from '../../../lib/migration-check/findings.js';
 import { checkLines } from '../../../lib/migration-check/text.js';
 import { commandFolder, installPrefix } from '../../../lib/os/processes/subdaemon.js';
 import { migrate } from '../../../lib/setup/migration/migrate.js';
-import { standing } from '../../../lib/setup/migration/status.js';
+import { migrationStatus } from '../../../lib/setup/migration/status.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { FILE } from '../../grammar/expectation.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
@@ -12,7 +12,7 @@ import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import { EFFECT_OUTPUT } from '../configure/impact.js';
 import { setupFor } from './manner.js';
-import { MANNER } from './setup.js';
+import { COMMON_OPTIONS } from './setup.js';
 
 const INPUTS_BEFORE_MIGRATION = 20;
 
@@ -44,7 +44,7 @@ const CHECK_OUTPUT = object(
 );
 
 const OPTIONS = {
-  ...MANNER,
+  ...COMMON_OPTIONS,
   check: { flags: ['--check', '--dry-run'], summary: 'only check the cluster, or a report, and change nothing' },
   inputs: {
     flags: ['--inputs'],
@@ -76,9 +76,9 @@ ${optionsHelp(OPTIONS)}`,
   output: CHECK_OUTPUT,
   render: { text: (check: MigrationCheck) => `${checkLines(check).join('\n')}\n` },
   async run({ options, words }, session): Promise<CommandResult<MigrationCheck>> {
-    const pacemaker = { name: 'Pacemaker', folder: options.pacemaker ?? '/usr/sbin' };
+    const pacemaker = { name: 'Pacemaker', directory: options.pacemaker ?? '/usr/sbin' };
     const limit = Number(options.inputs ?? (options.check ? Infinity : INPUTS_BEFORE_MIGRATION));
-    const checking = { directory: pacemaker.folder, limit, quiet: options.quiet };
+    const checking = { directory: pacemaker.directory, limit, quiet: options.quiet };
     const extra = words[options.check ? 1 : 0];
     const misuse = (message: string) => ({ ...failure(message), status: 2 });
     if (extra !== undefined) return misuse(`Unexpected argument '${extra}': only --check takes one, a report`);
@@ -89,12 +89,12 @@ ${optionsHelp(OPTIONS)}`,
       return { value, failed: value.verdict === 'unsupported' };
     }
     const prefix = installPrefix();
-    const folder = prefix === undefined ? commandFolder() : `${prefix}/sbin`;
-    if (folder === undefined || folder === pacemaker.folder)
-      throw new CibError('EINVAL', `metronome must be installed alongside Pacemaker, not in ${pacemaker.folder}`);
-    const metronome = { name: 'metronome', folder };
+    const directory = prefix === undefined ? commandFolder() : `${prefix}/sbin`;
+    if (directory === undefined || directory === pacemaker.directory)
+      throw new CibError('EINVAL', `metronome must be installed alongside Pacemaker, not in ${pacemaker.directory}`);
+    const metronome = { name: 'metronome', directory };
     const setup = await setupFor(session, { ...options, yes: options.yes || options.status });
-    if (options.status) return remarks(...(await standing(setup, [metronome, pacemaker])));
+    if (options.status) return remarks(...(await migrationStatus(setup, [metronome, pacemaker])));
     if (!options.back) await checkFirst(session, setup, checking);
     if (!(await setup.confirm('Replace the cluster daemons on all nodes? Resources keep running.'))) return {};
     await migrate(setup, pacemaker, metronome, options.back);

@@ -4,10 +4,10 @@ import { flags, type Grammar } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
 
-/** Which nodes a command is for. */
+/** The target nodes of a command. */
 export interface NodeChoice {
   readonly all: boolean;
-  /** Also now, not only from the next start of the system on. */
+  /** Also start or stop the services immediately. */
   readonly now: boolean;
   readonly dryRun: boolean;
   readonly nodes: readonly string[];
@@ -15,7 +15,7 @@ export interface NodeChoice {
 
 const NODES = fromWorld('<node>', (world) => ['--all', ...world.nodes()]);
 
-/** `[--now] [--all | <node> ...]` @param withNow whether --now makes a difference */
+/** `[--now] [--all | <node> ...]` @param withNow accept --now instead of --dry-run */
 export const nodeChoice = (withNow = false): Grammar<NodeChoice> => ({
   usage: `${withNow ? '[--now] ' : '[--dry-run] '}[--all | <node> ...]`,
   read(reader, session) {
@@ -33,14 +33,14 @@ export const nodeChoice = (withNow = false): Grammar<NodeChoice> => ({
 });
 
 /**
- * The nodes that are meant: this one if none are named.
- * @throws CibError `EINVAL` if both all and some are named, `ENXIO` if a name is none of a node
+ * The selected nodes; by default the local one.
+ * @throws CibError `EINVAL` for --all together with names, `ENXIO` for an unknown node
  */
 export async function chosenNodes(session: Session, { all, nodes }: NodeChoice): Promise<string[]> {
   if (all && nodes.length > 0) throw new CibError('EINVAL', 'Should either use --all or specific node(s)');
   if (!all && nodes.length === 0) return [session.host];
   const known = await corosyncNodes(session);
-  const strange = nodes.find((node) => !known.includes(node));
-  if (strange !== undefined) throw new CibError('ENXIO', `Node "${strange}" is not a cluster node`);
+  const unknown = nodes.find((node) => !known.includes(node));
+  if (unknown !== undefined) throw new CibError('ENXIO', `Node "${unknown}" is not a cluster node`);
   return all ? known : [...new Set(nodes)];
 }

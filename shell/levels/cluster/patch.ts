@@ -5,12 +5,12 @@ import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { setupFor } from './manner.js';
-import { MANNER } from './setup.js';
+import { COMMON_OPTIONS } from './setup.js';
 
 const DEFAULT_TIMEOUT_SECONDS = 1800;
 
 const OPTIONS = {
-  ...MANNER,
+  ...COMMON_OPTIONS,
   reboot: { flags: ['--reboot'], summary: 'reboot each node after the command' },
   dryRun: { flags: ['--dry-run'], summary: 'run the checks, and show the order and the predicted interruptions' },
   timeout: {

@@ -14,9 +14,9 @@ import type { Session } from '../../session.js';
 import { NODE } from '../arguments.js';
 import { setupFor } from './manner.js';
 
-/** Making a cluster, and changing who is of it. */
+/** The commands that create a cluster, and add and remove nodes. */
 
-export const MANNER = {
+export const COMMON_OPTIONS = {
   quiet: { flags: ['-q', '--quiet'], summary: 'report only problems' },
   yes: { flags: ['-y', '--yes'], summary: 'answer yes to all prompts; overwrites existing configuration' },
 } as const satisfies OptionTable;
@@ -35,7 +35,7 @@ export const AGENT = {
 } as const satisfies OptionTable;
 
 const INIT = {
-  ...MANNER,
+  ...COMMON_OPTIONS,
   dryRun: DRY_RUN,
   name: { flags: ['-n', '--name'], value: 'NAME', summary: 'name of the cluster (hacluster)' },
   nodes: {
@@ -174,7 +174,7 @@ function deviceIn(options: InitOptions, stage: InitStage | undefined): DeviceReq
   };
 }
 
-/** Options, and the name of a step. */
+/** Options, and an optional stage. */
 const withStage = <const Table extends OptionTable, Stage extends string>(table: Table, stages: readonly Stage[]) =>
   made(withOptions(table, oneOf('<stage>', stages)), ({ options, words }) => {
     const stage = stages.find((each) => each === words[0]);
@@ -206,14 +206,19 @@ ${optionsHelp(INIT)}`,
   skill: 'administrator',
   async run({ options, stage }, session): Promise<CommandResult<never>> {
     const request = initOptions(options, stage);
-    const manner = { ...options, yes: options.yes || options.force, validatesFirst: true, sharesConnection: true };
-    await init(await setupFor(session, manner), request, stage);
+    const setupOptions = {
+      ...options,
+      yes: options.yes || options.force,
+      validatesFirst: true,
+      sharesConnection: true,
+    };
+    await init(await setupFor(session, setupOptions), request, stage);
     return done(session, options.dryRun);
   },
 });
 
 const JOIN = {
-  ...MANNER,
+  ...COMMON_OPTIONS,
   dryRun: DRY_RUN,
   seed: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'an existing cluster node, as [USER@]HOST' },
   interfaces: INTERFACE,
@@ -246,7 +251,7 @@ ${optionsHelp(JOIN)}`,
 });
 
 const REMOVE = {
-  ...MANNER,
+  ...COMMON_OPTIONS,
   dryRun: DRY_RUN,
   node: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'node to remove' },
   force: { flags: ['-F', '--force'], summary: 'remove the local node or one that is down' },

@@ -13,7 +13,7 @@ import type { Session } from '../../session.js';
 interface ClusterState {
   readonly name: string | undefined;
   readonly services: Readonly<Record<string, ServiceState>>;
-  /** The links of this node, as corosync-cfgtool prints them; absent if it cannot tell. */
+  /** The output of `corosync-cfgtool -s`; absent if that fails. */
   readonly links?: string;
 }
 
@@ -62,13 +62,13 @@ const stateText = ({ active, sub, enabled }: ServiceState): string =>
 
 const DEFAULT_SECONDS = 10;
 
-/** The CIB can be read, and a node coordinates the cluster. */
+/** Whether the CIB is readable and a DC is elected. */
 async function isUp(session: Session): Promise<boolean> {
   try {
     await (await session.cib()).call({ operation: 'query' });
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    // What failed to connect is not tried again by itself.
+    // The session caches a failed connection.
     await session.disconnect();
     return false;
   }

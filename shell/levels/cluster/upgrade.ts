@@ -7,10 +7,10 @@ import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { NODE } from '../arguments.js';
 import { setupFor } from './manner.js';
-import { MANNER } from './setup.js';
+import { COMMON_OPTIONS } from './setup.js';
 
 const OPTIONS = {
-  ...MANNER,
+  ...COMMON_OPTIONS,
   status: { flags: ['--status'], summary: 'show the running and the installed build of each node' },
   dryRun: { flags: ['--dry-run'], summary: 'run the checks and show the plan' },
   back: { flags: ['--back'], summary: 'return to the build that ran before the last upgrade' },

@@ -37,7 +37,7 @@ async function changeConfiguration(session: Session, change: (root: Section) => 
   await saveLocalFile(session, root, before);
 }
 
-/** Other nodes have the old one still. */
+/** Reminds the user that only the local file has changed. */
 const changed = ({ env }: Session): CommandResult<never> =>
   remarks(`${configurationFile(env)} has changed: run \`corosync push\`, then \`corosync reload\``);
 

@@ -35,13 +35,13 @@ const number: Grammar<number> = {
   },
 };
 
-interface Given {
+interface LinkArguments {
   readonly addresses: Addresses;
   readonly options: LinkOptions;
 }
 
 /** `NODE=ADDRESS ... options NAME=VALUE ...` */
-const given = (emptyToo: boolean): Grammar<Given> => ({
+const linkArguments = (allowsEmpty: boolean): Grammar<LinkArguments> => ({
   usage: '[<node>=<addr> ...] [options <option>=<value> ...]',
   read(reader, session) {
     const words = many(word(free('<node>=<addr>|options'))).read(reader, session);
@@ -52,14 +52,14 @@ const given = (emptyToo: boolean): Grammar<Given> => ({
       addresses: Object.fromEntries(
         words.slice(0, at < 0 ? undefined : at).map((text) => pairOf(text, 'node address', false)),
       ),
-      options: Object.fromEntries(options.map((text) => pairOf(text, 'option', emptyToo))),
+      options: Object.fromEntries(options.map((text) => pairOf(text, 'option', allowsEmpty))),
     };
   },
 });
 
-function pairOf(text: string, what: string, emptyToo: boolean): [string, string] {
+function pairOf(text: string, what: string, allowsEmpty: boolean): [string, string] {
   const [, name, value = ''] = /^([^=]+)=(.*)$/.exec(text) ?? [];
-  if (name === undefined || (value === '' && !emptyToo)) {
+  if (name === undefined || (value === '' && !allowsEmpty)) {
     throw new CibError('EINVAL', `invalid ${what} specification: ${text}`);
   }
   return [name, value];
@@ -98,7 +98,7 @@ const ADD = command({
   name: 'add',
   summary: 'Add a link: an address for every node',
   examples: ['add alpha=10.1.0.1 beta=10.1.0.2', 'add alpha=10.1.0.1 beta=10.1.0.2 options knet_link_priority=2'],
-  grammar: withDryRun(given(false)),
+  grammar: withDryRun(linkArguments(false)),
   run: ({ input: { addresses, options }, dryRun }, session) =>
     changeLinks(session, { dryRun }, async (target) => {
       const { root, setup } = target;
@@ -117,7 +117,7 @@ const UPDATE = command({
   summary: 'Change addresses or options of a link',
   help: 'An option without a value is reset to its default. A new address takes effect when the cluster restarts.',
   examples: ['update 1 alpha=10.1.0.9', 'update 0 options knet_link_priority='],
-  grammar: withDryRun(sequence({ which: number, change: given(true) })),
+  grammar: withDryRun(sequence({ which: number, change: linkArguments(true) })),
   async run({ input: { which, change }, dryRun }, session) {
     const { addresses, options } = change;
     if (Object.keys(addresses).length + Object.keys(options).length === 0) return remarks('Nothing is updated.');

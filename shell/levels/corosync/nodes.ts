@@ -13,7 +13,7 @@ import { node } from '../arguments.js';
 import { COMPARISON_OUTPUT, compare, compared, comparison, push } from '../cluster/files.js';
 import { checkLocalFile, engineFor, saveLocalFile, withDryRun, withThisHost } from './operation.js';
 
-/** corosync.conf of several nodes. */
+/** The commands that copy, compare and reload corosync.conf. */
 
 export const PUSH = command({
   name: 'push',

@@ -1,4 +1,4 @@
-/** What the commands share that take corosync.conf to other nodes. */
+/** Helpers for the commands that change or distribute corosync.conf. */
 
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';

@@ -11,11 +11,11 @@ import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { wholeCib } from '../node/show.js';
 
-/** What to run, where, and which exit statuses are good. */
-interface Question {
+/** A status command, its host, and the exit statuses that count as success. */
+interface StatusQuery {
   readonly argv: readonly string[];
   readonly host?: Host;
-  readonly good?: readonly number[];
+  readonly okStatuses?: readonly number[];
   /** The nodes and their ids are shown first. */
   readonly nodes?: boolean;
 }
@@ -26,10 +26,10 @@ function deviceOf(session: Session): ReturnType<typeof readConfiguration> {
   return root;
 }
 
-const QUESTIONS = {
+const QUERIES = {
   ring: () => ({ argv: ['corosync-cfgtool', '-s'] }),
-  // It ends with 2 where there is no quorum.
-  quorum: () => ({ argv: ['corosync-quorumtool', '-s'], good: [0, 2], nodes: true }),
+  // It exits with 2 if there is no quorum.
+  quorum: () => ({ argv: ['corosync-quorumtool', '-s'], okStatuses: [0, 2], nodes: true }),
   qdevice: (session) => {
     deviceOf(session);
     return { argv: ['corosync-qdevice-tool', '-sv'], nodes: true };
@@ -43,11 +43,11 @@ const QUESTIONS = {
     return { argv: ['corosync-qnetd-tool', '-lv', '-c', name], host, nodes: true };
   },
   cpg: () => ({ argv: ['corosync-cpgtool', '-e'] }),
-} satisfies Record<string, (session: Session) => Question>;
+} satisfies Record<string, (session: Session) => StatusQuery>;
 
-async function answer(session: Session, { argv, host, good = [0], nodes }: Question): Promise<string> {
+async function runQuery(session: Session, { argv, host, okStatuses = [0], nodes }: StatusQuery): Promise<string> {
   const { status, stdout, stderr } = await (await session.runner()).run(host, argv);
-  if (!good.includes(status)) {
+  if (!okStatuses.includes(status)) {
     throw new CibError('EIO', stderr.trim() || stdout.trim() || `${argv[0]} exited with status ${status}`);
   }
   return `${nodes ? await nodeLines(session) : ''}${stdout}\n`;
@@ -74,7 +74,7 @@ export const STATUS = command({
     if (!(await isActive(services, undefined, 'corosync'))) {
       throw new CibError('ENOTCONN', 'corosync.service is not running!');
     }
-    return { value: await answer(session, QUESTIONS[which](session)) };
+    return { value: await runQuery(session, QUERIES[which](session)) };
   },
   output: text('Output of the Corosync tool'),
 });

@@ -69,17 +69,17 @@ const GRAMMAR: Grammar<SbdRequest> = {
   },
 };
 
-/** Properties of the cluster that have to do with SBD. */
+/** The cluster properties that concern SBD. */
 const PROPERTIES = /^(have-watchdog|(fencing|stonith)-(enabled|timeout|watchdog-timeout))$/;
 
-async function shown(state: SbdState, views: readonly View[]): Promise<string> {
+async function renderViews(state: SbdState, views: readonly View[]): Promise<string> {
   const { devices, runner, settings, session } = state;
   const parts: string[] = [];
   if (views.includes('disk_metadata'))
     for (const device of devices)
       parts.push((await must({ runner }, undefined, ['sbd', '-d', device, 'dump'])).trimEnd());
   if (views.includes('sysconfig')) {
-    // With disks, their own timeout of the watchdog counts.
+    // With disks, the watchdog timeout comes from their header.
     const lines = effectiveLines(settings).filter(
       (line) => devices.length === 0 || !line.startsWith('SBD_WATCHDOG_TIMEOUT'),
     );
@@ -96,8 +96,8 @@ async function shown(state: SbdState, views: readonly View[]): Promise<string> {
     .join('\n');
 }
 
-/** Of two that belong together, one is made to fit the other. */
-function timeoutsWanted(now: Timeouts, changes: Changes, dumpSeconds: number): Timeouts {
+/** If only one of the watchdog timeout and msgwait is given, the other is derived from it. */
+function newTimeouts(now: Timeouts, changes: Changes, dumpSeconds: number): Timeouts {
   const given = (name: string) => {
     const value = changes.get(`${name}-timeout`);
     return value === undefined ? undefined : Number(value);
@@ -128,7 +128,7 @@ function newHeaders(local: SbdReport, changes: Changes, dumpSeconds: number): Sb
     if (header) return header;
     throw new CibError('EIO', `Cannot get metadata from SBD device ${device}: replace it first`);
   });
-  const timeouts = timeoutsWanted(headers[0] as Timeouts, changes, dumpSeconds);
+  const timeouts = newTimeouts(headers[0] as Timeouts, changes, dumpSeconds);
   return headers.every((header) => sameTimeouts(header, timeouts)) ? undefined : { devices, timeouts };
 }
 
@@ -216,7 +216,7 @@ export const CONFIGURE = command({
   async run(given, session): Promise<CommandResult<string>> {
     const { show, changes } = given.input;
     const state = await sbdState(session);
-    if (show) return { value: await shown(state, show) };
+    if (show) return { value: await renderViews(state, show) };
     return applyChange(state, given, {
       command: JSON.stringify([...changes]),
       plan: (local, setup) => plan(setup, state.nodes, local, changes),

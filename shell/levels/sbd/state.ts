@@ -11,18 +11,18 @@ import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { setupFor } from '../cluster/manner.js';
 
-/** SBD as it is set up on this node, and the nodes that it is for. */
+/** The local SBD configuration, and the cluster's nodes. */
 export interface SbdState {
   readonly session: Session;
   readonly runner: Runner;
   readonly services: Services;
   readonly settings: Settings;
-  /** None if the watchdog alone fences. */
+  /** Empty for diskless SBD. */
   readonly devices: readonly string[];
   readonly nodes: readonly string[];
 }
 
-/** @throws CibError `ENOENT` if there are no settings of SBD here */
+/** @throws CibError `ENOENT` if this node has no SBD configuration file */
 export async function sbdState(session: Session): Promise<SbdState> {
   const runner = await session.runner();
   const settings = await readSettings(runner, undefined);
@@ -38,7 +38,7 @@ export function requireSbd({ running, configured }: SbdReport): void {
   if (!running && !configured) throw new CibError('ENOTCONN', 'sbd.service is not active');
 }
 
-/** What a command takes, and whether --force stands behind it. */
+/** A command's arguments and its trailing flags. */
 export interface Forced<Input> {
   readonly input: Input;
   readonly force: boolean;

@@ -10,7 +10,7 @@ interface NodeSbd {
   readonly active: string;
   readonly enabled: string;
   readonly since?: string;
-  /** What feeds on the watchdog, if SBD does. */
+  /** The watchdog that sbd has open, if any. */
   readonly watchdog?: { readonly device: string; readonly driver: string; readonly threshold: string };
 }
 
@@ -95,7 +95,7 @@ export const STATUS = command({
   },
 });
 
-/** Columns as wide as their widest cell and two blanks, the last as it is. */
+/** Pads each column but the last to its widest cell plus two spaces. */
 function rows(cells: readonly (readonly string[])[]): string {
   const widths = (cells[0] ?? []).map((_, at) => Math.max(...cells.map((row) => (row[at] ?? '').length)) + 2);
   return cells

@@ -42,7 +42,7 @@ printf 1; echo Goodbye >&2; exit 7
   };
 }
 
-t.test('words reach the program as they are', async (t) => {
+t.test('arguments reach the program unchanged', async (t) => {
   const { at } = runner(t.testdir());
   const words = ["it's", 'a b', '$HOME', '', '*', '"', '--', 'ü', 'a!b', '\\\\', '\n\n#\\\n'];
   const shells = ['bash', 'zsh', 'tcsh', 'fish'].filter((name) => existsSync(`/usr/bin/${name}`));
@@ -75,7 +75,7 @@ t.test('a node that cannot be reached is named', async (t) => {
   await t.rejects(at.run('rebuilt', ['true']), { message: /ssh-keygen -R rebuilt$/ });
 });
 
-t.test('options of the user', async (t) => {
+t.test('SSH preferences', async (t) => {
   const off = runner(t.testdir(), { disabled: true });
   await t.rejects(off.at.run('other', ['true']), { message: /core\.no_ssh/ });
   t.equal((await off.at.run('here', ['true'])).status, 0);
@@ -86,7 +86,7 @@ t.test('options of the user', async (t) => {
   t.notMatch(named.log(), /BatchMode/);
 });
 
-t.test('files, here and there', async (t) => {
+t.test('local and remote files', async (t) => {
   const directory = t.testdir();
   const { at } = runner(directory);
   const bytes = Buffer.from('\x00\xff\n\x1ecrm-end\x1e0;\x1ecrm-begin\x1e\x80', 'latin1');

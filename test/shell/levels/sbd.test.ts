@@ -89,7 +89,7 @@ t.test('timeouts are written to the disks, and the cluster waits for longer', as
   t.match(dumping.log.join('\n'), /systemctl stop corosync.*-4 70 .*systemctl start corosync/s);
 });
 
-t.test('the watchdog alone', async (t) => {
+t.test('diskless SBD', async (t) => {
   const { step, saved, of } = site(t.testdir(), 'SBD_WATCHDOG_TIMEOUT=5\nSBD_OPTS="-W"\n');
   t.ok((await step('sbd configure watchdog-timeout=20 crashdump-watchdog-timeout=60')).ok);
   t.equal(of('beta'), 'SBD_WATCHDOG_TIMEOUT=20\nSBD_OPTS="-W -C 60 -Z"\nSBD_TIMEOUT_ACTION="flush,crashdump"\n');
@@ -184,7 +184,7 @@ t.test('purge', async (t) => {
   t.match(saved(), 'name="stonith-watchdog-timeout" value="0"');
 });
 
-t.test('what is missing is named', async (t) => {
+t.test('errors name the missing prerequisite', async (t) => {
   const none = site(t.testdir(), '');
   t.match(await none.step('sbd status'), { ok: false, said: /SBD configuration file \/etc\/sysconfig\/sbd not found/ });
   const stopped = site(t.testdir());

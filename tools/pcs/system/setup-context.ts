@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { configuredLogins } from '../../../lib/editing/crm-conf.js';
 import type { SetupContext } from '../../../lib/hosts/context.js';
-import { askForCoordinator } from '../../../lib/hosts/controller.js';
+import { lookUpDc } from '../../../lib/hosts/controller.js';
 import { sshRunner } from '../../../lib/hosts/ssh.js';
 import { insideLab } from '../../../lib/lab/reach.js';
 import type { PcsContext } from '../cli/context.js';
@@ -29,6 +29,6 @@ export function setupContext(context: PcsContext): SetupContext {
         ...{ withoutSudo: process.getuid?.() !== 0, ...insideLab(env), ...login },
       }),
     runTool: (name, args) => runTool(context, name, args),
-    coordinator: () => askForCoordinator({ runTool: (name, args) => runTool(context, name, args) }),
+    coordinator: () => lookUpDc({ runTool: (name, args) => runTool(context, name, args) }),
   };
 }

@@ -44,7 +44,7 @@ const MIGRATE: Operation = {
   name: 'migrate',
   initial: PACEMAKER,
   run: (setup) =>
-    migrate(setup, { name: 'Pacemaker', folder: PACEMAKER }, { name: 'metronome', folder: INSTALLED }, false),
+    migrate(setup, { name: 'Pacemaker', directory: PACEMAKER }, { name: 'metronome', directory: INSTALLED }, false),
 };
 const OPERATIONS = [PATCH, UPGRADE, MIGRATE];
 

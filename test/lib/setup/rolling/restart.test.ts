@@ -8,7 +8,7 @@ import { DaemonRestart } from '../../../../lib/setup/rolling/restart.js';
 import { fakeCluster } from '../../hosts/fake.js';
 
 const NODES = ['n1', 'n2', 'n3'];
-const TARGET = { name: 'new', folder: '/new' };
+const TARGET = { name: 'new', directory: '/new' };
 
 interface Conditions {
   readonly batch?: readonly string[];

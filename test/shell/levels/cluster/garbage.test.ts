@@ -34,7 +34,7 @@ const line = fc
   .tuple(fc.constantFrom(...COMMANDS), fc.array(word, { maxLength: 6 }))
   .map(([command, words]) => [command, ...words].join(' ').replaceAll('\n', ' '));
 
-t.test('no line breaks the levels that reach out of the process', async (t) => {
+t.test('no input crashes the levels that run external commands', async (t) => {
   const directory = t.testdir();
   // Reports without a path are put where one is.
   const before = process.cwd();
@@ -52,7 +52,7 @@ t.test('no line breaks the levels that reach out of the process', async (t) => {
   t.pass();
 });
 
-t.test('nothing typed breaks completion', async (t) => {
+t.test('no input crashes completion', async (t) => {
   const { session } = nodes(t.testdir());
   await fc.assert(
     fc.asyncProperty(line, async (text) => {

@@ -2,7 +2,7 @@ import t from 'tap';
 import { install } from '../../../lib/hosts/fake.js';
 import { CONF, nodes, willing } from './nodes.js';
 
-t.test('start, stop, enable, disable: on this node unless told otherwise', async (t) => {
+t.test('start, stop, enable and disable default to the local node', async (t) => {
   const { step, node } = nodes(t.testdir(), { program: willing });
   t.same(await step('cluster start'), {
     ok: true,
@@ -40,7 +40,7 @@ t.test('start, stop, enable, disable: on this node unless told otherwise', async
   ]);
 });
 
-t.test('a device that votes is started and stopped with the nodes', async (t) => {
+t.test('the qdevice starts and stops with the nodes', async (t) => {
   const conf = `${CONF}quorum {\n\tdevice {\n\t\tmodel: net\n\t}\n}\n`;
   const { step, node } = nodes(t.testdir(), { conf });
   install(node('host'), 'corosync-qdevice');
@@ -49,7 +49,7 @@ t.test('a device that votes is started and stopped with the nodes', async (t) =>
   t.match((await step('cluster enable')).log, [/enable pacemaker/, /enable corosync-qdevice/]);
 });
 
-t.test('what cannot be done is told, node by node', async (t) => {
+t.test('failures are reported for each node', async (t) => {
   const { step, node } = nodes(t.testdir());
   node('beta').down = true;
   node('gamma').services.delete('pacemaker');
@@ -66,7 +66,7 @@ t.test('what cannot be done is told, node by node', async (t) => {
     t.match(await step(line), { ok: false, said, log: [] }, line);
 });
 
-t.test('without a coordinator nothing that runs is stopped', async (t) => {
+t.test('stop is refused without a DC', async (t) => {
   const { step, node } = nodes(t.testdir(), { outside: { coordinator: async () => undefined } });
   await step('cluster start');
   const refused = await step('cluster stop');

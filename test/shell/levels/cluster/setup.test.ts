@@ -31,7 +31,7 @@ t.test('init makes a cluster', async (t) => {
   t.match(saved(), /<primitive id="admin-ip"/);
 });
 
-t.test('defaults: one link, where the default route leads', async (t) => {
+t.test('defaults: one link, on the interface of the default route', async (t) => {
   const { step, conf, saved } = nodes(t.testdir(), { conf: '', program: willing });
   t.ok((await step('cluster init -y')).ok);
   t.same(written(conf, 'totem.cluster_name'), ['hacluster']);
@@ -74,7 +74,7 @@ for (const [more, watchdog, fencing] of [
   ['', 5, 15],
   [' --qnetd-hostname gamma', 35, 70],
 ])
-  t.test(`watchdogs alone have time to reset a node: -S${more}`, async (t) => {
+  t.test(`diskless SBD has time to reset a node: -S${more}`, async (t) => {
     const { step, node, saved } = nodes(t.testdir(), { conf: '', program: willing });
     for (const name of ['host', 'gamma']) install(node(name), 'sbd', 'corosync-qdevice', 'corosync-qnetd');
     await step(`cluster init -y -S${more}`);
@@ -117,7 +117,7 @@ t.test('SBD is added to all nodes of a running cluster, which counts on it only 
   t.match(saved(), 'name="stonith-watchdog-timeout" value="15s"');
 });
 
-t.test('a device that votes', async (t) => {
+t.test('init with a quorum device', async (t) => {
   const { step, conf, node } = nodes(t.testdir(), { program: willing });
   for (const name of ['host', 'beta', 'gamma']) install(node(name), 'corosync-qdevice', 'corosync-qnetd');
   for (const name of ['host', 'beta', 'gamma']) {
@@ -144,7 +144,7 @@ t.test('a device that votes', async (t) => {
   t.match(await step('cluster remove --qdevice -y'), { ok: false, said: /No QDevice configuration/ });
 });
 
-t.test('what is asked for is checked before anything is done', async (t) => {
+t.test('options are validated before any change', async (t) => {
   const fresh = (program = willing) => nodes(t.testdir(), { conf: '', program });
   for (const [line, said] of [
     ['cluster init -y nonsense', /Invalid stage \(nonsense\)/],
@@ -208,7 +208,7 @@ t.test('what is asked for is checked before anything is done', async (t) => {
   t.match(await running.step('cluster join -y -c beta'), { ok: false, said: /Abort: Cluster is currently active/ });
 });
 
-t.test('a step that fails says which, and where', async (t) => {
+t.test('a failure names its step and node', async (t) => {
   const stuck = nodes(t.testdir(), { conf: '', program: willing, outside: { coordinator: async () => undefined } });
   t.match((await stuck.step('cluster init -y')).said, /cluster\.init: step 'cluster': No DC elected/);
   const nowhere = nodes(t.testdir(), { conf: '', program: willing });
@@ -226,7 +226,7 @@ function seeded(node: FakeNode, conf: string): void {
   for (const service of ['corosync', 'pacemaker']) node.services.set(service, { active: true, enabled: true });
 }
 
-t.test('who joins nodes that run SBD runs it, too', async (t) => {
+t.test('a joining node gets the SBD of the cluster', async (t) => {
   const { step, conf, node } = nodes(t.testdir(), { conf: '', program: willing });
   for (const name of ['beta', 'gamma']) seeded(node(name), conf);
   node('beta').services.set('sbd', { active: true, enabled: true });
@@ -250,7 +250,7 @@ t.test('join', async (t) => {
   t.match(log.join('\n'), /beta: corosync-cfgtool -R.*host: systemctl start/s);
 });
 
-t.test('join gives up where it has to', async (t) => {
+t.test('join failures', async (t) => {
   const quiet = nodes(t.testdir(), { conf: '', program: willing });
   t.match((await quiet.step('cluster join -y -c beta')).said, /step 'seed': Cluster is inactive on beta/);
   const keyless = nodes(t.testdir(), { conf: '', program: willing });

@@ -63,7 +63,7 @@ t.test('health', async (t) => {
   t.match(await step('cluster health hawk2'), { ok: false, said: /is not checked here/ });
 });
 
-t.test('crash_test breaks nothing without being asked to, nor without a cluster', async (t) => {
+t.test('crash_test needs confirmation and a running cluster', async (t) => {
   let pid = 100;
   const { step, node } = nodes(t.testdir(), {
     program: ([name]) => {

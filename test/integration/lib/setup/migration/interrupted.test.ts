@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import t from 'tap';
 import type { CibError } from '../../../../../cib/result/error.js';
 import { migrate } from '../../../../../lib/setup/migration/migrate.js';
-import { standing } from '../../../../../lib/setup/migration/status.js';
+import { migrationStatus } from '../../../../../lib/setup/migration/status.js';
 import { cibadmin } from '../../../../../tools/cibadmin/main.js';
 import { crmAttribute } from '../../../../../tools/crm_attribute.js';
 import { repository } from '../../../../harness/repository.js';
@@ -24,7 +24,7 @@ const done = (task: Promise<void>): Promise<void> =>
 
 const golden = join(repository(dirname(fileURLToPath(import.meta.url))), 'test', 'golden', 'migration.txt');
 
-t.test('what is said, and done on each node', async (t) => {
+t.test('the messages, and the commands on each node', async (t) => {
   const twin = new ClusterTwin(null);
   await migrate(twin.setup, PACEMAKER, METRONOME, false);
   twin.refuse('beta');
@@ -38,15 +38,15 @@ t.test('what is said, and done on each node', async (t) => {
 
 const byNode = (a: string, b: string): number => (a.split(':')[0] ?? '').localeCompare(b.split(':')[0] ?? '');
 
-t.test('whoever changes maintenance-mode by hand has ended the migration', async (t) => {
+t.test('a manual change of maintenance-mode ends the migration', async (t) => {
   const twin = new ClusterTwin(null);
   twin.changesLeft = 4;
   await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, false));
   twin.changesLeft = Number.POSITIVE_INFINITY;
-  t.match((await standing(twin.setup, BOTH)).at(-1), /Resume with/);
+  t.match((await migrationStatus(twin.setup, BOTH)).at(-1), /Resume with/);
   for (const value of ['false', 'true']) {
     await twin.cib.run(crmAttribute, `--name maintenance-mode --update ${value}`);
-    t.equal((await standing(twin.setup, BOTH)).at(-1), 'No migration is in progress');
+    t.equal((await migrationStatus(twin.setup, BOTH)).at(-1), 'No migration is in progress');
   }
   twin.cib.remove();
 });
@@ -72,11 +72,11 @@ t.test('going back is refused while Pacemaker would ignore a fencing property', 
     await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, true), {
       message: /ignores fencing-timeout: use stonith-timeout/,
     });
-    t.same([twin.runs.get('beta'), await twin.option('maintenance-mode')], [METRONOME.folder, undefined]);
+    t.same([twin.runs.get('beta'), await twin.option('maintenance-mode')], [METRONOME.directory, undefined]);
   }
   await twin.cib.run(crmAttribute, '--name stonith-timeout --update 90');
   await migrate(twin.setup, PACEMAKER, METRONOME, true);
-  t.equal(twin.runs.get('beta'), PACEMAKER.folder);
+  t.equal(twin.runs.get('beta'), PACEMAKER.directory);
 });
 
 t.test('a migration overrides only the programs, and going back leaves no file', async (t) => {
@@ -93,9 +93,9 @@ t.test('going back is judged against what ran before the first attempt', async (
   const twin = new ClusterTwin(null);
   t.teardown(() => twin.cib.remove());
   const lost = { message: /did not find .* database Started on beta/ };
-  twin.blind = [METRONOME.folder];
+  twin.blind = [METRONOME.directory];
   await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, false), lost);
-  twin.blind = [METRONOME.folder, PACEMAKER.folder];
+  twin.blind = [METRONOME.directory, PACEMAKER.directory];
   await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, true), lost);
   t.equal(await twin.option('maintenance-mode'), 'yes');
   twin.blind = [];
@@ -103,7 +103,7 @@ t.test('going back is judged against what ran before the first attempt', async (
   t.equal(twin.said.at(-1), 'Pacemaker runs the cluster; 2 resources kept running');
 });
 
-t.test('a node is lost with whoever drove the migration', async (t) => {
+t.test('a node fails together with the migrate command', async (t) => {
   const twin = new ClusterTwin(null);
   twin.changesLeft = 6;
   await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, false));
@@ -140,10 +140,10 @@ for (const [maintenance, direction, restarts] of [
         runs: [...new Set(twin.runs.values())],
         maintenance: (await twin.option('maintenance-mode')) ?? 'false',
         scores: [scores.get('host'), scores.get('beta')],
-        last: (await standing(twin.setup, BOTH)).at(-1),
+        last: (await migrationStatus(twin.setup, BOTH)).at(-1),
       };
       const expected = {
-        runs: [to.folder],
+        runs: [to.directory],
         maintenance: maintenance ?? 'false',
         scores: ['score of host', restarts ? undefined : 'score of beta'],
         last: 'No migration is in progress',

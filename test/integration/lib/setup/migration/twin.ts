@@ -10,8 +10,8 @@ import { crmAttribute } from '../../../../../tools/crm_attribute.js';
 import { CibFile } from '../../../../harness/cib-file.js';
 import { type FakeCluster, fakeCluster, install } from '../../../../lib/hosts/fake.js';
 
-export const PACEMAKER = { name: 'Pacemaker', folder: '/usr/sbin' };
-export const METRONOME = { name: 'metronome', folder: '/opt/metronome/sbin' };
+export const PACEMAKER = { name: 'Pacemaker', directory: '/usr/sbin' };
+export const METRONOME = { name: 'metronome', directory: '/opt/metronome/sbin' };
 
 const NODES = ['host', 'beta'];
 const CIB = '/var/lib/pacemaker/cib/cib.xml';
@@ -25,7 +25,7 @@ export class ClusterTwin {
   readonly cib: CibFile;
   readonly said: string[] = [];
   /** Where the commands of the daemons are that run, by node. */
-  readonly runs = new Map(NODES.map((node) => [node, PACEMAKER.folder]));
+  readonly runs = new Map(NODES.map((node) => [node, PACEMAKER.directory]));
   /** A transient attribute of each node, without which nobody would be promoted: it ends with the daemons. */
   readonly scores = new Map(NODES.map((node) => [node, `score of ${node}`]));
   /** The database of a node ends with it. */
@@ -38,7 +38,7 @@ export class ClusterTwin {
   private milliseconds = 0;
   /** What `crm_simulate` does with a CIB. */
   simulate = (_cib: string): Ran => ({ status: 0, stdout: '', stderr: '' });
-  /** The stacks, by their folders, whose probes find no database on beta. */
+  /** The stacks, by their directories, whose probes find no database on beta. */
   blind: readonly string[] = [];
   private refusing: string | undefined;
 
@@ -143,24 +143,30 @@ export class ClusterTwin {
 
   private unit(node: string): string {
     const dropIn = this.cluster.node(node).files.get(DROP_IN);
-    const own = `# /lib/systemd/system/pacemaker.service\n[Service]\nExecStart=${PACEMAKER.folder}/pacemakerd\n`;
+    const own = `# /lib/systemd/system/pacemaker.service\n[Service]\nExecStart=${PACEMAKER.directory}/pacemakerd\n`;
     return dropIn ? `${own}\n# ${DROP_IN}\n${dropIn}` : own;
   }
 
   private starts(node: string): void {
     const dropIn = this.cluster.node(node).files.get(DROP_IN)?.toString();
-    this.runs.set(node, /^ExecStart=(.+)\/pacemakerd$/m.exec(dropIn ?? '')?.[1] ?? PACEMAKER.folder);
+    this.runs.set(node, /^ExecStart=(.+)\/pacemakerd$/m.exec(dropIn ?? '')?.[1] ?? PACEMAKER.directory);
     this.hasMixed ||= new Set(this.runs.values()).size > 1;
   }
 
   /** What a command of a stack does: it speaks to its own daemons only. */
-  private async tool(host: string, folder: string, name: string, args: readonly string[], input: string): Promise<Ran> {
+  private async tool(
+    host: string,
+    directory: string,
+    name: string,
+    args: readonly string[],
+    input: string,
+  ): Promise<Ran> {
     const done = (stdout = ''): Ran => ({ status: 0, stdout, stderr: '' });
     if (args[0] === '--empty') return done('<cib crm_feature_set="3.19.0"/>');
     if (args[0] === '--version') return done('Pacemaker 2.1.5');
     if (name === 'crm_simulate') return this.simulate(input);
-    if (this.runs.get(host) !== folder) return { status: 102, stdout: '', stderr: 'Connection refused\n' };
-    if (name === 'crm_mon') return done(this.status(folder));
+    if (this.runs.get(host) !== directory) return { status: 102, stdout: '', stderr: 'Connection refused\n' };
+    if (name === 'crm_mon') return done(this.status(directory));
     if (name === 'attrd_updater') {
       const [, node = '', , , , value = ''] = args;
       this.scores.set(node, value);
@@ -182,12 +188,12 @@ export class ClusterTwin {
     return this.cib.text.replace(/<status\/>|<status>.*<\/status>/s, `<status>${states.join('')}</status>`);
   }
 
-  private status(folder: string): string {
+  private status(directory: string): string {
     const nodes = NODES.map(
-      (node) => `<node name="${node}" type="member" online="${this.runs.get(node) === folder}" unclean="false"/>`,
+      (node) => `<node name="${node}" type="member" online="${this.runs.get(node) === directory}" unclean="false"/>`,
     );
     const databases = [...this.databases]
-      .filter((node) => node !== 'beta' || !this.blind.includes(folder))
+      .filter((node) => node !== 'beta' || !this.blind.includes(directory))
       .map((node) => `<resource id="database" role="Started" active="true"><node name="${node}"/></resource>`);
     return `<status><nodes>${nodes.join('')}</nodes><resources>${databases.join('')}</resources></status>`;
   }
