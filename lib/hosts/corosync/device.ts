@@ -1,4 +1,5 @@
 import type { Section } from '../../corosync/document.js';
+import { quorumOption } from '../../corosync/votes.js';
 import { deleteDevice, replaceDevice } from './edit.js';
 import { updateVotes } from './voters.js';
 
@@ -28,3 +29,7 @@ export function removeDevice(root: Section): void {
   deleteDevice(root);
   updateVotes(root);
 }
+
+/** Whether the nodes need a certificate for qnetd. It is issued for the cluster's name. */
+export const deviceUsesTls = (root: Section): boolean =>
+  quorumOption(root, 'device.model') === 'net' && quorumOption(root, 'device.net.tls') !== 'off';

@@ -5,7 +5,7 @@ import { NODE_PATHS, type NodeAccess } from '../../clients/node/access.js';
 import { handleCertificate } from '../../clients/node/certificates.js';
 import { readSharedFiles } from '../../clients/node/shared-files.js';
 import { parseDocument, type Section, valuesAt } from '../../corosync/document.js';
-import { quorumOption } from '../../corosync/votes.js';
+import { deviceUsesTls } from '../corosync/device.js';
 import type { Step } from '../driver.js';
 import { everywhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
@@ -55,8 +55,7 @@ export async function joinSteps(engine: HostEngine, join: NodeJoin): Promise<Ste
   const files = await readSharedFiles(source, join.placeOf);
   const { corosyncKey, qdevice } = NODE_PATHS;
   if (needsKeyFile(root) && !files.some(({ path }) => path === corosyncKey)) throw missing(corosyncKey);
-  const usesTls = quorumOption(root, 'device.model') === 'net' && quorumOption(root, 'device.net.tls') !== 'off';
-  const certificate = usesTls ? await handleCertificate(source, 'export') : undefined;
+  const certificate = deviceUsesTls(root) ? await handleCertificate(source, 'export') : undefined;
   if (certificate === '') throw missing(`the quorum device's certificate in ${qdevice}`);
   const copy: Step = {
     name: 'files',

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently, setAt, valuesAt, writeDocument } from '../../../lib/corosync/document.js';
-import { quorumOption } from '../../../lib/corosync/votes.js';
 import { clusterOptions } from '../../../lib/editing/make.js';
 import { configure } from '../../../lib/editing/workspace/configure.js';
+import { deviceUsesTls } from '../../../lib/hosts/corosync/device.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { runOperation, type Step } from '../../../lib/hosts/driver.js';
 import { nodesWhere } from '../../../lib/hosts/fanout.js';
@@ -37,11 +37,7 @@ export const RENAME = command({
       );
       if (pending.length === 0) throw new CibError('EINVAL', 'Expected a different name');
       const root = readConfiguration(session.env);
-      if (
-        quorumOption(root, 'device.model') === 'net' &&
-        quorumOption(root, 'device.net.tls') !== 'off' &&
-        !setup.isForced
-      )
+      if (deviceUsesTls(root) && !setup.isForced)
         throw new CibError('EBUSY', "Cannot rename the cluster: the quorum device's certificate has the old name", {}, [
           "Run 'crm cluster remove --qdevice' first, and add the device again after the restart",
         ]);

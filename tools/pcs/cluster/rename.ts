@@ -1,6 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { settingOf, withSettings } from '../../../lib/clients/sbd/sysconfig.js';
 import { type Section, setValue, valueIn } from '../../../lib/corosync/document.js';
+import { deviceUsesTls } from '../../../lib/hosts/corosync/device.js';
 import { ensured } from '../../../lib/hosts/corosync/edit.js';
 import type { Step } from '../../../lib/hosts/driver.js';
 import type { HostEngine } from '../../../lib/hosts/hosts.js';
@@ -20,6 +21,8 @@ export async function renameCluster(words: readonly string[], context: PcsContex
   checkClusterName(context, name);
   context.reports.check();
   const root = readCorosync(context);
+  if (deviceUsesTls(root))
+    context.reports.warning("The quorum device's certificate has the old name: remove the device, and add it again");
   setOptions(ensured(root, 'totem'), new Map([['cluster_name', name]]));
   await saveCorosync(context, root, { stopped: true });
 }

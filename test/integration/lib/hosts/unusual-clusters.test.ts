@@ -130,3 +130,8 @@ t.test('the name of a qdevice heuristic may contain a slash', async (t) => {
   t.match(await site.pcs(line), { code: 0 });
   t.equal((await site.shell.step('corosync get quorum.device.heuristics.exec_a/b')).said, '/bin/true\n');
 });
+
+t.test('pcs warns that a rename invalidates the qdevice certificate', async (t) => {
+  const site = new PcsdSite(directory, { members: PAIR, stopped: PAIR, hasDevice: true });
+  t.match(await site.pcs('cluster rename shop'), { code: 0, stderr: /certificate has the old name/ });
+});
