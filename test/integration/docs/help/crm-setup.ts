@@ -57,8 +57,8 @@ const stopped: Step = ({ node }) => {
 
 const sbdRuns: Step = ({ node }) => {
   for (const name of HOSTS) node(name).services.set('sbd', { active: true, enabled: true });
-  // corosync.conf does not list this node, so its Corosync could report no votes.
-  install(node('alpha'), 'corosync', 'pacemaker');
+  // corosync.conf does not list these nodes, so their Corosync could report no votes.
+  for (const name of HOSTS) if (!CONF.includes(`name: ${name}`)) install(node(name), 'corosync', 'pacemaker');
 };
 
 let daemon: DaemonProcess | undefined;
