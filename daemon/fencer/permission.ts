@@ -16,7 +16,7 @@ export function equivalentRequests(body: unknown): readonly Request[] {
     case 'confirm':
       return [writingState(request.target)];
     case 'run':
-      return ['any', request.target ?? 'any'].map(writingState);
+      return ['any', request.target ?? 'any'].map((node) => writingState(node));
     case 'history':
     case 'pending':
     case 'devices':

@@ -1,7 +1,8 @@
+import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
-import type { CibClient } from '../../lib/clients/cib/client.js';
-import { writingState } from '../../lib/clients/cib/guard.js';
+import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { isBound, writingState } from '../../lib/clients/cib/guard.js';
 import type { Impact } from '../../lib/editing/impact/impact.js';
 import { predict } from '../../lib/editing/impact/predict.js';
 import { clearFailures, setMeta } from '../../lib/scheduler/explain/edit.js';
@@ -66,14 +67,23 @@ function requestFencing(cib: Element, node: string): void {
  * @throws CibError `EACCES`
  */
 export async function checkOperation(
-  client: CibClient,
+  client: LiveClient,
   cib: Element,
   { name, subject }: ChangeRequest & { kind: 'operation' },
 ): Promise<void> {
   const nodes = cib.child('configuration')?.child('nodes')?.elements('node') ?? [];
   // Nodes may be hidden from the user, or be remote ones.
   const names = [...nodes.map((node) => node.get('uname') ?? ''), name === 'fence' ? subject : 'any'];
-  for (const request of names.map(writingState)) {
+  const ids = new Map(
+    cib
+      .child('status')
+      ?.elements('node_state')
+      .map((state) => [state.get('uname'), state.id]),
+  );
+  // A denial hides the node's state, and with it the id that the denial may depend on.
+  if (name === 'fence' && !ids.has(subject) && client.backend === 'live' && (await isBound(client)))
+    throw new CibError('EACCES');
+  for (const request of names.map((node) => writingState(node, ids.get(node)))) {
     await client.call({ ...request, options: { ...request.options, dryRun: true } });
   }
 }

@@ -1,8 +1,10 @@
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import type { Caller, Service } from '../../ipc/service.js';
 import type { ClientEnvironment, LiveClient } from './client.js';
+import { findElements } from './find.js';
 import { openLive } from './live.js';
 
 /**
@@ -29,7 +31,8 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
     const requests = equivalent(body);
     const client = await openLive({ ...env, CIB_user: user }, program, { command: program });
     try {
-      if (await isBound(client)) for (const request of requests) await tryOut(client, request);
+      if (await isBound(client))
+        for (const request of requests) await tryOut(client, await withNodeId(request, env, program));
     } finally {
       await client.close();
     }
@@ -59,7 +62,8 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
 /** Whom ACLs bind cannot watch the CIB. */
 export async function isBound(client: LiveClient): Promise<boolean> {
   try {
-    await client.subscribe(() => {});
+    const unsubscribe = await client.subscribe(() => {});
+    unsubscribe();
     return false;
   } catch (error) {
     if (error instanceof CibError && error.code === 'EACCES') return true;
@@ -83,10 +87,25 @@ export const WRITING_STATUS: Request = {
   input: new Element('status', { 'may-this-be-changed': 'true' }),
 };
 
-/** Stands for deciding what becomes of a node. */
-export function writingState(node: string): Request {
-  // As if it had no state yet: its id is not known here.
-  const state = new Element('node_state', { id: `state-${node}`, uname: node });
+const placeholderId = (node: string): string => `state-${node}`;
+
+/** The permission to fence a node or change its history. Without an id, `guarded` looks it up. */
+export function writingState(node: string, id = placeholderId(node)): Request {
+  const state = new Element('node_state', { id, uname: node, 'may-this-be-changed': 'true' });
   const input = new Element('status', {}, [state]);
   return { operation: 'modify', section: 'status', input, options: { canCreate: true } };
+}
+
+/** Permissions can select a node by id. It is looked up with the daemon's rights, because a denial hides it. */
+async function withNodeId(request: Request, env: ClientEnvironment, program: string): Promise<Request> {
+  const state = request.input?.child('node_state');
+  const node = state?.get('uname');
+  if (node === undefined || state?.id !== placeholderId(node)) return request;
+  const client = await openLive({ ...env, CIB_user: undefined }, program, { command: program });
+  try {
+    const [found] = await findElements(client, `/cib/status/node_state[@uname=${xpathLiteral(node)}]`, true);
+    return writingState(node, found?.id);
+  } finally {
+    await client.close();
+  }
 }

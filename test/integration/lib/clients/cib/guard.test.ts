@@ -7,7 +7,9 @@ import { equivalentRequests as attributes } from '../../../../../daemon/attribut
 import { equivalentRequests as controller } from '../../../../../daemon/controller/clients/permission.js';
 import { equivalentRequests as fencer } from '../../../../../daemon/fencer/permission.js';
 import { type Equivalent, guarded } from '../../../../../lib/clients/cib/guard.js';
+import { openLive } from '../../../../../lib/clients/cib/live.js';
 import type { Caller } from '../../../../../lib/ipc/service.js';
+import { checkOperation } from '../../../../../web/change/operations.js';
 import { DaemonProcess } from '../../../../daemon/cib/process.js';
 import { cibWith } from '../../../../harness/cib.js';
 
@@ -21,6 +23,8 @@ const CIB = cibWith({
     grant('reader', 'read', '/cib'),
     grant('node1-admin', 'write', "//node_state[@uname='node1']"),
     grant('admin', 'write', '/cib'),
+    grant('only-2', 'write', "//node_state[@id='2']"),
+    grant('not-2', 'deny', "//*[@id='2']").replace('<role ', '<role id="admin-role"/><role '),
   ].join(''),
   status:
     '<node_state id="1" uname="node1"><transient_attributes id="1"><instance_attributes id="status-1">' +
@@ -83,6 +87,20 @@ t.test('daemons are no way around the ACLs', { timeout: 60_000 }, async (t) => {
     const allowed: string[] = [];
     for (const user of users) if (await may(equivalent, body, user)) allowed.push(user);
     t.same(allowed.sort(), ['root', 'admin', ...others].sort(), JSON.stringify(body));
+  }
+  for (const [user, allowed, denied] of [
+    ['only-2', 'node2', 'node1'],
+    ['not-2', 'node1', 'node2'],
+  ] as const) {
+    t.ok(await may(fencer, fence(allowed), user), `${user}: a permission can select a node by id`);
+    t.notOk(await may(fencer, fence(denied), user));
+    const client = await openLive({ ...env, CIB_user: user }, 'test');
+    const { output } = await client.call({ operation: 'query' });
+    const fenceInWebUi = (subject: string) =>
+      checkOperation(client, output!, { kind: 'operation', name: 'fence', subject });
+    await t.resolves(fenceInWebUi(allowed));
+    await t.rejects(fenceInWebUi(denied), { code: 'EACCES' });
+    await client.close();
   }
   await t.rejects(ask(controller, { kind: 'shutdown' }, 'admin'), { code: 'EACCES' });
   await t.rejects(ask(fencer, { kind: 'nonsense' }, 'admin'), { code: 'EPROTO' });
