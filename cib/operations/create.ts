@@ -1,5 +1,6 @@
 import { CibError, returnCode } from '../result/error.js';
 import { Element, type Node } from '../xml/element.js';
+import { serializePretty } from '../xml/serialize.js';
 import { OperationError } from './failure.js';
 import { modify } from './modify.js';
 import { copyOf, inputOf, type UpdateContext, type UpdateOperation } from './operation.js';
@@ -37,5 +38,5 @@ function failure(code: 'EINVAL' | 'EEXIST', node: Node): OperationError {
     .set('operation', 'cib_create')
     .set('reason', returnCode(code).description);
   update.append(node.clone());
-  return new OperationError(code, undefined, new Element('failed', {}, [update]));
+  return new OperationError(code, undefined, serializePretty(new Element('failed', {}, [update])));
 }

@@ -1,13 +1,12 @@
 import { CibError, type ErrorCode } from '../result/error.js';
-import type { Element } from '../xml/element.js';
 
-/** A failed operation that has something to show. */
+/** A failed operation with output for the user. */
 export class OperationError extends CibError {
   constructor(
     code: ErrorCode,
     message: string | undefined,
-    /** As tools print it: `<failed>` with what could not be created. */
-    readonly output: Element,
+    /** The XML that tools print: `<failed>` around the element that could not be created. */
+    readonly output: string,
   ) {
     super(code, message);
   }

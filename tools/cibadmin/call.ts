@@ -106,8 +106,7 @@ export class CibCall {
     }
     const reason = error instanceof RenderError ? error.message : `${what}: ${rc.description}`;
     const errors = [...this.warnings, `${this.context.program}: ${reason}`, ...(detailed ? details : [])];
-    if (error instanceof OperationError)
-      return { value: { xml: serializePretty(error.output) }, exit: rc.exit, errors };
+    if (error instanceof OperationError) return { value: { xml: error.output }, exit: rc.exit, errors };
     return { exit: error instanceof RenderError ? 'CONFIG' : rc.exit, errors };
   }
 }

@@ -51,6 +51,16 @@ async function openOurs(env: ClientEnvironment, program: string, about: About): 
   return client;
 }
 
+/** `cibsecret set` and `crm resource secret ID set`, whose words may be abbreviated. */
+const SETS_SECRET = /(?:\bcibsecret(?: \S+)*?|\br[a-z]* se[cret]* \S+) set(?= )/;
+
+/** A command line as the journal records it. A secret is meant to stay out of the CIB, and so out of its history. */
+function forJournal(command: string): string {
+  const line = command.slice(0, LONGEST_COMMAND);
+  const match = SETS_SECRET.exec(line);
+  return match ? line.slice(0, match.index + match[0].length) : line;
+}
+
 const notConnected = (): CibError => new CibError('ENOTCONN');
 
 /** A request that waits for its reply. */
@@ -90,8 +100,8 @@ class Connection implements LiveClient {
 
   /** Requests may follow at once: the kernel tells the daemon who this is, and a refusal answers the first of them. */
   introduce({ CIB_user }: ClientEnvironment, program: string, about: About): void {
-    const command = [program, ...process.argv.slice(2)].join(' ').slice(0, LONGEST_COMMAND);
-    const hello = { protocol: PROTOCOL, program, command, ...(CIB_user && { user: CIB_user }), ...about };
+    const command = forJournal(about.command ?? [program, ...process.argv.slice(2)].join(' '));
+    const hello = { protocol: PROTOCOL, program, command, ...(CIB_user && { user: CIB_user }), node: about.node };
     this.stream.write(encodeFrame(FRAME.hello, helloId(), writeHello(hello)));
   }
 

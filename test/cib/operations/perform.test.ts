@@ -344,7 +344,7 @@ t.test('what could not be created is told', async (t) => {
   const request: Request = { operation: 'create', section: 'resources', input: parseXml(P) };
   const error = await perform(cib, request, ENV).catch((error: unknown) => error);
   t.equal(
-    error instanceof OperationError && serialize(error.output),
+    error instanceof OperationError && serialize(parseXml(error.output)),
     `<failed><failed_update id="a" object-type="primitive" operation="cib_create" reason="File exists">${P}</failed_update></failed>`,
   );
 });
