@@ -13,12 +13,13 @@ interface NodeIdentity {
   readonly name: string;
 }
 
-const attributePath = (id: NodeIdentity['id'], attribute: string): string =>
-  `/cib/configuration/nodes/node[@id='${id}']/instance_attributes/nvpair[@name='${attribute}']`;
+const attributePath = (id: NodeIdentity['id'], attribute: string, setFilter = ''): string =>
+  `/cib/configuration/nodes/node[@id='${id}']/instance_attributes${setFilter}/nvpair[@name='${attribute}']`;
 
 export const removeNodeAttribute = (id: NodeIdentity['id'], attribute: string): Request => ({
   operation: 'delete',
   xpath: attributePath(id, attribute),
+  options: { multiple: true },
 });
 
 export const setStandby = (node: NodeIdentity, value: string): Request => setNodeAttribute(node, 'standby', value);
@@ -28,11 +29,14 @@ export function setNodeAttribute({ id, name }: NodeIdentity, attribute: string, 
   const set = new Element('instance_attributes', { id: `nodes-${id}` }, [pair]);
   const input = new Element('node', { id: String(id), uname: name }, [set]);
   if (id === name) input.set('type', 'remote');
-  const others = `${attributePath(id, attribute)}[@id!='${pair.id}']`;
+  const others = [
+    `${attributePath(id, attribute)}[@id!='${pair.id}']`,
+    attributePath(id, attribute, `[@id!='${set.id}']`),
+  ];
   return {
     operation: 'transaction',
     requests: [
-      { operation: 'delete', xpath: others },
+      ...others.map((xpath): Request => ({ operation: 'delete', xpath, options: { multiple: true } })),
       { operation: 'modify', section: 'nodes', input, options: { canCreate: true } },
     ],
   };

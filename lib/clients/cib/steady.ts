@@ -13,6 +13,7 @@ export class SteadyClient implements LiveClient {
   missing: Missing | undefined;
   readsWholeCib: boolean | undefined;
   private current: LiveClient | undefined;
+  private connecting: Promise<LiveClient> | undefined;
 
   /** @param reopen connects anew; @throws CibError if no daemon is there */
   constructor(
@@ -33,7 +34,15 @@ export class SteadyClient implements LiveClient {
     return client;
   }
 
-  private client = async (): Promise<LiveClient> => this.current ?? this.take(await this.reopen());
+  private async client(): Promise<LiveClient> {
+    if (this.current) return this.current;
+    this.connecting ??= this.reopen()
+      .then((client) => this.take(client))
+      .finally(() => {
+        this.connecting = undefined;
+      });
+    return this.connecting;
+  }
 
   call = async (request: Request): Promise<Reply> => (await this.client()).call(request);
   queryText = async (request: Request): Promise<string> => (await this.client()).queryText(request);

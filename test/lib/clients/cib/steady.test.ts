@@ -37,3 +37,11 @@ t.test('who asks on finds another daemon when theirs has ended', async (t) => {
   two.end();
   await t.rejects(ask(), { code: 'ENOTCONN' });
 });
+
+t.test('concurrent requests share one new connection', async (t) => {
+  const first = daemon('old');
+  let opened = 0;
+  const client = new SteadyClient(first.client, async () => daemon(`new${++opened}`).client);
+  first.end();
+  t.same(await Promise.all([1, 2].map(() => client.queryText({ operation: 'query' }))), ['new1', 'new1']);
+});
