@@ -9,8 +9,13 @@ export const canBeGuarded = (changes: readonly PatchChange[]): boolean =>
 /**
  * A patch that is tied to the configuration's version alone. A patchset's own version includes the status, which a
  * busy cluster changes faster than a client could retry. The request fails with `ENXIO` at another version.
+ * The version is compared as text, so `010` differs from `10`.
  */
-export function guardedPatch(adminEpoch: number, epoch: number, changes: readonly PatchChange[]): Request {
+export function guardedPatch(
+  adminEpoch: number | string,
+  epoch: number | string,
+  changes: readonly PatchChange[],
+): Request {
   const guard = `/cib[@admin_epoch='${adminEpoch}'][@epoch='${epoch}']`;
   const requests: Request[] = [
     { operation: 'modify', xpath: guard, input: new Element('cib') },

@@ -18,6 +18,9 @@ interface Waiting {
 
 type Performing = Extract<Entry, { kind: 'request' | 'install' }>;
 
+const CONFIRMED_LOCALLY =
+  'Confirmed only in this partition, which has no quorum: confirm on a node with quorum, or the change may be rolled back';
+
 const SLOT_RESERVATION_MS = 60_000;
 
 /** If the leader has not rolled a change back this long after its deadline, any node does. */
@@ -164,7 +167,7 @@ export class Core {
         this.begin(entry.sequence, entry.term, effects);
         continue;
       }
-      if (entry.kind === 'request' && this.isAnswered(entry.job, effects)) continue;
+      if (entry.kind === 'request' && this.isAnswered(entry, effects)) continue;
       if (entry.kind === 'install') this.install(entry, effects);
       if (entry.kind === 'request' || entry.kind === 'install') this.performing = entry;
       const { pending } = this;
@@ -189,9 +192,9 @@ export class Core {
   }
 
   /** Some requests are answered without a look at the document. */
-  private isAnswered(job: Job, effects: Effect[]): boolean {
+  private isAnswered({ job, quorate }: Extract<Entry, { kind: 'request' }>, effects: Effect[]): boolean {
     const { operation, confirmWithin } = job.request;
-    if (operation === 'confirm') this.confirm(job, effects);
+    if (operation === 'confirm') this.confirm(job, quorate, effects);
     // A confirmation was ordered before this rollback.
     else if (job.rollback && !this.isOverdue(job.now)) this.reverting = false;
     else if (confirmWithin !== undefined && this.pending) this.turnDown(job, this.pending, effects);
@@ -339,7 +342,7 @@ export class Core {
     effects.push({ kind: 'pending', pending: this.pending });
   }
 
-  private confirm(job: Job, effects: Effect[]): void {
+  private confirm(job: Job, quorate: boolean, effects: Effect[]): void {
     const { pending } = this;
     const user = job.request.origin?.user ?? 'root';
     if (!pending) fail(job, new CibError('ENXIO', 'no change is awaiting confirmation'), effects);
@@ -349,7 +352,10 @@ export class Core {
     else if (user !== pending.user && !isPrivileged(user)) fail(job, new CibError('EACCES'), effects);
     else {
       this.forgetPending(effects);
-      effects.push({ kind: 'reply', client: job.client, id: job.id, version: pending.version, output: undefined });
+      // Older releases apply it without quorum too, so only the reply may differ.
+      if (!quorate && !job.request.options?.withoutQuorum)
+        fail(job, new CibError('no_quorum', CONFIRMED_LOCALLY), effects);
+      else effects.push({ kind: 'reply', client: job.client, id: job.id, version: pending.version, output: undefined });
     }
   }
 
@@ -467,11 +473,11 @@ export class Core {
     effects.push({ kind: 'checkpoint', sequence: this.appended });
   }
 
-  /** A change that was ordered is made even if who asked for it is gone; what only looks need not be. */
+  /** Drop a disconnected client's queries. Its ordered requests remain, because the other nodes perform them. */
   private forget(client: number): void {
     this.subscribers.delete(client);
     const wanted = (entry: Entry) =>
-      entry.kind !== 'request' || entry.job.client !== client || isChange(entry.job.request.operation);
+      entry.kind !== 'request' || entry.job.client !== client || entry.sequence !== undefined;
     this.queue = this.queue.slice(this.next).filter(wanted);
     this.next = 0;
   }

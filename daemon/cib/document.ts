@@ -154,7 +154,14 @@ export class LiveDocument {
     if (pending) hash.update(`pending ${pending.deadline}`);
     if (lineage.quorateEpoch !== undefined) hash.update(`provisional ${lineage.quorateEpoch}`);
     const { quorateEpoch = version.epoch } = lineage;
-    return { version, digest: hash.digest('hex'), sequence, configurationTerm, quorateEpoch };
+    return {
+      version,
+      digest: hash.digest('hex'),
+      sequence,
+      configurationTerm,
+      quorateEpoch,
+      hasTrial: pending !== undefined,
+    };
   }
 
   /** Piece by piece, so that a large CIB is not copied. Each node writes `cib-last-written` in its own time zone. */
@@ -253,8 +260,8 @@ export class LiveDocument {
     return this.size > LARGEST;
   }
 
-  private ignoresQuorum(now: number): boolean {
-    return this.options(now).get('no-quorum-policy') === 'ignore';
+  ignoresQuorum(now: number): boolean {
+    return this.options(now).get('no-quorum-policy')?.toLowerCase() === 'ignore';
   }
 
   private describe(

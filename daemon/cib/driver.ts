@@ -84,7 +84,7 @@ export class Driver {
   static async start(world: CibHost): Promise<Driver> {
     const { files, directory, boot, log, settings } = world;
     await files.makeDirectory(directory);
-    const { root, sequence, digest, unsaved, terms } = await recover(files, directory, boot, log);
+    const { root, sequence, digest, unsaved, terms } = await recover(files, directory, boot, log, settings.replicated);
     const pending = await readPending(files, directory, sequence);
     const document = new LiveDocument(new Cib(root), terms, log);
     const driver = new Driver(world, document, sequence, pending);
@@ -122,6 +122,8 @@ export class Driver {
     if (this.core.isSlotReserved(job)) {
       this.client(client)?.failed(id, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
       this.flush();
+    } else if (request.operation === 'confirm' && this.document.ignoresQuorum(job.now)) {
+      this.ordering.submit({ ...job, request: { ...request, options: { withoutQuorum: true } } });
     } else if (isChange(request.operation) || request.operation === 'confirm') this.ordering.submit(job);
     else this.step({ kind: 'entry', entry: { kind: 'request', job, ...ALONE } });
   }

@@ -71,6 +71,8 @@ export interface DocumentState {
   readonly configurationTerm: number;
   /** The epoch without provisional changes. */
   readonly quorateEpoch: number;
+  /** A change awaits confirmation. */
+  readonly hasTrial: boolean;
 }
 
 /** Names of nodes, as one daemon sees them. */

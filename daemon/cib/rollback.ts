@@ -105,5 +105,5 @@ function patchRequest(cib: Element, patch: Patchset, protocol: number): Request 
   const tied = rebase(cib, patch);
   const changes = tied.changes.filter((change) => !isBookkeeping(change));
   if (protocol < GUARDED_SINCE || !canBeGuarded(changes)) return { operation: 'patch', input: writePatchset(tied) };
-  return guardedPatch(Number(cib.get('admin_epoch')), Number(cib.get('epoch')), changes);
+  return guardedPatch(cib.get('admin_epoch') ?? 0, cib.get('epoch') ?? 0, changes);
 }

@@ -79,6 +79,7 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
           term: 'number',
           configurationTerm: 'number',
           quorateEpoch: maybe('number'),
+          hasTrial: maybe('boolean'),
           establishedTerm: 'number',
           companions: 'number',
         },

@@ -170,12 +170,13 @@ export function superfluous(
 ): string[] {
   const sorted = [...segments].sort((a, b) => (a.name < b.name ? 1 : -1));
   const names: string[] = [];
-  let kept = 0;
+  let total = 0;
   sorted.forEach(({ name, size }, i) => {
+    // Pruned segments count too: keeping a smaller, older one would leave a gap in the history.
+    total += size;
     // Everything in a segment is older than the start of the next one.
     const newer = sorted[i - 1];
-    if (newer && afterOf(newer.name) <= sequence && kept + size > keep) names.push(name);
-    else kept += size;
+    if (newer && afterOf(newer.name) <= sequence && total > keep) names.push(name);
   });
   return names;
 }

@@ -2,7 +2,7 @@ import { diskDigest } from '../../cib/digest/digest.js';
 import { FENCED_BOOT } from '../../cib/document/boots.js';
 import { emptyCib } from '../../cib/document/empty.js';
 import { applyPatch } from '../../cib/patch/apply.js';
-import { type VersionTriple, versionOf } from '../../cib/patch/patchset.js';
+import { VERSION_ATTRIBUTES, type VersionTriple, versionOf } from '../../cib/patch/patchset.js';
 import { CibError } from '../../cib/result/error.js';
 import { backupsNewestFirst, CIB_FILE, readSeries, SERIES_FILE, signatureOf } from '../../cib/store/disk.js';
 import { Element } from '../../cib/xml/element.js';
@@ -58,7 +58,13 @@ interface Start extends Omit<CheckpointState, 'status' | 'attributes' | 'digest'
  * it to edit the file), or if the daemon itself has noted that digest (it stopped between renaming
  * the one and the other). Otherwise it is put aside, and backups are tried.
  */
-export async function recover(files: Files, directory: string, boot: string, log: Log): Promise<Recovered> {
+export async function recover(
+  files: Files,
+  directory: string,
+  boot: string,
+  log: Log,
+  isReplica = false,
+): Promise<Recovered> {
   const names = await files.list(directory);
   const folder: Folder = { files, directory, names, states: statesNewestFirst(names), log };
   const segments = await readSegments(files, directory, names);
@@ -81,6 +87,9 @@ export async function recover(files: Files, directory: string, boot: string, log
     const { root } = candidate;
     if (sequence > 0) log('warning', 'Journal does not match the loaded CIB; skipping replay');
     section(root, 'status');
+    // An administrator may have installed a saved CIB. Its tickets and resource history are stale.
+    if (isReplica) dropStatus(root);
+    for (const name of VERSION_ATTRIBUTES) if (!root.has(name)) root.set(name, '0');
     return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
   }
   const { root, replayed, boot: last, term, configurationTerm, lineage, isCut } = reached;

@@ -15,6 +15,8 @@ export interface ReplicaState {
   readonly configurationTerm: number;
   /** The epoch without provisional changes. Daemons of version 0.1.0 do not send it. */
   readonly quorateEpoch?: number;
+  /** A change awaits confirmation. Older daemons do not send this. */
+  readonly hasTrial?: boolean;
   /** The last term that it has seen established, or unstored, while it held the document; 0 for a daemon that has just started. */
   readonly establishedTerm: number;
   /** How many held the same document with it before; 0 for a daemon that has just started. */

@@ -14,7 +14,7 @@ export const CONFIRM = command({
     const trial = await withCluster(session, async (client) => {
       if (client.backend !== 'live') throw new CibError('ENOTCONN', 'this command needs a running cluster');
       const pending = await pendingTrial(client);
-      await client.call({ operation: 'confirm' });
+      await client.call({ operation: 'confirm', options: { withoutQuorum: session.options.force } });
       return pending;
     });
     return remarks(trial ? `commit ${trial.revision} by ${trial.user} confirmed` : 'commit confirmed');

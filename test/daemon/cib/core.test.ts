@@ -148,3 +148,12 @@ t.test('any node rolls a change back that the leader has left overdue', async (t
   t.same(core.step({ kind: 'tick', now: 9000, leads: false }), []);
   t.same(core.step({ kind: 'tick', now: 10_000, leads: false }), [{ kind: 'revert', pending: OVERDUE }]);
 });
+
+t.test('a queued confirmation is performed after its client has disconnected, as on the other nodes', async (t) => {
+  const core = new Core(SETTINGS, 0, OVERDUE);
+  core.step(entryOf(1));
+  core.step(entryOf(2, { request: { operation: 'confirm' } }));
+  core.step({ kind: 'gone', client: CLIENT });
+  core.step(performed);
+  t.same(core.step({ kind: 'tick', now: 0, leads: true }), []);
+});

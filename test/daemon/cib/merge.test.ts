@@ -12,7 +12,7 @@ import { type SimulatedCib, startCib } from '../../simulator/replicated-cib.js';
 import { FIRST_SEED } from '../../simulator/seeds.js';
 import { Timeline } from '../../simulator/timeline.js';
 import type { Disk } from './disk.js';
-import { freshDisk } from './simulation.js';
+import { freshDisk, START } from './simulation.js';
 
 const IDS = [1, 2, 3];
 const FORCE = { options: { withoutQuorum: true } };
@@ -28,7 +28,7 @@ class Replicas {
     this.random,
     IDS.map((id) => ({ id, name: `node${id}` })),
   );
-  private readonly disks = new Map<number, Disk>(IDS.map((id) => [id, freshDisk()]));
+  readonly disks = new Map<number, Disk>(IDS.map((id) => [id, freshDisk()]));
   private readonly running = new Map<number, { host: Host; cib: SimulatedCib }>();
   private pid = 0;
   /** What a node makes of a message. */
@@ -242,4 +242,55 @@ t.test('a replica that executes a request differently is outvoted and resynchron
   await cluster.timeline.play(SETTLE_MS);
   t.ok(divergences > 0);
   for (const id of IDS) t.same((await cluster.state(id)).kept, ['right']);
+});
+
+t.test('a node that missed a confirmation does not roll the change back after a cluster restart', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'trial', { confirmWithin: TRIAL_MS });
+  await cluster.crash(1);
+  t.equal(await cluster.ask(2, { operation: 'confirm' }), '');
+  await cluster.crash(2, 3);
+  await cluster.timeline.play(TRIAL_MS);
+  await cluster.start(1, 2, 3);
+  t.same((await cluster.state(1)).kept, ['trial']);
+});
+
+t.test('a confirmation without quorum is not reported as a success', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'trial', { confirmWithin: TRIAL_MS });
+  await cluster.isolate(3);
+  t.equal(await cluster.ask(3, { operation: 'confirm' }), 'no_quorum');
+  await cluster.heal();
+  await cluster.isolate(3);
+  t.equal(await cluster.ask(3, { operation: 'confirm', ...FORCE }), '');
+});
+
+t.test('no-quorum-policy=ignore allows changes and confirmations, in any letter case', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  const pair = '<nvpair id="policy" name="no-quorum-policy" value="Ignore"/>';
+  await cluster.add(1, 'options', { input: parseXml(`<cluster_property_set id="o">${pair}</cluster_property_set>`) });
+  await cluster.isolate(3);
+  t.equal(await cluster.add(3, 'trial', { confirmWithin: TRIAL_MS }), '');
+  t.equal(await cluster.ask(3, { operation: 'confirm' }), '');
+});
+
+t.test('an epoch with a leading zero does not prevent a rollback', async (t) => {
+  const cluster = await new Replicas().start(1, 2);
+  await cluster.ask(1, { operation: 'modify', input: parseXml('<cib admin_epoch="010"/>') });
+  await cluster.add(1, 'trial', { confirmWithin: SHORT_TRIAL_MS });
+  await loadMerge();
+  await cluster.timeline.play(2 * SHORT_TRIAL_MS);
+  t.same((await cluster.state(1)).kept, []);
+});
+
+t.test('a saved CIB that is installed as cib.xml loses its status, and gets missing version fields', async (t) => {
+  const cluster = new Replicas();
+  const status = '<status><tickets><ticket_state id="site" granted="true"/></tickets></status>';
+  const saved = START.replace('<status/>', status).replace(' admin_epoch="0"', '');
+  cluster.disks.get(1)!.put('/var/lib/pacemaker/cib/cib.xml', saved);
+  await cluster.start(1);
+  const text = await cluster.ask(1, { operation: 'query' });
+  t.match(text, 'validate-with="none"');
+  t.match(text, 'admin_epoch="0"');
+  t.notMatch(text, 'granted');
 });
