@@ -173,9 +173,9 @@ export class Session implements SetupContext {
     const open = () => openCib(env, 'crm', undefined, { unchecked: true });
     const first = await open();
     if (first.backend !== 'live') return first;
-    const { SteadyClient } = await import('../lib/clients/cib/steady.js');
+    const { ReconnectingClient } = await import('../lib/clients/cib/reconnecting.js');
     const { watchingTrials } = await import('../lib/editing/trial/watch.js');
-    const client = new SteadyClient(first as LiveClient, open as () => Promise<LiveClient>);
+    const client = new ReconnectingClient(first as LiveClient, open as () => Promise<LiveClient>);
     // The event log keeps only two words, which for `cib undo` inside `configure` would not include the verb.
     const words = () => [...this.command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...this.commandArguments];
     const subcommand = () => (this.prompter || this.line > 0 ? words().join(' ') : undefined);

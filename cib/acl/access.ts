@@ -12,8 +12,8 @@ import { View } from './filter.js';
 import { Marks } from './marks.js';
 
 /**
- * What ACLs let a user do with a CIB; undefined if they do not bind the user, or are not enabled.
- * Ask before a change: what a permission names is decided by the document as it then is.
+ * A user's permissions on a CIB; undefined if ACLs are disabled or do not apply to the user. Call this before a change,
+ * because permissions are evaluated against the current document.
  */
 export async function accessOf(
   cib: Cib,
@@ -26,11 +26,11 @@ export async function accessOf(
   return permittedAccess(cib, user, groups, trace);
 }
 
-/** Do ACLs bind this user at this time? */
+/** Whether ACLs apply to this user at this time. */
 export const areEnabled = (cib: Cib, user: string, now: number): boolean =>
   needsAcl(user) && isTrue(configuredOptions(cib.root, now).get('enable-acl'));
 
-/** The same for a user whom ACLs bind. The XPath engine must have been loaded. */
+/** The permissions of a user to whom ACLs apply. The XPath engine must have been loaded. */
 export function permittedAccess(cib: Cib, user: string, groups: readonly string[], trace?: Trace): Access {
   const acl = unpackAcl(cib.root, user, groups);
   const marks = new Marks(cib, acl);
@@ -40,16 +40,16 @@ export function permittedAccess(cib: Cib, user: string, groups: readonly string[
     return view;
   };
   return {
-    // Who wants each refusal explained has to come to it.
+    // A trace must report each denial, so the request cannot be rejected early.
     writes: trace !== undefined || acl.permissions.some(({ kind }) => kind === 'write'),
     budget: (request) => budgetFor(cib.root, request),
     readable: () => viewed().root,
     select: (xpath) => viewed().select(xpath),
-    sees: (element) => marks.may(element, 'read'),
+    canRead: (element) => marks.may(element, 'read'),
     check(editor) {
       const refused = new Enforcer(cib, acl, marks, trace).refused(editor.changes(), editor.confirmed);
       if (refused.length === 0) return;
-      // Which refusal comes first may depend on what is hidden.
+      // The order of the denials could reveal hidden content.
       const [path] = refused.includes(undefined) ? [] : refused;
       throw new CibError('EACCES', undefined, path === undefined ? {} : { path });
     },

@@ -21,13 +21,13 @@ export interface AclFinding {
   readonly text: string;
 }
 
-/** Root and the cluster's own user are bound by no ACL. */
+/** Root and hacluster are exempt from ACLs. */
 export const needsAcl = (user: string | undefined): user is string =>
   user !== undefined && user !== '' && !isPrivileged(user);
 
 /**
  * The permissions of a user.
- * @param root of the CIB: `acls` of its configuration count, and no element that is called so elsewhere
+ * @param root the CIB; an `acls` element counts only directly under `configuration`
  * @param groups names of the groups the operating system puts the user in
  */
 export function unpackAcl(
@@ -42,9 +42,7 @@ export function unpackAcl(
     if (holder.name !== 'acl_target' && holder.name !== 'acl_group') continue;
     const name = holder.get('name') ?? holder.id;
     if (name === undefined) {
-      if (holder.name === 'acl_target')
-        report({ level: 'error', text: 'Ignoring <acl_target> element with no name or id attribute' });
-      else report({ level: 'error', text: 'Ignoring <acl_group> element with no name or id attribute' });
+      report({ level: 'error', text: `Ignoring <${holder.name}> element with no name or id attribute` });
       continue;
     }
     if (holder.name === 'acl_target' ? name !== user : !groups.includes(name)) continue;
@@ -88,7 +86,7 @@ function permission(element: Element, report: (finding: AclFinding) => void): Pe
     : [{ kind: kind as Kind, xpath }];
 }
 
-/** What a permission speaks of, as XPath: its own expression, or one made of type, id and attribute. */
+/** The XPath of a permission: its own expression, or one built from the type, id and attribute. */
 function selector(element: Element): string | undefined {
   const xpath = element.get('xpath');
   if (xpath !== undefined) return xpath;

@@ -4,22 +4,22 @@ import { escapeAttribute } from '../xml/serialize.js';
 import { needsAcl, unpackAcl } from './acl.js';
 import { Marks } from './marks.js';
 
-export type Shade = 'writable' | 'readable' | 'denied';
+export type Level = 'writable' | 'readable' | 'denied';
 export type Rendering = 'color' | 'text' | 'namespace';
 
 const NAMESPACE = 'http://clusterlabs.org/ns/pacemaker/access/';
 const PREFIX = 'pcmk-access-';
-const COLOR: Record<Shade, string> = { writable: '\u001b[32m', readable: '\u001b[34m', denied: '\u001b[31m' };
+const COLOR: Record<Level, string> = { writable: '\u001b[32m', readable: '\u001b[34m', denied: '\u001b[31m' };
 const RESET = '\u001b[0m';
-const BANNER: Record<Shade, string> = {
+const BANNER: Record<Level, string> = {
   writable: 'vvv---[ WRITABLE ]---vvv',
   readable: 'vvv---[ READABLE ]---vvv',
   denied: 'vvv---[ ~DENIED~ ]---vvv',
 };
 
 /**
- * A CIB with what a user may do to each element shown in colours, in lines between, or by namespace.
- * @throws CibError `EINVAL` for an impossible user name, `already` for a user whom no ACL binds
+ * Render a CIB with the user's access to each element, shown by colours, banner lines or namespaces.
+ * @throws CibError `EINVAL` for an invalid user name, `already` for a user who is exempt from ACLs
  */
 export function renderAccess(
   root: Element,
@@ -30,68 +30,68 @@ export function renderAccess(
   if (/[<>&]/.test(user)) throw new CibError('EINVAL');
   if (!needsAcl(user)) throw new CibError('already');
   const marks = new Marks(root, unpackAcl(root, user, groups));
-  const shade = (element: Element): Shade => {
+  const level = (element: Element): Level => {
     if (!marks.may(element, 'read')) return 'denied';
     return marks.may(element, 'write') ? 'writable' : 'readable';
   };
   const notation = rendering === 'text' ? AS_TEXT : AS_NAMESPACE;
-  const body = rendering === 'color' ? colored(root, shade) : noted(root, shade, notation);
+  const body = rendering === 'color' ? colored(root, level) : annotated(root, level, notation);
   return `<!-- ACLs as evaluated for user ${user} -->\n${body}`;
 }
 
-type ShadeOf = (element: Element) => Shade;
+type LevelOf = (element: Element) => Level;
 
 const attributes = (element: Element): string =>
   [...element.attributes()].map(([name, value]) => ` ${name}="${escapeAttribute(value)}"`).join('');
 
-/** Pacemaker sets comments off by blanks and an empty line, and so do we: people grep in this. */
+/** Pads comments with spaces and an empty line as Pacemaker does, because scripts parse this output. */
 const comment = (indent: string, text: string): string => `${indent}  <!-- ${text} -->\n\n`;
 
-/** Each tag is preceded by its colour; what ends an element also ends its colour. */
-function colored(element: Element, shadeOf: ShadeOf, depth = 0): string {
+/** Each tag starts with its colour, which is reset at the end of the element. */
+function colored(element: Element, levelOf: LevelOf, depth = 0): string {
   const indent = '  '.repeat(depth);
-  const color = COLOR[shadeOf(element)];
+  const color = COLOR[levelOf(element)];
   const open = `${indent}${color}<${element.name}${attributes(element)}`;
   if (element.children.length === 0) return `${open}/>${RESET}\n`;
   const inside = element.children.map((child) => {
-    if (child.kind === 'element') return colored(child, shadeOf, depth + 1);
+    if (child.kind === 'element') return colored(child, levelOf, depth + 1);
     return child.kind === 'comment' ? comment(indent, child.text) : '';
   });
   return `${open}>\n${inside.join('')}${indent}${color}</${element.name}>${RESET}\n`;
 }
 
-/** How a change of shade is written: a line before the element, or a prefix of its name. */
+/** How a change of access level is shown: by a line before the element, or a prefix on its name. */
 interface Notation {
-  before(shade: Shade, indent: string): string;
-  name(shade: Shade, name: string): string;
-  /** Attributes that the root gets. */
+  before(level: Level, indent: string): string;
+  name(level: Level, name: string): string;
+  /** Extra attributes of the root element. */
   readonly root: string;
 }
 
 const AS_TEXT: Notation = {
-  before: (shade, indent) => `${indent === '' ? '' : `${indent}\n`}${indent}${BANNER[shade]}\n`,
+  before: (level, indent) => `${indent === '' ? '' : `${indent}\n`}${indent}${BANNER[level]}\n`,
   name: (_, name) => name,
   root: '',
 };
 
 const AS_NAMESPACE: Notation = {
   before: () => '',
-  name: (shade, name) => `${PREFIX}${shade}:${name}`,
+  name: (level, name) => `${PREFIX}${level}:${name}`,
   root: (['writable', 'readable', 'denied'] as const)
-    .map((shade) => ` xmlns:${PREFIX}${shade}="${NAMESPACE}${shade}"`)
+    .map((level) => ` xmlns:${PREFIX}${level}="${NAMESPACE}${level}"`)
     .join(''),
 };
 
-/** The shade is said only where it differs from that of the parent. */
-function noted(element: Element, shadeOf: ShadeOf, notation: Notation, depth = 0, outer?: Shade): string {
+/** The access level is shown only where it differs from the parent's. */
+function annotated(element: Element, levelOf: LevelOf, notation: Notation, depth = 0, outer?: Level): string {
   const indent = '  '.repeat(depth);
-  const shade = shadeOf(element);
-  const changed = shade !== outer;
-  const name = changed ? notation.name(shade, element.name) : element.name;
-  const open = `${changed ? notation.before(shade, indent) : ''}${indent}<${name}${attributes(element)}${depth === 0 ? notation.root : ''}`;
+  const level = levelOf(element);
+  const changed = level !== outer;
+  const name = changed ? notation.name(level, element.name) : element.name;
+  const open = `${changed ? notation.before(level, indent) : ''}${indent}<${name}${attributes(element)}${depth === 0 ? notation.root : ''}`;
   if (element.children.length === 0) return `${open}/>\n`;
   const inside = element.children.map((child) => {
-    if (child.kind === 'element') return noted(child, shadeOf, notation, depth + 1, shade);
+    if (child.kind === 'element') return annotated(child, levelOf, notation, depth + 1, level);
     return child.kind === 'comment' ? comment(indent, child.text) : '';
   });
   return `${open}>\n${inside.join('')}${indent}</${name}>\n`;

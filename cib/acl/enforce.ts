@@ -5,14 +5,13 @@ import { pathOf } from '../xml/path.js';
 import type { Acl } from './acl.js';
 import { Marks } from './marks.js';
 
-/** Hears of each decision; the name is that of Pacemaker's function, by which people ask for it. */
+/** Receives each ACL decision. `source` is the name of Pacemaker's function, which users select traces by. */
 export type Trace = (source: 'pcmk__check_acl' | 'pcmk__apply_creation_acl', text: string) => void;
 
 /**
- * Judges a change that has been made by an ACL. What there was is judged as it was, what there is as
- * it has become, and what was there before and is now, as both: else something that may be written
- * could be turned into something that may not. Pacemaker judges it as it was only, and neither the
- * order of elements, nor comments, nor what has nothing but an id.
+ * Checks an applied change against an ACL. Removed nodes are checked in the old document, created nodes in the new one,
+ * and modified nodes in both, so that a writable element cannot be turned into a protected one. Pacemaker checks only
+ * the old document, and ignores element order, comments, and elements that have only an id.
  */
 export class Enforcer {
   private readonly after: Marks;
@@ -28,17 +27,17 @@ export class Enforcer {
   }
 
   /**
-   * Is all of the change allowed? Every part is judged, so that the trace tells of each.
-   * @param confirmed elements that were said to be as they are: that is for those to know who may read them
-   * @returns what is refused, attributes first, then removals, order and creations: its path if the user may know it
+   * Check every part of a change, even after a denial, so that the trace is complete.
+   * @param confirmed elements that the request matched without changing them, which requires read access
+   * @returns one entry per denial (attributes, removals, order, then creations): its path, if the user may read it
    */
   refused({ modified, removed, reordered, created }: ChangeSet, confirmed: Iterable<Element>): (string | undefined)[] {
     for (const [element, before] of modified) {
       const changed = changedAttributes(element, before);
-      // Edits that come to nothing say that it is as it is.
+      // An edit without effect would reveal the current value.
       if (changed.length === 0 && !this.before.may(element, 'read')) this.refuse(element);
       for (const name of changed) {
-        // Pacemaker tells of an attribute that goes as of the element it goes from.
+        // Pacemaker's trace names only the element if an attribute is removed.
         const suffix = element.has(name) ? `[@${name}]` : '';
         const allowed = this.check(this.before, element, suffix) && this.after.may(element, 'write');
         if (!allowed) this.refuse(element, `[@${name}]`);
@@ -51,7 +50,7 @@ export class Enforcer {
     for (const parent of reordered) if (!this.before.may(parent, 'write')) this.refuse(parent);
     for (const node of created) this.creation(node);
     for (const element of confirmed) if (!this.before.may(element, 'read')) this.refuse(element);
-    // A denial may name an element by what is around it: it must not be shaken off by a change of that.
+    // A denial may select an element by its context. Changing that context must not lift the denial.
     for (const element of this.before.denied()) {
       if (isWithin(element, this.cib.root) && this.after.may(element, 'read')) this.refuse(element);
     }
@@ -70,7 +69,7 @@ export class Enforcer {
     return false;
   }
 
-  /** What was taken out is judged where it was. */
+  /** A removed element is checked under its former parent. */
   private checkRemoved(element: Element, parent: Element): boolean {
     const at = element.parent;
     element.parent = parent;
@@ -93,7 +92,7 @@ export class Enforcer {
     const id = `with id="${node.id ?? '<unset>'}"`;
     if (isScaffolding(node)) {
       this.trace('pcmk__apply_creation_acl', `Creation of ${what} scaffolding ${id} is implicitly allowed`);
-      // It comes with what it is for; by itself, its id may be all that it has to say.
+      // Scaffolding is allowed only around permitted content, because an id alone can have an effect.
       const allowed = node.children.map((child) => this.creation(child)).includes(true);
       if (!allowed && !this.after.may(node, 'write')) this.refuse(node);
       return allowed;
@@ -109,7 +108,7 @@ export class Enforcer {
   }
 }
 
-/** An element with nothing but an id says little by itself; only below `acls` even that counts. */
+/** An element with only an id is usually just a container, except under `acls`. */
 function isScaffolding(element: Element): boolean {
   if (element.attributeNames().some((name) => name !== 'id')) return false;
   for (let at = element.parent; at; at = at.parent) if (at.name === 'acls') return false;

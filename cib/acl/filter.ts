@@ -3,7 +3,7 @@ import { type Match, select } from '../xpath/select.js';
 import { unpackAcl } from './acl.js';
 import { Marks } from './marks.js';
 
-/** What a user may read of a document, as a copy of which each node knows what it is a copy of. */
+/** A copy of the readable part of a document, with a map back to the original nodes. */
 export class View {
   private readonly originals = new Map<Node, Node>();
   /** Undefined if nothing is readable. */
@@ -13,7 +13,7 @@ export class View {
     this.root = this.copy(root, marks, false);
   }
 
-  /** What an expression selects of what is readable: the nodes of the document itself. */
+  /** Evaluate an XPath on the readable part. @returns nodes of the original document */
   select(expression: string): Match[] {
     if (!this.root) return [];
     return select(this.root, expression).map((match) => {
@@ -23,7 +23,7 @@ export class View {
     });
   }
 
-  /** An element on the way to something readable is kept with its id alone. */
+  /** An unreadable ancestor of a readable element keeps only its id. */
   private copy(element: Element, marks: Marks, inherited: boolean): Element | undefined {
     const own = marks.own(element);
     const visible = own === undefined ? inherited : own !== 'deny';

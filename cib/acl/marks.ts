@@ -5,10 +5,10 @@ import type { Acl, Kind } from './acl.js';
 
 export type Access = 'read' | 'write';
 
-/** Why access is refused; it is part of what the trace says. */
+/** The reason for a denial, as it is worded in the trace. */
 export type Refusal = 'Lack of ' | 'Parent ' | 'Default ' | '';
 
-/** Which elements the permissions of an ACL name in a document as it now is, and so what may be done where. */
+/** The elements that an ACL's permissions select in the current document, and the resulting access. */
 export class Marks {
   private readonly kinds = new Map<Element, Kind>();
   private readonly empty: boolean;
@@ -23,19 +23,19 @@ export class Marks {
     }
   }
 
-  /** What a permission says of this very element; undefined if none names it. Deny outweighs all. */
+  /** The permission that selects this element itself, if any. `deny` takes precedence. */
   own(element: Element): Kind | undefined {
     return this.kinds.get(element);
   }
 
-  /** The elements that a denial names. */
+  /** The elements that a `deny` permission selects. */
   denied(): Element[] {
     return [...this.kinds].flatMap(([element, kind]) => (kind === 'deny' ? [element] : []));
   }
 
   /**
-   * Undefined if access is granted. The nearest element upwards that a permission names decides;
-   * one that grants only reading decides nothing about writing.
+   * Undefined if access is granted. The nearest selected element, from this one up, decides. A `read` permission is
+   * skipped when write access is checked.
    */
   refusal(element: Element, access: Access): Refusal | undefined {
     if (this.empty) return 'Lack of ';

@@ -5,7 +5,7 @@ import { OperationError } from './failure.js';
 import { modify } from './modify.js';
 import { copyOf, inputOf, type UpdateContext, type UpdateOperation } from './operation.js';
 
-/** Put in something new; refused if it is there already, or if only an XPath tells where to. */
+/** Add new elements. Fails if one already exists, or if the parent is given by XPath. */
 export const create: UpdateOperation = {
   changes: true,
   transaction: true,
@@ -25,7 +25,7 @@ function add({ cib, editor }: UpdateContext, parent: Element | undefined, node: 
   if (!parent) throw failure('EINVAL', node);
   if (node.kind === 'element' && cib.hasChild(parent, node.name, node.id)) throw failure('EEXIST', node);
   const copy = copyOf<Node>(node);
-  // An attribute that once was an instruction; whoever still sends it does not mean it as content.
+  // `replace` is an obsolete directive, not content.
   if (copy.kind === 'element') for (const element of copy.walk()) element.unset('replace');
   editor.insert(parent, copy);
 }

@@ -2,7 +2,7 @@ import { CibError } from '../result/error.js';
 import { findLike } from './find.js';
 import { inputOf, selectFor, type UpdateContext, type UpdateOperation } from './operation.js';
 
-/** Take out what matches; that nothing does is no error. */
+/** Delete the matching nodes. No match is not an error. */
 export const deletion: UpdateOperation = {
   changes: true,
   transaction: true,
@@ -17,7 +17,7 @@ function deleteLike({ cib, editor, request, access }: UpdateContext): void {
   const top = cib.section(request.section);
   if (!top) return;
   for (const search of input.name === request.section ? input.elements() : [input]) {
-    const found = findLike(cib, top, search, access?.sees);
+    const found = findLike(cib, top, search, access?.canRead);
     if (found) editor.remove(found);
   }
 }
@@ -25,9 +25,9 @@ function deleteLike({ cib, editor, request, access }: UpdateContext): void {
 function deleteMatches(change: UpdateContext, xpath: string): void {
   const { cib, editor, request } = change;
   const matches = selectFor(change, xpath);
-  // Backwards, so that what lies in another match is gone before that one goes.
-  const doomed = request.options?.multiple ? matches.reverse() : matches.slice(0, 1);
-  for (const match of doomed) {
+  // In reverse order, so that a nested match is deleted before its ancestor.
+  const targets = request.options?.multiple ? matches.reverse() : matches.slice(0, 1);
+  for (const match of targets) {
     if (match.kind === 'document' || match === cib.root) throw new CibError('EINVAL');
     if (match.kind === 'attribute') editor.removeAttribute(match.element, match.name);
     else editor.remove(match);

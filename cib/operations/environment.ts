@@ -7,40 +7,39 @@ import type { Match } from '../xpath/select.js';
 import type { Origin, Request } from './request.js';
 
 /**
- * What an operation needs from whoever performs it. All of it is handed in, so that the same request
- * on the same CIB comes to the same result everywhere. A hook that gives no promise makes `perform`
- * run to its end before it returns.
+ * The dependencies of an operation. They are injected, so that a request has the same result on every node. If no hook
+ * returns a promise, `perform` completes synchronously.
  */
 export interface PerformEnv {
   /** Milliseconds since 1970-01-01 UTC, for `cib-last-written`. */
   readonly now: number;
-  /** Refuse a CIB that says it needs newer features than ours; files may hold any. */
+  /** Reject a CIB whose feature set is newer than ours. Files are not checked. */
   readonly checkFeatureSet?: boolean;
   /**
-   * Check the CIB after a change; what the editor did is what has to be looked at.
+   * Validate the CIB after a change. The editor lists the elements to check.
    * @throws CibError `schema_validation`
    */
   validate?(cib: Cib, editor: Editor): void | Promise<void>;
-  /** Check that a change can be kept, be it of the status. @throws CibError */
+  /** Check that a change can be stored, including a status change. @throws CibError */
   checkStorable?(editor: Editor, origin: Origin | undefined): void;
-  /** What a user may do; undefined if that is everything. Asked before anything is changed. */
+  /** The user's permissions; undefined if unrestricted. Called before any edit. */
   access?(cib: Cib, origin: Origin): Access | undefined | Promise<Access | undefined>;
-  /** Transform a CIB, which it leaves as it is, to the newest schema, or the given one. */
+  /** Upgrade a copy of the CIB to the given schema, or to the newest. */
   upgrade?(root: Element, schema: string | undefined): Upgraded | Promise<Upgraded>;
 }
 
-/** The permissions of one user for one CIB, as it was when they were asked for. */
+/** One user's permissions, evaluated against the CIB before the request. */
 export interface Access {
-  /** May the user change anything at all? */
+  /** Whether the user has any write permission. */
   readonly writes: boolean;
-  /** What a request may cost. @throws CibError `E2BIG` if it plainly costs more */
+  /** The work budget of a request. @throws CibError `E2BIG` if its known costs already exceed that */
   budget(request: Request): Budget;
   /** A copy of what the user may read; undefined if that is nothing. */
   readable(): Element | undefined;
-  /** What an XPath expression selects of what the user may read: else it could ask for what is hidden. */
+  /** Evaluate an XPath on the readable part only, so that predicates cannot test hidden values. */
   select(xpath: string): Match[];
-  /** May the user read the attributes of an element? */
-  sees(element: Element): boolean;
+  /** Whether the user may read an element's attributes. */
+  canRead(element: Element): boolean;
   /** @throws CibError `EACCES` if the user may not do what the editor did */
   check(editor: Editor): void;
 }
@@ -48,6 +47,6 @@ export interface Access {
 export interface Upgraded {
   /** The CIB as far as it could be upgraded. */
   readonly root: Element;
-  /** Why it is not the newest; ignored if it is newer than before. */
+  /** Why the upgrade stopped early. Ignored if it reached any newer schema. */
   readonly error?: CibError | undefined;
 }

@@ -2,9 +2,7 @@ import { type Cib, isWithin } from '../document/cib.js';
 import type { Element } from '../xml/element.js';
 import { equalIgnoringCase } from './operation.js';
 
-/**
- * First element, at or below `top`, of that name and id (no id means one that has none).
- */
+/** The first element at or below `top` with this name and id. An undefined id matches only elements without one. */
 export function findSame(cib: Cib, top: Element, name: string, id: string | undefined): Element | undefined {
   if (top.name === name && top.id === id) return top;
   if (id !== undefined) return cib.firstById(id, (element) => element.name === name && isWithin(element, top));
@@ -18,19 +16,19 @@ export function findBelow(cib: Cib, top: Element, name: string, id: string | und
 }
 
 /**
- * First element below `top` of the name, and with all the attributes, of another, letter case ignored.
- * @param sees whether who asks may know an element's attributes; else it fits by its id alone
+ * The first element below `top` that has the name and all attributes of `search`, ignoring the case of values.
+ * @param canRead an unreadable element can match only by its id
  */
 export function findLike(
   cib: Cib,
   top: Element,
   search: Element,
-  sees: (element: Element) => boolean = () => true,
+  canRead: (element: Element) => boolean = () => true,
 ): Element | undefined {
   const attributes = search.attributes();
-  const asks = attributes.some(([name]) => name !== 'id');
+  const testsAttributes = attributes.some(([name]) => name !== 'id');
   const fits = (element: Element): boolean => {
-    if (element === top || element.name !== search.name || (asks && !sees(element))) return false;
+    if (element === top || element.name !== search.name || (testsAttributes && !canRead(element))) return false;
     for (const [name, value] of attributes) {
       if (!equalIgnoringCase(value, element.get(name))) return false;
     }

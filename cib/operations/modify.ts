@@ -15,7 +15,7 @@ import {
   type UpdateOperation,
 } from './operation.js';
 
-/** Merge the input into the element of its name and id: attributes are set, nothing is taken away. */
+/** Merge the input into the element with the same name and id. Nothing is removed. */
 export const modify: UpdateOperation = {
   changes: true,
   transaction: true,
@@ -55,7 +55,7 @@ function modifyMatches(change: UpdateContext, xpath: string): void {
   if (missed) throw new CibError('ENXIO');
 }
 
-/** @returns false if nothing, at or below `top`, is what the input speaks of */
+/** @returns false if no element at or below `top` matches the input */
 function update(change: UpdateContext, top: Element, input: Element): boolean {
   const { cib, editor, request } = change;
   const target = findSame(cib, top, input.name, input.id);
@@ -65,7 +65,7 @@ function update(change: UpdateContext, top: Element, input: Element): boolean {
     set: (element, flat) => editor.setAttributes(element, merged(element, flat, scores)),
     found: (parent) => editor.confirm(parent),
     put: (parent, node) => editor.insert(parent, node),
-    child: (parent, name, id) => childOf(cib, parent, name, id),
+    child: (parent, name, id) => cib.childOf(parent, name, id),
   };
   mergeInto(cib, target, input, live);
   return true;
@@ -73,9 +73,9 @@ function update(change: UpdateContext, top: Element, input: Element): boolean {
 
 /** How the merge writes: through the editor, or to a new subtree that is not in the CIB yet. */
 interface Writer {
-  /** Give an element these attributes beside those that it has. */
+  /** Set these attributes, and keep the element's others. */
   set(element: Element, flat: readonly string[]): void;
-  /** A comment is there already. */
+  /** Called when an input comment already exists. */
   found(parent: Element): void;
   put<T extends Node>(parent: Element, node: T): T;
   child(parent: Element, name: string, id: string): Element | undefined;
@@ -88,29 +88,25 @@ const FRESH: Writer = {
   child: (parent, name, id) => parent.child(name, id),
 };
 
-function childOf(cib: Cib, parent: Element, name: string, id: string): Element | undefined {
-  return cib.childOf(parent, name, id);
-}
-
 function mergeInto(cib: Cib, target: Element, update: Element, writer: Writer): void {
   cib.look(searches(update.flat) * target.flat.length + searches(update.children) * target.children.length);
   writer.set(target, update.flat);
-  const siblings = update.children.length > MANY ? new Siblings(target) : undefined;
+  const siblings = update.children.length > INDEX_THRESHOLD ? new Siblings(target) : undefined;
   for (const child of update.children) {
     if (child.kind === 'text') continue;
     const same = siblings ? siblings.find(child) : counterpart(target, child, writer);
     if (same?.kind === 'element') mergeInto(cib, same, child as Element, writer);
     else if (same) writer.found(target);
     else {
-      const node = writer.put(target, child.kind === 'element' ? gathered(cib, child) : child.clone());
+      const node = writer.put(target, child.kind === 'element' ? mergedCopy(cib, child) : child.clone());
       siblings?.add(node);
     }
   }
 }
 
 /**
- * The child that another says the same as: a comment of that text; the first element of the name, and
- * of the id or, failing that, the id-ref.
+ * The child that corresponds to an input node: a comment with the same text, or the first element with the same name
+ * and id. Without an id, `id-ref` is compared.
  */
 function counterpart(parent: Element, model: Element | Comment, writer: Writer): Element | Comment | undefined {
   if (model.kind === 'comment') {
@@ -124,7 +120,7 @@ function counterpart(parent: Element, model: Element | Comment, writer: Writer):
   return undefined;
 }
 
-/** The same for many children, which are looked at once. */
+/** An index that replaces `counterpart` when there are many children. */
 class Siblings {
   private readonly first = new Map<string, Element | Comment>();
 
@@ -137,13 +133,13 @@ class Siblings {
     for (const key of keysOf(node)) if (!this.first.has(key)) this.first.set(key, node);
   }
 
-  /** By the most telling of its keys, which comes last. */
+  /** Looks up the most specific key, which is the last. */
   find(model: Element | Comment): Element | Comment | undefined {
     return this.first.get(keysOf(model).at(-1) as string);
   }
 }
 
-/** No name holds a space: the keys of one kind are never those of another. */
+/** Names contain no spaces, so keys of different kinds cannot collide. */
 function keysOf(node: Element | Comment): string[] {
   if (node.kind === 'comment') return [`comment  ${foldCase(node.text)}`];
   const reference = node.get('id-ref');
@@ -154,24 +150,24 @@ function keysOf(node: Element | Comment): string[] {
   ];
 }
 
-/** A copy in which children that say the same element have been merged, as they are in the CIB. */
-function gathered(cib: Cib, model: Element): Element {
+/** Copy an input element, merging its duplicate children. */
+function mergedCopy(cib: Cib, model: Element): Element {
   const copy = new Element(model.name);
   mergeInto(cib, copy, model, FRESH);
   return copy;
 }
 
-/** The attributes of an element with others set: in place, or behind them. */
+/** An element's attributes after an update. Existing ones keep their position, and new ones are appended. */
 function merged(element: Element, flat: readonly string[], scores: boolean): string[] {
   if (element.flat.length === 0) return flat.slice();
   const result = element.flat.slice();
-  // Of many attributes, looking for each in turn would take long.
+  // Linear searches would be too slow for many attributes.
   const places =
-    flat.length > MANY ? new Map(result.flatMap((name, i) => (i % 2 === 0 ? [[name, i]] : []))) : undefined;
+    flat.length > INDEX_THRESHOLD ? new Map(result.flatMap((name, i) => (i % 2 === 0 ? [[name, i]] : []))) : undefined;
   for (let i = 0; i < flat.length; i += 2) {
     const name = flat[i] as string;
     const value = scores ? summed(element, name, flat[i + 1] as string) : (flat[i + 1] as string);
-    // An update mostly has its attributes in the order of the last one.
+    // Updates usually list attributes in the existing order.
     const at = result[i] === name ? i : places ? (places.get(name) ?? -1) : placeOf(result, name);
     if (at >= 0) result[at + 1] = value;
     else {
@@ -182,17 +178,17 @@ function merged(element: Element, flat: readonly string[], scores: boolean): str
   return result;
 }
 
-const MANY = 40;
+const INDEX_THRESHOLD = 40;
 
-/** How often a list is gone through to merge these into it. */
-const searches = ({ length }: readonly unknown[]): number => 1 + Math.min(length, MANY);
+/** The number of linear searches needed to merge a list, for the work budget. */
+const searches = ({ length }: readonly unknown[]): number => 1 + Math.min(length, INDEX_THRESHOLD);
 
 function placeOf(flat: readonly string[], name: string): number {
   for (let i = 0; i < flat.length; i += 2) if (flat[i] === name) return i;
   return -1;
 }
 
-/** What an attribute becomes: `name++` and `name+=N` add to the score that is there, if one is. */
+/** An attribute's new value: `name++` and `name+=N` add to an existing score. */
 function summed(element: Element, name: string, value: string): string {
   const old = element.get(name);
   if (old === undefined || old === value || !value.startsWith(name)) return value;

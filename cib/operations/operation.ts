@@ -12,11 +12,11 @@ import type { Request } from './request.js';
 export interface OperationContext {
   readonly cib: Cib;
   readonly request: Request;
-  /** What the user may do, if that is not everything. */
+  /** The user's permissions; undefined if unrestricted. */
   readonly access?: Access | undefined;
 }
 
-/** What an XPath selects for a user. */
+/** Evaluate an XPath on the part of the CIB that the user may read. */
 export const selectFor = ({ cib, access }: OperationContext, xpath: string): Match[] =>
   access ? access.select(xpath) : select(cib, xpath);
 
@@ -24,7 +24,7 @@ export interface UpdateContext extends OperationContext {
   readonly editor: Editor;
 }
 
-/** An operation that only looks. @returns what it found, possibly part of the CIB itself */
+/** A read-only operation. Its result may share nodes with the CIB. */
 export interface QueryOperation {
   readonly changes: false;
   run(work: OperationContext): Element | undefined;
@@ -35,28 +35,28 @@ export interface UpdateOperation {
   readonly changes: true;
   /** May be part of a transaction. */
   readonly transaction: boolean;
-  /** The result has the versions of the input, which are not raised any further. */
+  /** The CIB takes the input's version, which is not incremented. */
   readonly keepsVersion?: true;
   run(change: UpdateContext): void;
 }
 
-/** The input of a request, or what it holds of the section if it is a whole CIB. */
+/** The input of a request. If that is a whole CIB, only the requested section. */
 export function inputOf({ input, section }: Request): Element {
   const part = input?.name === 'cib' && section !== undefined ? sectionOf(input, section) : input;
   if (!part) throw new CibError('EINVAL');
   return part;
 }
 
-/** A copy to be put into a CIB, which holds no text. */
+/** Copy a node for insertion into a CIB, without text nodes. */
 export function copyOf<T extends Node>(node: T): T {
   const copy = node.clone();
   return (copy.kind === 'element' ? dropText(copy) : copy) as T;
 }
 
-/** Equal but for the case of ASCII letters. */
+/** Ignores the case of ASCII letters only. */
 export function equalIgnoringCase(a: string, b: string | undefined): boolean {
   return a === b || (b !== undefined && a.length === b.length && foldCase(a) === foldCase(b));
 }
 
-/** With ASCII letters in lower case. */
+/** Convert ASCII letters to lower case. */
 export const foldCase = (text: string): string => text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());

@@ -8,25 +8,24 @@ import type { Access, PerformEnv } from './environment.js';
 import type { QueryOperation, UpdateOperation } from './operation.js';
 import type { Request, Version } from './request.js';
 import { isChange, isForTransactions, keepsVersion, OPERATIONS } from './table.js';
-import { takeUpgraded } from './upgrade.js';
+import { applyUpgraded } from './upgrade.js';
 import { advance, checkAdvance, setOrigin } from './version.js';
 
-/** What performing a request came to. */
+/** The result of a request. */
 export interface OperationOutput {
-  /** What was found. It may be part of the CIB: copy it, or be done with it before the next change. */
+  /** A query's result. It may share nodes with the CIB, so copy or consume it before the next change. */
   readonly output?: Element | undefined;
   /** Version of the CIB afterwards. */
   readonly version: Version;
   /** Version before. */
   readonly from: Version;
-  /** What was edited: its `patchset()` is the difference. Absent if nothing changed. */
+  /** The edit log, which yields the patchset. Absent if nothing changed. */
   readonly edits?: Editor;
 }
 
 /**
- * Perform one request on a CIB in memory: all of it or, if it throws, nothing. Until the promise
- * settles the CIB must be left alone. It waits only for what the hooks of `env` wait for, and once
- * for the XPath engine to load.
+ * Perform one request atomically on a CIB in memory. Do not touch the CIB until the promise settles. It waits only for
+ * the hooks of `env`, and for the first load of the XPath engine.
  * @throws CibError of the operation, `EACCES`, `old_data`, `schema_validation`, and what the hooks throw
  */
 export async function perform(cib: Cib, request: Request, env: PerformEnv): Promise<OperationOutput> {
@@ -34,8 +33,8 @@ export async function perform(cib: Cib, request: Request, env: PerformEnv): Prom
 }
 
 /**
- * The same, done when it returns if there is nothing to wait for: a promise takes turns, and most
- * requests need none. What goes wrong is thrown, or is what the promise is rejected with.
+ * Like `perform`, but synchronous if there is nothing to wait for, which saves most requests the cost of promises. It
+ * may therefore throw or reject.
  */
 export function performNow(cib: Cib, request: Request, env: PerformEnv): OperationOutput | Promise<OperationOutput> {
   const loading = needsEngine(request) ? loadEngine() : undefined;
@@ -46,7 +45,7 @@ export function performNow(cib: Cib, request: Request, env: PerformEnv): Operati
 const needsEngine = (request: Request): boolean =>
   (request.xpath !== undefined && !isPlain(request.xpath)) || (request.requests?.some(needsEngine) ?? false);
 
-/** Go on with a value, at once unless it is promised. */
+/** Like `Promise.then`, but synchronous for a plain value. */
 function then<A, B>(value: A | Promise<A>, next: (value: A) => B | Promise<B>): B | Promise<B> {
   return value instanceof Promise ? value.then(next) : next(value);
 }
@@ -79,11 +78,11 @@ function change(
   env: PerformEnv,
   access: Access | undefined,
 ): OperationOutput | Promise<OperationOutput> {
-  // What an XPath does not find is not changed, and that may be no error; anything else is not worth the work.
+  // Reject read-only users early. A request by XPath may match nothing, and then succeed.
   if (access && !access.writes && request.xpath === undefined) throw new CibError('EACCES');
   const editor = new Editor(cib, access !== undefined);
   const from = cib.version;
-  const takeBack = (error: unknown): never => {
+  const rollBack = (error: unknown): never => {
     cib.budget = undefined;
     editor.rollback();
     throw error;
@@ -92,10 +91,10 @@ function change(
     cib.budget = undefined;
     access?.check(editor);
     if (!editor.dirty) return undefined;
-    // Even a change that comes to nothing raises the version, and may wait to be confirmed.
+    // Even edits that cancel out would increment the version, and could start a trial.
     if (access && !access.writes) throw new CibError('EACCES');
     env.checkStorable?.(editor, request.origin);
-    conclude(editor, from, request, env);
+    finishChange(editor, from, request, env);
     return isStatusOnly(request) && editor.changesStatusOnly ? undefined : env.validate?.(cib, editor);
   };
   const finish = (): OperationOutput => {
@@ -108,9 +107,9 @@ function change(
   try {
     cib.budget = access?.budget(request);
     const checking = then(edit(editor, request, env, access), check);
-    if (checking) return checking.then(finish, takeBack);
+    if (checking) return checking.then(finish, rollBack);
   } catch (error) {
-    takeBack(error);
+    rollBack(error);
   }
   return finish();
 }
@@ -134,20 +133,20 @@ async function editAll(
     if (!isForTransactions(part.operation)) throw new CibError('ENOTSUP');
     const from = cib.version;
     await edit(editor, part, env, access);
-    // Pacemaker raises the version for each part, and then for the whole. Under ACLs that would be judged as the
-    // user's edit, and tell the next part whether a hidden value was guessed.
-    if (editor.dirty && !access) conclude(editor, from, part, env);
+    // Pacemaker increments the version for each part, and then for the whole. Under ACLs that would count as the user's
+    // edit, and reveal to the next part whether a hidden value was guessed.
+    if (editor.dirty && !access) finishChange(editor, from, part, env);
   }
 }
 
 async function editByUpgrade(editor: Editor, request: Request, env: PerformEnv): Promise<void> {
   const { cib } = editor;
   if (!env.upgrade) throw new CibError('EPROTONOSUPPORT');
-  takeUpgraded({ cib, editor, request }, await env.upgrade(cib.root, request.schema));
+  applyUpgraded({ cib, editor, request }, await env.upgrade(cib.root, request.schema));
 }
 
-/** What every change ends with, beside validation. */
-function conclude(editor: Editor, from: Version, request: Request, env: PerformEnv): void {
+/** Check the feature set and version after a change, then increment the version and record the origin. */
+function finishChange(editor: Editor, from: Version, request: Request, env: PerformEnv): void {
   const { cib } = editor;
   const features = cib.root.get('crm_feature_set');
   if (env.checkFeatureSet && features !== undefined && isNewerFeatureSet(features)) {
@@ -158,7 +157,7 @@ function conclude(editor: Editor, from: Version, request: Request, env: PerformE
   if (editor.changesConfiguration && !request.options?.noModificationTime) setOrigin(editor, env.now, request.origin);
 }
 
-/** The status section may hold anything; whether nothing else was changed is for the editor to say. */
+/** Whether a request addresses only the status, which needs no validation. The caller also checks the actual edits. */
 function isStatusOnly({ section, requests }: Request): boolean {
   return requests ? requests.every(isStatusOnly) : section?.toLowerCase() === 'status';
 }

@@ -5,7 +5,7 @@ import { pathOf } from '../xml/path.js';
 import { type Match, select } from '../xpath/select.js';
 import type { OperationContext, QueryOperation } from './operation.js';
 
-/** Part of the CIB: a section, or what an XPath selects, several matches in an `<xpath-query>`. */
+/** Return a section or the matches of an XPath. Several matches are wrapped in `<xpath-query>`. */
 export const query: QueryOperation = {
   changes: false,
   run: (work) => (work.request.xpath === undefined ? querySection(work) : queryMatches(work, work.request.xpath)),
@@ -29,7 +29,7 @@ function queryMatches({ cib, request }: OperationContext, xpath: string): Elemen
   }
   const list = new Element('xpath-query');
   for (const match of found) {
-    // Matches may lie in each other, and are then copied again and again.
+    // Nested matches are copied repeatedly.
     if (match.kind === 'element' && !noChildren) cib.budget?.spend(costOf(match));
     cib.look(list.flat.length / 2);
     if (match.kind === 'attribute') list.set(match.name, match.element.get(match.name) ?? '');
@@ -41,7 +41,7 @@ function queryMatches({ cib, request }: OperationContext, xpath: string): Elemen
   return list;
 }
 
-/** The element that a match is, is in, or is the document of. */
+/** The matched element, the owner of another node, or the root for the document node. */
 function elementOf(match: Match, root: Element): Element | null {
   if (match.kind === 'element') return match;
   if (match.kind === 'document') return root;

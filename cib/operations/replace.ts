@@ -5,7 +5,7 @@ import type { Element } from '../xml/element.js';
 import { findBelow } from './find.js';
 import { copyOf, inputOf, selectFor, type UpdateContext, type UpdateOperation } from './operation.js';
 
-/** Put the input in the place of the element of its name and id. */
+/** Replace the element that has the input's name and id. */
 export const replace: UpdateOperation = {
   changes: true,
   transaction: true,
@@ -15,7 +15,7 @@ export const replace: UpdateOperation = {
   },
 };
 
-/** Take over a whole CIB, its versions included. */
+/** Replace the whole CIB, including its version. */
 export const sync: UpdateOperation = {
   changes: true,
   transaction: false,
@@ -52,7 +52,7 @@ function replaceMatches(change: UpdateContext, xpath: string): void {
       return;
     }
     const parent = match.kind === 'attribute' ? match.element : match.parent;
-    // It may have gone with an earlier match that it was in.
+    // An earlier replacement may have removed it.
     if (!parent) continue;
     cib.budget?.spend(costOf(input));
     if (match.kind === 'attribute') editor.removeAttribute(match.element, match.name);

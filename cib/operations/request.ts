@@ -9,7 +9,7 @@ export interface Request {
   /** Section to work on (`resources`, `status` …); the whole CIB if absent. Excluded by `xpath`. */
   readonly section?: string | undefined;
   readonly xpath?: string | undefined;
-  /** Input of create, modify, replace, delete, patch and sync. Never changed by whoever performs it. */
+  /** Input of create, modify, replace, delete, patch and sync. Operations never modify it. */
   readonly input?: Element | undefined;
   readonly options?: CallOptions | undefined;
   readonly origin?: Origin | undefined;
@@ -17,13 +17,13 @@ export interface Request {
   readonly requests?: readonly Request[] | undefined;
   /** For upgrade: go no further than this schema. */
   readonly schema?: string | undefined;
-  /** The change is taken back if it is not confirmed in so many milliseconds; the daemon alone does that. */
+  /** Roll the change back unless it is confirmed within this many milliseconds. Only the daemon supports this. */
   readonly confirmWithin?: number | undefined;
   /** The daemon adds this to the origin. */
   readonly note?: Note | undefined;
 }
 
-/** What a client says about one change, for the journal. */
+/** A client's annotation of one change, for the journal. */
 export interface Note {
   readonly comment?: string | undefined;
   /** Name of the shadow copy that is committed. */
@@ -46,7 +46,7 @@ export type Operation =
   | 'patch'
   | 'sync'
   | 'transaction'
-  /** Let the change that waits for it stay. */
+  /** Confirm the pending trial, so that it is not rolled back. */
   | 'confirm'
   /** Describe the change that waits for `confirm`; with `noChildren`, without its content. Only the daemon answers. */
   | 'trial'
@@ -56,7 +56,7 @@ export type Operation =
 export interface CallOptions {
   /** Apply to every match of the xpath, not just the first. */
   readonly multiple?: boolean;
-  /** modify: create what is not there. */
+  /** modify: create the element if it is missing. */
   readonly canCreate?: boolean;
   /** query: only the element itself. */
   readonly noChildren?: boolean;
@@ -64,17 +64,17 @@ export interface CallOptions {
   readonly addressOnly?: boolean;
   /** Compute and validate, change nothing. */
   readonly dryRun?: boolean;
-  /** modify: a value `name++` or `name+=N` adds to the score that is there. */
+  /** modify: a value `name++` or `name+=N` adds to the existing score. */
   readonly scoreUpdate?: boolean;
-  /** Change the configuration even in a part of the cluster that has no quorum. */
+  /** Change the configuration even in a partition without quorum. */
   readonly withoutQuorum?: boolean;
   /** Leave `cib-last-written` and `update-*` as they are. */
   readonly noModificationTime?: boolean;
 }
 
-/** Who asked, for ACLs, `update-*` attributes and the journal. */
+/** The source of a request, for ACLs, `update-*` attributes and the journal. */
 export interface Origin {
-  /** User the request runs as; decided by whoever authenticated the client, never by the client. */
+  /** The user that the request runs as. It comes from authentication, never from the client's claim. */
   readonly user: string;
   readonly groups?: readonly string[];
   /** Name of the tool or daemon. */
@@ -88,7 +88,7 @@ export interface Origin {
   readonly renames?: string;
 }
 
-/** Superuser of a CIB, beside root. */
+/** Has full access to the CIB, like root. */
 export const DAEMON_USER = 'hacluster';
 
 export const isPrivileged = (user: string | undefined): boolean =>

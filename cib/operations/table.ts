@@ -9,12 +9,12 @@ import { replace, sync } from './replace.js';
 import type { Operation } from './request.js';
 import { raise } from './version.js';
 
-/** Apply a patchset made for this very version. */
+/** Apply a patchset that was made for the current version. */
 const patch: UpdateOperation = {
   changes: true,
   transaction: true,
   run({ cib, editor, request, access }) {
-    // The digest is one of the whole document: who may not see all of it could guess at the rest
+    // The digest covers the whole document, so a restricted user could use it to guess hidden values.
     const options = { checkVersion: true, checkDigest: access === undefined };
     edit(cib.root, inputOf({ ...request, section: undefined }), options, editor);
   },
@@ -53,12 +53,12 @@ export const OPERATIONS: Partial<Record<Operation, QueryOperation | UpdateOperat
   sync,
 };
 
-/** Does an operation, if it succeeds, change the CIB? Transactions and upgrades are changes, too. */
+/** Whether an operation can change the CIB. */
 export function isChange(operation: Operation): boolean {
   return operation === 'transaction' || operation === 'upgrade' || (OPERATIONS[operation]?.changes ?? false);
 }
 
-/** May an operation be part of a transaction? */
+/** Whether an operation may be part of a transaction. */
 export function isForTransactions(operation: Operation): boolean {
   const found = OPERATIONS[operation];
   return operation === 'upgrade' || (found?.changes === true && found.transaction);

@@ -9,20 +9,20 @@ type VersionAttribute = (typeof VERSION_ATTRIBUTES)[number];
 
 const FIELDS = { admin_epoch: 'adminEpoch', epoch: 'epoch', num_updates: 'numUpdates' } as const;
 
-/** Add one to a part of the version. */
+/** Increment one field of the version. */
 export function raise(editor: Editor, attribute: VersionAttribute): void {
   const { root, version } = editor.cib;
   editor.setAttribute(root, attribute, String(version[FIELDS[attribute]] + 1));
 }
 
-/** The next admin_epoch, and the rest of the version from its beginning. */
+/** Increment admin_epoch, and reset the other fields. */
 export function restart(editor: Editor): void {
   raise(editor, 'admin_epoch');
   editor.setAttribute(editor.cib.root, 'epoch', '1');
   editor.setAttribute(editor.cib.root, 'num_updates', '1');
 }
 
-/** After a change: the next epoch if the configuration changed, else the next update of this one. */
+/** Increment epoch after a configuration change, and num_updates after any other. */
 export function advance(editor: Editor): void {
   if (editor.changesConfiguration) {
     editor.setAttribute(editor.cib.root, 'num_updates', '0');
@@ -30,7 +30,7 @@ export function advance(editor: Editor): void {
   } else raise(editor, 'num_updates');
 }
 
-/** @throws CibError `old_data` if a change took admin_epoch, or epoch in the same admin_epoch, back */
+/** @throws CibError `old_data` if a change lowered admin_epoch, or epoch within the same admin_epoch */
 export function checkAdvance(before: Version, after: Version): void {
   const back =
     after.adminEpoch === before.adminEpoch ? after.epoch < before.epoch : after.adminEpoch < before.adminEpoch;
@@ -38,14 +38,14 @@ export function checkAdvance(before: Version, after: Version): void {
 }
 
 /**
- * Note in the CIB who changed it and when.
+ * Record the author and time of a change in the root element.
  * @throws CibError `cib_corrupt` if the CIB names no schema
  */
 export function setOrigin(editor: Editor, now: number, origin: Origin | undefined): void {
   const { root, schema } = editor.cib;
   if (schema === undefined) throw new CibError('cib_corrupt');
   editor.setAttribute(root, 'cib-last-written', lastWritten(now));
-  // Older schemas do not know these.
+  // Older schemas do not allow these attributes.
   if (compareSchemas(schema, 'pacemaker-1.2') < 0) return;
   const marks = { 'update-origin': origin?.node, 'update-client': origin?.client, 'update-user': origin?.user };
   for (const [name, value] of Object.entries(marks)) {
@@ -54,5 +54,5 @@ export function setOrigin(editor: Editor, now: number, origin: Origin | undefine
   }
 }
 
-/** The time of a change as a CIB notes it. */
+/** Format a time for `cib-last-written`. */
 export const lastWritten = (now: number): string => ctime(now / 1000);

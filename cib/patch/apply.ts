@@ -18,17 +18,16 @@ import type { Edits } from './undo-log.js';
 import { UndoLog } from './undo-log.js';
 
 export interface ApplyOptions {
-  /** Refuse a patchset whose source is not the version at hand, or whose target is not newer. */
+  /** Reject a patchset whose source is not the current version, or whose target is not newer. */
   readonly checkVersion?: boolean;
   /** Compare the result with the digest in the patchset, if there is one (a pass over the whole document). */
   readonly checkDigest?: boolean;
 }
 
 /**
- * Apply a patchset in place and return `root`. Either all of it is applied or, on error, nothing.
- * The cost is that of the changes and the sibling lists they are in; nothing else is visited unless
- * a digest is to be checked. A deletion of what is not there is no error, and a position beyond the
- * end means the end: patches made against a slightly different document are in use.
+ * Apply a patchset atomically, in place, and return `root`. Only the changed nodes and their siblings are visited,
+ * unless the digest is checked. Deleting a missing node is not an error, and a position beyond the end appends, because
+ * clients send patches that were made for a slightly different document.
  * @throws CibError `old_data` if the document is newer than the patchset's source or the patchset's
  * versions do not rise; `diff_failed` if the document is older, an element is not found, an element
  * cannot be moved to where it should be, or the digest differs; what `readPatchset` throws
@@ -38,7 +37,7 @@ export function applyPatch(root: Element, patch: Patchset | Element, options: Ap
   return root;
 }
 
-/** Apply as `applyPatch` does; the transaction returned can show or restore the state before. */
+/** Like `applyPatch`, but returns the undo log, which can show or restore the previous state. */
 export function edit(
   root: Element,
   patch: Patchset | Element,
@@ -54,7 +53,7 @@ export function edit(
   return transaction;
 }
 
-/** Apply as `applyPatch` does, but by the caller's edits; on error it is for the caller to take them back. */
+/** Like `applyPatch`, but through the caller's `edits`. On error the caller must roll them back. */
 export function applyThrough(edits: Edits, root: Element, patch: Patchset | Element, options: ApplyOptions = {}): void {
   if (patch instanceof Element && isFormat1(patch)) {
     const { source, target } = readVersions1(patch, currentVersion(root));
@@ -105,9 +104,8 @@ interface Pending {
 }
 
 /**
- * Deletions and modifications take effect in turn. What is created or moved has the position it will
- * finally have, so these wait (the moved at the end of their list, out of the way) and are put in
- * place by rising position, when all that belongs before them is there.
+ * Deletions and modifications are applied in order. Creations and moves give final positions, so they are deferred and
+ * then applied by ascending position. Until then, moved nodes are parked after their siblings.
  */
 class Application {
   private readonly pending: Pending[] = [];
@@ -134,7 +132,7 @@ class Application {
           this.pending.push({ parent: this.element(change), node: change.node.clone(), change });
           break;
         case 'move':
-          this.setAside(change);
+          this.deferMove(change);
       }
     }
     this.pending.sort((a, b) => a.change.position - b.change.position);
@@ -166,8 +164,8 @@ class Application {
     this.lookup.removed(found);
   }
 
-  private setAside(change: Move): void {
-    const found = this.need(change.path);
+  private deferMove(change: Move): void {
+    const found = this.mustFind(change.path);
     if (!found.parent) {
       if (change.position === 0) return;
       throw new CibError('diff_failed', 'the root cannot be moved', { path: change.path });
@@ -196,14 +194,14 @@ class Application {
   }
 
   private element(change: { readonly path: string; readonly operation: string }): Element {
-    const { node } = this.need(change.path);
+    const { node } = this.mustFind(change.path);
     if (node.kind === 'element') return node;
     throw new CibError('bad_xml_patch', `${change.path} is not an element (${change.operation})`, {
       path: change.path,
     });
   }
 
-  private need(path: string): Found {
+  private mustFind(path: string): Found {
     const found = this.lookup.find(path);
     if (!found) throw new CibError('diff_failed', `${path} not found`, { path });
     return found;

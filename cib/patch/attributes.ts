@@ -1,10 +1,9 @@
 import type { AttributeChange } from './patchset.js';
 
 /**
- * Changes from one flat attribute list to another: those set, in new order, then those gone, in old
- * order. With `orderMatters` an attribute that kept its value but not its place is set again; places
- * are counted without one side of each earlier move, as for child elements, but with deleted and
- * created attributes.
+ * The changes between two flat attribute lists: set attributes in the new order, then removed ones in the old order.
+ * With `orderMatters`, an attribute that only moved is set again. Moves are detected as in `findMoved`, except that
+ * deleted and created attributes count towards positions.
  */
 export function diffAttributes(
   before: readonly string[],
@@ -56,14 +55,14 @@ function indexOfName(flat: readonly string[], name: string): number {
   return -1;
 }
 
-/** Attributes before the one at flat index `index`, without the skipped. */
+/** The number of attributes before flat index `index`, excluding skipped ones. */
 function placeOf(index: number, skipped: ReadonlySet<number>): number {
   let place = index / 2;
   for (const other of skipped) if (other < index) place--;
   return place;
 }
 
-/** The same attributes in the same order, as nearly always. */
+/** Whether both have the same names in the same order, which is the common case. */
 function sameNames(a: readonly string[], b: readonly string[]): boolean {
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i += 2) if (a[i] !== b[i]) return false;

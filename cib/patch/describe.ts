@@ -12,8 +12,8 @@ import {
 const UNKNOWN: VersionTriple = [0, 0, 0];
 
 /**
- * A patchset as people read it, the lines that `crm_shadow --diff` and the logs show. Values of
- * attributes that an element lists as `hidden` are masked.
+ * Format a patchset as `crm_shadow --diff` and the logs show it. Values of attributes that an element lists as `hidden`
+ * are masked.
  * @throws CibError what `readPatchset` throws
  */
 export function describePatchset(patch: Patchset | Element): string[] {
@@ -54,7 +54,7 @@ function describeAttributes(path: string, changes: readonly AttributeChange[]): 
   return lines;
 }
 
-/** The path stands before the first line only; the others are indented as far. */
+/** Only the first line shows the path. The others are aligned with it. */
 function describeCreate({ path, node }: Create): string[] {
   if (node.kind === 'comment') return [comment(node, 0)];
   const first = `++ ${path}:  ${openTag(node)}/>`;

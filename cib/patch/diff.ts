@@ -8,31 +8,29 @@ import { type Delete, type PatchChange, type Patchset, VERSION_ATTRIBUTES, versi
 import { formatPath } from './path.js';
 
 export interface DiffOptions {
-  /** An attribute that merely moved among its fellows is no change. */
+  /** Reordered attributes do not count as a change. */
   readonly ignoreAttributeOrder?: boolean;
   /** Leave out versions, and changes to them. */
   readonly ignoreVersion?: boolean;
   /** Add the digest of the new document. */
   readonly digest?: boolean;
   /**
-   * Make the patchset reproduce the new document to the letter. Pacemaker's own patchsets, which are
-   * made otherwise, do not tell comments that differ in case only or have moved, and address a
-   * sibling of the same name and id (or without any id) by a path that finds the first of them.
-   * Exact ones delete and create these instead, at the price of being larger. Text nodes stay out.
+   * Make the patchset reproduce the new document exactly, except for text nodes. Pacemaker's patchsets miss comments
+   * that moved or differ only in case, and their paths find only the first of several siblings with the same name and
+   * id. Exact patchsets delete and recreate such nodes, and so are larger.
    */
   readonly exact?: boolean;
 }
 
 /**
- * The patchset that turns `before` into `after`, neither of which is touched. Equal documents give
- * no changes. Subtrees that are the same object on both sides are skipped, so a copy that shares
- * what did not change is compared at the cost of what did.
+ * The patchset that turns `before` into `after`. Neither is modified. Subtrees that both share by reference are
+ * skipped, so comparing a partial copy costs only as much as its changes.
  */
 export function diff(before: Element, after: Element, options: DiffOptions = {}): Patchset {
   const { digest, ignoreVersion = false } = options;
   const target = ignoreVersion ? withVersionOf(after, before) : after;
   const found = new Comparison(options).compare(before, target);
-  // Pacemaker takes 1 for a part that was never there, and what it was for one that has gone.
+  // Pacemaker defaults a missing source field to 1, and a missing target field to the source's.
   const source = versionOf(before, [1, 1, 1]);
   return {
     ...(!ignoreVersion && { source, target: versionOf(after, source) }),
@@ -52,7 +50,7 @@ function withVersionOf(root: Element, from: Element): Element {
   return copy;
 }
 
-/** What differs below some element: the format lists deletions, in old order, before the rest, in new order. */
+/** The changes below an element. The format lists deletions in the old order, then the rest in the new order. */
 interface Difference {
   readonly deletes: Delete[];
   readonly others: PatchChange[];
@@ -61,7 +59,7 @@ interface Difference {
 class Comparison {
   private readonly exact: boolean;
   private readonly orderMatters: boolean;
-  /** New elements from the root to the one at hand: paths are built only for what changed. */
+  /** The new elements from the root to the current one. Paths are built only for changed nodes. */
   private readonly chain: Element[] = [];
 
   constructor(options: DiffOptions) {

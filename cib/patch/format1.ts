@@ -4,20 +4,19 @@ import { type VersionTriple, versionOf } from './patchset.js';
 import type { Edits } from './undo-log.js';
 
 /**
- * Patchset format 1, which Pacemaker wrote before 1.1.12 and read until 2.1: `diff-removed` and
- * `diff-added` each hold a copy of the document cut down to what goes or comes. In it an element
- * with a marker goes or comes whole; any other is there for its attributes, or to lead to those
- * below. It knows no order: what comes is put last.
+ * Patchset format 1, which Pacemaker wrote before 1.1.12 and read until 2.1. `diff-removed` and `diff-added` each hold
+ * a pruned copy of the document. An element with this marker is removed or added whole; any other carries attribute
+ * changes, or is an ancestor of a change. The format has no positions, so added nodes are appended.
  */
 const MARKER = '__crm_diff_marker__';
 
-/** Whether an element is such a patchset, which need not say so. */
+/** Whether an element is a format 1 patchset, in which the `format` attribute is optional. */
 export function isFormat1(diff: Element): boolean {
   const parts = diff.child('diff-removed') ?? diff.child('diff-added');
   return diff.name === 'diff' && parts !== undefined && (diff.get('format') ?? '1') === '1';
 }
 
-/** Versions are on the documents in the sections, or on the sections; a part that is on neither is as in `current`. */
+/** Each version field is read from the section's document, else from the section, else from `current`. */
 export function readVersions1(
   diff: Element,
   current: VersionTriple,
@@ -55,7 +54,7 @@ function onlyDocument(diff: Element, section: string): Element | undefined {
   return documents[0];
 }
 
-/** At most, to find the attributes and children of a part of the patchset in its element. */
+/** An upper bound on the comparisons needed to match a patch element's attributes and children. */
 const comparisons = (target: Element, { flat, children }: Element): number =>
   (1 + flat.length / 4) * target.flat.length + children.length * (target.children.length + children.length);
 

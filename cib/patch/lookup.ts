@@ -13,21 +13,21 @@ const LONG_LIST = 32;
 const MANY_SEARCHES = 4;
 
 /**
- * Finds nodes by path. It indexes long lists of children that are searched often, so it has to hear
- * of removals, of nodes put last, and of changed ids; of other insertions it must not be asked after.
+ * Finds nodes by path, and indexes long child lists that are searched often. The caller must report removals, moves to
+ * the end and id changes, and must not search after any other insertion.
  */
 export class Lookup {
   private readonly searches = new Map<Element, number>();
   /** By name and id; several nodes of one key in document order. */
   private readonly tables = new Map<Element, Map<string, Element[]>>();
 
-  /** @param look hears of how many nodes are gone through */
+  /** @param look receives the number of nodes visited, for the work budget */
   constructor(
     private readonly root: Element,
     private readonly look?: (nodes: number) => void,
   ) {}
 
-  /** `commentAt` restricts comments (not elements), which have nothing else to be told apart by, to that index. */
+  /** @param commentAt the child index that a comment must have, since comments have no id */
   find(path: string, commentAt?: number): Found | undefined {
     const [first, ...steps] = parsePath(path) as [Step, ...Step[]];
     if (!stepMatches(this.root, first)) return undefined;

@@ -2,12 +2,11 @@ import { type Comment, equal, type Node } from '../xml/element.js';
 import { siblingKey } from '../xml/path.js';
 
 /**
- * Which child of the new parent is which child of the old one. An element is the same if name and
- * id are, a comment if text (whatever its case) and index are; text never is, since a patchset
- * cannot carry it.
+ * Pairs the children of an old and a new parent. Elements match by name and id, and comments by index and
+ * case-insensitive text. Text nodes never match, since a patchset cannot carry them.
  */
 export interface Matching {
-  /** For each old child the index of its new self, or -1. */
+  /** For each old child, the index of the matching new child, or -1. */
   readonly toNew: Int32Array;
   readonly toOld: Int32Array;
   /** Names of elements that a path cannot tell apart, all of which are therefore left unmatched. */
@@ -26,8 +25,8 @@ export function commonPrefix(before: readonly Node[], after: readonly Node[], ex
 
 /**
  * @param prefix their `commonPrefix`
- * @param exact match only what a path will find again: if anything differs here, no elements that
- * share name and id with a sibling, and if the lists do, no comments
+ * @param exact match only nodes that a path identifies. Changed elements that share name and id with a sibling stay
+ * unmatched, and so do comments if the child lists differ.
  */
 export function matchChildren(
   before: readonly Node[],
@@ -62,7 +61,7 @@ function sameText({ text: a }: Comment, { text: b }: Comment, exact: boolean): b
 
 const asciiLower = (text: string): string => text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
 
-/** Pair what follows the common prefix: each old child with the first of its kind still free. */
+/** After the common prefix, pair each old child with the first unmatched new child of the same name and id. */
 function matchRest(
   before: readonly Node[],
   after: readonly Node[],
@@ -93,12 +92,12 @@ function matchRest(
 }
 
 /**
- * Names whose elements cannot all be told apart by a path, and that differ: several have the same
- * id, or one has none and is not alone. Those that stay as and where they are need no path.
+ * The names of changed elements that a path cannot identify: several share an id, or one has no id but has siblings of
+ * that name. Unchanged elements need no path.
  */
 function unaddressable(before: readonly Node[], after: readonly Node[], aligned: boolean): ReadonlySet<string> {
   const names = sharedNames(before);
-  // Lists that correspond share the same names.
+  // Aligned lists have the same ambiguous names.
   if (!aligned) for (const name of sharedNames(after)) names.add(name);
   if (!aligned || names.size === 0) return names;
   const changed = new Set<string>();
@@ -113,7 +112,7 @@ function sharedNames(children: readonly Node[]): Set<string> {
   const shared = new Set<string>();
   if (children.length < 2) return shared;
   const keys = new Set<string>();
-  /** Names of which there is one without an id, or, if not, one at all. */
+  /** The names seen without an id, and those seen with one. */
   const bare = new Set<string>();
   const named = new Set<string>();
   for (const child of children) {

@@ -1,8 +1,7 @@
 /**
- * Which children a patchset lists as moved. There is no minimal answer to agree on, only the one
- * that Pacemaker gives: going through the new list, each child's old and new positions are counted
- * without deleted and created siblings and without one side of each move found so far (the old place
- * of a child that came forward, the new place of one that went back), and a difference is a move.
+ * The children that a patchset lists as moved. This must match Pacemaker's result, which is not minimal. A child has
+ * moved if its old and new positions differ. Positions exclude deleted and created siblings, and one end of each
+ * earlier move: the old position of a child that moved forward, or the new position of one that moved back.
  */
 export function findMoved(toNew: Int32Array, toOld: Int32Array): Uint8Array {
   const moved = new Uint8Array(toOld.length);

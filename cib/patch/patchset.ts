@@ -9,15 +9,15 @@ export const VERSION_ATTRIBUTES = ['admin_epoch', 'epoch', 'num_updates'] as con
 
 export interface AttributeChange {
   readonly name: string;
-  /** The new value; undefined if the attribute goes. */
+  /** The new value; undefined if the attribute is removed. */
   readonly value?: string;
 }
 
 export interface Create {
   readonly operation: 'create';
-  /** Of the parent. */
+  /** The parent's path. */
   readonly path: string;
-  /** Among the parent's children once the whole patchset is applied. */
+  /** The child index after the whole patchset is applied. */
   readonly position: number;
   readonly node: Element | Comment;
 }
@@ -39,15 +39,14 @@ export interface Move {
 export interface Delete {
   readonly operation: 'delete';
   readonly path: string;
-  /** Of a comment, among its siblings when its turn comes. */
+  /** For a comment, its child index at the time of this deletion. */
   readonly position?: number;
 }
 
 export type PatchChange = Create | Modify | Move | Delete;
 
 /**
- * What turns one CIB into another, in Pacemaker's patchset format 2. The nodes in it are shared
- * with whoever made or reads it: treat them as immutable.
+ * The difference between two CIBs, in Pacemaker's patchset format 2. Its nodes are shared, so treat them as immutable.
  */
 export interface Patchset {
   readonly source?: VersionTriple;
@@ -58,7 +57,7 @@ export interface Patchset {
   readonly changes: readonly PatchChange[];
 }
 
-/** Does it change anything below `configuration` (in which case the epoch goes up, not num_updates)? */
+/** Whether a patchset changes the configuration section, and so increments epoch instead of num_updates. */
 export function changesConfiguration(patch: Patchset): boolean {
   return patch.changes.some(
     ({ path, ...change }) =>
@@ -105,9 +104,8 @@ function writeChange(change: PatchChange): Element {
 
 /**
  * Read a `<diff>` of format 2.
- * @throws CibError `EINVAL` for another element, format, or a version that is no number, `diff_failed` for an
- * unknown operation, `ENOMSG` for a modification without a result, `bad_xml_patch` for what else is
- * malformed
+ * @throws CibError `EINVAL` for another element or format, or an invalid version; `diff_failed` for an unknown
+ * operation; `ENOMSG` for a modification without a result; `bad_xml_patch` for any other malformed input
  */
 export function readPatchset(diff: Element): Patchset {
   const format = diff.get('format') ?? '1';
@@ -187,7 +185,7 @@ function readPosition(change: Element, path: string): number | undefined {
   return position;
 }
 
-/** A 32-bit integer, as C reads it; undefined if it is none. */
+/** Parse a signed 32-bit integer; undefined if the text is invalid or out of range. */
 function readInt(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const plain = plainInt(text);
@@ -197,7 +195,7 @@ function readInt(text: string | undefined): number | undefined {
   return value >= -(2 ** 31) && value < 2 ** 31 ? value : undefined;
 }
 
-/** A number of a few digits, as versions nearly always are; they are read many times for every change. */
+/** Fast path for short decimal numbers, since versions are parsed many times per change. */
 function plainInt(text: string): number | undefined {
   if (text.length === 0 || text.length > 9) return undefined;
   let value = 0;
@@ -209,12 +207,12 @@ function plainInt(text: string): number | undefined {
   return value;
 }
 
-/** Version triple of a document root; `absent` stands for what is missing or no number. */
+/** The version of a document. `absent` supplies missing or invalid fields. */
 export function versionOf(root: Element, absent: VersionTriple): VersionTriple {
   return versionIn(root.flat, absent);
 }
 
-/** The same of a root's attributes (name, value, name, value …). */
+/** Like `versionOf`, for a flat attribute list (name, value, name, value …). */
 export function versionIn(flat: readonly string[], absent: VersionTriple): VersionTriple {
   let [adminEpoch, epoch, numUpdates] = absent;
   for (let i = 0; i < flat.length; i += 2) {

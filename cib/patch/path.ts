@@ -14,7 +14,7 @@ export interface Step {
 
 const STEP = /\/([^/[\]]+)(?:\[@id='(.*?)'\])?(?=\/|$)/sy;
 
-/** @throws CibError `bad_xml_patch` if the text is no such path */
+/** @throws CibError `bad_xml_patch` if the path is invalid */
 export function parsePath(path: string): Step[] {
   const steps: Step[] = [];
   STEP.lastIndex = 0;
@@ -35,7 +35,6 @@ export function formatPath(chain: readonly Element[]): string {
   return path;
 }
 
-/** Whether a step may lead to a node (for the root: to this one). */
 export function stepMatches(node: Node, step: Step): boolean {
   if (node.kind === 'element') return node.name === step.name && (step.id === undefined || node.id === step.id);
   return node.kind === 'comment' && step.name === 'comment' && step.id === undefined;

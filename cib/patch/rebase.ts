@@ -3,7 +3,7 @@ import { applyPatch } from './apply.js';
 import { diff } from './diff.js';
 import { type PatchChange, type Patchset, VERSION_ATTRIBUTES } from './patchset.js';
 
-/** Attributes of the root element that tell of changes, and belong to none. */
+/** Root attributes that are updated automatically, and so are not part of a user's change. */
 export const BOOKKEEPING: ReadonlySet<string> = new Set([
   ...VERSION_ATTRIBUTES,
   'cib-last-written',
@@ -13,7 +13,7 @@ export const BOOKKEEPING: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The same change of another version of a CIB, tied to the version as it is now.
+ * Recompute a patchset for the current version of a CIB.
  * @throws CibError `diff_failed` if it no longer fits
  */
 export function rebase(current: Element, { changes }: Patchset): Patchset {
@@ -24,14 +24,14 @@ export function rebase(current: Element, { changes }: Patchset): Patchset {
     if (value === undefined) wanted.unset(name);
     else wanted.set(name, value);
   }
-  // A patchset tied to a version has to lead to a newer one; performing it then raises the epoch.
+  // A versioned patchset must have a newer target. Performing it then increments the epoch.
   wanted.set('num_updates', String(Number(current.get('num_updates') ?? 0) + 1));
   return diff(current, wanted, { exact: true });
 }
 
 const isOfRoot = ({ operation, path }: PatchChange): boolean => operation === 'modify' && path === '/cib';
 
-/** A change of nothing but the root's version and last writer. */
+/** Whether a change affects only the root's version and last writer. */
 export const isBookkeeping = (change: PatchChange): boolean =>
   change.operation === 'modify' &&
   change.path === '/cib' &&

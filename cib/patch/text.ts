@@ -2,9 +2,8 @@ import { escapeAttribute, openTag, serialize } from '../xml/serialize.js';
 import { type PatchChange, type Patchset, VERSION_ATTRIBUTES, type VersionTriple } from './patchset.js';
 
 /**
- * The text of a patchset, the same as that of the `<diff>` element, without making the element: the
- * daemon writes one for every change. `rootTag` prints the start tag of the document's root, which
- * has a part in nearly all of them.
+ * Serialise a patchset without building its `<diff>` element, because the daemon writes one for every change.
+ * @param rootTag serialises the start tag of the root, which nearly every patchset modifies
  */
 export function patchsetText({ source, target, digest, changes }: Patchset, rootTag = openTag): string {
   let body = '';

@@ -1,18 +1,18 @@
 import { Element, type Node } from '../xml/element.js';
 
-/** The three edits a patchset comes down to. */
+/** The three primitive edits that apply a patchset. */
 export interface Edits {
   /** `flat` replaces all attributes. */
   setAttributes(element: Element, flat: readonly string[]): void;
   removeAt(parent: Element, index: number): Node;
   insertAt(parent: Element, index: number, node: Node): void;
-  /** Hears of how many nodes are searched for what is to be edited, and may throw if that is too much. */
+  /** Charges visited nodes to the work budget, and throws if that is exceeded. */
   look?(nodes: number): void;
 }
 
 /**
- * Edits to a tree that can be taken back. What an element had is kept when it is first touched, so
- * the cost is that of the elements changed, whatever the size of the tree.
+ * Edits to a tree that can be rolled back. An element's state is saved when it is first edited, so the cost does not
+ * depend on the size of the tree.
  */
 export class UndoLog implements Edits {
   protected readonly attributes = new Map<Element, readonly string[]>();
@@ -43,16 +43,16 @@ export class UndoLog implements Edits {
       for (const child of element.children) child.parent = null;
       assign(element.children, children);
     }
-    // Afterwards, as a child may have gone from one touched parent to another.
+    // A separate pass, because a child may have moved between two edited parents.
     for (const [element, children] of this.children) for (const child of children) child.parent = element;
   }
 
   /**
-   * The tree as it was: new elements where something below changed, shared ones elsewhere. The
-   * shared ones' parents are those of the live tree, so this is to be read from the top only.
+   * The tree before the edits. Unchanged subtrees are shared with the live tree, so do not follow `parent` links in the
+   * result.
    */
   before(): Element {
-    // Everything touched, and its ancestors: what was taken out has one that lost it.
+    // The edited elements and their ancestors. A removed element's former parent counts as edited.
     const affected = new Set<Element>();
     for (const touched of [...this.attributes.keys(), ...this.children.keys()]) {
       for (let at: Element | null = touched; at && !affected.has(at); at = at.parent) affected.add(at);
@@ -60,7 +60,7 @@ export class UndoLog implements Edits {
     return this.past(this.root, affected);
   }
 
-  /** Make the tree as it is the one to be compared with. */
+  /** Make the current tree the new baseline. */
   protected forget(): void {
     this.attributes.clear();
     this.children.clear();

@@ -32,7 +32,7 @@ export const doubtfulReplyTo = ({ client, id }: Job): Effect => ({
   error: new CibError('no_quorum', DOUBTFUL),
 });
 
-/** A cluster daemon repeats a change that gets lost, and must not stop working for want of a disk. */
+/** Cluster daemons get success: they repeat a lost change, and must keep working when disks fail. */
 export function unstoredReplyTo(job: Job, result: Success): Effect {
   if (job.request.origin?.client.startsWith('pacemaker-')) return replyTo(job, result);
   return { kind: 'fail', client: job.client, id: job.id, error: unstoredError(result.version) };

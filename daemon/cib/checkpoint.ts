@@ -13,13 +13,13 @@ import { XmlCheck } from '../../cib/xml/check.js';
 import { type Files, replaceFile } from '../../lib/os/fs/files.js';
 import { encodeState, stateName, statesNewestFirst } from '../../lib/store/checkpoint-state.js';
 import type { Lineage } from '../../lib/store/entry.js';
-import { isSegmentName, superfluous } from '../../lib/store/journal.js';
+import { isSegmentName, prunableSegments } from '../../lib/store/journal.js';
 
-/** The document at one point, as text in pieces that do not change any more. */
+/** An immutable copy of the document, as pieces of text. */
 export interface Snapshot {
   readonly sequence: number;
   readonly boot: string;
-  /** In a cluster, the present term, and that in which the configuration was last changed. */
+  /** In a cluster: the current term, and the term of the last configuration change. */
   readonly term: number;
   readonly configurationTerm: number;
   readonly lineage?: Lineage | undefined;
@@ -34,22 +34,22 @@ export interface CheckpointTarget {
   readonly directory: string;
   /** Bytes of journal to keep as history. */
   readonly historyBytes: number;
-  /** Let others run between two slices of work. */
+  /** Yield to the event loop between two slices of work. */
   readonly pause: () => Promise<void>;
 }
 
-/** UTF-16 code units worked on before others have a turn. */
-const SLICE = 128 * 1024;
+/** UTF-16 code units to process before yielding to the event loop. */
+const SLICE_LENGTH = 128 * 1024;
 
-/** CIB files that can be completed from the journal: the current one, and so many backups. */
+/** The number of backups from which the journal can still be replayed. */
 const COMPLETE_BACKUPS = 2;
 
 /**
- * Write a snapshot, so that the journal up to it is not needed any more. `current` is the digest of
- * the CIB file that is there; one whose content would not change is left alone.
+ * Write a snapshot, after which recovery no longer needs the earlier journal. `current` is the digest of the existing
+ * CIB file, which is rewritten only if its content changes.
  *
- * The state comes first: from then on the new CIB file, and the old one, can be told apart and
- * completed from the journal, whichever of the two is found.
+ * The base file is written first, so that after a crash the journal can be replayed on either the old or the new CIB
+ * file.
  * @returns the digest of the CIB file
  */
 export async function writeCheckpoint(
@@ -69,7 +69,7 @@ export async function writeCheckpoint(
   await replaceFile(files, at(stateName(sequence, digest)), [state]);
   await files.syncDirectory(directory);
   if (digest !== current) {
-    await readBack(slices, target.pause);
+    await checkParsable(slices, target.pause);
     await backUp(files, directory);
     await replaceFile(files, at(CIB_FILE), slices);
     await replaceFile(files, at(signatureOf(CIB_FILE)), [Buffer.from(digest)]);
@@ -95,10 +95,10 @@ async function prepare(
 }
 
 /**
- * What cannot be read again must not take the place of the last good file, nor push it out of the backups.
+ * An unparsable file must neither replace the last good one nor rotate it out of the backups.
  * @throws CibError `bad_xml`
  */
-async function readBack(slices: readonly Buffer[], pause: () => Promise<void>): Promise<void> {
+async function checkParsable(slices: readonly Buffer[], pause: () => Promise<void>): Promise<void> {
   const check = new XmlCheck();
   const decoder = new StringDecoder('utf8');
   for (const slice of slices) {
@@ -127,7 +127,7 @@ function* inSlices(pieces: readonly string[]): Generator<string[]> {
   for (const piece of pieces) {
     slice.push(piece);
     size += piece.length;
-    if (size < SLICE) continue;
+    if (size < SLICE_LENGTH) continue;
     yield slice;
     slice = [];
     size = 0;
@@ -152,13 +152,13 @@ async function backUp(files: Files, directory: string): Promise<void> {
   await files.syncDirectory(directory);
 }
 
-/** Drop states that no recent backup belongs to, and journal that is neither needed nor wanted. */
+/** Delete base files that no recent backup needs, and journal segments beyond the history limit. */
 async function prune({ files, directory, historyBytes }: CheckpointTarget): Promise<void> {
   const names = await files.list(directory);
   const digests = new Set<string>();
   let needed = 0;
   for (const [age, { name, sequence, digest }] of statesNewestFirst(names).entries()) {
-    // The one before the newest is kept in any case: should the newest be damaged, the journal completes it.
+    // The second newest is always kept, in case the newest is corrupt.
     if (age > 1 && (digests.has(digest) || digests.size > COMPLETE_BACKUPS)) await files.remove(`${directory}/${name}`);
     else needed = sequence;
     digests.add(digest);
@@ -167,5 +167,5 @@ async function prune({ files, directory, historyBytes }: CheckpointTarget): Prom
   for (const name of names.filter(isSegmentName)) {
     segments.push({ name, size: await files.size(`${directory}/${name}`) });
   }
-  for (const name of superfluous(segments, needed, historyBytes)) await files.remove(`${directory}/${name}`);
+  for (const name of prunableSegments(segments, needed, historyBytes)) await files.remove(`${directory}/${name}`);
 }

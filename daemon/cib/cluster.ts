@@ -9,7 +9,7 @@ import {
   type DocumentState,
   type Entry,
   type Job,
-  NOBODY,
+  NO_CLIENT,
   type OpenOrdering,
   type Ordered,
   type Ordering,
@@ -22,8 +22,7 @@ import { Replication } from './replication/replication.js';
 import { CIB_PROTOCOL, TIMEOUTS_GROUP, type Update } from './wire.js';
 
 /**
- * The order of a cluster: changes go to all CIB daemons through the group, and are performed where
- * they come back.
+ * Orders changes in a cluster: each is multicast to the process group, and performed when it is delivered.
  * @param pid of this process, as the group knows it
  * @param lost is called if the group cannot be joined: no change would ever be performed
  */
@@ -32,15 +31,15 @@ export const clusterOrdering =
     membership: Membership,
     pid: number,
     log: Log,
-    lost: () => void,
+    onJoinFailed: () => void,
     agreed: (agreement: Agreement) => void = () => {},
   ): OpenOrdering =>
-  (sequence, term, tell) =>
-    new ClusterOrdering(membership, { node: membership.self.id, pid }, log, lost, agreed, sequence, term, tell);
+  (sequence, term, emit) =>
+    new ClusterOrdering(membership, { node: membership.self.id, pid }, log, onJoinFailed, agreed, sequence, term, emit);
 
-type Performance = Extract<ReplicationEffect<Update>, { kind: 'perform' }>;
+type PerformEffect = Extract<ReplicationEffect<Update>, { kind: 'perform' }>;
 
-/** `Replication` decides; here its messages are sent and its effects told. */
+/** The driver of the `Replication` state machine. */
 class ClusterOrdering implements Ordering {
   private readonly replication: Replication<Update>;
   /** Changes of this node's clients that have not been performed. */
@@ -55,19 +54,19 @@ class ClusterOrdering implements Ordering {
     private readonly membership: Membership,
     private readonly self: GroupMember,
     private readonly log: Log,
-    private readonly lost: () => void,
+    private readonly onJoinFailed: () => void,
     private readonly agreed: (agreement: Agreement) => void,
     sequence: number,
     term: number,
-    private readonly tell: (ordered: Ordered) => void,
+    private readonly emit: (ordered: Ordered) => void,
   ) {
     this.replication = new Replication<Update>(self, sequence, term);
-    const look = (view: MembershipView) => {
+    const onView = (view: MembershipView) => {
       this.step({ kind: 'presence', ...presenceOf(view) });
       void this.countNodes();
     };
-    membership.onView(look);
-    look(membership.view);
+    membership.onView(onView);
+    onView(membership.view);
     this.join();
   }
 
@@ -139,7 +138,7 @@ class ClusterOrdering implements Ordering {
       changed: (members) => this.step({ kind: 'capable', members }),
       received() {},
     });
-    // The group may tell of this node's joining before the promise does.
+    // The group may deliver events before the join's promise resolves.
     const joining: Promise<void> = this.group.join(membership, this.log, {
       changed: (members, joined) => void joining.then(() => this.step({ kind: 'changed', members, joined })),
       received: (message, from) => void joining.then(() => this.step({ kind: 'received', message, from })),
@@ -148,7 +147,7 @@ class ClusterOrdering implements Ordering {
     });
     Promise.all([announcing, joining]).catch((error: Error) => {
       this.log('error', `Could not join the CIB process group: ${error.message}`);
-      this.lost();
+      this.onJoinFailed();
     });
   }
 
@@ -182,23 +181,23 @@ class ClusterOrdering implements Ordering {
         return;
       }
       case 'perform':
-        this.tell({ kind: 'entry', entry: this.entryOf(effect) });
+        this.emit({ kind: 'entry', entry: this.entryOf(effect) });
         return;
       case 'uncertain': {
         const job = this.takeOwn(effect.update);
-        if (job) this.tell({ kind: 'uncertain', job });
+        if (job) this.emit({ kind: 'uncertain', job });
         return;
       }
       case 'committed':
       case 'doubtful':
-        this.tell(effect);
+        this.emit(effect);
         return;
       default:
-        this.tell({ kind: 'entry', entry: effect });
+        this.emit({ kind: 'entry', entry: effect });
     }
   }
 
-  private entryOf({ update, from, sequence, quorate, established, isProvisional }: Performance): Entry {
+  private entryOf({ update, from, sequence, quorate, established, isProvisional }: PerformEffect): Entry {
     const isOwn = from.node === this.self.node && from.pid === this.self.pid;
     const job = (isOwn && this.takeOwn(update)) || readUpdate(update, this.log);
     return { kind: 'request', job, sequence, quorate, established, isProvisional };
@@ -216,9 +215,9 @@ const presenceOf = ({ quorate, members }: MembershipView): Presence => ({
   nodes: members.map(({ id }) => id),
 });
 
-/** A change that came from another node. What cannot be read does nothing, on all nodes alike. */
+/** Parse a change from another node. An invalid one becomes a no-op on every node. */
 function readUpdate({ now, rollback, origin, request: text }: Update, log: Log): Job {
-  const job = { client: NOBODY, id: 0, now, ...(rollback && { rollback }) };
+  const job = { client: NO_CLIENT, id: 0, now, ...(rollback && { rollback }) };
   try {
     const { origin: _, ...request } = new RequestReader(parseXml, origin ?? { user: 'root', client: '' }).read(text);
     return { ...job, request: origin ? { ...request, origin } : request };

@@ -6,10 +6,10 @@ import { overlapNotes, type PendingConfirmation } from '../../lib/store/pending-
 import { RECORD, termPayload } from '../../lib/store/record.js';
 import { Acknowledgements, doubtfulReplyTo, replyTo, unstoredReplyTo } from './acknowledgements.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
-import { type Entry, type Job, NOBODY } from './ordering.js';
+import { type Entry, type Job, NO_CLIENT } from './ordering.js';
 import { failureOf, isOutdated } from './rollback.js';
 
-/** What a daemon that is alone has performed, and shows once the changes up to `sequence` are on disk. */
+/** A result that a standalone daemon withholds until the journal is synced up to `sequence`. */
 interface Waiting {
   readonly sequence: number;
   readonly job: Job;
@@ -26,18 +26,17 @@ const SLOT_RESERVATION_MS = 60_000;
 /** If the leader has not rolled a change back this long after its deadline, any node does. */
 const LEADER_TIMEOUT_MS = 10_000;
 
-/** Who asks for the cluster's document to be taken over. */
-const INSTALLATION: Job = { client: NOBODY, id: 0, request: { operation: 'sync' }, now: 0, isTakeover: true };
+/** The internal job that replaces the local CIB with the cluster's. */
+const INSTALLATION: Job = { client: NO_CLIENT, id: 0, request: { operation: 'sync' }, now: 0, isTakeover: true };
 
 /**
- * The daemon's logic: which request is next, when it may be answered, what becomes of it if the disk
- * fails. It touches nothing itself: it takes events and gives effects, which the driver carries out
- * in order. The same events give the same effects.
+ * The CIB manager's deterministic state machine: it schedules requests, releases replies and handles disk failures. It
+ * takes events and returns effects, which the driver executes in order.
  *
- * One entry at a time is performed on the document in memory. A change is then appended to the
- * journal, and acknowledged when it is committed: when the journal is on disk here or, in a cluster,
- * on enough nodes. A daemon that is alone undoes what its disk refuses, so it shows no change before
- * that. A replica undoes nothing and shows each change at once, so that no disk can hold up the cluster.
+ * Entries are performed one at a time on the document in memory. A change is then appended to the journal, and
+ * acknowledged when it is committed: synced locally or, in a cluster, on enough nodes. A standalone daemon undoes a
+ * change that it cannot store, so it publishes none before that. A replica undoes nothing and publishes each change at
+ * once, so that no disk can block the cluster.
  */
 export class Core {
   /** Delivered, not performed yet; consumed from `next` on. */
@@ -47,8 +46,8 @@ export class Core {
   private waiting: Waiting[] = [];
   private readonly subscribers = new Set<number>();
   /** Why changes are refused. */
-  private broken: CibError | undefined;
-  /** The disk has failed while a request was being performed: take back once it is done. */
+  private writeError: CibError | undefined;
+  /** The disk failed during a request, so unstored changes must be undone when it ends. */
   private failing = false;
   private appended: number;
   private durable: number;
@@ -58,17 +57,17 @@ export class Core {
   /** Why a replica's journal is not complete. */
   private failure: string | undefined;
   /**
-   * Whether the journal holds all changes. In a cluster it may miss some that others have: it is
-   * written again from a checkpoint on, and counts when that is on disk.
+   * Whether the journal holds all changes. After a disk failure a replica resumes it with a checkpoint, and it is
+   * complete again when that checkpoint is on disk.
    */
   private journal: 'complete' | 'interrupted' | 'resumed' = 'complete';
   private checkpointing = false;
-  /** What the checkpoint that is being taken holds. */
+  /** The sequence number of the checkpoint in progress. */
   private saving = 0;
   private unsavedBytes = 0;
   /** When the configuration first differed from the file; undefined if it does not. */
   private unsavedSince: number | undefined;
-  /** It is being taken back. */
+  /** A rollback of the unconfirmed change is in progress. */
   private reverting = false;
   /** When an administrator last asked for the slot of a user's unconfirmed change. */
   private reservedAt: number | undefined;
@@ -77,7 +76,7 @@ export class Core {
     private readonly settings: Settings,
     /** Sequence up to which the journal is on disk. */
     sequence: number,
-    /** What waits to be confirmed. */
+    /** The change that awaits confirmation. */
     private pending?: PendingConfirmation,
   ) {
     this.appended = sequence;
@@ -93,7 +92,7 @@ export class Core {
         break;
       case 'committed':
         effects.push(...this.acknowledgements.commit(event.sequence));
-        this.settle(effects);
+        this.releaseReplies(effects);
         break;
       case 'doubtful':
         this.doubt(event.sequence, effects);
@@ -120,7 +119,7 @@ export class Core {
         this.failed(event.error, effects);
         break;
       case 'writable':
-        this.broken = undefined;
+        this.writeError = undefined;
         if (!this.settings.replicated) log(effects, 'notice', 'Journal is writable again; accepting changes');
         this.resumeJournal(effects);
         break;
@@ -144,7 +143,6 @@ export class Core {
     return effects;
   }
 
-  /** Is anything under way? */
   get idle(): boolean {
     const isAnswering = this.waiting.length > 0 || !this.acknowledgements.isEmpty;
     return !this.performing && this.next === this.queue.length && !isAnswering && !this.checkpointing;
@@ -167,7 +165,7 @@ export class Core {
         this.begin(entry.sequence, entry.term, effects);
         continue;
       }
-      if (entry.kind === 'request' && this.isAnswered(entry, effects)) continue;
+      if (entry.kind === 'request' && this.answerDirectly(entry, effects)) continue;
       if (entry.kind === 'install') this.install(entry, effects);
       if (entry.kind === 'request' || entry.kind === 'install') this.performing = entry;
       const { pending } = this;
@@ -191,20 +189,22 @@ export class Core {
       effects.push({ kind: 'append', record: RECORD.term, sequence, payload: termPayload(term) });
   }
 
-  /** Some requests are answered without a look at the document. */
-  private isAnswered({ job, quorate }: Extract<Entry, { kind: 'request' }>, effects: Effect[]): boolean {
+  /** Answer a request that does not need the document. @returns whether it was such a request */
+  private answerDirectly({ job, quorate }: Extract<Entry, { kind: 'request' }>, effects: Effect[]): boolean {
     const { operation, confirmWithin } = job.request;
     if (operation === 'confirm') this.confirm(job, quorate, effects);
     // A confirmation was ordered before this rollback.
     else if (job.rollback && !this.isOverdue(job.now)) this.reverting = false;
-    else if (confirmWithin !== undefined && this.pending) this.turnDown(job, this.pending, effects);
-    else if (this.broken && isChange(operation) && !this.settings.replicated) this.refuse(job, effects);
+    else if (confirmWithin !== undefined && this.pending) this.rejectSecondTrial(job, this.pending, effects);
+    else if (this.writeError && isChange(operation) && !this.settings.replicated) this.refuse(job, effects);
     else return false;
     return true;
   }
 
-  /** One change at a time can wait to be confirmed. Nobody keeps the place from root: a user's goes at the next tick. */
-  private turnDown(job: Job, pending: PendingConfirmation, effects: Effect[]): void {
+  /**
+   * Only one trial can be pending. If root requests another, an unprivileged user's is rolled back at the next tick.
+   */
+  private rejectSecondTrial(job: Job, pending: PendingConfirmation, effects: Effect[]): void {
     if (!isPrivileged(job.request.origin?.user) || isPrivileged(pending.user)) {
       fail(job, new CibError('EBUSY', 'another change is awaiting confirmation'), effects);
       return;
@@ -239,7 +239,7 @@ export class Core {
     const job = entry.kind === 'request' ? entry.job : INSTALLATION;
     if (result.kind === 'early') {
       this.postpone(job, effects);
-      if (this.failing) this.takeBack(effects);
+      if (this.failing) this.undoUnstored(effects);
       return;
     }
     const { replicated = false } = this.settings;
@@ -253,7 +253,7 @@ export class Core {
         this.appended = sequence;
         this.unsavedBytes += change.payload.length;
         if (change.configuration) this.unsavedSince ??= now;
-        this.watch(job, sequence, result, effects);
+        this.recordTrial(job, sequence, result, effects);
         const kind = replicated && !change.configuration && change.isRoutine ? 'defer' : 'append';
         if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
       }
@@ -262,19 +262,19 @@ export class Core {
     }
     // The slot must become free at the same place in the order on all nodes, and commits have no such place.
     if (job.rollback && replicated) this.reverted(job, result, effects);
-    this.settle(effects);
-    if (this.failing) this.takeBack(effects);
+    this.releaseReplies(effects);
+    if (this.failing) this.undoUnstored(effects);
     if (this.isCheckpointDue(now)) this.checkpoint(effects);
   }
 
   private postpone(job: Job, effects: Effect[]): void {
-    // What takes a change back is made anew at the next tick.
+    // A rollback is recalculated at the next tick.
     if (job.rollback) this.reverting = false;
-    else if (job.client !== NOBODY) effects.push({ kind: 'resubmit', job });
+    else if (job.client !== NO_CLIENT) effects.push({ kind: 'resubmit', job });
   }
 
-  /** Answer, in order, what waits for nothing any more. */
-  private settle(effects: Effect[]): void {
+  /** Send the withheld replies whose changes are committed, in order. */
+  private releaseReplies(effects: Effect[]): void {
     const blocked = this.waiting.findIndex(({ sequence }) => !this.acknowledgements.isCommitted(sequence));
     for (const { job, result } of this.waiting.splice(0, blocked < 0 ? this.waiting.length : blocked)) {
       if (job.rollback) this.reverted(job, result, effects);
@@ -292,7 +292,7 @@ export class Core {
     const { isDoubtful = false, isProvisional = false } = entry.kind === 'request' ? entry : {};
     const change = result.kind === 'ok' ? result.change : undefined;
     if (change?.configuration || change?.changesTickets) this.lastHeld = this.appended;
-    if (job.client !== NOBODY) {
+    if (job.client !== NO_CLIENT) {
       if (result.kind === 'error') fail(job, result.error, effects);
       else if (!needsDisks(job, change)) effects.push(replyTo(job, result));
       else if (isDoubtful) effects.push(doubtfulReplyTo(job));
@@ -303,8 +303,8 @@ export class Core {
   }
 
   /**
-   * The cluster has come apart: what is not committed may not last, and who asked is told so. That is
-   * also true of what has its place in the order, but is still to be performed.
+   * The cluster has split, so clients are told that their uncommitted changes may be lost. That includes changes that
+   * are ordered but not yet performed.
    */
   private doubt(sequence: number, effects: Effect[]): void {
     const isDoubtful = (number: number) => !this.acknowledgements.isCommitted(number) && number <= sequence;
@@ -316,7 +316,7 @@ export class Core {
     effects.push(...this.acknowledgements.doubt(sequence));
   }
 
-  /** Subscribers hear of each change that this document has, whoever made it. */
+  /** Notify subscribers of a change from any node. */
   private notify(job: Job, result: Waiting['result'], effects: Effect[]): void {
     const change = result.kind === 'ok' ? result.change : undefined;
     if (change && this.subscribers.size > 0) {
@@ -325,13 +325,13 @@ export class Core {
   }
 
   private refuse(job: Job, effects: Effect[]): void {
-    // When the disk is fine again, the next tick tries again.
+    // A later tick retries the rollback, once the disk works.
     if (job.rollback) this.reverting = false;
-    else fail(job, this.broken as CibError, effects);
+    else fail(job, this.writeError as CibError, effects);
   }
 
-  /** Note a change that wants to be confirmed, before it is on disk. */
-  private watch({ request, now }: Job, sequence: number, result: Performed, effects: Effect[]): void {
+  /** Record a change that needs confirmation, before it reaches the journal. */
+  private recordTrial({ request, now }: Job, sequence: number, result: Performed, effects: Effect[]): void {
     if (request.confirmWithin === undefined || result.kind !== 'ok' || !result.change?.inverse) return;
     const { version, change } = result;
     const deadline = now + request.confirmWithin;
@@ -389,9 +389,9 @@ export class Core {
     this.forgetPending(effects);
   }
 
-  /** The journal cannot be written: what is not on disk has not happened. */
+  /** Handle a failed journal write. */
   private failed(error: CibError, effects: Effect[]): void {
-    this.broken = new CibError(error.code, `the CIB is read-only: ${error.message}`);
+    this.writeError = new CibError(error.code, `the CIB is read-only: ${error.message}`);
     if (this.settings.replicated) {
       this.journal = 'interrupted';
       if (this.failure === undefined)
@@ -401,10 +401,10 @@ export class Core {
     }
     log(effects, 'error', `cannot write the journal (${error.message}): changes are refused until it can be written`);
     this.failing = true;
-    if (!this.performing) this.takeBack(effects);
+    if (!this.performing) this.undoUnstored(effects);
   }
 
-  private takeBack(effects: Effect[]): void {
+  private undoUnstored(effects: Effect[]): void {
     invariant(!this.settings.replicated, 'a replica never undoes an ordered change');
     invariant(!this.performing, 'changes are undone only between requests');
     this.failing = false;
@@ -420,7 +420,7 @@ export class Core {
 
   /** If that is not possible yet, or fails, the next tick tries again. */
   private resumeJournal(effects: Effect[]): void {
-    if (this.journal !== 'interrupted' || this.broken || this.checkpointing || this.performing) return;
+    if (this.journal !== 'interrupted' || this.writeError || this.checkpointing || this.performing) return;
     this.journal = 'resumed';
     // The file may hold a change that has been confirmed since.
     effects.push({ kind: 'pending', pending: this.pending });
@@ -442,12 +442,12 @@ export class Core {
   }
 
   private tick({ now, leads, isStalled }: Extract<Event, { kind: 'tick' }>, effects: Effect[]): void {
-    if (this.broken && !this.failing)
+    if (this.writeError && !this.failing)
       effects.push({ kind: 'probe', after: this.settings.replicated ? this.appended : this.durable });
     this.resumeJournal(effects);
     if (this.settings.replicated && !isStalled) effects.push(...this.acknowledgements.tick(this.appended));
     // While a request is being performed, the document may hold edits that validation will refuse.
-    const canRevert = !this.performing && (!this.broken || this.settings.replicated);
+    const canRevert = !this.performing && (!this.writeError || this.settings.replicated);
     if (canRevert && this.pending && this.isOverdue(leads ? now : now - LEADER_TIMEOUT_MS) && !this.reverting) {
       this.reverting = true;
       effects.push({ kind: 'revert', pending: this.pending });
@@ -456,7 +456,7 @@ export class Core {
   }
 
   private isCheckpointDue(now: number): boolean {
-    if (this.checkpointing || this.broken) return false;
+    if (this.checkpointing || this.writeError) return false;
     const { checkpointBytes, checkpointDelay } = this.settings;
     if (this.unsavedBytes >= checkpointBytes) return true;
     if (this.unsavedSince === undefined) return false;

@@ -29,7 +29,7 @@ import type { ReplicaDocument } from './replication/message.js';
 import { SerializedCache } from './serialized-cache.js';
 import { describeTrial } from './trial-query.js';
 
-/** The text of a CIB as it is to be saved, in pieces, most of which were printed before. */
+/** Serialise a CIB for a checkpoint. Most pieces come from the cache. */
 function takeSnapshot(
   root: Element,
   serialized: SerializedCache,
@@ -48,18 +48,18 @@ function takeSnapshot(
   return { sequence, boot, attributes: [...root.flat], document: whole, status };
 }
 
-/** Who took over the cluster's document, for the history. */
+/** The origin that the history shows for a sync from the cluster. */
 const CLUSTER: Origin = { user: 'root', client: 'cluster', command: 'sync the CIB from the cluster' };
 
-/** Characters of a document beyond which users who are not privileged cannot change it. */
-const LARGEST = 64 * 1024 * 1024;
+/** The document size in characters beyond which only privileged users can change it. */
+const MAX_USER_CIB_LENGTH = 64 * 1024 * 1024;
 
 const LAST_WRITTEN = / cib-last-written="[^"]*"/;
 
 const NO_QUORUM =
   'This partition has no quorum: change the configuration in the partition that has quorum, or use --force';
 
-/** What decides at a merge, beside the version. */
+/** Together with the version, decides which CIB wins when partitions merge. */
 interface Rank {
   readonly configurationTerm: number;
   readonly lineage: Lineage;
@@ -73,13 +73,13 @@ const changesConfiguration = ({ edits, from, version }: OperationOutput): boolea
   edits !== undefined &&
   (edits.changesConfiguration || from.epoch !== version.epoch || from.adminEpoch !== version.adminEpoch);
 
-/** The document in memory: requests are performed on it, and what they did is described for the journal. */
+/** The CIB in memory. It performs requests, and turns their edits into journal records. */
 export class LiveDocument {
   private term: number;
   private rank: Rank;
   private readonly serialized: SerializedCache;
   private readonly validation: Validation;
-  /** Characters that the document has at most: no change adds more than its patchset has. */
+  /** An upper bound on the document's length: no change adds more characters than its patchset has. */
   private size = Number.POSITIVE_INFINITY;
   private readonly root = new RepeatedTag();
   private readonly signatures = new WeakMap<Origin, string>();
@@ -108,7 +108,7 @@ export class LiveDocument {
     return this.rank.lineage;
   }
 
-  /** Not to be changed. */
+  /** Read-only. */
   get element(): Element {
     return this.cib.root;
   }
@@ -117,7 +117,7 @@ export class LiveDocument {
     this.term = term;
   }
 
-  /** Perform a request. A bug in one operation is an error to who asked for it; the document is as it was. */
+  /** Perform a request. A bug in an operation fails only that request, and leaves the document unchanged. */
   perform(entry: RequestEntry, pending: PendingConfirmation | undefined): Performed | Promise<Performed> {
     const { request, now } = entry.job;
     if (request.operation === 'ping')
@@ -126,14 +126,14 @@ export class LiveDocument {
     const done = (outcome: OperationOutput) => this.conclude(outcome, entry);
     try {
       for (const { input } of request.requests ?? [request]) if (input?.children.length) ownStrings(input);
-      const outcome = performNow(this.cib, request, daemonEnvironment(this.validation)(now));
+      const outcome = performNow(this.cib, request, daemonEnvironment(this.validation, now));
       return outcome instanceof Promise ? outcome.then(done).catch((error) => this.failed(error)) : done(outcome);
     } catch (error) {
       return this.failed(error);
     }
   }
 
-  /** Take another document in the place of this one. What that changes can be looked up, and taken back. */
+  /** Replace the document with the cluster's. The difference is journalled like any other change. */
   install({ text, configurationTerm, lineage = NO_LINEAGE }: ReplicaDocument, term: number, now: number): Performed {
     const editor = new Editor(this.cib);
     const from = this.cib.version;
@@ -182,7 +182,7 @@ export class LiveDocument {
     return { ...takeSnapshot(this.cib.root, this.serialized, boot, sequence), term: this.term, ...this.rank };
   }
 
-  /** Take a change back; later ones must have been taken back before. */
+  /** Changes must be undone in reverse order. */
   undo(change: CommittedUpdate): void {
     this.rollbacks.get(change)?.();
     this.validation.reset();
@@ -249,15 +249,15 @@ export class LiveDocument {
     return { configurationTerm, lineage: { lastChanges, quorateEpoch: lineage.quorateEpoch ?? outcome.from.epoch } };
   }
 
-  /** Measured only when the changes since the last time could have filled it: the answer is the same on all nodes. */
+  /** Measures the document only if the upper bound exceeds the limit. All nodes get the same result. */
   private isTooLarge(): boolean {
-    if (this.size <= LARGEST) return false;
+    if (this.size <= MAX_USER_CIB_LENGTH) return false;
     this.size = 0;
     const count = (text: string) => {
       this.size += text.length;
     };
     serializeTo(count, this.cib.root);
-    return this.size > LARGEST;
+    return this.size > MAX_USER_CIB_LENGTH;
   }
 
   ignoresQuorum(now: number): boolean {
@@ -281,12 +281,12 @@ export class LiveDocument {
     const undo = edits.changesConfiguration || origin?.client === ROLLBACK ? this.inverse(edits) : undefined;
     const before = this.rank;
     this.rank = rank ?? before;
-    const isOfDaemon = origin?.client.startsWith('pacemaker-') === true;
+    const isFromDaemon = origin?.client.startsWith('pacemaker-') === true;
     const change: CommittedUpdate = {
       payload: changePayload(this.signatureOf(origin), now, from, version, patch, undo, rank),
       configuration: changesConfiguration(outcome),
-      isRoutine: rank === undefined && isOfDaemon,
-      changesTickets: !isOfDaemon && /[/<]tickets\b/.test(patch),
+      isRoutine: rank === undefined && isFromDaemon,
+      changesTickets: !isFromDaemon && /[/<]tickets\b/.test(patch),
       inverse: undo,
       after: confirmWithin === undefined ? undefined : serialize(configurationOf(this.cib.root)),
     };
@@ -297,7 +297,7 @@ export class LiveDocument {
     return { kind: 'ok', version, output: text, change };
   }
 
-  /** What takes a change back, for the history: only a change of the configuration is worth it. */
+  /** The inverse patchset, which the history keeps for configuration changes only. */
   private inverse(edits: Editor): string {
     return patchsetText(diff(this.cib.root, edits.before(), { exact: true, ignoreVersion: true }));
   }

@@ -18,7 +18,7 @@ import { DROPPED_CHANGES, droppedFrom, droppedMessage, hasDiverged } from './dro
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { Interests } from './interests.js';
 import { MAX_NOTICES, NoticeFile } from './notice-file.js';
-import { ALONE, type Job, localOrdering, NOBODY, type OpenOrdering, type Ordering } from './ordering.js';
+import { type Job, localOrdering, NO_CLIENT, type OpenOrdering, type Ordering, STANDALONE } from './ordering.js';
 import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest, sinceTrial } from './rollback.js';
 import { storageNotices } from './storage-notices.js';
 import { Writer, type WriterOptions } from './writer.js';
@@ -27,14 +27,14 @@ const ORIGIN = { user: 'root', client: 'pacemaker-based' };
 const TOO_FEW_DISKS =
   'the configuration cannot be changed: too few nodes can write the CIB to disk, and some run an older release';
 
-/** What the driver has from the world. */
+/** The driver's injected dependencies. */
 export interface CibHost extends Omit<WriterOptions, 'historyBytes'> {
   readonly settings: Settings & { readonly historyBytes: number };
-  /** In a cluster, the order of its group. */
+  /** Absent for a standalone daemon. */
   readonly openOrdering?: OpenOrdering;
 }
 
-/** Where replies go. One that is gone may be asked for in vain. */
+/** The recipient of replies. Calls after it has disconnected have no effect. */
 export interface Client {
   done(id: number, version: OperationOutput['version'], output: readonly string[] | undefined): void;
   failed(id: number, error: CibError): void;
@@ -52,53 +52,53 @@ export class Driver {
   private readonly failedRollbacks: NoticeFile<FailedRollback>;
   private ordering!: Ordering;
   private writer!: Writer;
-  /** Of the last change that has been performed. */
+  /** The sequence number of the last performed change. */
   private performed: number;
-  /** Being dealt with, and to be dealt with next. */
+  /** The current event, and those queued behind it. */
   private events: Event[] = [];
-  /** Asked for too early: submitted again at the next tick. */
+  /** Changes that arrived before the term allowed them. They are resubmitted at the next tick. */
   private readonly postponed: Job[] = [];
   /** Read for the next attempt at a rollback. */
   private trialJournal: readonly JournalEntry[] | undefined;
-  private whenIdle: (() => void) | undefined;
-  /** Told when a request takes its time, and when it has been performed: others wait meanwhile. */
+  private onIdle: (() => void) | undefined;
+  /** Called when an asynchronous request starts and ends. Other requests wait meanwhile. */
   onBusy: (busy: boolean) => void = () => {};
 
   private constructor(
-    private readonly world: CibHost,
+    private readonly host: CibHost,
     private readonly document: LiveDocument,
     sequence: number,
     pending: PendingConfirmation | undefined,
   ) {
-    this.core = new Core(world.settings, sequence, pending);
-    this.dropped = new NoticeFile(DROPPED_CHANGES, world);
-    this.failedRollbacks = new NoticeFile(FAILED_ROLLBACKS, world);
+    this.core = new Core(host.settings, sequence, pending);
+    this.dropped = new NoticeFile(DROPPED_CHANGES, host);
+    this.failedRollbacks = new NoticeFile(FAILED_ROLLBACKS, host);
     this.performed = sequence;
   }
 
   /**
-   * Recover the document from its directory, and write to the disk what is not there yet.
-   * A disk that cannot be written is served from all the same. A daemon that is alone then refuses changes.
+   * Recover the CIB from its directory, and write a checkpoint if needed. The daemon also starts on an unwritable disk;
+   * a standalone daemon then refuses changes.
    * @throws the system error, if the disk cannot be read
    */
-  static async start(world: CibHost): Promise<Driver> {
-    const { files, directory, boot, log, settings } = world;
+  static async start(host: CibHost): Promise<Driver> {
+    const { files, directory, boot, log, settings } = host;
     await files.makeDirectory(directory);
     const { root, sequence, digest, unsaved, terms } = await recover(files, directory, boot, log, settings.replicated);
     const pending = await readPending(files, directory, sequence);
     const document = new LiveDocument(new Cib(root), terms, log);
-    const driver = new Driver(world, document, sequence, pending);
+    const driver = new Driver(host, document, sequence, pending);
     await driver.dropped.load();
     await driver.failedRollbacks.load();
-    /** Of opening the journal: the ordering is not there yet. */
+    /** Events from opening the journal, held until the ordering exists. */
     const early: Event[] = [];
     const step = (event: Event) => (driver.ordering ? driver.step(event) : void early.push(event));
-    const options = { ...world, historyBytes: settings.historyBytes };
+    const options = { ...host, historyBytes: settings.historyBytes };
     driver.writer = new Writer(options, sequence, digest, step, () => driver.checkIdle());
     if (settings.replicated) early.push({ kind: 'started' });
     else await driver.writer.open();
     if (unsaved && early.length === 0) await driver.writer.save(document.snapshot(boot, sequence));
-    driver.ordering = (world.openOrdering ?? localOrdering)(sequence, terms.term, step);
+    driver.ordering = (host.openOrdering ?? localOrdering)(sequence, terms.term, step);
     for (const event of early) driver.step(event);
     return driver;
   }
@@ -107,25 +107,25 @@ export class Driver {
     return this.document.version;
   }
 
-  /** May this user see all of the CIB now? */
+  /** Whether this user is currently exempt from ACLs. */
   isUnrestricted(user: string): boolean {
-    return !needsAcl(user) || !isTrue(this.document.options(this.world.now()).get('enable-acl'));
+    return !needsAcl(user) || !isTrue(this.document.options(this.host.now()).get('enable-acl'));
   }
 
   attach(id: number, client: Client): void {
     this.clients.set(id, client);
   }
 
-  /** Changes go through the cluster's order; what only looks is answered from this node's document. */
+  /** Changes are ordered across the cluster. Queries are answered locally. */
   submit(client: number, id: number, request: Request): void {
-    const job: Job = { client, id, request, now: this.world.now() };
+    const job: Job = { client, id, request, now: this.host.now() };
     if (this.core.isSlotReserved(job)) {
       this.client(client)?.failed(id, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
       this.flush();
     } else if (request.operation === 'confirm' && this.document.ignoresQuorum(job.now)) {
       this.ordering.submit({ ...job, request: { ...request, options: { withoutQuorum: true } } });
     } else if (isChange(request.operation) || request.operation === 'confirm') this.ordering.submit(job);
-    else this.step({ kind: 'entry', entry: { kind: 'request', job, ...ALONE } });
+    else this.step({ kind: 'entry', entry: { kind: 'request', job, ...STANDALONE } });
   }
 
   subscribe(client: number, interest?: Interest): void {
@@ -141,7 +141,7 @@ export class Driver {
 
   tick(): void {
     // A daemon that stops waits no longer than this for its peers' disks.
-    if (this.whenIdle) this.step({ kind: 'doubtful', sequence: this.performed });
+    if (this.onIdle) this.step({ kind: 'doubtful', sequence: this.performed });
     else this.doPeriodicWork();
   }
 
@@ -153,18 +153,18 @@ export class Driver {
       if (refusesChanges) this.client(job.client)?.failed(job.id, new CibError('EROFS', TOO_FEW_DISKS));
       else this.ordering.submit(job);
     }
-    this.step({ kind: 'tick', now: this.world.now(), leads, isStalled });
+    this.step({ kind: 'tick', now: this.host.now(), leads, isStalled });
     this.announce(this.dropped);
     this.announce(this.failedRollbacks);
     for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])
-      this.submit(NOBODY, 0, { ...request, origin: ORIGIN });
+      this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
   }
 
   /** At every tick, since the status section does not survive a merge or a restart of the cluster. */
   private announce<Entry>(notices: NoticeFile<Entry>): void {
     const request = notices.reconcile(this.document.element);
     if (!notices.isSaved) this.writer.append({ run: () => notices.save() });
-    if (request) this.submit(NOBODY, 0, { ...request, origin: ORIGIN });
+    if (request) this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
   }
 
   /** Save the changes that another CIB is about to replace, before the journal records the replacement. */
@@ -173,7 +173,7 @@ export class Driver {
     const run = async () => {
       const history = await this.writer.history({ configuration: true, last: MAX_NOTICES });
       for (const entry of this.dropped.add(droppedFrom(history, winner)))
-        this.world.log('warning', droppedMessage(entry));
+        this.host.log('warning', droppedMessage(entry));
       await this.dropped.save();
     };
     this.writer.append({ run });
@@ -183,29 +183,29 @@ export class Driver {
   async history(range: HistoryRange): Promise<JournalEntry[]> {
     if (range.dropped) return [...this.dropped.entries];
     // A replica shows changes before it has stored them.
-    if (this.world.settings.replicated) await this.writer.catchUp();
+    if (this.host.settings.replicated) await this.writer.catchUp();
     const failure = this.core.storageFailure;
     if (failure === undefined) return this.writer.history(range);
     throw new CibError('EIO', `this node cannot write its CIB history (${failure}); run the command on another node`);
   }
 
-  /** Wait for what is under way, then write the CIB file. Nothing may be submitted any more. */
+  /** Finish outstanding requests, then write the CIB file. Nothing may be submitted afterwards. */
   async stop(): Promise<void> {
     this.ordering.leave();
     await new Promise<void>((resolve) => {
-      this.whenIdle = resolve;
+      this.onIdle = resolve;
       this.checkIdle();
     });
     // Recovery would apply the rest of an interrupted journal to a CIB file that is ahead of it.
     const sequence = this.core.storageFailure === undefined ? this.writer.lastStored : this.performed;
-    await this.writer.save(this.document.snapshot(this.world.boot, sequence)).catch((error: Error) => {
-      if (!this.world.settings.replicated) throw error;
-      this.world.log('error', `cannot write the CIB file: ${error.message}`);
+    await this.writer.save(this.document.snapshot(this.host.boot, sequence)).catch((error: Error) => {
+      if (!this.host.settings.replicated) throw error;
+      this.host.log('error', `cannot write the CIB file: ${error.message}`);
     });
     await this.writer.close();
   }
 
-  /** An event that comes of an effect has its turn after the other effects; how many there are is no matter. */
+  /** Events caused by effects are queued, which keeps effects in order and avoids recursion. */
   private step(event: Event): void {
     this.events.push(event);
     if (this.events.length > 1) return;
@@ -224,9 +224,9 @@ export class Driver {
   }
 
   private checkIdle(): void {
-    if (!this.whenIdle) return;
+    if (!this.onIdle) return;
     this.writer.flush();
-    if (this.core.idle && this.writer.isIdle) this.whenIdle();
+    if (this.core.idle && this.writer.isIdle) this.onIdle();
   }
 
   private execute(effect: Effect): void {
@@ -263,7 +263,7 @@ export class Driver {
         this.notify(effect.clients, effect.change, effect.job);
         return;
       case 'checkpoint':
-        this.writer.append({ snapshot: this.document.snapshot(this.world.boot, effect.sequence) });
+        this.writer.append({ snapshot: this.document.snapshot(this.host.boot, effect.sequence) });
         return;
       case 'pending':
         this.writer.append({ pending: effect.pending });
@@ -279,7 +279,7 @@ export class Driver {
         void this.writer.probe(effect.after);
         return;
       case 'log':
-        this.world.log(effect.level, effect.text);
+        this.host.log(effect.level, effect.text);
     }
   }
 
@@ -289,9 +289,9 @@ export class Driver {
 
   private revert(pending: PendingConfirmation): void {
     const submit = (request: Request): void =>
-      this.ordering.submit({ client: NOBODY, id: 0, request, now: this.world.now(), rollback: true });
+      this.ordering.submit({ client: NO_CLIENT, id: 0, request, now: this.host.now(), rollback: true });
     const giveUp = (error: unknown): void => {
-      this.world.log('error', `Could not calculate the rollback: ${(error as Error).message}`);
+      this.host.log('error', `Could not calculate the rollback: ${(error as Error).message}`);
       submit(failingRequest(pending));
     };
     try {
@@ -320,7 +320,7 @@ export class Driver {
   private perform({ entry, pending }: Extract<Effect, { kind: 'perform' }>): void {
     const report = (result: Performed) => {
       if (result.kind === 'ok' && result.change?.configuration) this.writer.markEnd();
-      this.step({ kind: 'performed', result, now: this.world.now() });
+      this.step({ kind: 'performed', result, now: this.host.now() });
     };
     switch (entry.kind) {
       case 'describe':
@@ -331,9 +331,9 @@ export class Driver {
         return;
       case 'install':
         this.performed = entry.sequence;
-        this.world.log('notice', 'Syncing the CIB from the cluster; the previous local CIB is kept in the history');
+        this.host.log('notice', 'Syncing the CIB from the cluster; the previous local CIB is kept in the history');
         this.keepDropped(entry.document.lineage);
-        report(this.document.install(entry.document, entry.term, this.world.now()));
+        report(this.document.install(entry.document, entry.term, this.host.now()));
         return;
       case 'request': {
         if (entry.sequence !== undefined) this.performed = entry.sequence;
@@ -351,11 +351,11 @@ export class Driver {
   private notify(clients: readonly number[], { payload, configuration, isRoutine }: CommittedUpdate, job: Job): void {
     const { user = 'root', client = '', command, comment } = job.request.origin ?? {};
     const patch = payload.slice(payload.indexOf('\n') + 1);
-    if (configuration && (job.client !== NOBODY || job.rollback) && !client.startsWith('pacemaker-')) {
+    if (configuration && (job.client !== NO_CLIENT || job.rollback) && !client.startsWith('pacemaker-')) {
       const version = /"to":"([^"]*)"/.exec(payload)?.[1] ?? '';
       const event = { kind: 'configuration', version, user, client, command: verbOf(command), comment } as const;
       const text = `Configuration changed by client ${client} (user ${user})`;
-      this.world.log('debug', text, { ...event, changed: changedIds(patch) });
+      this.host.log('debug', text, { ...event, changed: changedIds(patch) });
     }
     // A tool that waits for its reply gets it first.
     if (this.touched.size === 1) this.flush();

@@ -5,7 +5,7 @@ import type { LogLevel } from '../../lib/os/logging/log.js';
 import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import type { Entry, Job, Ordered } from './ordering.js';
 
-/** A change that was performed on the document in memory, which knows how to take it back. */
+/** A change that was performed in memory. `LiveDocument.undo` can revert it. */
 export interface CommittedUpdate {
   /** Its journal record. */
   readonly payload: string;
@@ -15,7 +15,7 @@ export interface CommittedUpdate {
   readonly isRoutine?: boolean;
   /** A tool may have granted or revoked a ticket. */
   readonly changesTickets?: boolean;
-  /** The patchset that takes it back, if it changed the configuration. */
+  /** The inverse patchset, for a configuration change. */
   readonly inverse: string | undefined;
   /** The CIB afterwards, without status, if the change has to be confirmed. */
   readonly after?: string | undefined;
@@ -23,7 +23,7 @@ export interface CommittedUpdate {
 
 export type Performed =
   | { readonly kind: 'error'; readonly error: CibError }
-  /** It changes the configuration, which it is too early for. */
+  /** A configuration change that the term does not allow yet. */
   | { readonly kind: 'early' }
   | {
       readonly kind: 'ok';
@@ -35,37 +35,37 @@ export type Performed =
 
 export type Event =
   | Ordered
-  /** The entry that was to be performed has been. */
+  /** The result of a `perform` effect. */
   | { readonly kind: 'performed'; readonly result: Performed; readonly now: number }
   /** The journal is on disk up to `sequence`. */
   | { readonly kind: 'flushed'; readonly sequence: number }
-  /** The journal could not be written; what is behind the last flush is lost. */
+  /** The journal could not be written. Records after the last flush are lost. */
   | { readonly kind: 'failed'; readonly error: CibError }
   | { readonly kind: 'writable' }
   /** A replica has started. It serves at once, and opens its journal as after a failure: with a checkpoint. */
   | { readonly kind: 'started' }
-  /** The rollback that was asked for has not been submitted: ask again at the next tick. */
+  /** The rollback has not been submitted yet: retry at the next tick. */
   | { readonly kind: 'rollback-deferred' }
   | { readonly kind: 'checkpointed'; readonly ok: boolean; readonly now: number; readonly error?: string | undefined }
   | { readonly kind: 'subscribe'; readonly client: number }
   | { readonly kind: 'gone'; readonly client: number }
-  /** Time passes. `leads`: this node acts where one must act for all. */
+  /** `leads`: this node is the leader. */
   | { readonly kind: 'tick'; readonly now: number; readonly leads: boolean; readonly isStalled?: boolean };
 
 export type Effect =
-  /** One after the other; a request and an installation end with a `performed`. */
+  /** Entries run one at a time. A request or an installation ends with a `performed` event. */
   | {
       readonly kind: 'perform';
       readonly entry: Exclude<Entry, { kind: 'begin' }>;
-      /** At this place in the order. */
+      /** The unconfirmed change at this position in the message order. */
       readonly pending?: PendingConfirmation;
     }
-  /** To the journal; a change, unless `record` says otherwise. */
+  /** Append a journal record. The default kind is a change. */
   | { readonly kind: 'append'; readonly record?: number; readonly sequence: number; readonly payload: string }
-  /** The same for a change that may wait for the next tick. */
+  /** Like `append`, but the write may wait for the next tick. */
   | { readonly kind: 'defer'; readonly sequence: number; readonly payload: string }
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
-  /** Ask for it once more, soon. */
+  /** Submit the job again at the next tick. */
   | { readonly kind: 'resubmit'; readonly job: Job }
   | { readonly kind: 'undo'; readonly change: CommittedUpdate }
   /** Tell the ordering that the journal is on disk up to `sequence`. */
@@ -84,13 +84,13 @@ export type Effect =
       readonly change: CommittedUpdate;
       readonly job: Job;
     }
-  /** Write the CIB file as of now, which is as of `sequence`. */
+  /** Write the current document, which includes the changes up to `sequence`. */
   | { readonly kind: 'checkpoint'; readonly sequence: number }
-  /** Keep in mind what waits to be confirmed; nothing, if undefined. */
+  /** Store the unconfirmed change, or delete the stored one if undefined. */
   | { readonly kind: 'pending'; readonly pending: PendingConfirmation | undefined }
-  /** Submit a request of the daemon itself that takes a change back. */
+  /** Submit the rollback of an unconfirmed change. */
   | { readonly kind: 'revert'; readonly pending: PendingConfirmation }
-  /** Keep it in mind, and announce it, until an operator dismisses it. */
+  /** Store and announce the failure until an operator dismisses it. */
   | { readonly kind: 'rollback-failed'; readonly failure: FailedRollback }
   /** Find out whether the journal can be written again, from `after` on. */
   | { readonly kind: 'probe'; readonly after: number }
@@ -102,8 +102,8 @@ export interface Settings {
   /** Milliseconds that a change of the configuration may be in the journal only. */
   readonly checkpointDelay: number;
   /**
-   * Others hold the same document: changes of the status need no disk before they are acknowledged,
-   * and this node goes on, and keeps up with the others, when its own disk fails.
+   * The daemon is a replica in a cluster. It acknowledges status changes before they are on disk, and keeps running if
+   * its own disk fails.
    */
   readonly replicated?: boolean;
 }

@@ -13,14 +13,11 @@ import { upgrade } from '../../cib/upgrade/upgrade.js';
 import type { Element, Node } from '../../cib/xml/element.js';
 import { checkStorable } from './storable.js';
 
-/**
- * Checks changes of one document against its schema, at the cost of the change once the document is
- * known to be valid.
- */
+/** Validates changes against the schema. Once the document is known to be valid, only edited elements are checked. */
 export class Validation {
   /** Schema that the document is known to conform to. */
   private valid: string | undefined;
-  /** The same, once the change that has been checked is made for good. */
+  /** Becomes `valid` when the checked change is committed. */
   private next: string | undefined;
   private references: ReferenceIndex | undefined;
 
@@ -33,7 +30,7 @@ export class Validation {
     return this.checkConfiguration(editor);
   }
 
-  /** The change that was checked last has been made. */
+  /** Call when the last checked change has taken effect. */
   commit(): void {
     if (this.next === undefined) return;
     this.valid = this.next;
@@ -44,7 +41,7 @@ export class Validation {
     if (this.references) this.cib.observe(this.references);
   }
 
-  /** Changes have been taken back: nothing is known any more. */
+  /** Validate the whole document next time, because it was replaced or rolled back. */
   reset(): void {
     this.valid = undefined;
   }
@@ -63,7 +60,7 @@ export class Validation {
     this.next = schema;
   }
 
-  /** What is wrong, in the words of libxml2: it is loaded for that, as most daemons never need it. */
+  /** Get the error messages from libxml2, which is loaded lazily because most daemons never need it. */
   private async explain(schema: SchemaName, changes: readonly EditedElement[]): Promise<void> {
     report(validatePartial(await loadValidator(schema), this.references, this.cib.root, changes));
   }
@@ -84,9 +81,8 @@ function* changesOf(editor: Editor): Iterable<EditedElement> {
   for (const element of reordered) yield { element };
 }
 
-/** What the daemon's operations need at one moment. */
-export function daemonEnvironment(validation: Validation): (now: number) => PerformEnv {
-  return (now) => ({
+export function daemonEnvironment(validation: Validation, now: number): PerformEnv {
+  return {
     now,
     checkFeatureSet: true,
     checkStorable,
@@ -96,5 +92,5 @@ export function daemonEnvironment(validation: Validation): (now: number) => Perf
       const { root: upgraded, failure } = await upgrade(root, schema === undefined ? {} : { to: schema });
       return { root: upgraded, error: failure };
     },
-  });
+  };
 }

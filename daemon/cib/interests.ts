@@ -3,21 +3,21 @@ import { parseXml } from '../../cib/xml/parse.js';
 import type { Interest } from '../../lib/clients/cib/client.js';
 import { concerns } from '../../lib/clients/cib/touches.js';
 
-/** Characters of a patchset beyond which it is sent to all: to look into it would hold up others. */
-const LARGE = 64 * 1024;
+/** A longer patchset is sent to all subscribers, because parsing it would delay other clients. */
+const MAX_FILTERED_LENGTH = 64 * 1024;
 
-/** Which subscribers a change concerns: a daemon that it does not concern need not wake for it, on each node. */
+/** Filters notifications by each subscriber's interests, so that a change does not wake every daemon on every node. */
 export class Interests {
-  private readonly named = new Map<number, readonly Interest[]>();
+  private readonly byClient = new Map<number, readonly Interest[]>();
 
   /** @param interest all changes if absent */
   add(client: number, interest: Interest = {}): void {
-    const before = interest.replaces ? [] : (this.named.get(client) ?? []);
-    this.named.set(client, [...before, interest]);
+    const before = interest.replaces ? [] : (this.byClient.get(client) ?? []);
+    this.byClient.set(client, [...before, interest]);
   }
 
   forget(client: number): void {
-    this.named.delete(client);
+    this.byClient.delete(client);
   }
 
   /**
@@ -29,10 +29,10 @@ export class Interests {
     const matches = (interest: Interest): boolean => {
       const { parts, skipsRoutine } = interest;
       if (isRoutine && (skipsRoutine || parts?.every((part) => part.startsWith('configuration')))) return false;
-      if (!parts || text.length > LARGE) return true;
+      if (!parts || text.length > MAX_FILTERED_LENGTH) return true;
       patch ??= parseXml(text);
       return concerns(patch, interest);
     };
-    return clients.filter((client) => this.named.get(client)?.some(matches) ?? true);
+    return clients.filter((client) => this.byClient.get(client)?.some(matches) ?? true);
   }
 }

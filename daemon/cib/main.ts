@@ -24,18 +24,18 @@ import { LIMITS, NAME, readOptions } from './settings.js';
 /** Owner of the CIB directory when root runs the daemon, so that Pacemaker can take it over. */
 const FILE_OWNER = 'hacluster';
 
-/** Whether `pacemakerd` has started this daemon, and not somebody who tries it out. */
+/** Whether `pacemakerd` started this daemon. */
 const isLaunched = (env: NodeJS.ProcessEnv): boolean => env['METRONOME_RUN'] !== undefined;
 
 /**
- * The cluster that this node belongs to; undefined for a CIB that is alone: one of a lab that names
- * no engine, or one that was started by hand on a host on which none runs.
- * @throws CibError `ENOTCONN` if there has to be an engine, and none runs
+ * Connect to the cluster layer. Returns undefined for a standalone daemon: one in a lab without an engine, or one
+ * started manually on a host where no engine runs.
+ * @throws CibError `ENOTCONN` if an engine is required but not running
  */
 async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefined> {
   const { METRONOME_ENGINE: engine, METRONOME_DIR: lab } = env;
   if (engine === 'alone') return undefined;
-  // The engine may have died this very moment. Alone, this daemon would acknowledge what no other node ever hears of.
+  // The engine may have just died. A standalone daemon would acknowledge changes that never reach the other nodes.
   if (isLaunched(env)) return untilThere(() => openMembership(env, systemClock), systemClock);
   if (lab !== undefined && engine === undefined) return undefined;
   try {
@@ -46,7 +46,7 @@ async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefin
   }
 }
 
-/** Run the CIB daemon until it is told to stop. Returns the exit status. */
+/** Run the CIB daemon until SIGTERM or SIGINT. @returns the exit status */
 export async function runDaemon(args: readonly string[]): Promise<number> {
   useSystemZone();
   const isRoot = process.getuid?.() === 0;
@@ -55,7 +55,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
     writeAll(options.status === 0 ? 1 : 2, options.text);
     return options.status;
   }
-  // One that somebody tries out alone tells nothing to the logs of this host's cluster.
+  // A manually started daemon must not write to the cluster's logs.
   const log = isLaunched(process.env)
     ? openNodeLog(NAME, process.env, Date.now).log
     : openLog(NAME, options.logLevel, Date.now, options.logFile);
@@ -64,12 +64,12 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
   const stopped = onSignals(['SIGTERM', 'SIGINT']);
   const files = systemFiles(owner);
   try {
-    // Before anything in it is read: recovering it, and going on with its journal, is for one daemon.
+    // Lock before reading: only one daemon may recover the directory and append to its journal.
     await files.makeDirectory(directory);
     await lockDirectory(directory);
     const cluster = await findCluster(process.env);
     const lost = () => {
-      // Whoever started this daemon starts it again; until then nobody is told what may not last.
+      // Exiting prevents unreplicated acknowledgements. The launcher respawns this daemon.
       log('crit', 'Exiting immediately after losing connection to cluster layer');
       process.exit(1);
     };
@@ -108,7 +108,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
     if (error instanceof NewerFormat && isLaunched(process.env))
       standDown(`This node cannot start: ${error.message}`, log);
     log('error', `Fatal error: ${(error as Error).message}`);
-    // What has been opened must not keep a daemon going that serves nobody.
+    // Open handles would keep the process alive.
     process.exit(1);
   }
 }

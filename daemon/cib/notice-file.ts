@@ -8,9 +8,9 @@ import type { WriterOptions } from './writer.js';
 export const MAX_NOTICES = 100;
 
 export interface NoticeKind<Entry> {
-  /** In the CIB directory. */
+  /** The file name in the CIB directory. */
   readonly file: string;
-  /** Of the elements in the status section. */
+  /** The element name in the status section. */
   readonly name: string;
   /** @throws if the entry is malformed */
   noticeOf(entry: Entry): Element;
@@ -22,7 +22,7 @@ export interface NoticeKind<Entry> {
  */
 export class NoticeFile<Entry> {
   entries: readonly Entry[] = [];
-  /** What the file holds. */
+  /** The entries that are on disk. */
   private saved = this.entries;
 
   constructor(

@@ -4,68 +4,68 @@ import type { ReplicaDocument } from './replication/message.js';
 
 export const TICK_MS = 1000;
 
-/** A request on its way to being performed. */
+/** A submitted request. */
 export interface Job {
-  /** Client that waits for the reply, on this node; `NOBODY` here if the change comes from another. */
+  /** The local client that awaits the reply; `NO_CLIENT` for a change from another node. */
   readonly client: number;
-  /** The client's number for it. */
+  /** The client's request id. */
   readonly id: number;
   readonly request: Request;
-  /** When it was accepted, in milliseconds since 1970-01-01 UTC: part of the request, so that it does the same everywhere. */
+  /** When it was accepted, in Unix milliseconds. It is replicated, so that all nodes get the same result. */
   readonly now: number;
-  /** A daemon takes back a change that was not confirmed. No client can ask for it. */
+  /** The rollback of an unconfirmed change. Clients cannot set this. */
   readonly rollback?: boolean;
-  /** It takes over the cluster's document. No client can ask for that either. */
+  /** It replaces the local CIB with the cluster's. Clients cannot set this. */
   readonly isTakeover?: boolean;
 }
 
-/** Client of changes that nobody on this node waits for. */
-export const NOBODY = -2;
+/** The client id of changes that no local client waits for. */
+export const NO_CLIENT = -2;
 
-/** What a replica does, one after the other. */
+/** An item in a replica's work queue. */
 export type Entry =
-  /** A change, or what only looks: that has no number. */
+  /** A change, or a query, which has no sequence number. */
   | {
       readonly kind: 'request';
       readonly job: Job;
       readonly sequence?: number;
       readonly quorate: boolean;
-      /** The configuration may be changed now; otherwise who asked for it asks again. */
+      /** The term allows configuration changes. Otherwise the sender resubmits them later. */
       readonly established: boolean;
-      /** The term is not established for want of disks: the configuration is changed, but provisionally. */
+      /** Too few disks have stored the term, so configuration changes are provisional. */
       readonly isProvisional?: boolean;
-      /** Others may undo it. */
+      /** Another partition may undo it. */
       readonly isDoubtful?: boolean;
     }
   /** A term begins, in which changes are numbered from here on. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
-  /** Take the cluster's document in the place of one's own. */
+  /** Replace the local CIB with the cluster's. */
   | {
       readonly kind: 'install';
       readonly document: ReplicaDocument;
       readonly sequence: number;
       readonly term: number;
     }
-  /** Say what the document is like now. */
+  /** Report the document's current version and digest. */
   | { readonly kind: 'describe' }
-  /** Give the document as it is now. */
+  /** Serialise the current document for peers. */
   | { readonly kind: 'capture'; readonly sequence: number };
 
-/** What an ordering tells the daemon. */
+/** An event from the ordering. */
 export type Ordered =
   | { readonly kind: 'entry'; readonly entry: Entry }
-  /** No minority that is lost takes these changes along. */
+  /** The changes up to `sequence` survive the loss of any minority of nodes. */
   | { readonly kind: 'committed'; readonly sequence: number }
-  /** Up to this one, what is not committed may be undone by others. */
+  /** Another partition may undo the uncommitted changes up to `sequence`. */
   | { readonly kind: 'doubtful'; readonly sequence: number }
-  /** Others may have made this change, or may not. */
+  /** It is unknown whether other nodes performed this change. */
   | { readonly kind: 'uncertain'; readonly job: Job };
 
-/** The document at hand, compared with those of others. */
+/** A summary of the local document, for comparison with peers. */
 export interface DocumentState {
   readonly version: Version;
   readonly digest: string;
-  /** Of the last change. */
+  /** The sequence number of the last change. */
   readonly sequence: number;
   /** The term in which the configuration was last changed. */
   readonly configurationTerm: number;
@@ -85,11 +85,10 @@ export interface Peers {
 }
 
 /**
- * Puts changes into the one order in which every replica performs them. Alone, that is the order in
- * which they come in; in a cluster it is the group's.
+ * Gives changes the total order in which every replica performs them: arrival order for a standalone daemon, and the
+ * process group's message order in a cluster.
  */
 export interface Ordering {
-  /** Give a change its place. */
   submit(job: Job): void;
   /** The journal is on disk up to `sequence`. */
   stored(sequence: number): void;
@@ -99,32 +98,32 @@ export interface Ordering {
   tick(): void;
   /** This daemon is about to stop. */
   leave(): void;
-  /** Does this node act where one must act for all? */
+  /** Whether this node is the leader. */
   readonly leads: boolean;
   /** The protocol version that all replicas speak. */
   readonly protocol: number;
-  /** A change of the configuration that is too early would be so for as long as some disk has failed. */
+  /** Postponed configuration changes must fail, because they would wait until a failed disk is repaired. */
   readonly refusesChanges?: boolean;
   /** The cluster layer delivers nothing, so no peer or disk can be blamed for a delay. */
   readonly isStalled?: boolean;
-  /** Absent for a daemon that is alone, or not synchronised. */
+  /** Absent if the daemon is standalone or not synchronised. */
   readonly peers?: Peers | undefined;
 }
 
-/** Makes the ordering of a daemon whose last change has this number and was made in this term. */
-export type OpenOrdering = (sequence: number, term: number, tell: (ordered: Ordered) => void) => Ordering;
+/** Creates an ordering that continues from this sequence number and term. */
+export type OpenOrdering = (sequence: number, term: number, emit: (ordered: Ordered) => void) => Ordering;
 
-/** What holds for requests that nobody else performs. */
-export const ALONE = { quorate: true, established: true } as const;
+/** The conditions for requests that are not replicated. */
+export const STANDALONE = { quorate: true, established: true } as const;
 
-/** The order of a daemon that is alone. */
-export const localOrdering: OpenOrdering = (after, _term, tell) => {
+/** The ordering of a standalone daemon. */
+export const localOrdering: OpenOrdering = (after, _term, emit) => {
   let sequence = after;
   return {
     leads: true,
     protocol: PROTOCOL_VERSIONS.max,
-    submit: (job) => tell({ kind: 'entry', entry: { kind: 'request', job, sequence: ++sequence, ...ALONE } }),
-    stored: (upTo) => tell({ kind: 'committed', sequence: upTo }),
+    submit: (job) => emit({ kind: 'entry', entry: { kind: 'request', job, sequence: ++sequence, ...STANDALONE } }),
+    stored: (upTo) => emit({ kind: 'committed', sequence: upTo }),
     described() {},
     captured() {},
     tick() {},

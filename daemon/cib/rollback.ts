@@ -62,10 +62,10 @@ export const sinceTrial = ({ version }: PendingConfirmation): HistoryRange => ({
 });
 
 /**
- * The request that takes a trial out of a CIB and leaves later changes in it.
+ * The request that reverts a trial and keeps later changes.
  * @param protocol the version that all nodes speak
  * @param journal the entries of `sinceTrial`, if they have been read
- * @returns undefined if it takes the merge, and the journal is missing or `loadMerge` has not finished
+ * @returns undefined if a merge is needed, but the journal is missing or `loadMerge` has not finished
  */
 export function rollbackRequest(
   cib: Element,

@@ -4,16 +4,15 @@ import type { Element, Node } from '../../cib/xml/element.js';
 import { openTag, serializePretty } from '../../cib/xml/serialize.js';
 
 /** Largest subtree whose text is kept as one piece, in UTF-16 code units. */
-const PIECE = 4096;
+const MAX_PIECE_LENGTH = 4096;
 
 /**
- * A document's text, kept in pieces: the text of every subtree that is small itself but lies in a
- * large one. A change drops the text of what it touches, so that printing a large document costs
- * what has changed since, plus the list of its pieces. As the pieces are immutable strings, such a
- * list is a snapshot of the document, to be sent or written while the document changes.
+ * Caches the text of each small subtree whose parent is large. An edit invalidates only the pieces that it touches, so
+ * serialising a large document mostly reuses them. The pieces are immutable strings, so a list of them is a snapshot
+ * that can be sent or written while the document changes.
  */
 export class SerializedCache implements TreeIndex {
-  /** Not a WeakMap: of tens of thousands of entries, it would be gone through at every collection. */
+  /** Not a WeakMap: the garbage collector would scan its tens of thousands of entries on every run. */
   private readonly texts = new Map<Element, string>();
 
   constructor(private readonly cib: Cib) {
@@ -25,7 +24,7 @@ export class SerializedCache implements TreeIndex {
     return this.element(this.cib.root, 0);
   }
 
-  /** Text of one element of the document, indented for that depth. Only its own depth is kept. */
+  /** The text of one element. `depth` must be its depth in the document, because cached text is indented. */
   element(element: Element, depth: number): string[] {
     const out: string[] = [];
     flatten(this.print(element, depth), out);
@@ -58,10 +57,10 @@ export class SerializedCache implements TreeIndex {
     for (const child of node.children) {
       const part = this.print(child, depth + 1);
       parts.push(part);
-      size += typeof part === 'string' ? part.length : PIECE;
+      size += typeof part === 'string' ? part.length : MAX_PIECE_LENGTH;
     }
     parts.push(`${indent}</${node.name}>\n`);
-    if (size < PIECE) return parts.join('');
+    if (size < MAX_PIECE_LENGTH) return parts.join('');
     node.children.forEach((child, i) => {
       const part = parts[i + 1];
       if (child.kind === 'element' && typeof part === 'string') this.texts.set(child, part);

@@ -14,7 +14,7 @@ import { type Daemon, type Limits, Session } from './session.js';
 export interface ServerOptions {
   readonly driver: Driver;
   readonly limits: Limits;
-  /** Of the socket. */
+  /** The socket's path. */
   readonly path: string;
   /** Name of this node. */
   readonly node: string;
@@ -22,16 +22,16 @@ export interface ServerOptions {
 }
 
 export interface Serving {
-  /** Take no more clients and no more requests. */
+  /** Stop accepting clients and requests. */
   close(): void;
   /** Close the connections, once replies have been sent. */
   drop(): void;
 }
 
-/** How long a client may take to read the last replies, in milliseconds. */
-const LAST_REPLIES = 1000;
+/** Time for a client to read its last replies at shutdown. */
+const DRAIN_TIMEOUT_MS = 1000;
 
-/** Accept clients: anybody may connect, and the kernel says who it is. */
+/** Accept clients. Any user can connect, and is identified by the socket's peer credentials. */
 export async function serve({ driver, limits, path, node, log }: ServerOptions): Promise<Serving> {
   const admission = new Admission({
     limits: admissionLimits(descriptorLimit()),
@@ -56,12 +56,12 @@ export async function serve({ driver, limits, path, node, log }: ServerOptions):
   const connections = new Set<SocketConnection>();
   let lastId = 0;
   const accept = (connection: SocketConnection) => {
-    const visitor = admission.enter(connection);
-    if (!visitor) return;
+    const admitted = admission.enter(connection);
+    if (!admitted) return;
     connections.add(connection);
     connection.onClose(() => connections.delete(connection));
     const id = ++lastId;
-    driver.attach(id, new Session(id, visitor, daemon));
+    driver.attach(id, new Session(id, admitted, daemon));
   };
   const server = await listen(path, 0o666, accept, await loadCredentials());
   return {
@@ -72,7 +72,7 @@ export async function serve({ driver, limits, path, node, log }: ServerOptions):
     drop() {
       for (const connection of connections) {
         connection.end();
-        setTimeout(() => connection.destroy(), LAST_REPLIES).unref();
+        setTimeout(() => connection.destroy(), DRAIN_TIMEOUT_MS).unref();
       }
     },
   };

@@ -15,7 +15,7 @@ import {
   type Welcome,
   writeEntry,
 } from '../../lib/clients/cib/protocol.js';
-import type { Visitor } from '../../lib/ipc/admission.js';
+import type { AdmittedClient } from '../../lib/ipc/admission.js';
 import { CHUNK_SIZE, encodeFrame, FRAME, FrameReader, HEADER_SIZE, writeHeader } from '../../lib/ipc/frame.js';
 import { acceptHello } from '../../lib/ipc/handshake.js';
 import type { Identity } from '../../lib/ipc/identity.js';
@@ -27,20 +27,20 @@ export interface Limits {
   readonly greetingBytes: number;
   /** Largest message of a privileged client, in bytes. */
   readonly messageBytes: number;
-  /** The same for anyone else. */
+  /** Largest message of an unprivileged client, in bytes. */
   readonly userMessageBytes: number;
-  /** Tags, and objects and lists of JSON, in such a message: each takes far more memory than its bytes. */
+  /** Limit on XML tags, JSON objects and arrays in such a message, which need far more memory than their text. */
   readonly userMessageTags: number;
-  /** Bytes waiting for a client that does not read them, beyond which it is dropped. */
+  /** A client is evicted if it leaves more bytes than this unread. */
   readonly backlogBytes: number;
-  /** Requests of one client under way, beyond which no more of it is read for a while. */
+  /** Reading from a client pauses while it has more outstanding requests than this. */
   readonly outstanding: number;
-  /** Of what a privileged client sends, and of what anyone else does. */
+  /** Parser limits for privileged and for unprivileged clients. */
   readonly xml: ParseLimits;
   readonly userXml: ParseLimits;
 }
 
-/** What a session needs of the daemon. */
+/** The part of the daemon that a session uses. */
 export interface Daemon {
   readonly limits: Limits;
   /** Name of this node. */
@@ -49,11 +49,11 @@ export interface Daemon {
   subscribe(client: number, interest: Interest | undefined): void;
   gone(client: number): void;
   history(range: HistoryRange): Promise<readonly JournalEntry[]>;
-  /** Whose permissions count for a client that names somebody, or nobody. */
+  /** The effective user of a client, which may have requested one with `CIB_user`. */
   actingAs(identity: Identity, claimed: string | undefined): Pick<Origin, 'user' | 'groups'>;
-  /** May this user see all of the CIB now? */
+  /** Whether this user is currently exempt from ACLs. */
   isUnrestricted(user: string): boolean;
-  /** Do something for a user when it is the user's turn, which may be now. */
+  /** Run work in the user's next time slice, possibly at once. */
   take(uid: number, work: () => void): void;
 }
 
@@ -67,15 +67,15 @@ export class Session {
   private state: State = { kind: 'new' };
   private readonly reader: FrameReader;
   private pending: Buffer[] = [];
-  /** Small replies, one after the other in one buffer. */
+  /** Small replies share one buffer. */
   private small = Buffer.allocUnsafe(0);
   private smallSize = 0;
   private outstanding = 0;
-  /** Bytes of requests that wait for their turn. */
+  /** Bytes of queued requests. */
   private waiting = 0;
   private paused = false;
   private reporting: Promise<void> = Promise.resolve();
-  /** Messages that came in together are being dealt with. */
+  /** A chunk of input is being processed. */
   private reading = false;
   private closed = false;
 
@@ -83,10 +83,10 @@ export class Session {
 
   constructor(
     readonly id: number,
-    private readonly visitor: Visitor,
+    private readonly admitted: AdmittedClient,
     private readonly daemon: Daemon,
   ) {
-    this.connection = visitor.connection;
+    this.connection = admitted.connection;
     this.reader = new FrameReader(daemon.limits.greetingBytes, (kind, frame, body) => this.receive(kind, frame, body));
     this.connection.onData((chunk) => this.read(chunk));
     this.connection.onClose(() => {
@@ -97,7 +97,7 @@ export class Session {
 
   /** A request has been performed. */
   done(id: number, version: Version, output: readonly string[] | undefined): void {
-    this.settled();
+    this.finishRequest();
     if (output) this.sendText(id, output);
     const size = HEADER_SIZE + VERSION_SIZE;
     if (this.small.length - this.smallSize < size) this.growSmall();
@@ -107,25 +107,22 @@ export class Session {
   }
 
   failed(id: number, error: CibError): void {
-    this.settled();
+    this.finishRequest();
     this.queue(encodeFrame(FRAME.failed, id, writeError(error)));
   }
 
-  /** Changes are told whole: a user from whom ACLs hide something is told of none. */
+  /** Notifications are not filtered, so a user under ACLs receives none. */
   event(frame: Buffer): void {
     if (this.state.kind === 'ready' && this.daemon.isUnrestricted(this.state.origin.user)) this.queue(frame);
   }
 
-  /**
-   * Send what has been collected, once what has come in has been dealt with. A client that does not
-   * read gets no more than the limit.
-   */
+  /** Send the queued replies, unless input is still being processed. Evicts a client whose backlog is too large. */
   flush(): void {
     if (this.reading) return;
     this.endSmall();
     if (this.pending.length === 0 || this.closed) return;
-    if (this.connection.backlog > this.daemon.limits.backlogBytes || !this.isWithinShare()) {
-      this.visitor.complain('warning', `Evicting client ${this.name}: it is not reading its messages`);
+    if (this.connection.backlog > this.daemon.limits.backlogBytes || !this.isWithinQuota()) {
+      this.admitted.log('warning', `Evicting client ${this.name}: it is not reading its messages`);
       this.close();
       return;
     }
@@ -147,7 +144,7 @@ export class Session {
       refusal = error instanceof CibError ? error : new CibError('EPROTO', (error as Error).message);
     }
     this.reading = false;
-    if (!this.isWithinShare()) refusal ??= new CibError('EMSGSIZE', 'too much pending request data for this user');
+    if (!this.isWithinQuota()) refusal ??= new CibError('EMSGSIZE', 'too much pending request data for this user');
     this.flush();
     if (refusal) this.refuse(refusal);
     if (this.outstanding > this.daemon.limits.outstanding && !this.paused) {
@@ -156,9 +153,9 @@ export class Session {
     }
   }
 
-  /** Does all that waits for and from this client fit into what its user may take up? */
-  private isWithinShare(): boolean {
-    return this.visitor.holds(this.reader.held + this.waiting + this.connection.backlog);
+  /** Whether this client's buffered input and output fit its user's quota. */
+  private isWithinQuota(): boolean {
+    return this.admitted.setBuffered(this.reader.held + this.waiting + this.connection.backlog);
   }
 
   private receive(kind: number, id: number, body: Buffer): void {
@@ -169,32 +166,35 @@ export class Session {
       const size = body.length;
       this.outstanding++;
       this.waiting += size;
-      this.daemon.take(this.visitor.identity.uid, () => {
+      this.daemon.take(this.admitted.identity.uid, () => {
         this.waiting -= size;
         if (this.closed) return;
         this.serve(state, kind, id, text);
         this.flush();
       });
-    } else if (kind === FRAME.hello) this.greet(acceptHello(id), readHello(body.toString()));
+    } else if (kind === FRAME.hello) this.acceptClient(acceptHello(id), readHello(body.toString()));
     else if (kind === FRAME.ping) this.close();
     else throw new CibError('EPROTO', `unexpected message ${kind}`);
   }
 
-  private greet(version: number, { protocol, program, command, node, user }: ReturnType<typeof readHello>): void {
+  private acceptClient(
+    version: number,
+    { protocol, program, command, node, user }: ReturnType<typeof readHello>,
+  ): void {
     const { limits } = this.daemon;
     if (protocol !== PROTOCOL) {
       throw new CibError('EPROTO', `protocol version mismatch: daemon ${PROTOCOL}, client ${protocol}`);
     }
-    const { identity } = this.visitor;
+    const { identity } = this.admitted;
     const origin: Origin = {
       ...this.daemon.actingAs(identity, user),
-      // What the cluster's own daemons change is no event, and is not looked at twice
+      // Changes by cluster daemons get special treatment, so an unprivileged client must not pose as one.
       client: identity.privileged ? program : program.replace(/^(?:pacemaker-)+/, ''),
-      // Only whom we trust is believed to come from elsewhere
+      // Only a privileged client may name another node.
       node: (identity.privileged ? node : undefined) ?? this.daemon.node,
       ...(command !== undefined && { command }),
     };
-    this.visitor.greeted();
+    this.admitted.onHandshake();
     this.reader.limit = identity.privileged ? limits.messageBytes : limits.userMessageBytes;
     const xml = identity.privileged ? limits.xml : limits.userXml;
     const requests = new RequestReader((text) => parseXml(text, xml), origin);
@@ -205,7 +205,7 @@ export class Session {
 
   private serve({ origin, requests }: Ready, kind: number, id: number, body: string): void {
     try {
-      if (!this.visitor.identity.privileged) checkTags(body, this.daemon.limits.userMessageTags);
+      if (!this.admitted.identity.privileged) checkTags(body, this.daemon.limits.userMessageTags);
       switch (kind) {
         case FRAME.request:
           this.daemon.submit(this.id, id, requests.read(body));
@@ -223,7 +223,7 @@ export class Session {
           throw new CibError('EPROTO', `unknown message ${kind}`);
       }
     } catch (error) {
-      if (!(error instanceof CibError)) this.visitor.complain('error', `internal error: ${(error as Error).stack}`);
+      if (!(error instanceof CibError)) this.admitted.log('error', `internal error: ${(error as Error).stack}`);
       this.failed(id, error instanceof CibError ? error : new CibError('EIO', 'internal error'));
     }
   }
@@ -232,7 +232,7 @@ export class Session {
     if (!this.daemon.isUnrestricted(user)) throw new CibError('EACCES');
   }
 
-  /** One at a time: each reads much of the journal. */
+  /** History requests run one at a time, because each reads much of the journal. */
   private report(id: number, range: HistoryRange): void {
     this.reporting = this.reporting.then(() => this.history(id, range));
   }
@@ -266,7 +266,7 @@ export class Session {
   private endSmall(): void {
     if (this.smallSize === 0) return;
     this.pending.push(this.small.subarray(0, this.smallSize));
-    // What was handed over may still be read by the socket: the rest of the buffer is ours.
+    // The socket may still read the queued part, so only the rest of the buffer is reused.
     this.small = this.small.subarray(this.smallSize);
     this.smallSize = 0;
   }
@@ -276,7 +276,7 @@ export class Session {
     this.small = Buffer.allocUnsafeSlow(16 * 1024);
   }
 
-  private settled(): void {
+  private finishRequest(): void {
     this.outstanding--;
     if (this.paused && this.outstanding * 2 < this.daemon.limits.outstanding) {
       this.paused = false;
@@ -284,9 +284,9 @@ export class Session {
     }
   }
 
-  /** Say why, and close. */
+  /** Send the error and close the connection. */
   private refuse(error: CibError): void {
-    this.visitor.complain('notice', `closing the connection of client ${this.name}: ${error.message}`);
+    this.admitted.log('notice', `closing the connection of client ${this.name}: ${error.message}`);
     this.closed = true;
     this.connection.send(encodeFrame(FRAME.failed, 0, writeError(error)));
     this.connection.end();
@@ -301,10 +301,10 @@ export class Session {
 const NO_VERSION: Version = { adminEpoch: 0, epoch: 0, numUpdates: 0 };
 
 /** @throws CibError `E2BIG` */
-function checkTags(body: string, most: number): void {
-  if (body.length <= most) return;
+function checkTags(body: string, limit: number): void {
+  if (body.length <= limit) return;
   const opening = /[<{[]|\\u003c/gi;
   for (let count = 1; opening.test(body); count++) {
-    if (count > most) throw new CibError('E2BIG', `message exceeds the limit of ${most} tags`);
+    if (count > limit) throw new CibError('E2BIG', `message exceeds the limit of ${limit} tags`);
   }
 }

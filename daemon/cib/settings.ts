@@ -8,7 +8,7 @@ import type { Settings } from './effects.js';
 import type { Limits } from './session.js';
 
 export interface CibOptions {
-  /** Of the CIB and its journal. */
+  /** Holds the CIB and its journal. */
   readonly directory: string;
   /** Path of the socket. */
   readonly socket: string;
@@ -25,7 +25,7 @@ export const LIMITS: Limits = {
   userMessageTags: 200_000,
   backlogBytes: 64 * 1024 * 1024,
   outstanding: 4096,
-  // No patchset can tell of text: the journal and the other nodes would count children differently.
+  // Patchsets cannot carry text nodes, so child positions would differ in the journal and on other nodes.
   xml: { maxLength: 256 * 1024 * 1024, maxDepth: 256, withoutText: true },
   userXml: { maxLength: 16 * 1024 * 1024, maxDepth: 256, maxChildren: 20_000, maxAttributes: 1000, withoutText: true },
 };
@@ -34,7 +34,7 @@ const MEBIBYTE = 1024 * 1024;
 
 export const NAME = 'pacemaker-based';
 
-/** The CIB daemon alone has options of its own; cluster and labs give none. */
+/** For manual starts. Neither `pacemakerd` nor a lab passes any. */
 const OPTIONS = {
   directory: value('DIR', 'directory of the CIB, its backups and its journal'),
   'run-directory': value('DIR', 'directory of the socket'),
@@ -52,9 +52,8 @@ const NUMBERS = [
   ['history-bytes', 'historyBytes'],
 ] as const;
 
-const misused = (problem: string): Shown => ({ text: `${NAME}: ${problem}\n`, status: 64 });
+const usageError = (problem: string): Shown => ({ text: `${NAME}: ${problem}\n`, status: 64 });
 
-/** What a command line and an environment ask for. */
 export function readOptions(
   args: readonly string[],
   env: ClientEnvironment,
@@ -63,12 +62,12 @@ export function readOptions(
   const given = readDaemonOptions(NAME, OPTIONS, args);
   if ('text' in given) return given;
   const level = given.value('log-level') ?? 'info';
-  if (!(LOG_LEVELS as readonly string[]).includes(level)) return misused(`unknown log level ${level}`);
+  if (!(LOG_LEVELS as readonly string[]).includes(level)) return usageError(`unknown log level ${level}`);
   const numbers = { checkpointBytes: 16 * MEBIBYTE, checkpointDelay: 5000, historyBytes: 64 * MEBIBYTE };
   for (const [option, name] of NUMBERS) {
     const text = given.value(option);
     if (text === undefined) continue;
-    if (!/^\d{1,15}$/.test(text)) return misused(`option --${option} requires a number`);
+    if (!/^\d{1,15}$/.test(text)) return usageError(`option --${option} requires a number`);
     numbers[name] = Number(text);
   }
   const own = env.METRONOME_DIR ?? (isSystemDaemon ? undefined : ownDirectory(env));
@@ -84,7 +83,7 @@ export function readOptions(
   };
 }
 
-/** Where a user who is not root keeps a CIB for trying things out. */
+/** The default directory of a daemon that an unprivileged user starts. */
 const ownDirectory = (env: ClientEnvironment): string =>
   env.XDG_RUNTIME_DIR ? `${env.XDG_RUNTIME_DIR}/metronome` : `${env.HOME ?? '.'}/.metronome`;
 

@@ -6,8 +6,8 @@ import type { Peers } from './ordering.js';
 const SILENT = 'its CIB manager (pacemaker-based) does not respond';
 
 /**
- * The requests that bring the status section's storage failures up to date. Each node speaks for its own disk, and the
- * leader for the nodes that cannot speak.
+ * The requests that update the storage failures in the status section. Each node reports its own disk, and the leader
+ * reports unresponsive nodes.
  * @param failure why this node cannot store the CIB, if it cannot
  */
 export function storageNotices(cib: Element, peers: Peers, leads: boolean, failure: string | undefined): Request[] {

@@ -19,12 +19,12 @@ export function describeTrial(
   access: Access | undefined,
 ): string[] | undefined {
   const { version, user, deadline, after, inverse } = pending;
-  if (access && origin?.user !== user && !access.sees(cib)) return undefined;
+  if (access && origin?.user !== user && !access.canRead(cib)) return undefined;
   const trial = new Element('trial', { revision: versionText(version), user, deadline: String(deadline) });
   if (options?.noChildren) return [serialize(trial)];
   if (!access && after !== undefined) return [`${openTag(trial)}>`, after, inverse, '</trial>'];
   for (const element of changedElements(cib, pending)) {
-    if (!access || access.sees(element)) trial.append(new Element('changed', { id: element.id ?? '' }));
+    if (!access || access.canRead(element)) trial.append(new Element('changed', { id: element.id ?? '' }));
   }
   return [serialize(trial)];
 }

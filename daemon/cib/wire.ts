@@ -4,18 +4,18 @@ import type { GroupProtocol } from '../../lib/clients/membership/messages.js';
 import { maybe } from '../../lib/ipc/schema.js';
 import type { ReplicaMessage } from './replication/message.js';
 
-/** Characters from which on a message is compressed: a large CIB takes a tenth of the time to get to all nodes. */
-const LARGE = 64 * 1024;
+/** Longer messages are compressed, which replicates a large CIB ten times faster. */
+const MIN_COMPRESSED_LENGTH = 64 * 1024;
 const BRACE = '{'.charCodeAt(0);
 
-/** A line of JSON, behind which the text of a document stands as it is. */
+/** A line of JSON, followed by the unescaped text of the document, if any. */
 function encode(message: ReplicaMessage<Update>): Buffer {
   const [head, text] =
     message.kind === 'document'
       ? [{ ...message, document: { ...message.document, text: '' } }, message.document.text]
       : [message, ''];
   const whole = `${JSON.stringify(head)}\n${text}`;
-  return whole.length < LARGE ? Buffer.from(whole) : deflateSync(whole, { level: 1 });
+  return whole.length < MIN_COMPRESSED_LENGTH ? Buffer.from(whole) : deflateSync(whole, { level: 1 });
 }
 
 function decode(bytes: Buffer): ReplicaMessage<Update> {
@@ -27,14 +27,14 @@ function decode(bytes: Buffer): ReplicaMessage<Update> {
   return { ...message, document: { ...message.document, text: whole.slice(end + 1) } };
 }
 
-/** A change on its way through the cluster. */
+/** A change as it is multicast. */
 export interface Update {
-  /** The sender's number for it. */
+  /** The sender's serial number. */
   readonly number: number;
   readonly now: number;
   readonly rollback?: boolean;
   readonly origin?: Request['origin'];
-  /** As a client sends it. */
+  /** In the client protocol's format. */
   readonly request: string;
 }
 

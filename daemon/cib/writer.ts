@@ -14,7 +14,7 @@ interface CheckpointMark {
   readonly snapshot: Snapshot;
 }
 
-/** A change of what waits to be confirmed, in its place among the records. */
+/** An update of the unconfirmed change's file, ordered with the journal records. */
 interface ConfirmationNote {
   readonly pending: PendingConfirmation | undefined;
 }
@@ -35,11 +35,11 @@ export interface WriterOptions {
   readonly historyBytes: number;
   readonly log: Log;
   now(): number;
-  /** Let what has come in meanwhile be read. */
+  /** Yield to the event loop, so that pending input is read. */
   pause(): Promise<void>;
 }
 
-/** Brings to the disk what the core asks for, in order, and tells it what has become of it. */
+/** Performs the core's disk writes in order, and reports their results as events. */
 export class Writer {
   private queue: Item[] = [];
   private writing = false;
@@ -50,7 +50,7 @@ export class Writer {
   private probing = false;
   private readonly endMark: EndMark;
   private isMarkDue = false;
-  /** A checkpoint has been asked for, and not begun. There is one at a time. */
+  /** A checkpoint is queued but has not started. Only one runs at a time. */
   private isCheckpointDue = false;
   private checkpointError: string | undefined;
   private readonly journal: Journal;
@@ -60,21 +60,21 @@ export class Writer {
     private readonly options: WriterOptions,
     /** Sequence up to which the journal is on disk. */
     private durable: number,
-    /** Of the CIB file. */
+    /** The digest of the CIB file. */
     private digest: string | undefined,
-    private readonly tell: (event: Event) => void,
-    private readonly becameIdle: () => void,
+    private readonly emit: (event: Event) => void,
+    private readonly onIdle: () => void,
   ) {
     this.journal = new Journal(options.files, options.directory, options.boot, durable);
     this.endMark = new EndMark(options.files, options.directory);
   }
 
-  /** A disk that cannot be written yet is told of as one that cannot be written any more. */
+  /** A failure is reported like a failed write. */
   async open(): Promise<void> {
     try {
       await this.journal.rotate(this.durable);
     } catch (error) {
-      this.tell({ kind: 'failed', error: fromSystemError(error, (error as Error).message) });
+      this.emit({ kind: 'failed', error: fromSystemError(error, (error as Error).message) });
     }
   }
 
@@ -127,7 +127,7 @@ export class Writer {
     this.probing = true;
     try {
       await this.journal.rotate(after);
-      this.tell({ kind: 'writable' });
+      this.emit({ kind: 'writable' });
     } catch {
       // The next tick tries again.
     } finally {
@@ -144,7 +144,7 @@ export class Writer {
     await this.journal.close();
   }
 
-  /** Group commit: what comes in while one write is on its way to the disk shares the next one. */
+  /** Group commit: records that arrive during one write share the next. */
   private async write(): Promise<void> {
     await this.options.pause();
     while (this.isDue) {
@@ -164,7 +164,7 @@ export class Writer {
       await this.options.pause();
     }
     this.writing = false;
-    this.becameIdle();
+    this.onIdle();
   }
 
   private async writeBatch(items: readonly Item[]): Promise<void> {
@@ -196,17 +196,17 @@ export class Writer {
     if (!last) return;
     await this.journal.append(records, this.durable);
     this.durable = last.sequence;
-    this.tell({ kind: 'flushed', sequence: last.sequence });
+    this.emit({ kind: 'flushed', sequence: last.sequence });
   }
 
-  /** Nothing behind the last flush counts: not what was being written, nor what was to be. */
+  /** Discard all records after the last flush, whether partly written or still queued. */
   private async fail(error: unknown): Promise<void> {
     await this.journal.abandonTail();
     this.queue = [];
-    this.tell({ kind: 'failed', error: fromSystemError(error, (error as Error).message) });
+    this.emit({ kind: 'failed', error: fromSystemError(error, (error as Error).message) });
     if (!this.isCheckpointDue) return;
     this.isCheckpointDue = false;
-    this.tell({ kind: 'checkpointed', ok: false, now: this.options.now() });
+    this.emit({ kind: 'checkpointed', ok: false, now: this.options.now() });
   }
 
   private async checkpoint(snapshot: Snapshot): Promise<void> {
@@ -214,10 +214,10 @@ export class Writer {
       () => undefined,
       ({ message }: Error) => message,
     );
-    // It is tried again and again while the disk is full.
+    // Logged once, since the checkpoint is retried while the disk is full.
     if (error !== undefined && this.checkpointError === undefined)
       this.options.log('error', `cannot write the CIB file: ${error}`);
     this.checkpointError = error;
-    this.tell({ kind: 'checkpointed', ok: error === undefined, now: this.options.now(), error });
+    this.emit({ kind: 'checkpointed', ok: error === undefined, now: this.options.now(), error });
   }
 }

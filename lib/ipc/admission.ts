@@ -7,37 +7,37 @@ import { encodeFrame, FRAME } from './frame.js';
 import { type Identity, identify } from './identity.js';
 import { writeError } from './message.js';
 
-/** What users who are not privileged may take up of a daemon. */
+/** A daemon's resource limits for unprivileged users. */
 export interface AdmissionLimits {
   /** Connections of one user. */
   readonly connectionsPerUser: number;
-  /** Connections of all of them: descriptors beyond are for root, the log and the disk. */
+  /** Connections of all such users. The remaining descriptors are for root, the log and the disk. */
   readonly connections: number;
-  /** Bytes that one user's clients have sent and that were not dealt with, or have not read. */
+  /** Buffered input and output of one user's clients. */
   readonly bytesPerUser: number;
-  /** Milliseconds that a client, whoever it is, may take to say hello. */
+  /** The handshake timeout of every client, in milliseconds. */
   readonly greeting: number;
 }
 
 const MEBIBYTE = 1024 * 1024;
 
-/** Descriptors that are not given to users. */
-const RESERVE = 128;
+/** Descriptors that unprivileged users cannot occupy. */
+const RESERVED_DESCRIPTORS = 128;
 
 /** @param descriptors how many this process may have open */
 export const admissionLimits = (descriptors: number): AdmissionLimits => ({
   connectionsPerUser: 64,
-  connections: Math.max(descriptors - RESERVE, descriptors >> 1),
+  connections: Math.max(descriptors - RESERVED_DESCRIPTORS, descriptors >> 1),
   bytesPerUser: 64 * MEBIBYTE,
   greeting: 10_000,
 });
 
-/** How long a client that is sent away may take to read why, in milliseconds, and how many may at once. */
-const LAST_WORDS = 1000;
-const MOST_LEAVING = 16;
+/** How long a rejected client may take to read the error, and how many such clients may linger. */
+const LINGER_TIMEOUT_MS = 1000;
+const MAX_LINGERING = 16;
 
-/** One user is complained of so often, in milliseconds: the log is not theirs to fill. */
-const COMPLAINTS = 60_000;
+/** The minimum interval between log messages about one user, so that no user can flood the log. */
+const LOG_INTERVAL_MS = 60_000;
 
 export interface AdmissionOptions {
   readonly limits: AdmissionLimits;
@@ -48,55 +48,54 @@ export interface AdmissionOptions {
   readonly log: Log;
 }
 
-/** What one user has taken up. */
-interface Share {
+/** One user's resource usage. */
+interface Usage {
   connections: number;
   bytes: number;
 }
 
-/** A client that was let in. */
-export class Visitor {
+export class AdmittedClient {
   private held = 0;
   private hasLeft = false;
 
   constructor(
     readonly connection: SocketConnection,
     readonly identity: Identity,
-    private readonly share: Share,
+    private readonly usage: Usage,
     private readonly limit: number,
-    /** It has said hello. */
-    readonly greeted: () => void,
-    /** Log what is wrong with it: of users who are not privileged, only now and then. */
-    readonly complain: Log,
+    /** Call when the handshake is complete. */
+    readonly onHandshake: () => void,
+    /** Logs a problem with this client; rate-limited for unprivileged users. */
+    readonly log: Log,
   ) {}
 
-  /** Note how many bytes wait for or from this client. @returns false if the user's share is used up */
-  holds(bytes: number): boolean {
+  /** Record this client's buffered bytes. @returns false if the user's quota is exceeded */
+  setBuffered(bytes: number): boolean {
     if (this.hasLeft) return true;
-    this.share.bytes += bytes - this.held;
+    this.usage.bytes += bytes - this.held;
     this.held = bytes;
-    return this.share.bytes <= this.limit;
+    return this.usage.bytes <= this.limit;
   }
 
-  /** Its share is free again, whatever is still answered. */
+  /** Release this client's part of the quota, even if requests are still outstanding. */
   leave(): void {
-    this.holds(0);
+    this.setBuffered(0);
     this.hasLeft = true;
   }
 }
 
-/** Decides which connections a daemon takes, before it has read a byte from them. */
+/** Accepts or rejects connections before any data is read from them. */
 export class Admission {
-  private readonly shares = new Map<number, Share>();
-  private readonly complained = new Map<number, number>();
+  private readonly usageByUid = new Map<number, Usage>();
+  private readonly lastLogged = new Map<number, number>();
   /** Connections of users who are not privileged. */
   private count = 0;
-  private leaving = 0;
+  private lingering = 0;
 
   constructor(private readonly options: AdmissionOptions) {}
 
-  /** Let a client in, or send it away with the reason. */
-  enter(connection: SocketConnection): Visitor | undefined {
+  /** Admit a client, or reject it with the reason. */
+  enter(connection: SocketConnection): AdmittedClient | undefined {
     const { credentials } = connection;
     if (!credentials) {
       connection.destroy();
@@ -107,67 +106,75 @@ export class Admission {
       return this.admit(connection, identity);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.complain(credentials.uid, error.message);
-      this.sendAway(connection, error);
+      this.logRefusal(credentials.uid, error.message);
+      this.reject(connection, error);
       return undefined;
     }
   }
 
-  /** Log why a user's client is refused, now and then. */
-  complain(uid: number, text: string): void {
-    this.logSeldom(uid, 'warning', `Refused a client with uid ${uid}: ${text}`);
+  /** Rate-limited per user. */
+  logRefusal(uid: number, text: string): void {
+    this.logRateLimited(uid, 'warning', `Refused a client with uid ${uid}: ${text}`);
   }
 
-  private logSeldom(uid: number, level: LogLevel, text: string): void {
+  private logRateLimited(uid: number, level: LogLevel, text: string): void {
     const now = this.options.clock.monotonic();
-    const last = this.complained.get(uid);
-    if (last !== undefined && now - last < COMPLAINTS) return;
-    // Of whom nothing was said for so long need not be remembered.
-    for (const [other, at] of this.complained) if (now - at >= COMPLAINTS) this.complained.delete(other);
-    this.complained.set(uid, now);
+    const last = this.lastLogged.get(uid);
+    if (last !== undefined && now - last < LOG_INTERVAL_MS) return;
+    // Drop expired entries.
+    for (const [other, at] of this.lastLogged) if (now - at >= LOG_INTERVAL_MS) this.lastLogged.delete(other);
+    this.lastLogged.set(uid, now);
     this.options.log(level, text);
   }
 
-  private admit(connection: SocketConnection, identity: Identity): Visitor {
+  private admit(connection: SocketConnection, identity: Identity): AdmittedClient {
     const { limits, clock } = this.options;
     const { uid, user, privileged } = identity;
-    const share = this.shares.get(uid) ?? { connections: 0, bytes: 0 };
+    const usage = this.usageByUid.get(uid) ?? { connections: 0, bytes: 0 };
     if (!privileged) {
-      if (share.connections >= limits.connectionsPerUser) throw full(`user ${user} has ${share.connections}`);
-      if (this.count >= limits.connections) throw full(`unprivileged users have ${this.count}`);
+      if (usage.connections >= limits.connectionsPerUser)
+        throw tooManyConnections(`user ${user} has ${usage.connections}`);
+      if (this.count >= limits.connections) throw tooManyConnections(`unprivileged users have ${this.count}`);
       this.count++;
     }
-    share.connections++;
-    this.shares.set(uid, share);
+    usage.connections++;
+    this.usageByUid.set(uid, usage);
     const cancel = clock.after(limits.greeting, () => {
-      this.complain(uid, 'handshake not completed');
+      this.logRefusal(uid, 'handshake not completed');
       connection.destroy();
     });
-    const log: Log = privileged ? this.options.log : (level, text) => this.logSeldom(uid, level, text);
-    const visitor = new Visitor(connection, identity, share, privileged ? Infinity : limits.bytesPerUser, cancel, log);
+    const log: Log = privileged ? this.options.log : (level, text) => this.logRateLimited(uid, level, text);
+    const admitted = new AdmittedClient(
+      connection,
+      identity,
+      usage,
+      privileged ? Infinity : limits.bytesPerUser,
+      cancel,
+      log,
+    );
     connection.onClose(() => {
       cancel();
-      visitor.leave();
+      admitted.leave();
       if (!privileged) this.count--;
-      if (--share.connections === 0) this.shares.delete(uid);
+      if (--usage.connections === 0) this.usageByUid.delete(uid);
     });
-    return visitor;
+    return admitted;
   }
 
-  private sendAway(connection: SocketConnection, error: CibError): void {
-    if (this.leaving >= MOST_LEAVING) {
+  private reject(connection: SocketConnection, error: CibError): void {
+    if (this.lingering >= MAX_LINGERING) {
       connection.destroy();
       return;
     }
-    this.leaving++;
-    const cancel = this.options.clock.after(LAST_WORDS, () => connection.destroy());
+    this.lingering++;
+    const cancel = this.options.clock.after(LINGER_TIMEOUT_MS, () => connection.destroy());
     connection.onClose(() => {
       cancel();
-      this.leaving--;
+      this.lingering--;
     });
     connection.send(encodeFrame(FRAME.failed, 0, writeError(error)));
     connection.end();
   }
 }
 
-const full = (why: string): CibError => new CibError('EMFILE', `too many connections: ${why}`);
+const tooManyConnections = (why: string): CibError => new CibError('EMFILE', `too many connections: ${why}`);

@@ -7,14 +7,14 @@
 export const FRAME = {
   // client to daemon
   hello: 1,
-  /** In the place of a hello: a daemon that is at work closes the connection. */
+  /** Sent instead of a hello. A responsive daemon closes the connection. */
   ping: 2,
   request: 3,
   subscribe: 4,
   history: 5,
-  /** Before the hello of a client whose bytes are passed on: the name of the remote node where it runs. */
+  /** Precedes the hello of a proxied client, and names the remote node where it runs. */
   relayed: 7,
-  // both ways: bytes on a channel, whose number stands in the place of the id
+  // both directions: raw data, with the channel number as the id
   data: 6,
   // daemon to client
   welcome: 16,
@@ -33,7 +33,6 @@ export const HEADER_SIZE = 9;
 /** Largest text that is sent in one chunk, in bytes; a text may be of any length. */
 export const CHUNK_SIZE = 256 * 1024;
 
-/** One frame around a text. */
 export function encodeFrame(kind: FrameKind, id: number, text: string): Buffer {
   const size = Buffer.byteLength(text);
   const frame = Buffer.allocUnsafe(HEADER_SIZE + size);
@@ -42,7 +41,6 @@ export function encodeFrame(kind: FrameKind, id: number, text: string): Buffer {
   return frame;
 }
 
-/** One frame around bytes. */
 export function encodeData(channel: number, ...parts: readonly Buffer[]): Buffer {
   const head = Buffer.allocUnsafe(HEADER_SIZE);
   writeHeader(
@@ -61,20 +59,20 @@ export function writeHeader(into: Buffer, at: number, kind: FrameKind, id: numbe
   into.writeUInt32LE(id, at + 5);
 }
 
-/** What came is not in the protocol: there is nothing to do but to close the connection. */
+/** A protocol violation. The connection must be closed. */
 export class FrameError extends Error {
   override readonly name = 'FrameError';
 }
 
-/** Bytes of a frame's length, which comes first. */
+/** The size of the length prefix. */
 const LENGTH_SIZE = 4;
 
-/** Cuts a stream of bytes into frames. A body is valid only until `deliver` returns. */
+/** Splits a byte stream into frames. A body is valid only until `deliver` returns. */
 export class FrameReader {
-  /** A length of which some bytes are missing yet. */
+  /** A partly received length prefix. */
   private readonly length = Buffer.alloc(LENGTH_SIZE);
   private lengthHeld = 0;
-  /** A frame that came in several pieces: copied as they come, as each piece for itself would cost more than it holds. */
+  /** A partly received frame. Chunks are copied into it, because keeping many small buffers would waste memory. */
   private frame: Buffer | undefined;
   private frameHeld = 0;
 
@@ -107,7 +105,7 @@ export class FrameReader {
       at += LENGTH_SIZE;
       if (chunk.length - at < length) this.frame = Buffer.allocUnsafeSlow(length);
       else {
-        this.hand(chunk.subarray(at, at + length));
+        this.deliverFrame(chunk.subarray(at, at + length));
         at += length;
       }
     }
@@ -119,13 +117,13 @@ export class FrameReader {
     if (this.frameHeld === frame.length) {
       this.frame = undefined;
       this.frameHeld = 0;
-      this.hand(frame);
+      this.deliverFrame(frame);
     }
     return copied;
   }
 
-  /** A frame without its length. */
-  private hand(frame: Buffer): void {
+  /** @param frame without its length prefix */
+  private deliverFrame(frame: Buffer): void {
     this.deliver(frame[0] as number, frame.readUInt32LE(1), frame.subarray(HEADER_SIZE - LENGTH_SIZE));
   }
 

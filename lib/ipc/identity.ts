@@ -3,23 +3,23 @@ import { CibError } from '../../cib/result/error.js';
 import type { Accounts } from '../os/accounts.js';
 import type { Credentials } from '../os/net/credentials.js';
 
-/** Members of this group, and nobody else, may talk to daemons without being privileged. */
+/** Unprivileged users must be in this group to connect to a daemon. */
 export const CLIENT_GROUP = 'haclient';
 
-/** Who a client is. */
+/** An authenticated client. */
 export interface Identity {
   readonly uid: number;
   readonly user: string;
   readonly groups: readonly string[];
-  /** Root, hacluster, or whom the daemon itself runs as: may do anything, and act as anybody. */
+  /** Root, hacluster or the daemon's own user: has full access, and may act as any user. */
   readonly privileged: boolean;
 }
 
 /**
- * Who is at the other end of a connection: the kernel says which user, the host's accounts the name.
- * What a client says of itself, and what its environment holds, has no part in it.
+ * Identify a client from its socket's peer credentials and the host's accounts. The client's claims and environment are
+ * ignored.
  * @param daemon uid that the daemon runs as
- * @throws CibError `EACCES` for who is neither privileged nor in `haclient`
+ * @throws CibError `EACCES` if the user is neither privileged nor in `haclient`
  */
 export function identify({ uid, gid }: Credentials, daemon: number, accounts: () => Accounts): Identity {
   if (uid === 0) return { uid, user: 'root', groups: [], privileged: true };
@@ -28,7 +28,7 @@ export function identify({ uid, gid }: Credentials, daemon: number, accounts: ()
   const user = account?.name ?? String(uid);
   // Groups do not matter for these, so daemons connect to each other without waiting for a directory service.
   if (uid === daemon || isPrivileged(user)) return { uid, user, groups: [], privileged: true };
-  // The group a process runs in counts too, though the user may be no member of it.
+  // The process's group counts too, even if the user is not listed as a member.
   const own = known.groupByGid(gid)?.name;
   const groups = [...new Set([...(own === undefined ? [] : [own]), ...(account ? known.groupsOf(account) : [])])];
   if (!groups.includes(CLIENT_GROUP)) {
@@ -38,8 +38,8 @@ export function identify({ uid, gid }: Credentials, daemon: number, accounts: ()
 }
 
 /**
- * The user whose permissions count for a client. One that is privileged may name another
- * (`CIB_user`), whom the host need not know; of anybody else no claim is heeded.
+ * A client's effective user. A privileged client may name any user (`CIB_user`), even one unknown to the host. Other
+ * clients' claims are ignored.
  */
 export function actingAs(
   { user, groups, privileged }: Identity,
@@ -47,7 +47,7 @@ export function actingAs(
   accounts: () => Accounts,
 ): { readonly user: string; readonly groups?: readonly string[] } {
   if (!privileged) return { user, groups };
-  // Whoever owns a daemon run by hand is to it what root is to the system's.
+  // The owner of a manually started daemon counts as its root.
   if (!claimed || claimed === user) return { user: isPrivileged(user) ? user : 'root' };
   if (isPrivileged(claimed)) return { user: claimed };
   const known = accounts();

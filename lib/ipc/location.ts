@@ -1,4 +1,4 @@
-/** What decides where daemons listen. */
+/** The environment variables that locate the daemons' sockets. */
 export interface LocationEnvironment {
   /** Path of the CIB daemon's socket. */
   readonly PCMK_cib_socket?: string | undefined;
@@ -16,9 +16,8 @@ export type DaemonName = (typeof DAEMONS)[number];
 export const SYSTEM_RUN_DIRECTORY = '/run/metronome';
 
 /**
- * Run directories that may hold the daemons' sockets, best first: that of a lab under
- * `METRONOME_DIR` (several, separated by colons, are nodes of one cluster: any will do), or the
- * system's, or the user's own.
+ * The directories that may hold the daemons' sockets, in order of preference: a lab's under `METRONOME_DIR`, else the
+ * system's, then the user's own. `METRONOME_DIR` may list several nodes of one cluster, separated by colons.
  */
 export function runDirectories(env: LocationEnvironment): string[] {
   if (env.METRONOME_DIR) return env.METRONOME_DIR.split(':').map((directory) => `${directory}/run`);
@@ -28,7 +27,7 @@ export function runDirectories(env: LocationEnvironment): string[] {
 
 export const socketIn = (runDirectory: string, name: DaemonName): string => `${runDirectory}/${name}`;
 
-/** Where a daemon may listen, best first. */
+/** A daemon's possible socket paths, in order of preference. */
 export function socketPaths(name: DaemonName, env: LocationEnvironment): string[] {
   if (name === 'cib' && env.PCMK_cib_socket) return [env.PCMK_cib_socket];
   return runDirectories(env).map((directory) => socketIn(directory, name));

@@ -1,7 +1,7 @@
 import { OperationError } from '../../cib/operations/failure.js';
 import { CibError, type ErrorCode, returnCode, type SourceLocation } from '../../cib/result/error.js';
 
-/** A CibError as it is sent. */
+/** The wire format of a CibError. */
 export function writeError(error: CibError): string {
   const { code, message, place, details } = error;
   const output = error instanceof OperationError ? error.output : undefined;

@@ -7,7 +7,7 @@ import type { SocketConnection } from '../os/net/socket-listener.js';
 import { listen } from '../os/net/sockets.js';
 import { afterReading, descriptorLimit } from '../os/processes/process.js';
 import { systemClock } from '../os/time/clock.js';
-import { Admission, admissionLimits, Visitor } from './admission.js';
+import { Admission, AdmittedClient, admissionLimits } from './admission.js';
 import { encodeData, encodeFrame, FRAME, FrameReader } from './frame.js';
 import { FrameGatherer } from './gather.js';
 import { acceptHello } from './handshake.js';
@@ -15,32 +15,32 @@ import type { Identity } from './identity.js';
 import { writeError } from './message.js';
 import { Turns } from './turns.js';
 
-/** Largest request of a privileged client, and of anyone else, in bytes: a CIB to be scheduled is one. */
+/** Largest request of a privileged and of an unprivileged client, in bytes. A scheduler request holds a whole CIB. */
 const MAX_REQUEST = 256 * 1024 * 1024;
 const MAX_USER_REQUEST = 256 * 1024;
-/** Largest first message, which says what the client is called. */
+/** Largest hello, which contains the client's name. */
 const MAX_HELLO = 16 * 1024;
-/** What may wait for a client that does not read, in bytes. */
+/** A client is evicted if it leaves more bytes than this unread. */
 const MAX_BACKLOG = 64 * 1024 * 1024;
-/** Requests of a client under way, beyond which no more of it is read for a while. */
+/** Reading from a client pauses while it has this many outstanding requests. */
 const MAX_OUTSTANDING = 256;
 
-/** A client of a daemon, as the kernel names it. */
+/** An authenticated client of a daemon. */
 export interface Caller extends Identity {
   readonly pid: number;
-  /** What it calls itself. */
+  /** The name that the client gave; not verified. */
   readonly program: string;
   /** The remote node where it runs, if not on this host. */
   readonly remoteNode?: string;
-  /** Tell it something that it has not asked for. */
+  /** Send an unsolicited event. */
   send(event: object): void;
-  /** The same for bytes. */
+  /** Send raw data on a channel. */
   sendData(channel: number, ...parts: readonly Buffer[]): void;
 }
 
-/** What a daemon does for its clients. Requests and replies are JSON. */
+/** A daemon's request handlers. Requests and replies are JSON. */
 export interface Service {
-  /** @throws CibError, which the client gets as it is */
+  /** @throws CibError, which is passed on to the client */
   request(body: unknown, caller: Caller): unknown;
   /** Bytes on a channel that client and daemon have agreed on; valid only until this returns. */
   data?(channel: number, body: Buffer, caller: Caller): void;
@@ -55,7 +55,7 @@ export interface ServiceOptions {
   readonly log: Log;
 }
 
-/** Serve clients on a Unix socket. @returns what closes it */
+/** Serve clients on a Unix socket. @returns a function that closes the server */
 export async function serve(service: Service, { path, mode, accounts, log }: ServiceOptions): Promise<() => void> {
   const admission = new Admission({
     limits: admissionLimits(descriptorLimit()),
@@ -65,35 +65,35 @@ export async function serve(service: Service, { path, mode, accounts, log }: Ser
     log,
   });
   const turns = new Turns({ now: systemClock.monotonic, pause: afterReading });
-  const attendants = new Set<Attendant>();
+  const sessions = new Set<ClientSession>();
   const accept = (connection: SocketConnection) => {
-    const visitor = admission.enter(connection);
-    if (!visitor) return;
-    const attendant = new Attendant(visitor, service, turns);
-    attendants.add(attendant);
+    const admitted = admission.enter(connection);
+    if (!admitted) return;
+    const session = new ClientSession(admitted, service, turns);
+    sessions.add(session);
     connection.onClose(() => {
-      attendants.delete(attendant);
-      service.gone?.(attendant.caller);
+      sessions.delete(session);
+      service.gone?.(session.caller);
     });
   };
   const server = await listen(path, mode, accept, await loadCredentials());
   return () => {
     server.close();
-    for (const attendant of attendants) attendant.end();
+    for (const session of sessions) session.end();
   };
 }
 
-/** Serve a client that has proven by a key, not by the kernel's word, that it may do anything. */
+/** Serve a client that authenticated with the pre-shared key. It has root's permissions. */
 export function serveTrusted(service: Service, connection: SocketConnection, log: Log): void {
   const identity = { uid: 0, user: 'root', groups: [], privileged: true };
-  const visitor = new Visitor(connection, identity, { connections: 1, bytes: 0 }, Infinity, () => {}, log);
+  const admitted = new AdmittedClient(connection, identity, { connections: 1, bytes: 0 }, Infinity, () => {}, log);
   const turns = new Turns({ now: systemClock.monotonic, pause: afterReading });
-  const attendant = new Attendant(visitor, service, turns);
-  connection.onClose(() => service.gone?.(attendant.caller));
+  const session = new ClientSession(admitted, service, turns);
+  connection.onClose(() => service.gone?.(session.caller));
 }
 
-/** Deals with one client. */
-class Attendant {
+/** Serves one client connection. */
+class ClientSession {
   readonly caller: Caller & { program: string; remoteNode?: string };
   private readonly reader: FrameReader;
   private readonly output = new FrameGatherer((bytes) => this.write(bytes));
@@ -103,11 +103,11 @@ class Attendant {
   private waiting = 0;
 
   constructor(
-    private readonly visitor: Visitor,
+    private readonly admitted: AdmittedClient,
     private readonly service: Service,
     private readonly turns: Turns,
   ) {
-    const { connection, identity } = visitor;
+    const { connection, identity } = admitted;
     this.caller = {
       ...identity,
       pid: connection.credentials?.pid ?? 0,
@@ -119,19 +119,19 @@ class Attendant {
     connection.onData((chunk) => {
       try {
         this.reader.push(chunk);
-        if (!this.isWithinShare()) connection.destroy();
+        if (!this.isWithinQuota()) connection.destroy();
       } catch {
         connection.destroy();
       }
     });
   }
 
-  private isWithinShare(): boolean {
-    return this.visitor.holds(this.reader.held + this.waiting + this.visitor.connection.backlog);
+  private isWithinQuota(): boolean {
+    return this.admitted.setBuffered(this.reader.held + this.waiting + this.admitted.connection.backlog);
   }
 
   private receive(kind: number, id: number, body: Buffer): void {
-    const { connection, identity } = this.visitor;
+    const { connection, identity } = this.admitted;
     if (this.isRefused) return;
     if (kind === FRAME.data) {
       this.service.data?.(id, body, this.caller);
@@ -140,16 +140,16 @@ class Attendant {
     const text = body.toString();
     if (kind === FRAME.hello) {
       if (!this.negotiate(id)) return;
-      this.caller.program = printable(text, LONGEST_NAME);
+      this.caller.program = printable(text, MAX_NAME_LENGTH);
       this.reader.limit = identity.privileged ? MAX_REQUEST : MAX_USER_REQUEST;
-      this.visitor.greeted();
+      this.admitted.onHandshake();
       return;
     }
     if (kind === FRAME.relayed && identity.privileged) {
       this.caller.remoteNode = text;
       return;
     }
-    // That is the answer to a ping, too.
+    // Closing the connection also answers a ping.
     if (kind !== FRAME.request) {
       connection.destroy();
       return;
@@ -169,7 +169,7 @@ class Attendant {
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       this.isRefused = true;
-      this.visitor.complain('warning', `Refused a client: ${error.message}`);
+      this.admitted.log('warning', `Refused a client: ${error.message}`);
       this.send(encodeFrame(FRAME.failed, 0, writeError(error)));
       this.end();
     }
@@ -181,18 +181,18 @@ class Attendant {
       const reply = await this.service.request(parsed(text), this.caller);
       this.send(encodeFrame(FRAME.done, id, JSON.stringify(reply ?? null)));
     } catch (error) {
-      // A bug in one request is an error to who asked for it.
-      if (!(error instanceof CibError)) this.visitor.complain('error', `internal error: ${(error as Error).stack}`);
-      const told = error instanceof CibError ? error : new CibError('EIO', 'internal error');
-      this.send(encodeFrame(FRAME.failed, id, writeError(told)));
+      // A bug in a handler fails only that request.
+      if (!(error instanceof CibError)) this.admitted.log('error', `internal error: ${(error as Error).stack}`);
+      const reported = error instanceof CibError ? error : new CibError('EIO', 'internal error');
+      this.send(encodeFrame(FRAME.failed, id, writeError(reported)));
     }
     this.waiting -= size;
-    if (this.outstanding-- === MAX_OUTSTANDING) this.visitor.connection.resume();
+    if (this.outstanding-- === MAX_OUTSTANDING) this.admitted.connection.resume();
   }
 
   end(): void {
     this.output.flush();
-    this.visitor.connection.end();
+    this.admitted.connection.end();
   }
 
   private send(frame: Buffer): void {
@@ -202,13 +202,13 @@ class Attendant {
   }
 
   private write(bytes: Buffer): void {
-    const { connection } = this.visitor;
+    const { connection } = this.admitted;
     connection.send(bytes);
-    if (connection.backlog > MAX_BACKLOG || !this.isWithinShare()) connection.destroy();
+    if (connection.backlog > MAX_BACKLOG || !this.isWithinQuota()) connection.destroy();
   }
 }
 
-const LONGEST_NAME = 64;
+const MAX_NAME_LENGTH = 64;
 
 function parsed(text: string): unknown {
   try {

@@ -1,11 +1,11 @@
 import { CibError } from '../../cib/result/error.js';
 import { isXmlText } from '../../cib/xml/characters.js';
 
-/** Says whether a value is as it should be. */
+/** Validates one value of a request. */
 export type Check = (value: unknown) => boolean;
 
 export const isText: Check = (value) => typeof value === 'string';
-/** A text that the CIB can hold: any other would spoil the change that it is in, each time that is tried. */
+/** A string that is valid in XML. Any other would make every CIB update that contains it fail. */
 export const isValue: Check = (value) => typeof value === 'string' && isXmlText(value);
 export const isName: Check = (value) => isValue(value) && value !== '';
 export const isFlag: Check = (value) => typeof value === 'boolean';
@@ -27,7 +27,7 @@ export const listOf =
   (value) =>
     Array.isArray(value) && value.every(check);
 
-/** Values by names that anybody may choose. */
+/** An object with arbitrary keys. */
 export const mapOf =
   (check: Check): Check =>
   (value) =>
@@ -41,8 +41,7 @@ export const record =
     Object.entries(shape).every(([key, check]) => check((value as Record<string, unknown>)[key]));
 
 /**
- * A request of a client: daemons pass requests on to those of other nodes, so nothing comes in that
- * they could stumble over.
+ * Validate a client's request. Daemons forward requests to their peers, so a malformed one must be rejected here.
  * @param shapes by the request's `kind`
  * @throws CibError `EPROTO`
  */

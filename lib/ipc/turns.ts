@@ -1,24 +1,24 @@
-/** Milliseconds that one user may take before others have a turn. */
-const SLICE = 10;
+/** The time slice of one user. */
+const TIME_SLICE_MS = 10;
 
 export interface TurnsOptions {
-  /** Milliseconds, never going back. */
+  /** A monotonic clock, in milliseconds. */
   now(): number;
-  /** Settles when what has come in meanwhile has been read. */
+  /** Yield to the event loop, so that pending input is read. */
   pause(): Promise<void>;
 }
 
 /**
- * Users take turns: whoever asks for much waits for it alone. Work is done at once as long as its
- * user has time left in this round; else it waits in the user's queue. A round gives each user who
- * waits a slice of time, and so many users are served however many requests one of them has.
+ * Round-robin scheduling between users, so that one user's flood of requests does not delay the others. Work runs at
+ * once while its user has time left in the current round, and is queued otherwise. Each round gives every waiting user
+ * one time slice.
  */
 export class Turns {
   private readonly queues = new Map<number, (() => void)[]>();
   /** Milliseconds that users have taken in this round. */
   private readonly used = new Map<number, number>();
   private waiting = false;
-  /** Something under way must end before anything else is begun. */
+  /** No work may start until an asynchronous request has finished. */
   private held = false;
 
   constructor(private readonly options: TurnsOptions) {}
@@ -32,7 +32,7 @@ export class Turns {
     } else this.run(uid, work);
   }
 
-  /** Begin nothing until `release`. */
+  /** Start no work until `release`. */
   hold(): void {
     this.held = true;
   }
@@ -61,7 +61,7 @@ export class Turns {
   }
 
   private isUsedUp(uid: number): boolean {
-    return (this.used.get(uid) ?? 0) >= SLICE;
+    return (this.used.get(uid) ?? 0) >= TIME_SLICE_MS;
   }
 
   private run(uid: number, work: () => void): void {

@@ -2,8 +2,8 @@ import { checksum } from './checksum.js';
 import type { Lineage } from './entry.js';
 
 /**
- * What a CIB file does not hold, for the point in the journal at which it was written: kept beside
- * it as `base-SEQUENCE-DIGEST`, so that it is certain which belongs to which.
+ * The part of a checkpoint that `cib.xml` does not hold. It is stored as `base-SEQUENCE-DIGEST`, whose name ties it to
+ * a journal position and a CIB file.
  */
 export interface CheckpointState {
   /** The CIB file with this digest is the state after this record of the journal. */
@@ -11,7 +11,7 @@ export interface CheckpointState {
   readonly digest: string;
   /** The boot of the host that the status belongs to. */
   readonly boot: string;
-  /** In a cluster, the present term, and that in which the configuration was last changed. */
+  /** In a cluster: the current term, and the term of the last configuration change. */
   readonly term?: number;
   readonly configurationTerm?: number;
   readonly lineage?: Lineage | undefined;
@@ -21,7 +21,7 @@ export interface CheckpointState {
   readonly status: string;
 }
 
-/** The file that holds a state, by its name. */
+/** The parsed name of a base file. */
 export interface StateName {
   readonly name: string;
   readonly sequence: number;
@@ -31,7 +31,7 @@ export interface StateName {
 export const stateName = (sequence: number, digest: string): string =>
   `base-${String(sequence).padStart(16, '0')}-${digest}`;
 
-/** The files of states among the names in a directory, newest first. */
+/** The base files in a directory listing, newest first. */
 export function statesNewestFirst(names: readonly string[]): StateName[] {
   return names
     .filter((name) => /^base-\d{16}-[0-9a-f]{32}$/.test(name))
@@ -40,7 +40,7 @@ export function statesNewestFirst(names: readonly string[]): StateName[] {
     .map((name) => ({ name, sequence: Number(name.slice(5, 21)), digest: name.slice(22) }));
 }
 
-/** A line of checksum and JSON, then the status. */
+/** A line with the checksum, a line of JSON, then the status. */
 export function encodeState({
   status,
   ...rest

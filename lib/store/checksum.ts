@@ -1,6 +1,6 @@
 import * as zlib from 'node:zlib';
 
-/** CRC-32 of zip and Ethernet. Node has it since 20.15; before, and where it is missing, this does. */
+/** CRC-32, as in zip and Ethernet. Node.js has it since 20.15; older runtimes use the fallback below. */
 export const checksum: (data: Buffer) => number =
   'crc32' in zlib ? (zlib.crc32 as (data: Buffer) => number) : tableChecksum;
 

@@ -11,7 +11,7 @@ export interface Lineage {
 export interface HistoryRange {
   /** At most this many entries, the newest. */
   readonly last?: number;
-  /** Only changes of the configuration: a cluster at work changes the status all the time. */
+  /** Only configuration changes, without the frequent status updates. */
   readonly configuration?: boolean;
   /** Only changes after this version, `admin_epoch.epoch.num_updates`. */
   readonly since?: string;
@@ -31,7 +31,7 @@ export interface JournalEntry {
   readonly shadow?: string;
   /** The objects that it renamed and deleted, if its front end recorded them (`cib/merge/recorded.ts`). */
   readonly renames?: string;
-  /** Where it was made. */
+  /** The node on which it was requested. */
   readonly node?: string;
   /** The number of changes that it stands for, if more than one. Only in Pacemaker's archive, which has gaps. */
   readonly revisions?: number;
@@ -39,7 +39,7 @@ export interface JournalEntry {
   readonly to: Version;
   /** v2 patchset as XML text. */
   readonly patch: string;
-  /** The patchset that takes it back; it cannot be made of the other, which does not say what it overwrites. */
+  /** The inverse patchset. It cannot be derived from `patch`, which omits the old values. */
   readonly undo?: string;
   /** The configuration's term and lineage after this change, if it affects them. */
   readonly configurationTerm?: number;
@@ -50,7 +50,7 @@ export interface JournalEntry {
 const CRM_OPTIONS =
   /(?<=^crm)(?: (?:-[FwndR]+|--(?:force|wait|no|debug)|(?:-[cDo] ?|--(?:cib|display|opt)[ =])[\w.=-]+)(?= ))+/;
 
-/** `crm configure load`: what follows may hold secrets, which go into no log. The journal has the whole line. */
+/** The start of a command line, such as `crm configure load`. Logs omit the rest, which may hold secrets. */
 export const verbOf = (command = ''): string =>
   /^\S*(?: [a-z][a-z_-]*){0,2}(?= |$)/.exec(
     command.replace(CRM_OPTIONS, '').replace(/ (?:-F|--force)(?= )/, ''),

@@ -20,14 +20,14 @@ export const isSegmentName = (name: string): boolean => /^journal-\d{16}$/.test(
 
 const afterOf = (name: string): number => Number(name.slice(PREFIX.length));
 
-/** What a CIB directory's journal holds of one segment, once the later segments have been considered. */
+/** A journal segment, without the records that a later segment invalidates. */
 export interface ReadSegment extends Segment {
   readonly name: string;
   readonly after: number;
   readonly size: number;
 }
 
-/** The journal's segments in order, each without what was taken back after it. */
+/** Read the journal's segments in order. */
 export async function readSegments(files: Files, directory: string, names: readonly string[]): Promise<ReadSegment[]> {
   const read: ReadSegment[] = [];
   for (const name of names.filter(isSegmentName).sort()) {
@@ -58,11 +58,6 @@ export class Journal {
     private after: number,
   ) {}
 
-  /** Bytes in the segment that is written to. */
-  get bytes(): number {
-    return this.size;
-  }
-
   /** Write records and return when they are on disk. `durable` is the sequence that already is. */
   async append(records: readonly Unwritten[], durable: number): Promise<void> {
     if (!this.file) throw Object.assign(new Error('the journal is not open'), { code: 'EIO' });
@@ -73,8 +68,8 @@ export class Journal {
   }
 
   /**
-   * Go on in a new segment. Records behind `after` in earlier ones no longer count, so that this is
-   * also how writing resumes after an error, when nobody can say what of the last batch is on disk.
+   * Start a new segment, which invalidates older segments' records beyond `after`. Writing also resumes this way after
+   * an error, when it is unknown how much of the last batch is on disk.
    */
   async rotate(after: number): Promise<void> {
     const old = this.file;
@@ -82,7 +77,7 @@ export class Journal {
     const path = `${this.directory}/${segmentName(after)}`;
     const header = encodeSegmentHeader({ after, boot: this.boot });
     this.file = undefined;
-    // Renamed into place when it is whole: its header is what makes the end of the one before valid.
+    // Renamed only when complete, because its header defines where the previous segment ends.
     const file = await this.files.append(`${path}.new`);
     try {
       await file.write(header);
@@ -102,11 +97,11 @@ export class Journal {
     await old?.close();
   }
 
-  /** Cut off what a failed write may have left, as far as the disk lets us. */
+  /** Try to truncate the remains of a failed write. */
   async abandonTail(): Promise<void> {
     const { file } = this;
     this.file = undefined;
-    // Before the first segment was begun there is nothing of ours to cut.
+    // This process has not started a segment yet.
     if (this.headerSize === 0) return;
     try {
       await file?.close();
@@ -163,7 +158,7 @@ function isAfter({ to }: JournalEntry, since: string): boolean {
  * Names of segments that are needed neither to recover from `sequence` on nor as history, of which
  * about `keep` bytes are held.
  */
-export function superfluous(
+export function prunableSegments(
   segments: readonly { readonly name: string; readonly size: number }[],
   sequence: number,
   keep: number,

@@ -3,25 +3,25 @@ import type { Files } from '../os/fs/files.js';
 import { replaceFile } from '../os/fs/files.js';
 import { readHistory } from './journal.js';
 
-/** A change that is taken back unless it is confirmed in time. */
+/** A change that is rolled back unless it is confirmed in time. */
 export interface PendingConfirmation {
-  /** Of the change. */
+  /** The change's sequence number. */
   readonly sequence: number;
   readonly version: Version;
   /** Milliseconds since 1970-01-01 UTC. */
   readonly deadline: number;
-  /** The patchset that takes it back. */
+  /** The inverse patchset. */
   readonly inverse: string;
   /** The CIB just after it, without status. Absent if a daemon of protocol version 1 recorded the change. */
   readonly after?: string | undefined;
-  /** Who made it, and may confirm it. */
+  /** The author, who may confirm it. */
   readonly user: string;
 }
 
-/** The client that the journal names where a change was taken back. */
+/** The client name of a rollback in the journal. */
 export const ROLLBACK = 'rollback';
 
-/** Where later changes overlap the one that is rolled back, a line each. */
+/** Conflicts between a rollback and later changes, one line each. */
 export interface Overlap {
   /** Later objects that cannot exist without it. */
   readonly removed: readonly string[];
@@ -42,13 +42,13 @@ export function rollbackOrigin(
   return { user: 'root', client: ROLLBACK, command };
 }
 
-/** What the command of a rollback says was removed and kept, from its first semicolon on. */
+/** The notes on removed and kept changes at the end of a rollback's command. */
 export const overlapNotes = (pending: PendingConfirmation, origin: Origin | undefined): string =>
   origin?.command?.slice(rollbackOrigin(pending).command.length) ?? '';
 
 const FILE = 'unconfirmed';
 
-/** Note beside the CIB what waits to be confirmed, so that it outlives the daemon; nothing if undefined. */
+/** Store the unconfirmed change so that it survives a restart, or delete the file if there is none. */
 export async function writePending(
   files: Files,
   directory: string,
@@ -60,8 +60,8 @@ export async function writePending(
 }
 
 /**
- * What waited to be confirmed when the daemon stopped, however it stopped.
- * @param sequence of the last change there is: one that was noted and did not happen needs no confirmation
+ * The change that awaited confirmation when the daemon stopped or crashed.
+ * @param sequence the end of the journal; a trial beyond it was never stored
  */
 export async function readPending(
   files: Files,
@@ -78,7 +78,7 @@ export async function readPending(
   if (pending.sequence > sequence) return undefined;
   const since = Object.values(pending.version).join('.');
   const later = await readHistory(files, directory, { since }, sequence);
-  // Anybody can be called so; only the daemon says as root what it took back.
+  // Any client can call itself `rollback`, so match the user and the command instead.
   const { user, command } = rollbackOrigin(pending);
   const isTakenBack = later.some((entry) => entry.user === user && entry.command?.startsWith(command));
   return isTakenBack ? undefined : pending;

@@ -18,11 +18,11 @@ export const RECORD = { segment: 1, change: 2, term: 3 } as const;
 
 /** First record of a segment. */
 export interface SegmentHeader {
-  /** Records of earlier segments count up to this sequence: what they hold beyond it was taken back. */
+  /** Records of earlier segments are valid up to this sequence number. Later ones were discarded. */
   readonly after: number;
   /** The boot of the host it was written in. */
   readonly boot: string;
-  /** Of the whole directory. Every future format keeps this record, so that older builds can refuse it. */
+  /** The format of the whole directory. Every future format keeps this record, so that older builds can refuse it. */
   readonly format?: number;
 }
 
@@ -40,12 +40,12 @@ export interface Segment {
   readonly changes: readonly RawRecord[];
   /** Where the valid part ends. */
   readonly end: number;
-  /** What is wrong behind `end`, if anything is there. */
+  /** Set if invalid data follows `end`. */
   readonly damage: Damage | undefined;
 }
 
 export interface Damage {
-  /** A record behind the damage, if any, proves that acknowledged changes are missing. */
+  /** A valid record after the damage proves that acknowledged changes are missing. */
   readonly acknowledged: boolean;
 }
 
@@ -58,7 +58,7 @@ export function signature({ user, client, command, node, comment, shadow, rename
 }
 
 /**
- * Payload of a change; `signed` is the client's `signature`, `undo` the patchset that takes it back.
+ * The payload of a change record. `signed` is the client's `signature`, and `undo` the inverse patchset.
  * @param rank of the configuration afterwards, if the change affects it
  */
 export function changePayload(
@@ -71,7 +71,7 @@ export function changePayload(
   rank?: Pick<JournalEntry, 'configurationTerm' | 'lineage'>,
 ): string {
   const inverse = undo === undefined ? '' : `"undo":${JSON.stringify(undo)},`;
-  // Joined, so that it is one text at once: it is to be encoded anyway.
+  // `join` gives a flat string, which encoding needs anyway.
   return [
     `{"time":${time},"from":"`,
     versionText(from),
@@ -88,7 +88,7 @@ export function changePayload(
 
 export const termPayload = (term: number): string => JSON.stringify({ term });
 
-/** 0 if the payload makes no sense in spite of its checksum. */
+/** 0 if the payload is invalid despite its checksum. */
 export function readTerm(payload: Buffer): number {
   try {
     return Number((JSON.parse(payload.toString()) as { term: unknown }).term) || 0;
@@ -97,7 +97,7 @@ export function readTerm(payload: Buffer): number {
   }
 }
 
-/** A change, unless it says otherwise. */
+/** A record to write. The default kind is a change. */
 export interface Unwritten {
   readonly kind?: number;
   readonly sequence: number;
@@ -107,7 +107,7 @@ export interface Unwritten {
 /** Largest buffer that is kept for the next records, in bytes. */
 const KEPT_BUFFER = 256 * 1024;
 
-/** Makes records as they are written. One buffer serves for all, as they are written one after the other. */
+/** Encodes records into one reused buffer, which is safe because writes are sequential. */
 export class RecordEncoder {
   private buffer = Buffer.alloc(0);
 
@@ -148,7 +148,7 @@ export function encodeSegmentHeader(header: SegmentHeader): Buffer {
   return new RecordEncoder().encode([record], header.after);
 }
 
-/** Everything that is sound from the start of a segment on. Throws nothing, whatever the bytes. */
+/** Decode a segment up to its first invalid record. Never throws. */
 export function decodeSegment(data: Buffer): Segment {
   const changes: RawRecord[] = [];
   const first = recordAt(data, 0);
@@ -167,9 +167,8 @@ export function decodeSegment(data: Buffer): Segment {
 }
 
 /**
- * A write that a crash cut short leaves a damaged tail: of its batch, any page may be on disk or
- * not. Nobody was told that it was. Only a record that was written after that batch had been synced
- * shows that something acknowledged is lost.
+ * A crash during a write leaves a torn tail: any page of the last batch may be missing, but none of it was
+ * acknowledged. Only a record written after that batch was synced proves that acknowledged changes are lost.
  */
 function assess(data: Buffer, from: number, last: number): Damage {
   const magic = Buffer.alloc(4);
@@ -204,7 +203,7 @@ function readHeader(payload: Buffer): SegmentHeader | undefined {
   }
 }
 
-/** The entry of a change; undefined if the payload makes no sense in spite of its checksum. */
+/** Decode a change record; undefined if the payload is invalid despite its checksum. */
 export function decodeEntry(payload: Buffer): JournalEntry | undefined {
   const end = payload.indexOf(10);
   try {

@@ -16,19 +16,19 @@ import type { JournalEntry, Lineage } from './entry.js';
 import { type ReadSegment, readSegments } from './journal.js';
 import { decodeEntry, RECORD, readTerm } from './record.js';
 
-/** The document as it was when the daemon last stopped, however it stopped. */
+/** The CIB as it was when the daemon stopped or crashed. */
 export interface Recovered {
   readonly root: Element;
   /** Highest sequence seen in the directory: later ones must be above it. */
   readonly sequence: number;
   readonly terms: Terms;
-  /** Digest of the CIB file that is on disk, if it is the one the document began with. */
+  /** The digest of `cib.xml`, if recovery started from that file. */
   readonly digest: string | undefined;
   /** The files do not hold the document yet: a checkpoint is due. */
   readonly unsaved: boolean;
 }
 
-/** In a cluster, the present term, and that in which the configuration was last changed; 0 if there never was one. */
+/** The current term, and the term of the last configuration change; 0 outside a cluster. */
 export interface Terms {
   readonly term: number;
   readonly configurationTerm: number;
@@ -38,25 +38,25 @@ export interface Terms {
 interface Candidate {
   readonly root: Element;
   readonly digest: string;
-  /** It is byte by byte what was written. */
+  /** The file is byte for byte as it was written. */
   readonly intact: boolean;
   readonly state: CheckpointState | undefined;
-  /** There was a state, but it is damaged. */
+  /** Its base file, if that is corrupt. */
   readonly lost: StateName | undefined;
 }
 
-/** Where in the journal a document continues. */
+/** The journal position at which a replay starts. */
 interface Start extends Omit<CheckpointState, 'status' | 'attributes' | 'digest'> {
-  /** What the status was is not known. */
+  /** The status was lost, so status changes are skipped. */
   readonly configurationOnly?: boolean;
 }
 
 /**
- * Load the newest file of a CIB directory that is sound, and the journal after it.
+ * Load the newest valid CIB file of a directory, and replay the journal on it.
  *
- * `cib.xml` counts if its digest is that in `cib.xml.sig`, if it has none (an administrator removed
- * it to edit the file), or if the daemon itself has noted that digest (it stopped between renaming
- * the one and the other). Otherwise it is put aside, and backups are tried.
+ * `cib.xml` is valid if it matches `cib.xml.sig`, if it has no signature (an administrator removed that to edit the
+ * file), or if a base file has its digest (the daemon crashed between replacing the two). Otherwise it is archived, and
+ * the backups are tried.
  */
 export async function recover(
   files: Files,
@@ -66,23 +66,23 @@ export async function recover(
   isReplica = false,
 ): Promise<Recovered> {
   const names = await files.list(directory);
-  const folder: Folder = { files, directory, names, states: statesNewestFirst(names), log };
+  const store: Store = { files, directory, names, states: statesNewestFirst(names), log };
   const segments = await readSegments(files, directory, names);
-  for (const segment of segments) await tolerating(folder, () => repair(folder, segment));
+  for (const segment of segments) await tryWriting(store, () => repair(store, segment));
   const sequence = Math.max(
     0,
-    ...folder.states.map((state) => state.sequence),
+    ...store.states.map((state) => state.sequence),
     ...segments.map(({ after, changes }) => changes.at(-1)?.sequence ?? after),
   );
-  await tolerating(folder, () => reportTruncation(folder, sequence));
-  const current = await readCurrent(folder);
-  const candidate = current ?? (await readBackup(folder));
+  await tryWriting(store, () => reportTruncation(store, sequence));
+  const current = await readCurrent(store);
+  const candidate = current ?? (await readBackup(store));
   if (!candidate) {
     log(sequence > 0 ? 'warning' : 'notice', `No usable CIB in ${directory}: starting with an empty CIB`);
     return { root: emptyCib(), sequence, terms: NO_TERMS, digest: undefined, unsaved: true };
   }
   const digest = current?.intact ? current.digest : undefined;
-  const reached = await continued(folder, candidate, segments);
+  const reached = await catchUp(store, candidate, segments);
   if (!reached) {
     const { root } = candidate;
     if (sequence > 0) log('warning', 'Journal does not match the loaded CIB; skipping replay');
@@ -92,28 +92,28 @@ export async function recover(
     for (const name of VERSION_ATTRIBUTES) if (!root.has(name)) root.set(name, '0');
     return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
   }
-  const { root, replayed, boot: last, term, configurationTerm, lineage, isCut } = reached;
+  const { root, replayed, boot: last, term, configurationTerm, lineage, isIncomplete } = reached;
   if (last !== boot && dropStatus(root)) log('info', 'Daemons have restarted; discarding the status section');
   log('info', `loaded version ${versionOf(root, ZERO).join('.')} (${replayed} changes from the journal)`);
-  const unsaved = replayed > 0 || isCut || digest === undefined || !candidate.state || last !== boot;
+  const unsaved = replayed > 0 || isIncomplete || digest === undefined || !candidate.state || last !== boot;
   return { root, sequence, terms: { term, configurationTerm, lineage }, digest, unsaved };
 }
 
 /** `cib.xml` with the journal applied, without repairing anything; undefined if the journal adds nothing to it. */
 export async function peek(files: Files, directory: string): Promise<Element | undefined> {
-  const current = async (): Promise<Folder> => {
+  const current = async (): Promise<Store> => {
     const names = await files.list(directory);
     return { files, directory, names, states: statesNewestFirst(names), log: () => {} };
   };
   const candidate = await readCandidate(await current(), CIB_FILE).catch(ignoringDamage);
   if (!candidate) return undefined;
   // Listed again: a running daemon may have started another segment.
-  const folder = await current();
-  const reached = await continued(folder, candidate, await readSegments(files, directory, folder.names));
+  const store = await current();
+  const reached = await catchUp(store, candidate, await readSegments(files, directory, store.names));
   return reached && reached.replayed > 0 ? reached.root : undefined;
 }
 
-async function reportTruncation({ files, directory, names, log }: Folder, sequence: number): Promise<void> {
+async function reportTruncation({ files, directory, names, log }: Store, sequence: number): Promise<void> {
   const end = markedEnd(names);
   if (end <= sequence) return;
   const loss = 'acknowledged changes are lost unless another node has them';
@@ -122,7 +122,7 @@ async function reportTruncation({ files, directory, names, log }: Folder, sequen
 }
 
 /** A CIB directory that is being read. */
-interface Folder {
+interface Store {
   readonly files: Files;
   readonly directory: string;
   readonly names: readonly string[];
@@ -134,17 +134,17 @@ const NO_TERMS: Terms = { term: 0, configurationTerm: 0 };
 
 const ZERO: VersionTriple = [0, 0, 0];
 
-/** A disk that cannot be written is no reason not to serve what it holds. */
-async function tolerating({ log, directory }: Folder, mend: () => Promise<void>): Promise<void> {
+/** The daemon must start on an unwritable disk too. */
+async function tryWriting({ log, directory }: Store, write: () => Promise<void>): Promise<void> {
   try {
-    await mend();
+    await write();
   } catch (error) {
     log('error', `cannot write to ${directory}: ${(error as Error).message}`);
   }
 }
 
 /** A torn tail is cut off; a segment that has lost acknowledged changes is kept for inspection. */
-async function repair({ files, directory, log }: Folder, segment: ReadSegment): Promise<void> {
+async function repair({ files, directory, log }: Store, segment: ReadSegment): Promise<void> {
   const { damage, name, end, size } = segment;
   if (!damage) return;
   const path = `${directory}/${name}`;
@@ -160,20 +160,20 @@ async function repair({ files, directory, log }: Folder, segment: ReadSegment): 
   await file.close();
 }
 
-async function readCurrent(folder: Folder): Promise<Candidate | undefined> {
-  const { names, directory, log } = folder;
+async function readCurrent(store: Store): Promise<Candidate | undefined> {
+  const { names, directory, log } = store;
   if (!names.includes(CIB_FILE)) return undefined;
   try {
-    return await readCandidate(folder, CIB_FILE);
+    return await readCandidate(store, CIB_FILE);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     log('error', `${directory}/${CIB_FILE} cannot be used: ${error.located}`);
-    await tolerating(folder, async () => log('notice', `Archived the unusable CIB as ${await putAside(folder)}`));
+    await tryWriting(store, async () => log('notice', `Archived the unusable CIB as ${await archive(store)}`));
     return undefined;
   }
 }
 
-async function putAside({ files, directory, names }: Folder): Promise<string> {
+async function archive({ files, directory, names }: Store): Promise<string> {
   let number = 1;
   while (names.includes(`cib.auto.${number}`)) number++;
   const aside = `${directory}/cib.auto.${number}`;
@@ -185,11 +185,11 @@ async function putAside({ files, directory, names }: Folder): Promise<string> {
   return aside;
 }
 
-async function readBackup(folder: Folder): Promise<Candidate | undefined> {
-  const { directory, log } = folder;
-  for (const name of await backups(folder)) {
+async function readBackup(store: Store): Promise<Candidate | undefined> {
+  const { directory, log } = store;
+  for (const name of await backups(store)) {
     try {
-      const candidate = await readCandidate(folder, name);
+      const candidate = await readCandidate(store, name);
       log('warning', `using the backup ${directory}/${name}`);
       return candidate;
     } catch (error) {
@@ -200,19 +200,19 @@ async function readBackup(folder: Folder): Promise<Candidate | undefined> {
   return undefined;
 }
 
-async function backups({ files, directory, names }: Folder): Promise<string[]> {
+async function backups({ files, directory, names }: Store): Promise<string[]> {
   const series = names.includes(SERIES_FILE) ? (await files.read(`${directory}/${SERIES_FILE}`)).toString() : '0';
   return backupsNewestFirst(names, readSeries(series));
 }
 
 /** @throws CibError `bad_xml`, or `cib_modified` for one whose digest does not match */
-async function readCandidate(folder: Folder, name: string): Promise<Candidate> {
-  const { files, directory, names, log } = folder;
+async function readCandidate(store: Store, name: string): Promise<Candidate> {
+  const { files, directory, names, log } = store;
   const text = (await files.read(`${directory}/${name}`)).toString();
   const root = parseXml(text);
   if (root.name !== 'cib') throw new CibError('cib_corrupt', `unexpected root element '${root.name}'`);
   const digest = diskDigest(root);
-  const { state, lost } = await readState(folder, digest);
+  const { state, lost } = await readState(store, digest);
   const signature = signatureOf(name);
   if (!state && names.includes(signature)) {
     const expected = (await files.read(`${directory}/${signature}`)).toString().trim();
@@ -223,15 +223,15 @@ async function readCandidate(folder: Folder, name: string): Promise<Candidate> {
       );
     }
   }
-  // The digest is Pacemaker's, which knows nothing of the white space between elements.
+  // Pacemaker's digest ignores whitespace between elements.
   const intact = !state || serializePretty(root) === text;
   if (!intact) log('warning', `Whitespace in ${directory}/${name} has changed since it was written; check the disk`);
   return { root, digest, intact, state, lost };
 }
 
-/** The newest sound one that belongs to a file of this digest; or else the newest. */
+/** The newest valid base file for a digest. If all are corrupt, `lost` names the newest. */
 async function readState(
-  { files, directory, states, log }: Folder,
+  { files, directory, states, log }: Store,
   digest: string,
 ): Promise<Pick<Candidate, 'state' | 'lost'>> {
   const own = states.filter((item) => item.digest === digest);
@@ -244,47 +244,47 @@ async function readState(
 }
 
 /** A document that the journal has been applied to. */
-interface Reached extends Terms {
+interface Replayed extends Terms {
   readonly root: Element;
   readonly replayed: number;
-  /** In which the last of the changes was made. */
+  /** The boot in which the last change was made. */
   readonly boot: string;
-  /** Of the last record that counted. */
+  /** The sequence number of the last replayed record. */
   readonly sequence: number;
-  /** The journal has more, which does not follow on this. */
-  readonly isCut: boolean;
+  /** The replay stopped at a gap or an invalid record. */
+  readonly isIncomplete: boolean;
 }
 
-/** What has become of a document since it was written; undefined if the journal does not tell. */
-async function continued(
-  folder: Folder,
+/** Bring a CIB file up to date from the journal; undefined if the journal does not belong to it. */
+async function catchUp(
+  store: Store,
   { root, digest, state, lost }: Candidate,
   segments: readonly ReadSegment[],
-): Promise<Reached | undefined> {
-  if (state) return replay(restored(root, state), state, segments, folder.log);
-  for (const name of segments.length > 0 ? await backups(folder) : []) {
-    const older = await readCandidate(folder, name).catch(ignoringDamage);
-    const reached = older?.state && through(older.root, older.state, digest, segments, folder.log);
+): Promise<Replayed | undefined> {
+  if (state) return replay(restored(root, state), state, segments, store.log);
+  for (const name of segments.length > 0 ? await backups(store) : []) {
+    const older = await readCandidate(store, name).catch(ignoringDamage);
+    const reached = older?.state && replayFromBackup(older.root, older.state, digest, segments, store.log);
     if (reached) return reached;
   }
   if (!lost) return undefined;
-  folder.log('error', 'Status section lost; recovering the configuration from the journal');
+  store.log('error', 'Status section lost; recovering the configuration from the journal');
   section(root, 'status');
-  return replay(root, { ...lost, boot: '', configurationOnly: true }, segments, folder.log);
+  return replay(root, { ...lost, boot: '', configurationOnly: true }, segments, store.log);
 }
 
 /**
- * What became of an older document, if it became the one with this digest on the way. CIB files are
- * written where a segment of the journal ends, so it is enough to look there.
+ * Replay the journal on a backup, and return the result if it passed through a CIB with this digest. Checkpoints are
+ * taken at segment boundaries, so only those are compared.
  */
-function through(
+function replayFromBackup(
   older: Element,
   state: CheckpointState,
   digest: string,
   segments: readonly ReadSegment[],
   log: Log,
-): Reached | undefined {
-  let reached: Reached = replay(restored(older, state), state, [], log);
+): Replayed | undefined {
+  let reached: Replayed = replay(restored(older, state), state, [], log);
   let met = false;
   for (const segment of segments) {
     const next = replay(older, { ...state, ...reached }, [segment], log);
@@ -309,7 +309,7 @@ function restored(root: Element, { attributes, status }: CheckpointState): Eleme
   root.flat.length = 0;
   root.flat.push(...attributes);
   section(root, 'status').remove();
-  // One that was deleted is not made up: the journal may go on to create it.
+  // Do not restore a deleted status section: a later journal record may create it.
   if (status !== '') root.append(parseXml(status));
   return root;
 }
@@ -318,21 +318,21 @@ function section(root: Element, name: string): Element {
   return root.child(name) ?? root.append(new Element(name));
 }
 
-/** Apply what the journal holds after a checkpoint, as far as it goes without a gap. */
+/** Apply the journal records after a checkpoint, up to the first gap. */
 function replay(
   root: Element,
   { sequence, boot, term = 0, configurationTerm = 0, lineage, configurationOnly = false }: Start,
   segments: readonly ReadSegment[],
   log: Log,
-): Reached {
-  const state = { root, replayed: 0, boot, term, configurationTerm, lineage, sequence, isCut: false };
-  const cut = (at: string, problem: string): Reached => {
+): Replayed {
+  const state = { root, replayed: 0, boot, term, configurationTerm, lineage, sequence, isIncomplete: false };
+  const cut = (at: string, problem: string): Replayed => {
     log('error', `Could not replay the journal from ${at}: ${problem}`);
-    return { ...state, isCut: true };
+    return { ...state, isIncomplete: true };
   };
   for (const { header, changes, name } of segments) {
     const later = changes.filter((record) => record.sequence > sequence);
-    // In a cluster, the disk may have failed for a while. What follows is of another document, even if its version fits.
+    // A replica's disk may have failed for a while. Records after the gap do not apply, even if their version matches.
     if (later.length > 0 && header && header.after > state.sequence) return cut(name, 'earlier changes are missing');
     if (later.length > 0 && header && header.boot !== state.boot) {
       dropStatus(root);
@@ -353,7 +353,7 @@ function replay(
   return state;
 }
 
-/** When the configuration was last changed, once this has been done to it. */
+/** The term of the last configuration change, after this entry is applied. */
 function configurationTermAfter({ configurationTerm, undo, from, to }: JournalEntry, before: Terms): number {
   if (configurationTerm !== undefined) return configurationTerm;
   const isChanged = undo !== undefined || from.epoch !== to.epoch || from.adminEpoch !== to.adminEpoch;
@@ -361,24 +361,24 @@ function configurationTermAfter({ configurationTerm, undo, from, to }: JournalEn
 }
 
 /**
- * What a change says. Characters that XML has no place for may be in what an older daemon wrote: they
- * are left out, as all that came after the change would be lost with it.
+ * Parse a journalled patchset. Older daemons could write characters that are invalid in XML. Those are removed, because
+ * a parse error would lose all later changes.
  */
 function readPatch(patch: string): Element {
   try {
     return parseXml(patch);
   } catch (error) {
-    const readable = patch.replace(IMPOSSIBLE, '');
+    const readable = patch.replace(INVALID_XML_CHARACTERS, '');
     if (readable === patch) throw error;
     return parseXml(readable);
   }
 }
 
-const IMPOSSIBLE = /&#x0*(?:[0-8bcef]|1[0-9a-f]);|[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/gi;
+const INVALID_XML_CHARACTERS = /&#x0*(?:[0-8bcef]|1[0-9a-f]);|[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/gi;
 
-/** @returns what is wrong, if anything; then nothing was changed */
+/** @returns an error message on failure, in which case nothing was changed */
 function apply(root: Element, { from, patch }: JournalEntry, configurationOnly: boolean): string | undefined {
-  // Changes of the status alone count here, and are not in the file.
+  // `cib.xml` does not record the number of status updates.
   if (configurationOnly) root.set('num_updates', String(from.numUpdates));
   const at = versionOf(root, ZERO).join('.');
   const expected = `${from.adminEpoch}.${from.epoch}.${from.numUpdates}`;

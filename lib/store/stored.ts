@@ -10,7 +10,7 @@ import { peek } from './recovery.js';
 /** A running daemon may prune a file between our listing it and reading it. */
 const READ_ATTEMPTS = 5;
 
-/** Whether a file of the directory continues `cib.xml`, and so has to go when that is replaced or removed. */
+/** Whether a file depends on `cib.xml`, and so must be deleted when that is replaced or removed. */
 export const continuesCibFile = (name: string): boolean =>
   /^(?:base-|journal-|synced-|dropped-changes$|failed-rollbacks$|unconfirmed$)/.test(name);
 

@@ -8,27 +8,27 @@ const ABSENCE_TIMEOUT_TICKS = 20;
 export class Attendance {
   private nodes: readonly number[] = [];
   private present: ReadonlySet<number> = new Set();
-  /** Nodes without their daemon: for how many ticks more to wait for it. */
+  /** The remaining ticks to wait for each node's missing daemon. */
   private readonly awaited = new Map<number, number>();
 
   get size(): number {
     return this.present.size + [...this.awaited.values()].filter((ticks) => ticks > 0).length;
   }
 
-  /** @param nodes that are there, with a daemon or without */
-  see(nodes: readonly number[]): void {
+  /** @param nodes the cluster layer's members, with or without a CIB manager */
+  setNodes(nodes: readonly number[]): void {
     this.nodes = nodes;
     this.update();
   }
 
-  /** @param present nodes whose daemons are there */
-  meet(present: Iterable<number>): void {
+  /** @param present the nodes whose CIB manager is in the process group */
+  setDaemons(present: Iterable<number>): void {
     this.present = new Set(present);
     this.update();
   }
 
-  /** The daemon of this node has stopped in order, with the same document. */
-  excuse(node: number): void {
+  /** Stop waiting for a daemon that shut down cleanly while it held the cluster's CIB. */
+  stopAwaiting(node: number): void {
     if (this.awaited.has(node)) this.awaited.set(node, 0);
   }
 

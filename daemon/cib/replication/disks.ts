@@ -32,7 +32,7 @@ export class RequiredDisks {
 
   /** Forget all but these members. A holder that has stopped cleanly knows no more than they do, and is not awaited. */
   regroup(members: readonly MemberKey[], formerHolders: readonly MemberKey[]): void {
-    for (const key of formerHolders) if (this.leaving.has(key)) this.attendance.excuse(Number.parseInt(key, 10));
+    for (const key of formerHolders) if (this.leaving.has(key)) this.attendance.stopAwaiting(Number.parseInt(key, 10));
     for (const key of this.leaving) if (!members.includes(key)) this.leaving.delete(key);
     for (const key of this.stored.keys()) if (!members.includes(key)) this.stored.delete(key);
   }

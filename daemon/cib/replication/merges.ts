@@ -21,7 +21,7 @@ export class Merges {
   }
 
   /** The round is complete, so all members were in it. */
-  settle(): void {
+  finishRound(): void {
     this.isUnconfirmed = false;
   }
 }

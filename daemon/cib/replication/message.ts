@@ -6,20 +6,20 @@ import type { PendingConfirmation } from '../../../lib/store/pending-confirmatio
 /** A member's report in a round. */
 export interface ReplicaState {
   readonly version: Version;
-  /** Of the whole document. */
+  /** Covers the whole document. */
   readonly digest: string;
-  /** Of the last change that it has performed. */
+  /** The sequence number of the last performed change. */
   readonly sequence: number;
-  /** The present term, and that in which the configuration was last changed. */
+  /** The current term, and the term of the last configuration change. */
   readonly term: number;
   readonly configurationTerm: number;
   /** The epoch without provisional changes. Daemons of version 0.1.0 do not send it. */
   readonly quorateEpoch?: number;
   /** A change awaits confirmation. Older daemons do not send this. */
   readonly hasTrial?: boolean;
-  /** The last term that it has seen established, or unstored, while it held the document; 0 for a daemon that has just started. */
+  /** The last term that allowed changes while this replica was synchronised; 0 after a start. */
   readonly establishedTerm: number;
-  /** How many held the same document with it before; 0 for a daemon that has just started. */
+  /** The number of members that last shared this CIB; 0 after a start. */
   readonly companions: number;
 }
 
@@ -44,13 +44,13 @@ export type TermReport =
   | { readonly kind: 'established'; readonly term: number; readonly word: number }
   | { readonly kind: 'unstored'; readonly term: number; readonly word: number };
 
-/** What the CIB daemons of a cluster tell each other, in one order for all. `Update` is opaque here. */
+/** The totally ordered messages between CIB managers. `Update` is opaque here. */
 export type ReplicaMessage<Update> =
-  /** A change, to be performed by everybody. */
+  /** A change that every replica performs. */
   | { readonly kind: 'update'; readonly update: Update }
   /** The sender's report in a round. */
   | { readonly kind: 'state'; readonly state: ReplicaState }
-  /** The cluster's document as of `sequence`, for those who hold another. */
+  /** The cluster's CIB as of `sequence`, for members that hold another. */
   | { readonly kind: 'document'; readonly sequence: number; readonly document: ReplicaDocument }
   /** The sender holds the cluster's document as of `sequence` now. */
   | { readonly kind: 'installed'; readonly sequence: number }
@@ -59,12 +59,12 @@ export type ReplicaMessage<Update> =
   | TermReport
   /** These members have timed out, and are excluded if the group still has exactly the members in `group`. */
   | { readonly kind: 'silent'; readonly members: readonly MemberKey[]; readonly group: string }
-  /** The sender has read of its exclusion, and rejoins. */
+  /** The sender has received its own exclusion, and rejoins. */
   | { readonly kind: 'responsive' }
-  /** Every synchronised replica is to report its digest as of this place in the order. */
+  /** Requests each synchronised replica's digest at this position in the message order. */
   | { readonly kind: 'audit' }
   | { readonly kind: 'digest'; readonly sequence: number; readonly digest: string }
-  /** The sender stops, and is not to be waited for. */
+  /** The sender is shutting down, so peers need not wait for it. */
   | { readonly kind: 'leaving' }
   /** All changes up to this one are on the sender's disk. */
   | { readonly kind: 'stored'; readonly sequence: number };

@@ -233,7 +233,7 @@ export class Replication<Update> {
     if (isInDoubt && this.round.state.name === 'comparing') this.reportUncertain(this.returned.splice(0));
     this.members.change(members, joined);
     // An excluded member's disk is still required, so an exclusion weakens no acknowledgement.
-    this.disks.attendance.meet(members.map(({ node }) => node));
+    this.disks.attendance.setDaemons(members.map(({ node }) => node));
     this.regroup(joined.length);
   }
 
@@ -292,7 +292,7 @@ export class Replication<Update> {
     if (!result) return;
     const { sequence, holders } = result.winner;
     const [sender] = holders;
-    this.merges.settle();
+    this.merges.finishRound();
     this.disks.reset();
     this.beginTerm(result.lastTerm + 1, sequence);
     if (!this.isSynchronised) this.reportDoubtful();
@@ -333,7 +333,7 @@ export class Replication<Update> {
   private takeAnnouncement({ quorate, nodes }: Presence): void {
     if (!quorate && this.term.state.name !== 'inquorate') this.reportDoubtful();
     this.term.announce(quorate);
-    this.disks.attendance.see(nodes);
+    this.disks.attendance.setNodes(nodes);
     this.commit();
   }
 

@@ -1,24 +1,24 @@
 import { setTimeout } from 'node:timers/promises';
 import type { CibClient, LiveClient } from './client.js';
 
-/** Let so many milliseconds pass, or fewer if the signal ends that: then it rejects. */
+/** Rejects if the signal aborts the wait. */
 export type Sleep = (milliseconds: number, signal?: AbortSignal) => Promise<void>;
 
 export const realSleep: Sleep = (milliseconds, signal) => setTimeout(milliseconds, undefined, signal ? { signal } : {});
 
-/** Milliseconds after which the state is looked at although nothing is heard: rules depend on the time, too. */
-const LOOK = 2000;
+/** Waiters also wake without a change, because rules can depend on the time. */
+const POLL_INTERVAL_MS = 2000;
 
-/** For those who wait until a cluster has done something: they look at its CIB whenever that has changed. */
+/** Waits for CIB changes, for commands that wait until the cluster reaches some state. */
 export class Changes {
-  private heard = false;
-  private tell = (): void => {};
+  private hasChanged = false;
+  private resolveWait = (): void => {};
   /** Stop listening. */
   end = (): void => {};
 
   private constructor(private readonly sleep: Sleep) {}
 
-  /** @param client heard until the end; of changes to a file nobody tells */
+  /** Subscribes until `end` is called. A file sends no notifications, so waits on it only time out. */
   static async of(client: CibClient, sleep: Sleep = realSleep): Promise<Changes> {
     const changes = new Changes(sleep);
     if (client.backend === 'live') changes.end = await (client as LiveClient).subscribe(() => changes.wake());
@@ -27,20 +27,20 @@ export class Changes {
 
   /** End the current or next wait, as a change does. */
   wake(): void {
-    this.heard = true;
-    this.tell();
+    this.hasChanged = true;
+    this.resolveWait();
   }
 
   /** Wait for a change, unless one came since the last call. */
-  async next(timeoutMs = LOOK): Promise<void> {
-    if (!this.heard) {
+  async next(timeoutMs = POLL_INTERVAL_MS): Promise<void> {
+    if (!this.hasChanged) {
       const pause = new AbortController();
       const change = new Promise<void>((resolve) => {
-        this.tell = resolve;
+        this.resolveWait = resolve;
       });
       await Promise.race([change, this.sleep(timeoutMs, pause.signal)]);
       pause.abort();
     }
-    this.heard = false;
+    this.hasChanged = false;
   }
 }

@@ -5,7 +5,7 @@ import type { LocationEnvironment } from '../../ipc/location.js';
 import type { HistoryRange, JournalEntry } from '../../store/entry.js';
 import type { InstalledScheduler, Missing } from './capabilities.js';
 
-/** What a performed request gives back. */
+/** The result of a request. */
 export interface Reply {
   /** Result of a query; for a change, undefined unless the operation says otherwise. */
   readonly output?: Element | undefined;
@@ -15,7 +15,7 @@ export interface Reply {
   readonly upgrade?: readonly UpgradeStep[];
 }
 
-/** The one way to a CIB, whether it lies in a file, in a shadow copy or in a daemon. */
+/** The common interface to a CIB in a file, a shadow copy or a daemon. */
 export interface CibClient {
   readonly backend: 'file' | 'shadow' | 'live';
   /** Path of the file, or of the daemon's socket. */
@@ -42,11 +42,11 @@ export interface Notification {
   readonly patch: Element;
   readonly user: string;
   readonly client: string;
-  /** Nobody has asked for it: this node has given up its document for that of nodes which it has met. */
+  /** The local CIB was replaced with the cluster's after a join or merge, not changed by a client. */
   readonly isTakeover?: boolean;
 }
 
-/** Of which changes a subscriber has to hear: those that concern any of these. It may hear of others, too. */
+/** A subscription filter. Changes that match any field are delivered, and others may be. */
 export interface Interest {
   /** Paths below the root, such as `configuration/nodes`; the whole CIB if absent. */
   readonly parts?: readonly string[];
@@ -58,16 +58,16 @@ export interface Interest {
   readonly replaces?: boolean;
 }
 
-/** A client of the daemon, which can also tell of changes. */
+/** A client of the daemon, which also supports notifications and history. */
 export interface LiveClient extends CibClient {
   readonly backend: 'live';
   /**
-   * Keeps the process alive. A listener that subscribes again, with another interest, still hears each change once.
+   * Keeps the process alive. A listener that subscribes again with another interest still gets each change once.
    * @param interest all changes if absent
-   * @returns what ends that
+   * @returns a function that unsubscribes
    */
   subscribe(listener: (change: Notification) => void, interest?: Interest): Promise<() => void>;
-  /** The daemon has ended. */
+  /** The listener is called when the connection is lost. */
   onClosed(listener: () => void): void;
   /** Entries of the journal, newest last. */
   history(range: HistoryRange): Promise<readonly JournalEntry[]>;
@@ -75,7 +75,7 @@ export interface LiveClient extends CibClient {
 
 export type { HistoryRange, JournalEntry };
 
-/** What decides which CIB is meant. */
+/** The environment variables that select a CIB. */
 export interface ClientEnvironment extends LocationEnvironment {
   /** Comment on each change, for the journal. */
   readonly CIB_comment?: string | undefined;
@@ -86,5 +86,5 @@ export interface ClientEnvironment extends LocationEnvironment {
   readonly HOME?: string | undefined;
 }
 
-/** Takes a line for the log: a level, what it is about (a name people filter by), and the text. */
+/** Logs one line. `source` is the name that users filter traces by. */
 export type Log = (level: 'error' | 'warning' | 'info' | 'debug' | 'trace', source: string, text: string) => void;

@@ -18,7 +18,7 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import { readIfPresent } from '../../os/fs/read.js';
 import { syncDirectory, writeDurably } from '../../os/fs/write.js';
 
-/** Is it the file that the cluster on this host starts from? */
+/** Whether a path leads to this host's own `cib.xml`. */
 export function isClusterFile(path: string): boolean {
   try {
     return realpathSync(path) === realpathSync(join(CIB_DIRECTORY, CIB_FILE));
@@ -28,10 +28,10 @@ export function isClusterFile(path: string): boolean {
 }
 
 /**
- * Write a CIB as the cluster keeps its own: without status, at num_updates 0, with its digest in a
- * file beside it, and the one before as the next of the numbered backups. The given tree stays as it is.
+ * Write a CIB in the cluster's on-disk format: without status, with num_updates 0, and with a signature file. The
+ * previous file becomes the next numbered backup. `root` is not modified.
  * @param now milliseconds since 1970-01-01 UTC
- * @throws CibError `cib_modified` if the file that is there does not match its digest; system errors
+ * @throws CibError `cib_modified` if the existing file does not match its signature; system errors
  */
 export function writeClusterFile(path: string, root: Element, now: number): void {
   const directory = dirname(path);

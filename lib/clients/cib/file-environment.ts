@@ -8,8 +8,8 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { Log } from './client.js';
 
 /**
- * What operations on a file need: schemas and ACLs count, and features newer than ours are let be.
- * Steps of an upgrade are added to `steps`.
+ * The environment for operations on a file. Schemas and ACLs are enforced, but the feature set is not checked. Upgrade
+ * steps are appended to `steps`.
  */
 export function fileEnvironment(now: number, steps: UpgradeStep[], log: Log | undefined): PerformEnv {
   return {

@@ -22,21 +22,21 @@ import { markEdited } from './shadow.js';
 interface Loaded {
   readonly cib: Cib;
   readonly text: string;
-  /** What tells one state of the file from another. */
+  /** Changes whenever the file is modified or replaced. */
   readonly stamp: string;
 }
 
 export interface FileClientOptions {
-  /** User whose permissions count; everything is permitted if absent. */
+  /** The user whose ACLs apply; unrestricted if absent. */
   readonly user?: string | undefined;
   readonly program: string;
   readonly log?: Log | undefined;
-  /** Take the file even if it does not conform to its schema: to look at it, or to mend it. */
+  /** Open the file even if it fails schema validation, to inspect or repair it. */
   readonly unchecked?: boolean | undefined;
   readonly installedScheduler?: CibClient['installedScheduler'];
 }
 
-/** A CIB in a file: each change reads it anew if need be, and replaces it, under a lock. */
+/** A CIB in a file. Each change locks the file, reloads it if needed, and replaces it atomically. */
 export class FileClient implements CibClient {
   private loaded: Loaded;
 

@@ -11,7 +11,7 @@ export const withCall = <Client extends CibClient>(client: Client, call: CibClie
     },
   });
 
-/** The same connection, but the journal gets a note on its changes. What a request says itself goes first. */
+/** The same connection, with a journal note on each change. A request's own note takes precedence. */
 export function noting<Client extends CibClient>(client: Client, note: () => Note): Client {
   return withCall(client, (request) => {
     if (request.operation === 'query') return client.call(request);

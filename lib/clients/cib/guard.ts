@@ -8,58 +8,58 @@ import { findElements } from './find.js';
 import { openLive } from './live.js';
 
 /**
- * What a client asks for, told as requests to the CIB: one who may not make these may not have it. They
- * are tried, and change nothing. @throws CibError for what is no request, or takes root in any case
+ * Maps a client's request to the CIB requests that need the same permissions. They are only dry-run.
+ * @throws CibError if the request is malformed or requires root
  */
 export type Equivalent = (body: unknown) => readonly Request[];
 
 /** A user's requests that wait to be checked. */
-interface Line {
+interface Queue {
   length: number;
   last: Promise<void>;
 }
 
-const LONGEST_LINE = 256;
+const MAX_QUEUED = 256;
 
 /**
- * A service that gives users no more than the CIB's ACLs do: what daemons know and do would be a way
- * around them. Without ACLs, and for whom they do not bind, everything is as it was.
+ * Enforce the CIB's ACLs on another daemon's service, which would otherwise bypass them. Users to whom ACLs do not
+ * apply are unaffected.
  */
 export function guarded(service: Service, equivalent: Equivalent, env: ClientEnvironment, program: string): Service {
-  const lines = new Map<string, Line>();
+  const queues = new Map<string, Queue>();
   const check = async (body: unknown, user: string): Promise<void> => {
     const requests = equivalent(body);
     const client = await openLive({ ...env, CIB_user: user }, program, { command: program });
     try {
       if (await isBound(client))
-        for (const request of requests) await tryOut(client, await withNodeId(request, env, program));
+        for (const request of requests) await dryRun(client, await withNodeId(request, env, program));
     } finally {
       await client.close();
     }
   };
-  /** One of a user's at a time: each takes a connection to the CIB, which counts as root's there. */
-  const inTurn = (body: unknown, { user }: Caller): Promise<void> => {
-    const line = lines.get(user) ?? { length: 0, last: Promise.resolve() };
-    if (line.length >= LONGEST_LINE) throw new CibError('EBUSY', `too many pending requests from user ${user}`);
-    lines.set(user, line);
-    line.length++;
-    const checked = line.last.then(() => check(body, user));
+  /** A user's checks run one at a time, because they open CIB connections that count as root's. */
+  const enqueue = (body: unknown, { user }: Caller): Promise<void> => {
+    const queue = queues.get(user) ?? { length: 0, last: Promise.resolve() };
+    if (queue.length >= MAX_QUEUED) throw new CibError('EBUSY', `too many pending requests from user ${user}`);
+    queues.set(user, queue);
+    queue.length++;
+    const checked = queue.last.then(() => check(body, user));
     const leave = (): void => {
-      if (--line.length === 0) lines.delete(user);
+      if (--queue.length === 0) queues.delete(user);
     };
-    line.last = checked.then(leave, leave);
+    queue.last = checked.then(leave, leave);
     return checked;
   };
   return {
     request: (body, caller) =>
       caller.privileged
         ? service.request(body, caller)
-        : inTurn(body, caller).then(() => service.request(body, caller)),
+        : enqueue(body, caller).then(() => service.request(body, caller)),
     gone: (caller) => service.gone?.(caller),
   };
 }
 
-/** Whom ACLs bind cannot watch the CIB. */
+/** Whether ACLs apply to the client. The daemon refuses subscriptions exactly in that case. */
 export async function isBound(client: LiveClient): Promise<boolean> {
   try {
     const unsubscribe = await client.subscribe(() => {});
@@ -71,16 +71,16 @@ export async function isBound(client: LiveClient): Promise<boolean> {
   }
 }
 
-async function tryOut(client: LiveClient, request: Request): Promise<void> {
+async function dryRun(client: LiveClient, request: Request): Promise<void> {
   await client.call(
     request.operation === 'query' ? request : { ...request, options: { ...request.options, dryRun: true } },
   );
 }
 
-/** Stands for hearing what nodes do. */
+/** The permission to observe nodes. */
 export const READING_STATES: Request = { operation: 'query', xpath: '/cib/status/node_state[@uname]' };
 
-/** Stands for changing what is not named. */
+/** The permission to change any part of the status. */
 export const WRITING_STATUS: Request = {
   operation: 'modify',
   section: 'status',

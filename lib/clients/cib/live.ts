@@ -18,14 +18,14 @@ import type {
   Notification,
   Reply,
 } from './client.js';
-import { getVersion, LONGEST_COMMAND, PROTOCOL, readEntries, writeHello, writeRequest } from './protocol.js';
+import { getVersion, MAX_COMMAND_LENGTH, PROTOCOL, readEntries, writeHello, writeRequest } from './protocol.js';
 import { continueIfUnstored } from './unstored.js';
 
-/** The daemon bounds what it sends by splitting texts into chunks; events are patchsets, whole. */
+/** The daemon splits replies into chunks, but sends each notification as one frame. */
 const MAX_FRAME = 0x7fff_ffff;
 
-/** Nested elements that the quick parser goes down to. */
-const DEPTH = 256;
+/** The nesting limit of the fast parser. */
+const MAX_DEPTH = 256;
 
 export interface About {
   /** Command line, for the daemon's journal; that of this process if absent. */
@@ -47,7 +47,7 @@ export async function openLive(env: ClientEnvironment, program: string, about: A
 async function openOurs(env: ClientEnvironment, program: string, about: About): Promise<LiveClient> {
   const { stream, path } = await connectToDaemon(socketPaths('cib', env));
   const client = new Connection(stream, path);
-  client.introduce(env, program, about);
+  client.sendHello(env, program, about);
   return client;
 }
 
@@ -56,7 +56,7 @@ const SETS_SECRET = /(?:\bcibsecret(?: \S+)*?|\br[a-z]* se[cret]* \S+) set(?= )/
 
 /** A command line as the journal records it. A secret is meant to stay out of the CIB, and so out of its history. */
 function forJournal(command: string): string {
-  const line = command.slice(0, LONGEST_COMMAND);
+  const line = command.slice(0, MAX_COMMAND_LENGTH);
   const match = SETS_SECRET.exec(line);
   return match ? line.slice(0, match.index + match[0].length) : line;
 }
@@ -76,10 +76,10 @@ class Connection implements LiveClient {
   private readonly listeners = new Set<(change: Notification) => void>();
   private parsePatch: ((text: string) => Element) | undefined;
   private nextId = 1;
-  private readonly ends: (() => void)[] = [];
+  private readonly closeListeners: (() => void)[] = [];
   private closed = false;
   /** Why it was closed. */
-  private why = notConnected();
+  private closeReason = notConnected();
 
   constructor(
     private readonly stream: Stream,
@@ -98,8 +98,8 @@ class Connection implements LiveClient {
     stream.unref();
   }
 
-  /** Requests may follow at once: the kernel tells the daemon who this is, and a refusal answers the first of them. */
-  introduce({ CIB_user }: ClientEnvironment, program: string, about: About): void {
+  /** Send the hello. Requests may follow at once; if the daemon refuses the connection, they fail with its error. */
+  sendHello({ CIB_user }: ClientEnvironment, program: string, about: About): void {
     const command = forJournal(about.command ?? [program, ...process.argv.slice(2)].join(' '));
     const hello = { protocol: PROTOCOL, program, command, ...(CIB_user && { user: CIB_user }), node: about.node };
     this.stream.write(encodeFrame(FRAME.hello, helloId(), writeHello(hello)));
@@ -145,7 +145,7 @@ class Connection implements LiveClient {
   private exchange(kind: FrameKind, body: string): Promise<{ body: Buffer; chunks: readonly Buffer[] }> {
     return new Promise((resolve, reject) => {
       if (this.closed) {
-        reject(this.why);
+        reject(this.closeReason);
         return;
       }
       const id = this.nextId;
@@ -166,13 +166,13 @@ class Connection implements LiveClient {
         this.waiting.get(id)?.chunks.push(Buffer.from(body));
         return;
       case FRAME.done:
-        this.settle(id, (request) => request.done(body, request.chunks));
+        this.resolveRequest(id, (request) => request.done(body, request.chunks));
         return;
       case FRAME.failed: {
         const error = readError(body.toString());
-        // Without an id it is about the connection.
+        // Id 0 refers to the connection itself.
         if (id === 0) this.lost(error);
-        else this.settle(id, (request) => request.failed(error));
+        else this.resolveRequest(id, (request) => request.failed(error));
         return;
       }
       case FRAME.event:
@@ -180,15 +180,15 @@ class Connection implements LiveClient {
     }
   }
 
-  private settle(id: number, how: (request: Waiting) => void): void {
+  private resolveRequest(id: number, complete: (request: Waiting) => void): void {
     const request = this.waiting.get(id);
     if (!request) return;
     this.waiting.delete(id);
     if (this.waiting.size === 0 && this.listeners.size === 0) this.stream.unref();
-    how(request);
+    complete(request);
   }
 
-  /** Without delay, so that no later reply overtakes it. */
+  /** Synchronous, so that no later reply overtakes a notification. */
   private notify(body: string): void {
     if (!this.parsePatch) return;
     const end = body.indexOf('\n');
@@ -204,25 +204,25 @@ class Connection implements LiveClient {
   }
 
   onClosed(listener: () => void): void {
-    this.ends.push(listener);
+    this.closeListeners.push(listener);
   }
 
-  private lost(error = this.why): void {
+  private lost(error = this.closeReason): void {
     const wasOpen = !this.closed;
     this.closed = true;
-    this.why = error;
+    this.closeReason = error;
     const lost = [...this.waiting.values()];
     this.waiting.clear();
     for (const request of lost) request.failed(error);
     this.stream.destroy();
-    if (wasOpen) for (const listener of this.ends) listener();
+    if (wasOpen) for (const listener of this.closeListeners) listener();
   }
 }
 
-/** The parser of the whole language is loaded where it is needed: hardly ever. */
+/** The full XML parser is rarely needed, so it is loaded lazily. */
 async function parse(text: string): Promise<Element> {
   const { parsePlain } = await import('../../../cib/xml/plain.js');
-  const plain = parsePlain(text, DEPTH);
+  const plain = parsePlain(text, MAX_DEPTH);
   if (plain) return plain;
   const { parseXml } = await import('../../../cib/xml/parse.js');
   return parseXml(text);

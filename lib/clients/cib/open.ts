@@ -1,10 +1,9 @@
 import type { CibClient, ClientEnvironment, Log } from './client.js';
 
 /**
- * Connect to the CIB that the environment names: the shadow copy `CIB_shadow`, else the file
- * `CIB_file`, else the daemon. `program` is who asks, for logs and `update-client`; `log` takes
- * traces of decisions made in this process. A file that is taken `unchecked` need not be valid;
- * changes to it are validated all the same.
+ * Connect to the CIB that the environment selects: the shadow copy `CIB_shadow`, else the file `CIB_file`, else the
+ * daemon. `program` names the client in logs and `update-client`, and `log` receives this process's traces. A file that
+ * is opened `unchecked` may be invalid, but changes to it are still validated.
  * @throws CibError `ENXIO` if there is no such file, `schema_validation` if it holds no valid CIB,
  * `ENOTCONN` if no daemon listens
  */

@@ -13,7 +13,7 @@ export const PROTOCOL = 1;
 /** What this daemon can do beyond protocol 1, by name. */
 export const FEATURES: readonly string[] = ['confirm', 'history', 'subscribe', 'transaction', 'trial'];
 
-/** First message of a client: what it says of itself, which nobody needs to believe. */
+/** A client's first message. Its content is not verified. */
 export interface Hello {
   readonly protocol: number;
   /** Name of the tool, for logs and `update-client`. */
@@ -21,7 +21,7 @@ export interface Hello {
   /** Command line, for the journal. */
   readonly command?: string | undefined;
   readonly node?: string | undefined;
-  /** User to act as: heeded of privileged clients only. */
+  /** The user to act as. Ignored for unprivileged clients. */
   readonly user?: string | undefined;
 }
 
@@ -31,7 +31,7 @@ export interface Welcome {
   readonly features: readonly string[];
   /** Pacemaker's feature set that CIBs of this daemon carry. */
   readonly featureSet: string;
-  /** Whom requests run as. */
+  /** The effective user. */
   readonly user: string;
 }
 
@@ -53,7 +53,7 @@ interface Header {
   readonly options?: CallOptions | undefined;
   readonly confirmWithin?: number | undefined;
   readonly note?: Note | undefined;
-  /** Of a transaction; each carries its input as a text. */
+  /** The parts of a transaction, each with its input as text. */
   readonly requests?: readonly (Header & { readonly input?: string | undefined })[] | undefined;
 }
 
@@ -75,21 +75,17 @@ export function writeRequest(request: Request): string {
   return `${JSON.stringify(headerOf(request))}\n${request.input ? serialize(request.input) : ''}`;
 }
 
-/** Characters of a header that is kept. */
-const LONGEST_KNOWN = 500;
+/** Longer headers are not cached. */
+const MAX_CACHED_HEADER_LENGTH = 500;
 
-/**
- * Reads the bodies of one client's requests. What a client says is not trusted: names and types are
- * checked here, the XML by the parser.
- */
+/** Parses one client's requests, which are untrusted. Field names and types are checked here, and XML by the parser. */
 export class RequestReader {
-  /** A header with its newline, and what it says: many clients ask for the same again and again. */
+  /** The last header line and its parsed form, since many clients repeat a request. */
   private known: { readonly line: string; readonly request: Request } | undefined;
 
   constructor(
     /** Parses the input. */
     private readonly parse: (text: string) => Element,
-    /** For whom the requests are. */
     private readonly origin: Origin,
   ) {}
 
@@ -101,8 +97,8 @@ export class RequestReader {
     const line = body.slice(0, end + 1);
     const header = parseJson(line);
     const request = { ...readHeader(header, undefined, this.parse, 0), origin: withNote(this.origin, header) };
-    // A copy: engines let a part of a text hold on to the whole.
-    if (end < LONGEST_KNOWN) this.known = { line: Buffer.from(line).toString(), request };
+    // Copy the line, because a substring would keep the whole body in memory.
+    if (end < MAX_CACHED_HEADER_LENGTH) this.known = { line: Buffer.from(line).toString(), request };
     return this.with(request, body, line);
   }
 
@@ -111,11 +107,10 @@ export class RequestReader {
   }
 }
 
-/** Characters of a change's comment. */
-const LONGEST_COMMENT = 500;
+const MAX_COMMENT_LENGTH = 500;
 
 /** `crm configure` and `configure commit` make `crm configure commit`. */
-function continued(command: string, subcommand: string): string {
+function joinCommand(command: string, subcommand: string): string {
   const [words, more] = [command.split(' '), subcommand.split(' ')];
   return [...words, ...more.slice(words.at(-1) === more[0] ? 1 : 0)].join(' ');
 }
@@ -124,12 +119,12 @@ function withNote(origin: Origin, header: unknown): Origin {
   const note = isRecord(header) ? header['note'] : undefined;
   if (note === undefined) return origin;
   if (!isRecord(note)) throw malformed('note');
-  if ((optionalString(note, 'comment')?.length ?? 0) > LONGEST_COMMENT) {
-    throw new CibError('EINVAL', `a comment must not exceed ${LONGEST_COMMENT} characters`);
+  if ((optionalString(note, 'comment')?.length ?? 0) > MAX_COMMENT_LENGTH) {
+    throw new CibError('EINVAL', `a comment must not exceed ${MAX_COMMENT_LENGTH} characters`);
   }
-  const comment = told(note, 'comment', LONGEST_COMMENT)?.trim();
-  const shadow = told(note, 'shadow', LONGEST_NAME);
-  const subcommand = told(note, 'subcommand', LONGEST_NAME);
+  const comment = printableField(note, 'comment', MAX_COMMENT_LENGTH)?.trim();
+  const shadow = printableField(note, 'shadow', MAX_NAME_LENGTH);
+  const subcommand = printableField(note, 'subcommand', MAX_NAME_LENGTH);
   // A rollback follows this record with all rights, so it must not come from a user whom ACLs may restrict.
   const renames = isPrivileged(origin.user) ? optionalString(note, 'renames') : undefined;
   return {
@@ -137,12 +132,12 @@ function withNote(origin: Origin, header: unknown): Origin {
     ...(renames && renames.length <= LONGEST_RENAMES && { renames }),
     ...(comment && { comment }),
     ...(shadow && { shadow }),
-    ...(subcommand && { command: continued(origin.command ?? origin.client, subcommand) }),
+    ...(subcommand && { command: joinCommand(origin.command ?? origin.client, subcommand) }),
   };
 }
 
-/** Milliseconds that a change may wait to be confirmed: others cannot make such a change meanwhile. */
-const LONGEST_TRIAL = 24 * 60 * 60 * 1000;
+/** Limited because a pending trial blocks all others. */
+const MAX_TRIAL_MS = 24 * 60 * 60 * 1000;
 
 function readHeader(
   header: unknown,
@@ -164,7 +159,7 @@ function readHeader(
   const { confirmWithin } = header;
   if (confirmWithin !== undefined) {
     if (typeof confirmWithin !== 'number' || !(confirmWithin > 0)) throw malformed('confirmWithin');
-    if (confirmWithin > LONGEST_TRIAL) throw new CibError('EINVAL', 'the confirmation timeout must not exceed one day');
+    if (confirmWithin > MAX_TRIAL_MS) throw new CibError('EINVAL', 'the confirmation timeout must not exceed one day');
     request.confirmWithin = confirmWithin;
   }
   if (input !== undefined) request.input = parse(input);
@@ -194,18 +189,18 @@ export function readHello(body: string): Hello {
   if (!isRecord(hello) || typeof hello['protocol'] !== 'number') throw malformed('hello');
   return {
     protocol: hello['protocol'],
-    program: told(hello, 'program', LONGEST_NAME) ?? '',
-    command: told(hello, 'command', LONGEST_COMMAND),
-    node: told(hello, 'node', LONGEST_NAME),
-    user: told(hello, 'user', LONGEST_NAME),
+    program: printableField(hello, 'program', MAX_NAME_LENGTH) ?? '',
+    command: printableField(hello, 'command', MAX_COMMAND_LENGTH),
+    node: printableField(hello, 'node', MAX_NAME_LENGTH),
+    user: printableField(hello, 'user', MAX_NAME_LENGTH),
   };
 }
 
-/** Characters of names, and of a command line, that are noted. */
-const LONGEST_NAME = 256;
-export const LONGEST_COMMAND = 1000;
+/** Longer names and command lines are truncated. */
+const MAX_NAME_LENGTH = 256;
+export const MAX_COMMAND_LENGTH = 1000;
 
-function told(hello: Record<string, unknown>, name: string, longest: number): string | undefined {
+function printableField(hello: Record<string, unknown>, name: string, longest: number): string | undefined {
   const text = optionalString(hello, name);
   return text === undefined ? undefined : printable(text, longest);
 }
@@ -224,15 +219,14 @@ export function readRange(body: string): HistoryRange {
   };
 }
 
-/** Names that a subscriber may give. */
-const LONGEST_INTEREST = 100;
+const MAX_INTEREST_NAMES = 100;
 
-/** What a subscriber names: nothing stands for all. */
+/** An empty body subscribes to all changes. */
 export function readInterest(body: string): Interest | undefined {
   if (body === '') return undefined;
   const interest = parseJson(body);
   const isList = (value: unknown): value is string[] =>
-    Array.isArray(value) && value.length <= LONGEST_INTEREST && value.every((item) => typeof item === 'string');
+    Array.isArray(value) && value.length <= MAX_INTEREST_NAMES && value.every((item) => typeof item === 'string');
   if (!isRecord(interest)) throw malformed('interest');
   const { parts, options = [] } = interest;
   if ((parts !== undefined && !isList(parts)) || !isList(options)) throw malformed('interest');

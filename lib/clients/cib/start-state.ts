@@ -1,13 +1,13 @@
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 
-/** The node attribute `standby`, by the value of `PCMK_node_start_state`. */
+/** Maps `PCMK_node_start_state` to the value of the node attribute `standby`. */
 export const STANDBY: ReadonlyMap<string, string> = new Map([
   ['standby', 'on'],
   ['online', 'off'],
 ]);
 
-/** A remote node has its name for an id. */
+/** A remote node's id is its name. */
 interface NodeIdentity {
   readonly id: number | string;
   readonly name: string;

@@ -1,11 +1,11 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { Interest, Notification } from './client.js';
 
-/** Our own daemons keep to what is so in the cluster; people's tools may not. */
+/** Changes by cluster daemons reflect the cluster's real state. Those by tools may not. */
 export const isOfDaemons = ({ client }: Notification): boolean => client.startsWith('pacemaker-');
 
 /**
- * Whether a change concerns parts of the CIB, or puts something else in the place of what holds them.
+ * Whether a change affects these parts of the CIB, or replaces one of their ancestors.
  * @param patch a v2 patchset
  * @param parts paths below the root, such as `configuration/nodes`
  */
@@ -14,19 +14,19 @@ export const touches = (patch: Element, parts: readonly string[]): boolean =>
     const path = `${change.get('path') ?? ''}/`;
     return parts.some((part) => {
       const whole = `/cib/${part}/`;
-      // Versions are attributes of the root: each change modifies it.
+      // Every change modifies the root's version attributes, so modified ancestors do not count.
       return path.startsWith(whole) || (whole.startsWith(path) && change.get('operation') !== 'modify');
     });
   });
 
 const OPTIONS = 'configuration/crm_config';
 
-/** Whether a subscriber has to hear of a change, a v2 patchset. */
+/** Whether a v2 patchset matches a subscriber's interest. */
 export const concerns = (patch: Element, { parts, options = [] }: Interest): boolean =>
   !parts || touches(patch, parts) || (options.length > 0 && touchesOptions(patch, options));
 
 /**
- * Whether a change may concern some cluster options. What is deleted is not named in a patchset, so it may.
+ * Whether a change may affect these cluster options. Any deletion may, because a patchset omits the option's name.
  * @param patch a v2 patchset
  */
 export const touchesOptions = (patch: Element, options: readonly string[]): boolean =>

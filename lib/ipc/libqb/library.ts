@@ -33,7 +33,7 @@ function declare(native: Native) {
 
 export type Libqb = ReturnType<typeof declare>;
 
-/** Once in a process, which knows types by their names. @throws CibError `ELIBACC` if it is not installed */
+/** Call only once, because native type names are global. @throws CibError `ELIBACC` if libqb is not installed */
 export async function loadLibqb(): Promise<Libqb> {
   const native = await loadNative();
   try {

@@ -10,7 +10,7 @@ import { serialize } from '../../../cib/xml/serialize.js';
 
 /** Offsets in `pcmk__ipc_header_t`, which begins with libqb's `qb_ipc_response_header`. */
 const AT = { id: 0, size: 8, textSize: 24, text: 40 } as const;
-/** Pacemaker 3.0.1 has dropped a field before these two, and has kept the version. */
+/** Pacemaker 3.0.1 removed a field before these two without changing the version. */
 const LAYOUTS = {
   compressing: { flags: 32, version: 36 },
   multipart: { flags: 28, version: 32 },
@@ -21,10 +21,10 @@ const WAITS = 0x200;
 const IS_LITTLE = endianness() === 'LE';
 
 export interface Packet {
-  /** A response has that of its request. */
+  /** A response repeats the id of its request. */
   readonly id: number;
   readonly layout: keyof typeof LAYOUTS;
-  /** The client waits for a response; all else reaches it as an event. */
+  /** The client waits for a response. Other messages are sent as events. */
   readonly waits: boolean;
   readonly message: Element;
 }

@@ -9,23 +9,23 @@ import { type Credentials, peerOf } from '../../os/net/credentials.js';
 import { type Libqb, loadLibqb } from './library.js';
 import { type Packet, readPacket, writePacket } from './packet.js';
 
-/** A program that has connected by Pacemaker's libraries. What is sent once it has gone is dropped. */
+/** A client that uses Pacemaker's libraries. Messages are dropped once it has disconnected. */
 export interface QbClient {
-  /** As a response if it waits for one, and as an event otherwise. */
+  /** Send a response if the client waits for one, and otherwise an event. */
   reply(request: Packet, message: Element): void;
-  /** Send an event. @param request any that it has sent */
+  /** Send an event. @param request any request of this client, for its header layout */
   tell(request: Packet, message: Element): void;
   close(): void;
 }
 
 export interface QbService {
-  /** Is asked before a byte is read: libqb would keep a silent stranger's connection for ever. */
+  /** Called before any data is read, because libqb never closes an idle unauthorised connection. */
   admits(peer: Credentials): boolean;
   received(client: QbClient, request: Packet): void;
   closed(client: QbClient): void;
 }
 
-/** `QB_IPC_SHM`: messages go through shared memory, and the socket tells of them. */
+/** `QB_IPC_SHM`: messages pass through shared memory, and the socket only signals them. */
 const SHARED_MEMORY = 1;
 
 /**
@@ -55,7 +55,7 @@ export async function serveLibqb(
   return watch;
 }
 
-/** libqb has its descriptors watched by its user, and closes one that is refused. */
+/** libqb delegates polling to these handlers, and closes a descriptor that `add` rejects. */
 function pollHandlers(qb: Libqb, watch: DescriptorWatch, takes: (fd: number) => boolean) {
   const { native } = qb;
   const add = (_priority: number, fd: number, _events: number, data: unknown, dispatch: unknown): number => {
@@ -70,13 +70,13 @@ function pollHandlers(qb: Libqb, watch: DescriptorWatch, takes: (fd: number) => 
   return {
     job: null,
     add: native.register(add, 'qb_watch *'),
-    // It wants to know when a full socket has room again; but it tries again with the next event anyway.
+    // libqb asks to be woken when a full socket drains, but it also retries with the next event.
     modify: native.register(() => 0, 'qb_watch *'),
     remove: native.register(remove, 'qb_unwatch *'),
   };
 }
 
-/** The service is called when libqb has returned: what it does may free a connection that libqb is at. */
+/** Service calls are deferred until libqb has returned, because they may free a connection that it is using. */
 function serviceHandlers(qb: Libqb, service: QbService, log: Log) {
   const { native } = qb;
   const clients = new Map<Address, Connection>();
@@ -109,7 +109,7 @@ function serviceHandlers(qb: Libqb, service: QbService, log: Log) {
   };
 }
 
-/** Of a `qb_ipcs_connection_t`. */
+/** The address of a `qb_ipcs_connection_t`. */
 type Address = number | bigint;
 
 class Connection implements QbClient {
@@ -139,7 +139,7 @@ class Connection implements QbClient {
     this.close();
   }
 
-  /** Who has missed a message must not go on as if it knew all. */
+  /** A client that misses a message is disconnected, so that it does not act on stale state. */
   private send(how: 'sendResponse' | 'sendEvent', bytes: Buffer): void {
     if (this.isOpen && this.qb[how](this.address, bytes, bytes.length) < 0)
       this.drop('client is not reading its messages');

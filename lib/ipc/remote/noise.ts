@@ -10,10 +10,8 @@ import {
 } from 'node:crypto';
 
 /**
- * The handshake `Noise_NNpsk0_25519_AESGCM_SHA256` ("The Noise Protocol Framework", revision 34): two
- * sides that share a key prove it to each other, and agree on keys that nobody can find out later,
- * even if the shared key becomes known. TLS with a shared key would do the same, but not every
- * runtime has it.
+ * The handshake `Noise_NNpsk0_25519_AESGCM_SHA256` ("The Noise Protocol Framework", revision 34): mutual authentication
+ * by a pre-shared key, with forward secrecy. TLS-PSK would do the same, but not every runtime has it.
  */
 
 const NAME = 'Noise_NNpsk0_25519_AESGCM_SHA256';
@@ -21,7 +19,7 @@ const KEY_SIZE = 32;
 const TAG_SIZE = 16;
 /** Largest message, in bytes. */
 const MAX_MESSAGE = 65_535;
-/** Most that one message carries. */
+/** Largest plaintext of one message, in bytes. */
 export const MAX_PLAIN = MAX_MESSAGE - TAG_SIZE;
 
 const EMPTY = Buffer.alloc(0);
@@ -30,7 +28,7 @@ const sha256 = (...parts: readonly Buffer[]): Buffer =>
 const hmac = (key: Buffer, ...parts: readonly Buffer[]): Buffer =>
   parts.reduce((hash, part) => hash.update(part), createHmac('sha256', key)).digest();
 
-/** `HKDF` of the framework: new keys of a chaining key and something secret. */
+/** The framework's `HKDF` function. */
 function deriveKeys(chainingKey: Buffer, material: Buffer): [Buffer, Buffer, Buffer] {
   const root = hmac(chainingKey, material);
   const first = hmac(root, Buffer.of(1));
@@ -38,7 +36,7 @@ function deriveKeys(chainingKey: Buffer, material: Buffer): [Buffer, Buffer, Buf
   return [first, second, hmac(root, second, Buffer.of(3))];
 }
 
-/** One direction: each message has the next number, so that none can be left out, repeated or moved. */
+/** Encrypts one direction. The nonce is a counter, so dropped, replayed and reordered messages are detected. */
 export class Cipher {
   private count = 0n;
 
@@ -56,7 +54,7 @@ export class Cipher {
     return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
   }
 
-  /** @throws Error if it is not what the other side encrypted next */
+  /** @throws Error if authentication fails */
   decrypt(message: Buffer, associated: Buffer = EMPTY): Buffer {
     if (message.length < TAG_SIZE) throw new Error('message is too short');
     const end = message.length - TAG_SIZE;
@@ -67,7 +65,7 @@ export class Cipher {
   }
 }
 
-/** The two directions of a connection, once both sides have proven themselves. */
+/** The two directions of an authenticated connection. */
 export interface Ciphers {
   readonly sending: Cipher;
   readonly receiving: Cipher;
@@ -94,9 +92,9 @@ export class Handshake {
   private readonly ephemeral: KeyObject;
 
   /**
-   * @param shared key, 32 bytes
-   * @param random 32 bytes that nobody can guess, never used before
-   * @param prologue what both sides must agree on besides the key
+   * @param shared the pre-shared key, 32 bytes
+   * @param random 32 fresh random bytes for the ephemeral key
+   * @param prologue context data that must be equal on both sides
    */
   constructor(shared: Buffer, random: Buffer, prologue: Buffer) {
     this.hash = Buffer.from(NAME);
@@ -109,7 +107,7 @@ export class Handshake {
     this.cipher = new Cipher(key);
   }
 
-  /** @param theirs the other side's message, if this one answers */
+  /** @param theirs the initiator's message, when writing the response */
   write(payload: Buffer = EMPTY, theirs?: Buffer): Buffer {
     const own = publicBytes(this.ephemeral);
     this.mixEphemeral(own);

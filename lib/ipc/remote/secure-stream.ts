@@ -3,29 +3,28 @@ import type { Socket } from 'node:net';
 import type { SocketConnection } from '../../os/net/socket-listener.js';
 import { type Ciphers, Handshake, MAX_PLAIN } from './noise.js';
 
-/** Version of what is spoken over the connection. */
+/** Identifies the protocol and its version. */
 const PROLOGUE = Buffer.from('metronome remote 1');
 const LENGTH_SIZE = 2;
-/** Milliseconds in which the other side has to prove that it has the key. */
 const HANDSHAKE_TIMEOUT_MS = 10_000;
-/** Milliseconds of silence after which the system asks whether the other side is still there. */
-const KEEP_ALIVE = 5000;
+/** Idle time before the first TCP keepalive probe. */
+const KEEPALIVE_DELAY_MS = 5000;
 
-/** The key of a handshake, of the content of a key file of any length. */
+/** Derive the pre-shared key from a key file of any length. */
 const sharedKey = (file: Buffer): Buffer => createHash('sha256').update(PROLOGUE).update(file).digest();
 
 /**
- * Encrypt a connection, once the other side has proven that it has the same key.
- * @param side which of both has connected: the initiator
- * @throws Error if it has not, or takes too long
+ * Authenticate the peer by the pre-shared key, and encrypt the connection.
+ * @param side the initiator is the side that connected
+ * @throws Error if authentication fails or times out
  */
 export async function secure(socket: Socket, key: Buffer, side: 'initiator' | 'responder'): Promise<SocketConnection> {
   if (key.length === 0) throw new Error('the key file is empty');
-  // Whoever waits hears of it by `close`.
+  // Callers learn of errors through the `close` event.
   socket.on('error', () => socket.destroy());
   socket.setNoDelay(true);
-  socket.setKeepAlive(true, KEEP_ALIVE);
-  const late = setTimeout(() => socket.destroy(new Error('peer is not responding')), HANDSHAKE_TIMEOUT_MS);
+  socket.setKeepAlive(true, KEEPALIVE_DELAY_MS);
+  const timeout = setTimeout(() => socket.destroy(new Error('peer is not responding')), HANDSHAKE_TIMEOUT_MS);
   try {
     const messages = new Messages(socket);
     const handshake = new Handshake(sharedKey(key), randomBytes(32), PROLOGUE);
@@ -42,7 +41,7 @@ export async function secure(socket: Socket, key: Buffer, side: 'initiator' | 'r
     socket.destroy();
     throw error;
   } finally {
-    clearTimeout(late);
+    clearTimeout(timeout);
   }
 }
 
@@ -52,7 +51,7 @@ function withLength(message: Buffer): Buffer {
   return Buffer.concat([length, message]);
 }
 
-/** Cuts what arrives into messages. */
+/** Splits the byte stream into length-prefixed messages. */
 class Messages {
   private data: Buffer = Buffer.alloc(0);
   private deliver: ((message: Buffer) => void) | undefined;
@@ -60,7 +59,7 @@ class Messages {
   constructor(private readonly socket: Socket) {
     socket.on('data', (chunk: Buffer) => {
       this.data = this.data.length === 0 ? chunk : Buffer.concat([this.data, chunk]);
-      this.cut();
+      this.deliverMessages();
     });
   }
 
@@ -77,10 +76,10 @@ class Messages {
 
   onMessage(deliver: (message: Buffer) => void): void {
     this.deliver = deliver;
-    this.cut();
+    this.deliverMessages();
   }
 
-  private cut(): void {
+  private deliverMessages(): void {
     while (this.deliver && this.data.length >= LENGTH_SIZE) {
       const end = LENGTH_SIZE + this.data.readUInt16BE(0);
       if (this.data.length < end) return;
@@ -121,7 +120,7 @@ class SecureConnection implements SocketConnection {
       try {
         plain = this.ciphers.receiving.decrypt(message);
       } catch {
-        // Somebody has changed it on its way.
+        // The message was corrupted or tampered with.
         this.socket.destroy();
         return;
       }

@@ -35,7 +35,7 @@ const WRITE_ROLE = `<acl_permission id="w" kind="write" xpath="//nvpair[@name='t
 const DENY_RESOURCES = '<acl_permission id="d" kind="deny" xpath="//resources"/>';
 const WRITE_ALL = '<acl_permission id="w" kind="write" xpath="/cib"/>';
 
-t.test('who has which permissions', async (t) => {
+t.test('permissions by user and group', async (t) => {
   const root = cibWith(READ_ALL + WRITE_DB);
   const has = (user: string, groups: string[] = []) => unpackAcl(root, user, groups).permissions.length;
   t.equal(has('ann'), 2, 'by target');
@@ -46,7 +46,7 @@ t.test('who has which permissions', async (t) => {
   t.equal(has('short'), 0);
 });
 
-t.test('permissions that mean nothing are reported', async (t) => {
+t.test('invalid permissions are reported', async (t) => {
   const cases: [permission: string, text: RegExp][] = [
     ['<acl_permission id="x" xpath="/cib"/>', /element x \(in <acl_role> role\) with no kind attribute/],
     ['<acl_permission id="x" kind="smell" xpath="/cib"/>', /unknown ACL kind 'smell'/],
@@ -73,7 +73,7 @@ t.test('selectors become XPath', async (t) => {
   }
 });
 
-t.test('what is hidden', async (t) => {
+t.test('unreadable content is filtered out', async (t) => {
   t.equal(readable(cibWith(READ_ALL), 'bob'), undefined, 'no permission, nothing to read');
   t.equal(readable(cibWith('<acl_permission id="d" kind="deny" xpath="/cib"/>'), 'ann'), undefined);
   const all = cibWith(READ_ALL);
@@ -224,7 +224,7 @@ const QUESTIONS: [name: string, request: (guess: string) => Request][] = [
   ],
 ];
 
-t.test('no answer depends on what is hidden', async (t) => {
+t.test('no reply depends on hidden values', async (t) => {
   const hidden = `${READ_ALL}${DENY_RESOURCES}<acl_permission id="w" kind="write" xpath="//constraints"/>`;
   for (const [name, request] of QUESTIONS) {
     const answers: string[] = [];
@@ -242,7 +242,7 @@ t.test('no answer depends on what is hidden', async (t) => {
   }
 });
 
-t.test('permissions are those of the configuration', async (t) => {
+t.test('only ACLs in the configuration section count', async (t) => {
   const root = cibWith(READ_ALL);
   root
     .child('status')
@@ -284,7 +284,7 @@ const COSTLY: Readonly<Record<string, Request>> = {
   'many paths': patch('<change operation="delete" path="/cib/status/b"/>'.repeat(5000)),
 };
 
-t.test('no request keeps the others waiting', async (t) => {
+t.test('the work per request is limited', async (t) => {
   const root = cibWith(WRITE_ALL);
   for (let i = 0; i < 2000; i++) root.child('status')?.append(parseXml(`<a id="a${i}"/>`));
   const [cib, before] = [new Cib(root), serialize(root)];
@@ -296,7 +296,7 @@ t.test('no request keeps the others waiting', async (t) => {
   await t.resolves(ask({ operation: 'replace', input: root.clone() }), 'and all of a large CIB can be replaced');
 });
 
-t.test('whom ACLs do not bind', async (t) => {
+t.test('users who are exempt from ACLs', async (t) => {
   const none = async (user: string, root: Element) =>
     (await accessOf(new Cib(root), { user, client: 'test' }, 0)) === undefined;
   t.ok(await none('root', cibWith(READ_ALL)));

@@ -50,7 +50,7 @@ const CASES: Case[] = [
     after: resources(`${P}<primitive id="b"/>`, EPOCH),
   },
   {
-    name: 'create what exists',
+    name: 'create an existing element',
     request: { operation: 'create', section: 'resources', input: P },
     after: 'EEXIST',
   },
@@ -62,12 +62,12 @@ const CASES: Case[] = [
     after: resources('<primitive id="a" score="5" type="T"><meta_attributes id="m"/></primitive>', EPOCH),
   },
   {
-    name: 'modify takes children that say the same element as one',
+    name: 'modify merges duplicate children',
     request: { operation: 'modify', input: '<primitive id="a"><x><y p="1"/><y q="2"/></x></primitive>' },
     after: resources('<primitive id="a" score="5"><x><y p="1" q="2"/></x></primitive>', EPOCH),
   },
   {
-    name: 'modify to what is there',
+    name: 'modify without effect',
     request: { operation: 'modify', input: P },
     after: resources(P),
   },
@@ -78,7 +78,7 @@ const CASES: Case[] = [
     after: 'ENXIO',
   },
   {
-    name: 'modify what is not there, which may be created',
+    name: 'modify a missing element with canCreate',
     request: {
       operation: 'modify',
       section: 'resources',
@@ -131,7 +131,7 @@ const CASES: Case[] = [
     after: resources('', EPOCH).replace('<resources></resources>', '<resources/>'),
   },
   {
-    name: 'replace what is not there',
+    name: 'replace a missing element',
     request: { operation: 'replace', input: '<primitive id="z"/>' },
     after: 'ENXIO',
   },
@@ -155,7 +155,7 @@ const CASES: Case[] = [
     after: 'old_data',
   },
   {
-    name: 'sync takes over the versions, too',
+    name: 'sync also replaces the version',
     request: { operation: 'sync', input: resources(P, 'admin_epoch="0" epoch="9" num_updates="1"') },
     after: resources(P, 'admin_epoch="0" epoch="9" num_updates="1"'),
   },
@@ -180,7 +180,7 @@ const CASES: Case[] = [
     after: resources('<primitive id="b"/>', EPOCH),
   },
   {
-    name: 'delete all that match, what lies in another one first',
+    name: 'delete all matches, nested ones first',
     before: resources('<group id="a"><group id="b"/></group><primitive id="c"/>'),
     request: { operation: 'delete', xpath: '//group', options: { ...quiet, multiple: true } },
     after: resources('<primitive id="c"/>', EPOCH),
@@ -245,7 +245,7 @@ const CASES: Case[] = [
     after: 'ENXIO',
   },
   {
-    name: 'transaction with what cannot be in one',
+    name: 'transaction with an unsupported operation',
     request: { operation: 'transaction', requests: [{ operation: 'query' }] },
     after: 'ENOTSUP',
   },
@@ -339,7 +339,7 @@ t.test('queries', async (t) => {
   }
 });
 
-t.test('what could not be created is told', async (t) => {
+t.test('a failed creation reports the element', async (t) => {
   const cib = new Cib(parseXml(resources(P)));
   const request: Request = { operation: 'create', section: 'resources', input: parseXml(P) };
   const error = await perform(cib, request, ENV).catch((error: unknown) => error);
@@ -349,7 +349,7 @@ t.test('what could not be created is told', async (t) => {
   );
 });
 
-t.test('who changed the configuration, and when, is noted', async (t) => {
+t.test('the author and time of a configuration change are recorded', async (t) => {
   const origin = { user: 'tony', client: 'cibadmin', node: 'n1' };
   const request: Request = { operation: 'delete', input: parseXml(P), origin };
   const cib = new Cib(parseXml(resources(P)));
@@ -388,7 +388,7 @@ t.test('hooks', async (t) => {
     readable: () => undefined,
     select: () => [],
     budget: () => new Budget(Infinity, 'it'),
-    sees: () => false,
+    canRead: () => false,
     check: () => {
       throw new CibError('EACCES');
     },
@@ -419,7 +419,7 @@ t.test('hooks', async (t) => {
   t.match(await outcome(newer, item), '<cib ', 'files may need any features');
 });
 
-t.test('upgrade starts versions over', async (t) => {
+t.test('upgrade resets the version', async (t) => {
   const cib = new Cib(parseXml(resources(P)));
   const upgraded = parseXml(resources(P).replace('3.9', '4.0'));
   const item: Case = { name: '', request: { operation: 'upgrade' }, after: '' };
@@ -430,7 +430,7 @@ t.test('upgrade starts versions over', async (t) => {
   t.equal(serialize(cib.root), expected);
 });
 
-t.test('many children are merged as few are', async (t) => {
+t.test('long and short child lists are merged alike', async (t) => {
   const random = (i: number, of: number) => ((i * 7919) % 104_729) % of;
   const children = Array.from({ length: 200 }, (_, i) => {
     const kind = random(i, 5);

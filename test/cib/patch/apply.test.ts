@@ -125,7 +125,7 @@ t.test('not patchsets at all', async (t) => {
   }
 });
 
-t.test('what is tolerated', async (t) => {
+t.test('tolerated mismatches', async (t) => {
   const root = parseXml(SAMPLE);
   applyPatch(
     root,
@@ -138,7 +138,7 @@ t.test('what is tolerated', async (t) => {
   t.equal(serialize(root), SAMPLE.replace('<status/>', '<status><x y="&lt;"/></status>'));
 });
 
-t.test('a wrong digest is noticed, if it is to be, and the patchset taken back', async (t) => {
+t.test('a digest mismatch rolls the patchset back, if the digest is checked', async (t) => {
   const root = parseXml(SAMPLE);
   const patch: Patchset = { ...diff(root, parseXml('<cib><x/></cib>')), digest: '0'.repeat(32) };
   t.equal(
@@ -150,7 +150,7 @@ t.test('a wrong digest is noticed, if it is to be, and the patchset taken back',
   t.equal(serialize(root), '<cib><x/></cib>');
 });
 
-t.test('all or nothing, wherever it fails', async () => {
+t.test('a patchset is atomic, wherever it fails', async () => {
   const bad: PatchChange = { operation: 'move', path: '/cib/nowhere', position: 0 };
   const late: PatchChange = { operation: 'move', path: '/cib/w', position: 999 };
   fc.assert(

@@ -118,7 +118,7 @@ t.test('versions and digest', async (t) => {
   t.match(diff(parseXml('<a/>'), parseXml('<a/>')), { source: [1, 1, 1], target: [1, 1, 1] }, 'as Pacemaker has it');
 });
 
-t.test('what belongs to the configuration', async (t) => {
+t.test('which changes count as configuration changes', async (t) => {
   const cib = (inner: string) => parseXml(`<cib>${inner}</cib>`);
   const touched = (before: string, after: string) => changesConfiguration(diff(cib(before), cib(after)));
   t.ok(touched('<configuration/><status/>', '<configuration><nodes/></configuration><status/>'));
@@ -137,7 +137,7 @@ t.test('any document can be patched into any other', async () => {
   );
 });
 
-t.test('to the letter, where paths are ambiguous and there are comments', async () => {
+t.test('exact patchsets handle ambiguous paths and comments', async () => {
   fc.assert(
     fc.property(wild, ([before, after]) => {
       const patched = applyPatch(before.clone(), diff(before, after, { exact: true }));
@@ -172,7 +172,7 @@ t.test('a patchset survives being written and read', async () => {
   );
 });
 
-t.test('shared subtrees are not looked into', async (t) => {
+t.test('shared subtrees are skipped', async (t) => {
   const root = parseXml('<a><b id="1"><c x="1"/></b><b id="2"/></a>');
   const copy = root.cloneShallow();
   for (const child of root.children) copy.children.push(child);

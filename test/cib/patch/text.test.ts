@@ -9,7 +9,7 @@ import { RUNS, wild } from './arbitrary.js';
 const same = (t: { equal(a: string, b: string): boolean }, patch: Patchset) =>
   t.equal(patchsetText(patch), serialize(writePatchset(patch)));
 
-t.test('the text is that of the element', async (t) => {
+t.test('the text equals the serialised element', async (t) => {
   fc.assert(
     fc.property(wild, ([a, b]) => void same(t, diff(a, b, { exact: true }))),
     RUNS,

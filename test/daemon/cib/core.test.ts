@@ -1,11 +1,11 @@
 import t from 'tap';
 import { Core } from '../../../daemon/cib/core.js';
 import type { Effect, Event, Performed } from '../../../daemon/cib/effects.js';
-import { type Entry, type Job, NOBODY } from '../../../daemon/cib/ordering.js';
+import { type Entry, type Job, NO_CLIENT } from '../../../daemon/cib/ordering.js';
 
 const CLIENT = 1;
 const SUBSCRIBER = 2;
-const ROLLBACK = { client: NOBODY, rollback: true };
+const ROLLBACK = { client: NO_CLIENT, rollback: true };
 const SETTINGS = { checkpointBytes: 1e6, checkpointDelay: 1e6, replicated: true };
 
 const entryOf = (sequence: number, job: Partial<Job> = {}, isProvisional = false): Event => {
@@ -70,7 +70,7 @@ const STORIES: readonly {
     told: ['1 is done', 'notified', '2: no_quorum', 'notified'],
   },
   {
-    name: 'it takes back one that was not confirmed',
+    name: 'it rolls back an unconfirmed change',
     events: [entryOf(1, ROLLBACK), performed, committed(1)],
     told: ['notified'],
   },
@@ -124,7 +124,7 @@ const STORIES: readonly {
   },
 ];
 
-t.test('who asked for a change hears whether it lasts, subscribers that it was made', async (t) => {
+t.test('the client learns whether its change is durable, and subscribers are notified', async (t) => {
   for (const story of STORIES) {
     const core = new Core(SETTINGS, 0, OVERDUE);
     const events: Event[] = [{ kind: 'subscribe', client: SUBSCRIBER }, ...story.events];
@@ -136,7 +136,7 @@ t.test('who asked for a change hears whether it lasts, subscribers that it was m
   }
 });
 
-t.test('a clock that is set back does not put the CIB file off', async (t) => {
+t.test('setting the clock back does not delay a checkpoint', async (t) => {
   const core = new Core(SETTINGS, 0);
   core.step({ kind: 'checkpointed', ok: false, now: 1e12 });
   t.same(core.step({ kind: 'tick', now: 1e12, leads: true }), []);

@@ -107,7 +107,7 @@ class Story {
   }
 }
 
-t.test('what was acknowledged or shown survives a power cut at any moment', async (t) => {
+t.test('acknowledged and published changes survive a power failure at any moment', async (t) => {
   for (let seed = FIRST; seed < FIRST + SEEDS; seed++) {
     const problems = await new Story(randomFrom(seed)).run();
     t.same(problems, [], `seed ${seed}`);

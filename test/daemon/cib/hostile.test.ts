@@ -81,9 +81,9 @@ const still: Clock = { now: () => 0, monotonic: () => 0, after: () => () => {} }
 function connect(daemon: Life, id: number, limits?: Limits, uid = 0): Wire {
   const wire = new Wire({ pid: id, uid, gid: 90 });
   const admission = new Admission({ limits: admissionLimits(1024), daemon: 0, accounts, clock: still, log: () => {} });
-  const visitor = admission.enter(wire);
-  if (!visitor) throw new Error('not let in');
-  daemon.driver.attach(id, new Session(id, visitor, daemonOf(daemon, limits)));
+  const admitted = admission.enter(wire);
+  if (!admitted) throw new Error('not let in');
+  daemon.driver.attach(id, new Session(id, admitted, daemonOf(daemon, limits)));
   return wire;
 }
 
@@ -122,7 +122,7 @@ t.test('garbage closes its own connection and no other', async (t) => {
   daemon.scheduler.stop();
 });
 
-t.test('faults in a request are told with their place, and the connection lives', async (t) => {
+t.test('an invalid request gets an error with its location, and the connection stays open', async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1));
   const wire = connect(daemon, 1);
   wire.hello();
@@ -147,7 +147,7 @@ t.test('faults in a request are told with their place, and the connection lives'
   daemon.scheduler.stop();
 });
 
-t.test('a client that does not read is dropped, and holds up nobody', async (t) => {
+t.test('a client that does not read is evicted without blocking others', async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1));
   const [slow, quick] = [connect(daemon, 1), connect(daemon, 2)];
   for (const wire of [slow, quick]) {
@@ -165,7 +165,7 @@ t.test('a client that does not read is dropped, and holds up nobody', async (t) 
   daemon.scheduler.stop();
 });
 
-t.test('a client with too much under way is not read from for a while', async (t) => {
+t.test('reading pauses while a client has too many outstanding requests', async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1));
   const wire = connect(daemon, 1, { ...LIMITS, outstanding: 10 });
   wire.hello();
@@ -177,7 +177,7 @@ t.test('a client with too much under way is not read from for a while', async (t
   daemon.scheduler.stop();
 });
 
-t.test('changes and history are not for users from whom ACLs may hide something', async (t) => {
+t.test('users under ACLs get neither notifications nor history', async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1));
   const [root, ann] = [connect(daemon, 1), connect(daemon, 2)];
   root.hello();
@@ -263,7 +263,7 @@ t.test('mutated input neither crashes nor hangs', async (t) => {
   again.scheduler.stop();
 });
 
-t.test('users cannot fill the CIB without end, and root can go on', async (t) => {
+t.test('the CIB size limit applies to users but not to root', async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1), { checkpointBytes: 1e9, checkpointDelay: 1e9 });
   const [ann, root] = [connect(daemon, 1, LIMITS, 1000), connect(daemon, 2)];
   ann.hello();
@@ -309,7 +309,7 @@ const POISONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 for (const [name, texts] of Object.entries(POISONS)) {
-  t.test(`what is stored can be read again: ${name}`, async (t) => {
+  t.test(`stored data stays parsable: ${name}`, async (t) => {
     const disk = freshDisk();
     const daemon = await begin(disk, randomFrom(1), { checkpointBytes: 1e9, checkpointDelay: 1e9 });
     const wire = connect(daemon, 1);
@@ -328,7 +328,7 @@ for (const [name, texts] of Object.entries(POISONS)) {
   });
 }
 
-t.test("a user's message is bounded in its tags, and is none of a daemon", async (t) => {
+t.test("a user's messages have a tag limit, and cannot pose as a daemon's", async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1));
   const ann = connect(daemon, 1, { ...LIMITS, userMessageTags: 10 }, 1000);
   ann.receive(encodeFrame(FRAME.hello, 0, '{"protocol":1,"program":"pacemaker-pacemaker-attrd"}'));
@@ -340,7 +340,7 @@ t.test("a user's message is bounded in its tags, and is none of a daemon", async
   daemon.scheduler.stop();
 });
 
-t.test('a comment is kept also where the text of its element was known', async (t) => {
+t.test('a new comment invalidates the cached text of its parent', async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1));
   const wire = connect(daemon, 1);
   wire.hello();
@@ -355,7 +355,7 @@ t.test('a comment is kept also where the text of its element was known', async (
   daemon.scheduler.stop();
 });
 
-t.test('a status that was deleted is not there twice after a crash', async (t) => {
+t.test('a deleted status section is not duplicated after a crash', async (t) => {
   const disk = freshDisk();
   const daemon = await begin(disk, randomFrom(1), { checkpointBytes: 5000, checkpointDelay: 1e9 });
   const wire = connect(daemon, 1);

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { Interests } from '../../../daemon/cib/interests.js';
 
-t.test('who hears of which changes', async (t) => {
+t.test('notifications are filtered by interest', async (t) => {
   const interests = new Interests();
   const [all, status, both, silent] = [1, 2, 3, 4];
   interests.add(all, undefined);

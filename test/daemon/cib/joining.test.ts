@@ -2,7 +2,7 @@ import t from 'tap';
 import { clusterOrdering } from '../../../daemon/cib/cluster.js';
 import { aloneMembership } from '../../../lib/clients/membership/alone.js';
 
-t.test('a daemon that cannot join the others does not go on as if it had', async (t) => {
+t.test('a failure to join the process group is fatal', async (t) => {
   const membership = { ...aloneMembership({ id: 1, name: 'node1' }, 1), join: () => Promise.reject(new Error('busy')) };
   const log: string[] = [];
   await new Promise<void>((lost) => clusterOrdering(membership, 1, (_, text) => log.push(text), lost)(0, 0, () => {}));

@@ -80,7 +80,7 @@ t.test('the CIB file is as Pacemaker writes it', async (t) => {
   t.ok(Number(disk.get(at('cib.last'))) > 0);
 });
 
-t.test('a file edited without its digest is taken as it is', async (t) => {
+t.test('an edited file without a signature is accepted', async (t) => {
   const disk = freshDisk();
   await live(disk, 2, true);
   disk.put(
@@ -108,7 +108,7 @@ t.test('a damaged file is replaced by a backup and the journal after it', async 
   }
 });
 
-t.test('whichever one file is damaged or missing, but for the journal, nothing is lost', async (t) => {
+t.test('no data is lost if any one file except the journal is corrupt or missing', async (t) => {
   const disk = freshDisk();
   await live(disk, 5, true, { checkpointBytes: 1000 });
   const before = await live(disk, 9, false, { checkpointBytes: 1000 });
@@ -127,7 +127,7 @@ t.test('whichever one file is damaged or missing, but for the journal, nothing i
   }
 });
 
-t.test('the configuration is kept where only the journal tells of it', async (t) => {
+t.test('the configuration is recovered from the journal if all base files are corrupt', async (t) => {
   const disk = freshDisk();
   await live(disk, 1, true);
   const before = await live(disk, 3, false, NO_CHECKPOINTS);
@@ -138,7 +138,7 @@ t.test('the configuration is kept where only the journal tells of it', async (t)
   t.equal((await look(disk)).document, document, 'and at the next start');
 });
 
-t.test('other white space than was written is told of, and mended', async (t) => {
+t.test('changed whitespace is reported and repaired', async (t) => {
   const disk = freshDisk();
   const before = await live(disk, 2, true);
   const text = String(disk.get(at('cib.xml')));
@@ -159,7 +159,7 @@ t.test('a torn tail of the journal is cut off', async (t) => {
   t.match(logged.join('\n'), /notice: .*incomplete write/);
 });
 
-t.test('damage in the middle of the journal is told, and what follows is not applied', async (t) => {
+t.test('corruption in the middle of the journal is reported, and stops the replay', async (t) => {
   const disk = freshDisk();
   await live(disk, 6, false, NO_CHECKPOINTS);
   const [segment] = named(disk, 'journal-').slice(-1) as [string];
@@ -173,7 +173,7 @@ t.test('damage in the middle of the journal is told, and what follows is not app
   t.equal((await look(disk)).document, document, 'and stays so');
 });
 
-t.test('what was written after the disk had failed for a while is not applied to what is older', async (t) => {
+t.test('records after a gap in the journal are not replayed', async (t) => {
   const disk = freshDisk();
   const before = await live(disk, 3, true);
   const { sequence, version } = await placeOf(disk);
@@ -226,7 +226,7 @@ t.test('history survives restarts, within its bound', async (t) => {
   daemon.scheduler.stop();
 });
 
-t.test('a full disk is an error to who asks, and passes', async (t) => {
+t.test('a full disk fails requests until space is freed', async (t) => {
   const disk = freshDisk();
   let full = false;
   const daemon = await begin(disk, randomFrom(3), {
@@ -256,7 +256,7 @@ t.test('a full disk is an error to who asks, and passes', async (t) => {
   t.equal((await look(disk.cut(() => 0))).document, after);
 });
 
-t.test('a disk that cannot be written is served from, and written when it can be', async (t) => {
+t.test('the daemon starts on an unwritable disk, and resumes writing when it can', async (t) => {
   const disk = freshDisk();
   const before = await live(disk, 3, false, NO_CHECKPOINTS);
   let failing = true;
@@ -278,7 +278,7 @@ t.test('a disk that cannot be written is served from, and written when it can be
   daemon.scheduler.stop();
 });
 
-t.test('characters that XML has no place for cost no change', async (t) => {
+t.test('invalid XML characters in the journal lose no change', async (t) => {
   const disk = freshDisk();
   const daemon = await begin(disk, randomFrom(7), NO_CHECKPOINTS);
   const ask = async (value: string) => {

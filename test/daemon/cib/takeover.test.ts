@@ -1,11 +1,17 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { type DocumentState, type Entry, localOrdering, NOBODY, type Ordered } from '../../../daemon/cib/ordering.js';
+import {
+  type DocumentState,
+  type Entry,
+  localOrdering,
+  NO_CLIENT,
+  type Ordered,
+} from '../../../daemon/cib/ordering.js';
 import type { Disk } from './disk.js';
 import { begin, freshDisk, randomFrom, START } from './simulation.js';
 
 const CHANGE = {
-  client: NOBODY,
+  client: NO_CLIENT,
   id: 0,
   now: 0,
   request: { operation: 'create', section: 'crm_config', input: parseXml('<cluster_property_set id="s"/>') },
@@ -40,13 +46,13 @@ async function live(disk: Disk, entries: readonly Entry[]): Promise<DocumentStat
   return state;
 }
 
-t.test('a document that was taken over is as old as it was, also after a restart', async (t) => {
+t.test('a synced CIB keeps its configuration term, also after a restart', async (t) => {
   const disk = freshDisk();
   t.equal((await live(disk, [TAKEOVER]))?.configurationTerm, 3);
   t.match(await live(disk, []), { configurationTerm: 3, version: { epoch: 9 } });
 });
 
-t.test('a change makes it younger', async (t) => {
+t.test('a change advances the configuration term', async (t) => {
   const disk = freshDisk();
   const change: Entry = { kind: 'request', job: CHANGE, sequence: 6, quorate: true, established: true };
   t.equal((await live(disk, [TAKEOVER, change]))?.configurationTerm, 7);

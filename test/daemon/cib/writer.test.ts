@@ -24,7 +24,7 @@ const withoutRoom = (files: Files): Files => ({
   },
 });
 
-t.test('a checkpoint that is being written when the journal fails is told of once', async (t) => {
+t.test('a checkpoint in progress is reported once if the journal fails', async (t) => {
   const scheduler = new Scheduler(randomFrom(1));
   const told: string[] = [];
   const note = (event: Event) =>

@@ -22,9 +22,9 @@ MessageGroup.prototype.join = function (membership, ...rest) {
   return join.call(this, membership, ...rest);
 };
 
-const hand = FrameReader.prototype['hand'];
-FrameReader.prototype['hand'] = function (frame) {
+const deliverFrame = FrameReader.prototype['deliverFrame'];
+FrameReader.prototype['deliverFrame'] = function (frame) {
   const daemon = process.argv[2] ?? '';
   if (frame[0] === FRAME.request && /attrd|fenced/.test(daemon)) record(daemon, frame.subarray(5));
-  hand.call(this, frame);
+  deliverFrame.call(this, frame);
 };

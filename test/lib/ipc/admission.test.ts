@@ -69,15 +69,15 @@ function begin(limits: Partial<AdmissionLimits> = {}) {
   });
   const enter = (uid: number) => {
     const wire = new Wire(uid);
-    return { wire, visitor: admission.enter(wire) };
+    return { wire, admitted: admission.enter(wire) };
   };
   return { clock, logged, enter };
 }
 
-t.test('a stranger is told why and sent away, and does not fill the log', async (t) => {
+t.test('an unauthorised client is rejected with the reason, and cannot flood the log', async (t) => {
   const { clock, logged, enter } = begin();
   const wires = Array.from({ length: 40 }, () => enter(EVE));
-  t.ok(wires.every(({ visitor }) => visitor === undefined));
+  t.ok(wires.every(({ admitted }) => admitted === undefined));
   t.match(wires[0]?.wire.sent, /EACCES.*haclient/);
   t.ok(wires.filter(({ wire }) => wire.open).length <= 16, 'few linger');
   clock.move(1000);
@@ -88,49 +88,49 @@ t.test('a stranger is told why and sent away, and does not fill the log', async 
   t.equal(logged.length, 2);
 });
 
-t.test('one user cannot have all connections, all users leave some to root', async (t) => {
+t.test('connections are limited per user, and some are reserved for root', async (t) => {
   const { enter } = begin();
   const ann = Array.from({ length: 4 }, () => enter(ANN));
   t.same(
-    ann.map(({ visitor }) => visitor !== undefined),
+    ann.map(({ admitted }) => admitted !== undefined),
     [true, true, true, false],
   );
   t.match(ann[3]?.wire.sent, /EMFILE/);
   const bob = Array.from({ length: 3 }, () => enter(BOB));
   t.same(
-    bob.map(({ visitor }) => visitor !== undefined),
+    bob.map(({ admitted }) => admitted !== undefined),
     [true, true, false],
   );
-  for (let i = 0; i < 20; i++) t.ok(enter(0).visitor);
+  for (let i = 0; i < 20; i++) t.ok(enter(0).admitted);
   ann[0]?.wire.destroy();
-  t.ok(enter(BOB).visitor, 'what is closed is free again');
+  t.ok(enter(BOB).admitted, 'what is closed is free again');
 });
 
-t.test('who does not say hello in time is gone', async (t) => {
+t.test('a client is disconnected after the handshake timeout', async (t) => {
   const { clock, enter } = begin();
   const [polite, silent, root] = [enter(ANN), enter(ANN), enter(0)];
-  polite.visitor?.greeted();
+  polite.admitted?.onHandshake();
   clock.move(10_000);
   t.same([polite.wire.open, silent.wire.open, root.wire.open], [true, false, false]);
 });
 
-t.test("bytes count together for a user's clients, and not for root's", async (t) => {
+t.test("a user's clients share one byte quota, and root has none", async (t) => {
   const { enter } = begin();
   const [one, two, root] = [enter(ANN), enter(ANN), enter(0)];
-  t.ok(one.visitor?.holds(60));
-  t.notOk(two.visitor?.holds(60));
-  t.ok(two.visitor?.holds(40));
+  t.ok(one.admitted?.setBuffered(60));
+  t.notOk(two.admitted?.setBuffered(60));
+  t.ok(two.admitted?.setBuffered(40));
   one.wire.destroy();
-  t.ok(two.visitor?.holds(100));
-  t.ok(root.visitor?.holds(1e9));
+  t.ok(two.admitted?.setBuffered(100));
+  t.ok(root.admitted?.setBuffered(1e9));
 });
 
-t.test('who was let in does not fill the log either, and leaves nothing behind', async (t) => {
+t.test('an admitted client cannot flood the log, and releases its quota', async (t) => {
   const { enter, logged } = begin();
   const [one, two] = [enter(ANN), enter(ANN)];
-  for (const { visitor } of [one, two]) visitor?.complain('notice', 'garbage');
+  for (const { admitted } of [one, two]) admitted?.log('notice', 'garbage');
   t.same(logged, ['garbage']);
   one.wire.destroy();
-  one.visitor?.holds(60);
-  t.ok(two.visitor?.holds(100));
+  one.admitted?.setBuffered(60);
+  t.ok(two.admitted?.setBuffered(100));
 });

@@ -46,7 +46,7 @@ const CASES: [
   [1000, 1000, 'root', 1002, 'ann', ANN],
 ];
 
-t.test('the kernel says who a client is; the privileged may name another', async (t) => {
+t.test('peer credentials identify a client, and a privileged one may act as another user', async (t) => {
   for (const [uid, gid, claimed, daemon, user, groups] of CASES) {
     const name = `${uid}:${gid} claims ${claimed} of the daemon of ${daemon}`;
     const ask = () => actingAs(identify({ pid: 1, uid, gid }, daemon, accounts), claimed, accounts);

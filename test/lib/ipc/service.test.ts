@@ -8,7 +8,7 @@ import { aloneMembership } from '../../../lib/clients/membership/alone.js';
 import { type Caller, serve } from '../../../lib/ipc/service.js';
 import { systemAccounts } from '../../../lib/os/accounts.js';
 
-t.test('requests have replies or errors, events come unasked, the end is told', async (t) => {
+t.test('a client receives replies, errors, events and the disconnection', async (t) => {
   // A socket's path must be short.
   const directory = mkdtempSync(join(tmpdir(), 'service-'));
   t.teardown(() => rmSync(directory, { recursive: true }));

@@ -17,7 +17,7 @@ function begin() {
   return { turns, order, ask, settle };
 }
 
-t.test('who asks for little waits for one slice of each other user', async (t) => {
+t.test('a short request waits for at most one time slice of each other user', async (t) => {
   const { order, ask, settle } = begin();
   for (let i = 0; i < 1000; i++) ask(1, `a${i}`, 60);
   for (let i = 0; i < 1000; i++) ask(2, `b${i}`, 1);
@@ -34,7 +34,7 @@ t.test('who asks for little waits for one slice of each other user', async (t) =
   );
 });
 
-t.test('nothing is begun while something is under way', async (t) => {
+t.test('no work starts while the queue is held', async (t) => {
   const { turns, order, ask, settle } = begin();
   ask(1, 'long', 0);
   turns.hold();

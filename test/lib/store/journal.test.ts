@@ -1,7 +1,7 @@
 import t from 'tap';
-import { superfluous } from '../../../lib/store/journal.js';
+import { prunableSegments } from '../../../lib/store/journal.js';
 
 t.test('pruning leaves no gap in the history', async (t) => {
   const segments = [1, 16, 16, 1].map((size, i) => ({ name: `journal-${i}`, size }));
-  t.same(superfluous(segments, 3, 20), ['journal-1', 'journal-0']);
+  t.same(prunableSegments(segments, 3, 20), ['journal-1', 'journal-0']);
 });

@@ -60,7 +60,7 @@ async function tick(life: Life): Promise<void> {
   }
 }
 
-t.test('a change that is not confirmed is taken back, and what came later stays', async (t) => {
+t.test('an unconfirmed change is rolled back, and later changes are kept', async (t) => {
   const clock = { now: 1_700_000_000_000 };
   const life = await start(freshDisk(), clock);
   t.equal(await ask(life, option('a', '1')), 'done');
@@ -92,7 +92,7 @@ t.test('a change that is confirmed stays', async (t) => {
   t.match(await documentOf(life), 'name="a" value="1"');
 });
 
-t.test('the daemon may be killed meanwhile', async (t) => {
+t.test('a trial survives a crash of the daemon', async (t) => {
   const clock = { now: 1_700_000_000_000 };
   const disk = freshDisk();
   const first = await start(disk, clock);
@@ -105,7 +105,7 @@ t.test('the daemon may be killed meanwhile', async (t) => {
   t.notMatch(await documentOf(second), 'name="a"');
 });
 
-t.test('a change that never came to be needs no confirmation', async (t) => {
+t.test('a change that was never stored needs no confirmation', async (t) => {
   const clock = { now: 1_700_000_000_000 };
   let failing = false;
   const life = await start(freshDisk(), clock, { failure: () => (failing ? 'ENOSPC' : undefined) });
@@ -116,7 +116,7 @@ t.test('a change that never came to be needs no confirmation', async (t) => {
   t.equal(await ask(life, { operation: 'confirm' }), 'ENXIO');
 });
 
-t.test('nobody keeps the place from root, nor a change by the name of the roll-back', async (t) => {
+t.test('a user can neither block a trial by root nor pose as the rollback', async (t) => {
   const clock = { now: 1_700_000_000_000 };
   const disk = freshDisk();
   const life = await start(disk, clock);
@@ -195,7 +195,7 @@ t.test('a resource that was moved into a group of the trial outlives it', async 
   );
 });
 
-t.test('what refers to an object of the trial goes with it, and is named', async (t) => {
+t.test('a rollback removes and reports later references to objects of the trial', async (t) => {
   const { life } = await overlapped(REFERS);
   t.same(await configuredIds(life), ['old']);
   t.match(await lastCommand(life), /^roll back 0\.7\.0 of root: not confirmed; removed .*later/);

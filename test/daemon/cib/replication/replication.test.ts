@@ -325,7 +325,7 @@ class Story {
   }
 }
 
-t.test('replicas agree again when trouble ends', async (t) => {
+t.test('replicas converge when the faults end', async (t) => {
   for (let seed = FIRST; seed < FIRST + SEEDS; seed++) {
     const story = new Story(seed);
     try {

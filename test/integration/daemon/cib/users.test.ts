@@ -32,7 +32,7 @@ function firstAnswer(socket: string, gid: number): Promise<string> {
   });
 }
 
-t.test('other users are who the kernel says', { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
+t.test('clients are identified by peer credentials', { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
   // Others must get to the socket, whose path must be short: the folders of tests will not do.
   const directory = mkdtempSync('/tmp/metronome-users-');
   chmodSync(directory, 0o755);
@@ -49,20 +49,24 @@ t.test('other users are who the kernel says', { skip: process.getuid?.() !== 0 &
   }
 });
 
-t.test("nothing is said to a stranger's daemon", { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
-  const directory = mkdtempSync('/tmp/metronome-stranger-');
-  mkdirSync(`${directory}/run`);
-  let heard = 0;
-  const server = createServer(() => heard++);
-  await new Promise<void>((resolve) => server.listen(`${directory}/run/cib`, resolve));
-  t.teardown(() => {
-    server.close();
-    rmSync(directory, { recursive: true });
-  });
-  chownSync(`${directory}/run/cib`, NOBODY, NOBODY);
-  await t.rejects(openLive({ METRONOME_DIR: directory }, 'test'), { code: 'EACCES' });
-  t.equal(heard, 0);
-  chownSync(`${directory}/run/cib`, 0, 0);
-  chownSync(`${directory}/run`, NOBODY, NOBODY);
-  await t.rejects(openLive({ METRONOME_DIR: directory }, 'test'), { code: 'EACCES' }, 'nor where it could put one');
-});
+t.test(
+  "clients send nothing to an untrusted user's daemon",
+  { skip: process.getuid?.() !== 0 && 'needs root' },
+  async (t) => {
+    const directory = mkdtempSync('/tmp/metronome-stranger-');
+    mkdirSync(`${directory}/run`);
+    let heard = 0;
+    const server = createServer(() => heard++);
+    await new Promise<void>((resolve) => server.listen(`${directory}/run/cib`, resolve));
+    t.teardown(() => {
+      server.close();
+      rmSync(directory, { recursive: true });
+    });
+    chownSync(`${directory}/run/cib`, NOBODY, NOBODY);
+    await t.rejects(openLive({ METRONOME_DIR: directory }, 'test'), { code: 'EACCES' });
+    t.equal(heard, 0);
+    chownSync(`${directory}/run/cib`, 0, 0);
+    chownSync(`${directory}/run`, NOBODY, NOBODY);
+    await t.rejects(openLive({ METRONOME_DIR: directory }, 'test'), { code: 'EACCES' }, 'nor where it could put one');
+  },
+);

@@ -52,7 +52,7 @@ t.test('a request arrives as it was sent, also after others', async (t) => {
   }
 });
 
-t.test('what is no request is an error', async (t) => {
+t.test('a malformed request is rejected', async (t) => {
   const bodies = [
     ...[
       '',

@@ -2,7 +2,7 @@ import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { touches, touchesOptions } from '../../../../lib/clients/cib/touches.js';
 
-t.test('what a change concerns', async (t) => {
+t.test('the parts of the CIB that a change affects', async (t) => {
   const rows: [operation: string, path: string, parts: string, touched: boolean][] = [
     ['modify', '/cib', 'status configuration', false],
     ['modify', "/cib/status/node_state[@id='1']", 'status', true],
@@ -19,7 +19,7 @@ t.test('what a change concerns', async (t) => {
   }
 });
 
-t.test('options that a change concerns', async (t) => {
+t.test('the cluster options that a change affects', async (t) => {
   const set = "/cib/configuration/crm_config/cluster_property_set[@id='o']";
   const pair = (name: string) => `<nvpair id="p" name="${name}" value="1"/>`;
   const modified = (attribute: string, name: string) =>

@@ -26,7 +26,7 @@ const MESSAGES: readonly (readonly [payload: string, message: string])[] = [
   ],
 ];
 
-t.test('messages are those of other implementations', async (t) => {
+t.test('messages match the published test vector', async (t) => {
   const initiator = new Handshake(SHARED, INITIATOR, PROLOGUE);
   const responder = new Handshake(SHARED, RESPONDER, PROLOGUE);
   const [[hello = '', first = ''] = [], [answer = '', second = ''] = [], ...rest] = MESSAGES;
@@ -42,7 +42,7 @@ t.test('messages are those of other implementations', async (t) => {
   }
 });
 
-t.test('nothing but the same key and prologue will do, and no message twice', async (t) => {
+t.test('a wrong key, a wrong prologue and a replayed message are rejected', async (t) => {
   const initiator = new Handshake(SHARED, INITIATOR, PROLOGUE);
   const message = initiator.write();
   t.throws(() => new Handshake(Buffer.alloc(32, 1), RESPONDER, PROLOGUE).read(message, false), 'another key');

@@ -44,7 +44,7 @@ class OnlyReplica {
   }
 }
 
-t.test('a node that comes may know more: its daemon is waited for, but not for ever', async (t) => {
+t.test('the daemon of a joining node is awaited until a timeout', async (t) => {
   const replica = new OnlyReplica();
   t.notOk(replica.mayChange, 'alone');
   replica.step({ kind: 'presence', quorate: true, nodes: [1, 2] });
@@ -55,7 +55,7 @@ t.test('a node that comes may know more: its daemon is waited for, but not for e
   t.ok(replica.mayChange, 'that node runs no CIB daemon');
 });
 
-t.test('a node that has gone again is not waited for', async (t) => {
+t.test('a node that has left again is not awaited', async (t) => {
   const replica = new OnlyReplica();
   replica.step({ kind: 'presence', quorate: true, nodes: [1, 2] });
   replica.step({ kind: 'presence', quorate: true, nodes: [2] });
@@ -81,33 +81,33 @@ function hear(replica: OnlyReplica, message: ReplicaMessage<string>): string[] {
   return effects.flatMap(({ kind }) => (kind === 'doubtful' || kind === 'committed' ? [kind] : []));
 }
 
-t.test('a node whose daemon has stopped in order is not waited for', async (t) => {
+t.test('a daemon that shut down cleanly is not awaited', async (t) => {
   const replica = pair();
   hear(replica, { kind: 'leaving' });
   replica.step({ kind: 'changed', members: [SELF], joined: [] });
   t.ok(replica.mayChange, 'it knew no more than this one');
 });
 
-t.test('a node whose daemon has crashed is: one disk alone is no majority', async (t) => {
+t.test('a crashed daemon is awaited, because one disk is not a majority', async (t) => {
   const replica = pair();
   replica.step({ kind: 'changed', members: [SELF], joined: [] });
   t.notOk(replica.mayChange);
 });
 
-t.test('what was done with quorum, and too few have stored, is in doubt without', async (t) => {
+t.test('uncommitted changes become doubtful when quorum is lost', async (t) => {
   const replica = pair();
   hear(replica, { kind: 'established', term: 3, word: 1 });
   t.ok(replica.mayChange, 'the change is made');
   t.same(hear(replica, { kind: 'presence', term: 3, quorate: false, nodes: [2] }), ['doubtful']);
 });
 
-t.test('what others stored before they met counts for nothing', async (t) => {
+t.test('storage reports from before a merge are ignored', async (t) => {
   const replica = pair();
   t.same(hear(replica, { kind: 'stored', sequence: 13 }), [], 'of its own document, as many as this one has');
   t.same(hear(replica, { kind: 'stored', sequence: 14 }), ['committed'], 'the beginning of the term');
 });
 
-t.test('a word on quorum that comes late is not taken for one on those who are there now', async (t) => {
+t.test('a late quorum announcement does not apply to the new membership', async (t) => {
   const replica = new OnlyReplica();
   // Its engine had found the others. Before this node's word on that came back, they met, and were lost again.
   const late = { kind: 'presence', term: 2, quorate: true, nodes: [2] } as const;
@@ -120,11 +120,11 @@ t.test('a word on quorum that comes late is not taken for one on those who are t
 /** What the other one holds after a time apart: a status of its own, with fewer changes. */
 const MEETINGS = [
   { name: 'it has had quorum since', establishedTerm: 4, companions: 1, wins: true },
-  { name: 'more have stayed with it', establishedTerm: 3, companions: 2, wins: true },
+  { name: 'its partition was larger', establishedTerm: 3, companions: 2, wins: true },
   { name: 'it had lost quorum before', establishedTerm: 2, companions: 2, wins: false },
 ];
 
-t.test('a node that stood still does not bring its old status back', async (t) => {
+t.test('a paused node does not bring back stale status', async (t) => {
   for (const { name, wins, ...told } of MEETINGS) {
     const replica = pair();
     hear(replica, { kind: 'established', term: 3, word: 1 });

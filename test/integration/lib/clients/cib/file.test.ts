@@ -147,7 +147,7 @@ t.test('links', async (t) => {
   t.equal(readFileSync(backup, 'utf8'), 'new', 'a hard link is a backup');
 });
 
-t.test('who has the file open sees the new content', async (t) => {
+t.test('an open client sees the new content', async (t) => {
   const path = file('old and long');
   const fd = openSync(path, 'r');
   const buffer = Buffer.alloc(20);

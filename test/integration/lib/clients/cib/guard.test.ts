@@ -62,7 +62,7 @@ const TABLE: readonly (readonly [service: Equivalent, body: object, others: read
   [controller, { kind: 'forget', resource: 'db' }, []],
 ];
 
-t.test('daemons are no way around the ACLs', { timeout: 60_000 }, async (t) => {
+t.test('other daemons enforce the ACLs', { timeout: 60_000 }, async (t) => {
   // The path of a socket must be short.
   const directory = mkdtempSync(join(tmpdir(), 'metronome-guard-'));
   const daemon = await DaemonProcess.start(directory);

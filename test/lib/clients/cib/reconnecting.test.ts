@@ -1,7 +1,7 @@
 import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
 import type { LiveClient } from '../../../../lib/clients/cib/client.js';
-import { SteadyClient } from '../../../../lib/clients/cib/steady.js';
+import { ReconnectingClient } from '../../../../lib/clients/cib/reconnecting.js';
 
 /** A daemon that answers with its own name until it ends. */
 function daemon(location: string): { readonly client: LiveClient; end(): void } {
@@ -21,10 +21,10 @@ function daemon(location: string): { readonly client: LiveClient; end(): void } 
   };
 }
 
-t.test('who asks on finds another daemon when theirs has ended', async (t) => {
+t.test('the next request reconnects after the daemon has exited', async (t) => {
   const [one, two] = [daemon('node1'), daemon('node2')];
   const left = [two.client];
-  const client = new SteadyClient(one.client, async () => {
+  const client = new ReconnectingClient(one.client, async () => {
     const next = left.shift();
     if (!next) throw new CibError('ENOTCONN');
     return next;
@@ -41,7 +41,7 @@ t.test('who asks on finds another daemon when theirs has ended', async (t) => {
 t.test('concurrent requests share one new connection', async (t) => {
   const first = daemon('old');
   let opened = 0;
-  const client = new SteadyClient(first.client, async () => daemon(`new${++opened}`).client);
+  const client = new ReconnectingClient(first.client, async () => daemon(`new${++opened}`).client);
   first.end();
   t.same(await Promise.all([1, 2].map(() => client.queryText({ operation: 'query' }))), ['new1', 'new1']);
 });

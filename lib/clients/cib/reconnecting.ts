@@ -3,19 +3,19 @@ import type { InstalledScheduler, Missing } from './capabilities.js';
 import type { HistoryRange, Interest, JournalEntry, LiveClient, Notification, Reply } from './client.js';
 
 /**
- * A connection for those who stay: when the daemon it leads to has ended, the next request opens another,
- * to any daemon that is there. A request that was under way is not made again, as it may have been performed.
+ * A connection for long-running clients. If the daemon exits, the next request reconnects to any available one. A
+ * request in flight is not repeated, because it may have been performed.
  */
-export class SteadyClient implements LiveClient {
+export class ReconnectingClient implements LiveClient {
   readonly backend = 'live';
-  /** Where it led to last. */
+  /** The socket of the latest connection. */
   location = '';
   missing: Missing | undefined;
   readsWholeCib: boolean | undefined;
   private current: LiveClient | undefined;
   private connecting: Promise<LiveClient> | undefined;
 
-  /** @param reopen connects anew; @throws CibError if no daemon is there */
+  /** @param reopen connects again, or throws a CibError if no daemon runs */
   constructor(
     client: LiveClient,
     private readonly reopen: () => Promise<LiveClient>,
@@ -50,7 +50,7 @@ export class SteadyClient implements LiveClient {
     (await this.client()).installedScheduler?.();
   history = async (range: HistoryRange): Promise<readonly JournalEntry[]> => (await this.client()).history(range);
 
-  /** Heard of until the daemon ends: `onClosed` tells. */
+  /** A subscription ends with its connection: see `onClosed`. */
   subscribe = async (listener: (change: Notification) => void, interest?: Interest): Promise<() => void> =>
     (await this.client()).subscribe(listener, interest);
 
