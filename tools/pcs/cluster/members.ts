@@ -100,7 +100,7 @@ async function admit(context: PcsContext, root: Section, name: string, words: re
   const devices = newNodeDevices(context, name, words.filter(isSbdWord));
   const members = (await readyNodes(context, root)).filter((each) => each !== name);
   await changeHosts(context, 'join', { nodes: [...members, name], tolerated: WHILE_GROWING }, async (engine) => {
-    await checkSkipped(engine, [...members, name]);
+    await checkSkipped(engine, [...members, name], root);
     await breakTies(engine, root, members);
     const progress = await progressOf(engine, root, name);
     // A stopped host that got this very file from an interrupted run is in no other cluster.
@@ -195,6 +195,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
     await checkSkipped(
       engine,
       all.filter((name) => !skipped.includes(name)),
+      root,
     );
     if (!engine.isDryRun) reports.info(`Destroying cluster on hosts: ${listed(names)}...`);
     return steps;

@@ -10,7 +10,7 @@ import type { PcsdEngine } from '../pcsd/engine.js';
 /**
  * Nodes that --skip-offline leaves out keep the old votes, so a change of the votes could give quorum to both sides.
  * @param reachable the nodes that get the change
- * @param planned corosync.conf after a change of the quorum device
+ * @param planned corosync.conf after a change of the nodes or the quorum device
  * @throws Refused unless forced
  */
 export async function checkSkipped(engine: PcsdEngine, reachable: readonly string[], planned?: Section): Promise<void> {
@@ -25,9 +25,15 @@ export async function checkSkipped(engine: PcsdEngine, reachable: readonly strin
   const mayHaveQuorum = 2 * totalVotes(absent) >= totalVotes(votes.nodes) || hasQuorum(votes, skipped);
   // With two_node, both sides of a split have quorum.
   const hasSoleQuorum = views.some(({ isQuorate, isTwoNode }) => isQuorate && !isTwoNode);
+  // The skipped nodes can get the quorum device's vote, which excludes the others only while these need it too.
+  const allowsTwoQuorums =
+    planned &&
+    votes.device > 0 &&
+    hasQuorum(votes, skipped) &&
+    hasQuorum({ ...afterAllJoined(votesIn(planned)), device: 0 }, reachable);
   if (member)
     reports.objection(`'${member.name}' is still a Corosync member, and would keep the old votes: start its pcsd`);
-  else if (mayHaveQuorum && !hasSoleQuorum)
+  else if ((mayHaveQuorum && !hasSoleQuorum) || allowsTwoQuorums)
     reports.objection(`Unless powered off, ${listed(skipped)} may have quorum and may still run resources`);
   const waitsLonger = planned && deviceSyncSeconds(planned) > deviceSyncSeconds(readCorosync(engine.pcs));
   const isDiskless = async (node: string): Promise<boolean> =>

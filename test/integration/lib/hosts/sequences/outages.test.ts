@@ -149,3 +149,12 @@ t.test('a fence device with a template gets the disks and the delays', async (t)
   t.ok(await cluster.run('crm sbd purge'));
   t.notMatch(saved(), 'fence_sbd');
 });
+
+t.test('removing a skipped node that has quorum with an lms device needs --force', async (t) => {
+  const cluster = clusterWith(['/dev/a'], [1, 1, 1, 1]);
+  await run(cluster, 'pcs quorum device add model net host=arbiter algorithm=lms');
+  cluster.fail('down', 'delta');
+  const remove = 'pcs cluster node remove delta --skip-offline';
+  t.match(await run(cluster, remove), /^refused.*may have quorum/s);
+  t.ok(await cluster.run(`${remove} --force`));
+});
