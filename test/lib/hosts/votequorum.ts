@@ -85,7 +85,12 @@ export class Votequorum {
     }
     if (this.casts(node)) total += device;
     const twoNode = numberIn(this.text(node), 'two_node') === 1;
-    return { expected, total, device, twoNode, quorate: total >= (twoNode ? 1 : (expected + 2) >> 1) };
+    const lowest = Math.min(...entriesOf(own).map((entry) => numberIn(entry, 'nodeid') ?? 1));
+    const winsTie =
+      2 * total === expected &&
+      this.breaksTies(node) &&
+      this.peers(node).some((peer) => this.own(peer, 'nodeid') === lowest);
+    return { expected, total, device, twoNode, quorate: winsTie || total >= (twoNode ? 1 : (expected + 2) >> 1) };
   }
 
   readonly program: Program = ([name, ...args], node) => {
