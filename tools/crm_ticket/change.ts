@@ -5,55 +5,56 @@ import { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { findElements } from '../../lib/clients/cib/find.js';
+import { rejectAsOutdated, retrying } from '../../lib/clients/cib/retry.js';
 import type { Ticket } from './ticket.js';
 
 /** The change needs --force. */
 export class Unsafe extends Error {}
 
+const statePath = (id: string): string => `/cib/status/tickets/ticket_state[@id=${xpathLiteral(id)}]`;
+
 /** States of a ticket (more than one if the CIB is not valid). */
-export const statesOf = (client: CibClient, id: string): Promise<Element[]> =>
-  findElements(client, `/cib/status/tickets/ticket_state[@id=${xpathLiteral(id)}]`);
+export const statesOf = (client: CibClient, id: string): Promise<Element[]> => findElements(client, statePath(id));
 
 /**
- * Set attributes of a ticket's state, which is created if there is none.
- * @param ticket as it is now, if known
- * @param now seconds since 1970-01-01 UTC, kept as the time of a grant
- * @throws Unsafe if it is granted or revoked without force; CibError of the request
+ * Set attributes of a ticket's state, which is created if there is none. No other attribute is sent: a stale `granted`
+ * would undo a concurrent revocation.
+ * @param ticket the current state, if any
+ * @param now seconds since 1970-01-01 UTC, recorded as the time of a grant
  */
 export async function setTicket(
   client: CibClient,
   id: string,
   ticket: Ticket | undefined,
   attributes: ReadonlyMap<string, string>,
-  { force, now }: { readonly force: boolean; readonly now: number },
+  now: number,
 ): Promise<void> {
-  const [found] = await statesOf(client, id);
-  if (attributes.has('granted') && !force) throw new Unsafe();
-  const state = found ?? new Element('ticket_state', { id });
+  const state = new Element('ticket_state', { id });
   for (const name of hashOrder(attributes.keys())) {
     const value = attributes.get(name) as string;
     state.set(name, value);
     if (name === 'granted' && !ticket?.granted && isTrue(value)) state.set('last-granted', String(now));
   }
-  const input = found ?? new Element('status', {}, [new Element('tickets', {}, [state])]);
+  const exists = (await statesOf(client, id)).length > 0;
+  const input = exists ? state : new Element('status', {}, [new Element('tickets', {}, [state])]);
   await client.call({ operation: 'modify', section: 'status', input });
 }
 
 /**
- * Delete attributes of a ticket's state.
- * @throws Unsafe if `granted` is among them without force; CibError `ENXIO` if the ticket has no state
+ * Delete attributes of a ticket's state. That replaces the element, so the request matches only the state that was read.
+ * @throws CibError `ENXIO` if the ticket has no state
  */
-export async function unsetTicket(
-  client: CibClient,
-  id: string,
-  names: readonly string[],
-  force: boolean,
-): Promise<void> {
-  const [state] = await statesOf(client, id);
-  if (names.includes('granted') && !force) throw new Unsafe();
-  if (!state) throw new CibError('ENXIO');
-  for (const name of names) state.unset(name);
-  await client.call({ operation: 'replace', section: 'status', input: state });
+export async function unsetTicket(client: CibClient, id: string, names: readonly string[]): Promise<void> {
+  await retrying(
+    () => client.call({ operation: 'query', xpath: `${statePath(id)}[1]` }),
+    async ({ output }) => {
+      const input = (output as Element).clone();
+      const terms = [...input.attributes()].map(([name, value]) => `[@${name}=${xpathLiteral(value)}]`);
+      const xpath = `${statePath(id)}[count(@*)=${terms.length}]${terms.join('')}`;
+      for (const name of names) input.unset(name);
+      return () => client.call({ operation: 'replace', xpath, input }).catch(rejectAsOutdated);
+    },
+  );
 }
 
 /**

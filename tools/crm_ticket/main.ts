@@ -1,5 +1,6 @@
 import { connect, Failure } from '../../lib/attributes/client.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
+import { asData } from '../../lib/command/data.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { performTicket, type TicketOutput, type TicketRequest } from './perform.js';
@@ -80,6 +81,20 @@ function requestOf(args: Args<Name>): TicketRequest {
   };
 }
 
+/** Maps and elements have no JSON form of their own. */
+function jsonOf(output: TicketOutput): object {
+  switch (output.shows) {
+    case 'tickets':
+      return { ...output, tickets: output.tickets.map((each) => ({ ...each, state: Object.fromEntries(each.state) })) };
+    case 'states':
+      return { ...output, state: asData([output.state]) };
+    case 'constraints':
+      return { ...output, constraints: asData(output.constraints)['rsc_ticket'] };
+    default:
+      return output;
+  }
+}
+
 export const crmTicket = command({
   name: 'crm_ticket',
   summary: 'query and change the tickets of a site',
@@ -101,7 +116,10 @@ export const crmTicket = command({
   ],
   async run(args, context): Promise<CommandResult<TicketOutput>> {
     try {
-      return await performTicket(requestOf(args), await connect(context, context.program), context);
+      const result = await performTicket(requestOf(args), await connect(context, context.program), context);
+      const { value } = result;
+      if (value) Object.defineProperty(value, 'toJSON', { value: () => jsonOf(value) });
+      return result;
     } catch (error) {
       if (error instanceof Failure) return error.outcome;
       throw error;

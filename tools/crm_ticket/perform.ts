@@ -2,6 +2,7 @@ import { isTrue } from '../../cib/options/boolean.js';
 import type { ExitName } from '../../cib/result/codes.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
+import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import { Failure } from '../../lib/attributes/client.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
@@ -163,21 +164,27 @@ async function change(job: Job): Promise<CommandResult<TicketOutput>> {
   if (ticket === undefined) throw fail('USAGE', 'Must supply ticket ID with -t');
   if (unpaired.value !== undefined) throw fail('USAGE', `Must supply attribute name with -S for -v ${unpaired.value}`);
   if (unpaired.name !== undefined) throw fail('USAGE', 'Must supply attribute value with -v for -S (null)');
-  const force = request.force || bareGrant;
+  const names = [...set.keys(), ...unset];
+  const invalid = names.find((name) => name === 'id' || name === '' || name.includes(':') || sanitizeId(name) !== name);
+  if (invalid !== undefined)
+    throw fail('USAGE', `Invalid attribute name '${invalid}': expected an XML name other than 'id'`);
+  if (names.includes('granted') && !request.force && !bareGrant) {
+    const refusal = `${context.program}: Ticket modification not allowed without --force`;
+    return {
+      exit: 'UNSAFE',
+      errors: [isTrue(set.get('granted')) ? grantAdvice(ticket) : revokeAdvice(ticket), refusal],
+    };
+  }
   try {
-    if (unset.length > 0) await unsetTicket(client, ticket, unset, force);
-    else {
-      const now = Math.floor(context.now().getTime() / 1000);
-      await setTicket(client, ticket, tickets.get(ticket), set, { force, now });
-    }
+    const now = Math.floor(context.now().getTime() / 1000);
+    if (set.size > 0) await setTicket(client, ticket, tickets.get(ticket), set, now);
+    const deleted = unset.filter((name) => !set.has(name));
+    if (deleted.length > 0) await unsetTicket(client, ticket, deleted);
     if (bareGrant && !request.force) context.warn(`${context.program}: ${grantWarning(ticket)}\n`);
     return {};
   } catch (error) {
     if (error instanceof CibError) throw fail(error.rc.exit, `Could not modify ticket: ${error.rc.description}`);
-    if (!(error instanceof Unsafe)) throw error;
-    const grants = unset.length === 0 && isTrue(set.get('granted'));
-    const refusal = `${context.program}: Ticket modification not allowed without --force`;
-    return { exit: 'UNSAFE', errors: [grants ? grantAdvice(ticket) : revokeAdvice(ticket), refusal] };
+    throw error;
   }
 }
 

@@ -47,3 +47,8 @@ export async function retrying<Read extends { readonly version: Version }, Resul
   }
   throw new AttemptsExhausted();
 }
+
+/** The error handler of a write whose XPath matches only the state that was read. */
+export function rejectAsOutdated(error: unknown): never {
+  throw error instanceof CibError && error.code === 'ENXIO' ? new CibError('old_data') : error;
+}
