@@ -55,7 +55,9 @@ export async function updateAttribute(
     throw new CibError('ENOTUNIQ');
   }
   const chosen = owner && setForModify(owner, kind, name, defaultSetId(place));
-  const input = found[0] ? nvpair({ ...pair, id: found[0].id }, pair.value) : newAttribute(place, pair, chosen);
+  const input = found[0]
+    ? nvpair({ ...pair, id: found[0].id }, pair.value)
+    : newAttribute(place, pair, chosen, owner ? [owner] : await findReadable(client, attributesPath(place, {})));
   try {
     const section = sectionOf(place);
     await client.call({ operation: 'modify', section, input, options: { scoreUpdate: true, ...optionsFor(place) } });

@@ -136,7 +136,8 @@ const failure = (exit: CommandResult<never>['exit'] & string, message: string): 
 
 function scopeOf({ type, promotion, node }: AttributeRequest): string {
   if (type === undefined) return promotion ? 'status' : node === undefined ? 'crm_config' : 'nodes';
-  return { reboot: 'status', forever: 'nodes' }[type.toLowerCase()] ?? type;
+  const lifetime = type.toLowerCase();
+  return lifetime === 'reboot' ? 'status' : lifetime === 'forever' ? 'nodes' : type;
 }
 
 /** As in Pacemaker, conflicting options are reported only after connecting to the CIB and looking up the node. */

@@ -3,6 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
+import { unusedId } from '../editing/settings/assign.js';
 
 /** Identifies the attribute sets to work on. */
 export interface AttributeLocation {
@@ -71,12 +72,13 @@ export function newAttribute(
   place: AttributeLocation,
   pair: Selection & { readonly value: string },
   chosen?: { id: string; score?: string },
+  existing: readonly Element[] = [],
 ): Element {
   const { section, nodeId, remote, setType = 'instance_attributes' } = place;
   const setId = chosen?.id ?? place.setId ?? defaultSetId(place);
   const generatedId = sanitizeId(`${setId}-${pair.name}`);
   // Instances of clones have colons in their names, and the schema allows none in ids of the configuration.
-  const id = pair.id ?? (section === 'status' ? generatedId : generatedId.replaceAll(':', '.'));
+  const id = pair.id ?? unusedId(existing, section === 'status' ? generatedId : generatedId.replaceAll(':', '.'));
   const nvpair = new Element('nvpair', { id, name: pair.name ?? id, value: pair.value });
   const set = (name: string) => new Element(name, chosen ?? { id: setId }, [nvpair]);
   if (section === 'tickets') {

@@ -2,7 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import { SECRET, type SecretStore, signOf } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
-import { getParameter, removeParameter, setParameter } from './parameter.js';
+import { getParameter, plainTextIds, removeParameter, setParameter } from './parameter.js';
 import type { Peers } from './peers.js';
 
 /** The context of a subcommand. */
@@ -66,7 +66,10 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   await peers.check();
   store.set(resource, parameter, secret);
   await syncToPeers(job, resource, parameter, false);
-  if (client) await setParameter(client, resource, parameter, SECRET);
+  if (!client) return;
+  await setParameter(client, resource, parameter, SECRET);
+  for (const id of await plainTextIds(client, resource, parameter))
+    job.context.warn(`warning: another value of ${parameter} remains in the CIB, in nvpair ${id}\n`);
 }
 
 async function stash(job: Job, resource: string, parameter: string): Promise<undefined> {
@@ -86,18 +89,19 @@ async function unstash(job: Job, resource: string, parameter: string): Promise<u
     job.note(`R${subject.slice(1)} is not set as secret, but we have a local value so proceeding anyway`);
   }
   await peers.check();
+  // The CIB may refuse the change, and the files are the only copies.
+  if (client) await setParameter(client, resource, parameter, value);
   store.remove(resource, parameter);
   await syncToPeers(job, resource, parameter, true);
-  if (client) await setParameter(client, resource, parameter, value);
 }
 
 async function remove(job: Job, resource: string, parameter: string): Promise<undefined> {
   const { client, store, peers } = job;
   if (client) await getParameter(client, resource, parameter);
   await peers.check();
+  if (client) await removeParameter(client, resource, parameter);
   store.remove(resource, parameter);
   await syncToPeers(job, resource, parameter, true);
-  if (client) await removeParameter(client, resource, parameter);
 }
 
 async function sync({ store, peers }: Job): Promise<undefined> {

@@ -1,29 +1,41 @@
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
+import { SECRET } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { findResource } from '../../lib/editing/find-resource.js';
+import { unusedId } from '../../lib/editing/settings/assign.js';
+import { isPlainSet } from '../../lib/editing/settings/precedence.js';
+
+const KIND = 'instance_attributes';
 
 /** Value of a parameter of a resource. @throws CibError `ENODEV` if there is no such resource */
 export async function getParameter(client: CibClient, id: string, name: string): Promise<string | undefined> {
-  return pairOf(await resourceOf(client, id), name)?.get('value');
+  return pairsOf(await resourceOf(client, id), name)[0]?.get('value');
 }
 
 /** @throws CibError `ENODEV` if there is no such resource, or if the request fails */
 export async function setParameter(client: CibClient, id: string, name: string, value: string): Promise<void> {
   const resource = await resourceOf(client, id);
-  const pair = pairOf(resource, name);
-  const set = pair?.parent ?? resource.child('instance_attributes');
-  const setId = set?.id ?? `${id}-instance_attributes`;
-  const nvpair = new Element('nvpair', { id: pair?.id ?? `${setId}-${name}`, name, value });
-  const input = new Element(resource.name, { id }, [new Element('instance_attributes', { id: setId }, [nvpair])]);
+  const sets = pairsOf(resource, name).map(
+    ({ id = '', parent }) => new Element(KIND, { id: parent?.id ?? '' }, [new Element('nvpair', { id, name, value })]),
+  );
+  if (sets.length === 0) {
+    const setId = resource.elements(KIND).find(isPlainSet)?.id ?? unusedId([resource], `${id}-${KIND}`);
+    const pair = new Element('nvpair', { id: unusedId([resource], `${setId}-${name}`), name, value });
+    sets.push(new Element(KIND, { id: setId }, [pair]));
+  }
+  const input = new Element(resource.name, { id }, sets);
   await client.call({ operation: 'modify', section: 'resources', input });
 }
 
 /** @throws CibError `ENODEV` if there is no such resource, or if the request fails */
 export async function removeParameter(client: CibClient, id: string, name: string): Promise<void> {
-  const pair = pairOf(await resourceOf(client, id), name);
-  if (!pair?.id) return;
-  await client.call({ operation: 'delete', section: 'resources', input: new Element('nvpair', { id: pair.id, name }) });
+  for (const pair of pairsOf(await resourceOf(client, id), name))
+    await client.call({
+      operation: 'delete',
+      section: 'resources',
+      input: new Element('nvpair', { id: pair.id ?? '', name }),
+    });
 }
 
 async function resourceOf(client: CibClient, id: string): Promise<Element> {
@@ -32,9 +44,19 @@ async function resourceOf(client: CibClient, id: string): Promise<Element> {
   return resource;
 }
 
-function pairOf(resource: Element, name: string): Element | undefined {
-  for (const set of resource.elements('instance_attributes')) {
-    for (const pair of set.elements('nvpair')) if (pair.get('name') === name) return pair;
-  }
-  return undefined;
+/** The ids of the nvpairs that hold a value of this parameter in the CIB itself. */
+export async function plainTextIds(client: CibClient, id: string, name: string): Promise<string[]> {
+  return allPairs(await resourceOf(client, id), name).flatMap((pair) =>
+    pair.get('value') === SECRET ? [] : (pair.id ?? []),
+  );
+}
+
+const allPairs = (resource: Element, name: string): Element[] =>
+  resource.elements(KIND).flatMap((set) => set.elements('nvpair').filter((pair) => pair.get('name') === name));
+
+/** Rules can give a parameter several values, but it has only one secret: these are the nvpairs that share it. */
+function pairsOf(resource: Element, name: string): Element[] {
+  const pairs = allPairs(resource, name);
+  const chosen = pairs.find((pair) => pair.get('value') === SECRET) ?? pairs[0];
+  return pairs.filter((pair) => pair.get('value') === chosen?.get('value'));
 }

@@ -70,8 +70,7 @@ export function setForModify(
   if (usual ? !hasRule(usual) : scheduled.length === 0) return { id: usualId };
   const plain = owner.elements(kind).find(isPlainSet)?.id;
   if (plain !== undefined) return { id: plain };
-  let id = usualId;
-  for (let count = 0; owner.some((each) => each.id === id); count++) id = `${usualId}-${count}`;
+  const id = unusedId([owner], usualId);
   return scheduled.some(({ set }) => rankOf(set) === 0) ? { id, score: '-1' } : { id };
 }
 
@@ -80,4 +79,12 @@ export function withoutScheduled(owner: Element | undefined, matches: readonly E
   const scheduled = owner?.elements().filter(hasRule) ?? [];
   const plain = matches.filter(({ id }) => !scheduled.some((set) => set.child('nvpair', id)));
   return plain.length === 0 && matches.length > 1 ? matches : plain;
+}
+
+/** An id for a new element of a `modify` request, which would overwrite an element that already has it. */
+export function unusedId(trees: readonly Element[], usualId: string): string {
+  const isTaken = (id: string): boolean => trees.some((tree) => tree.id === id || tree.some((each) => each.id === id));
+  let id = usualId;
+  for (let count = 0; isTaken(id); count++) id = `${usualId}-${count}`;
+  return id;
 }

@@ -1,7 +1,10 @@
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
+import { rejectAsOutdated, retrying } from '../../../lib/clients/cib/retry.js';
 import type { ResourceJob } from '../job.js';
+import { Fault } from '../report.js';
 
 /** The resource's element in the stored CIB. @throws CibError `ENXIO` for an implicit resource */
 export function configured(cib: Element, resource: Resource): Element {
@@ -20,10 +23,19 @@ export function findConfigured(cib: Element, resource: Resource): Element | unde
 
 /** Set an XML attribute of a resource, or delete it if `value` is undefined. */
 export async function changeElement(job: ResourceJob, name: string, value: string | undefined): Promise<void> {
-  const { client, cib, resource, report } = job;
-  const input = configured(cib, resource).clone();
-  if (value === undefined) input.unset(name);
-  else input.set(name, value);
-  await client.call({ operation: 'replace', section: 'resources', input });
+  const { client, resource, report } = job;
+  if (name === 'id') throw new Fault('USAGE', "Cannot change the id of a resource: use 'crm configure rename'");
+  await retrying(
+    () => client.call({ operation: 'query' }),
+    async ({ output, version }) => {
+      const input = configured(output as Element, resource).clone();
+      if (value === undefined) input.unset(name);
+      else input.set(name, value);
+      // At another version, replacing the element could undo a concurrent change inside it.
+      const root = `/cib[@admin_epoch='${version.adminEpoch}'][@epoch='${version.epoch}']`;
+      const xpath = `${root}/configuration/resources//${input.name}[@id=${xpathLiteral(input.id ?? '')}]`;
+      return () => client.call({ operation: 'replace', xpath, input }).catch(rejectAsOutdated);
+    },
+  );
   report.note(value === undefined ? `Deleted attribute: ${name}` : `Set attribute: name=${name} value=${value}`);
 }

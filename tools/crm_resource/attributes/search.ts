@@ -17,13 +17,9 @@ export type AttributeQuery = Pick<Attribute, 'name'> & Partial<Attribute>;
 export async function search({ client, report }: Searcher, id: string, wanted: AttributeQuery): Promise<Element[]> {
   const { set, setId, pairId, name } = wanted;
   const block = set === undefined ? '' : `/${set}${setId === undefined ? '' : `[@id=${xpathLiteral(setId)}]`}`;
-  const terms = [
-    ...(pairId === undefined ? [] : [`@id=${xpathLiteral(pairId)}`]),
-    ...(name === '' ? [] : [`@name=${xpathLiteral(name)}`]),
-  ];
-  const which = terms.length > 0 ? `[${terms.join(' and ')}]` : '';
+  const predicate = `[${pairId === undefined ? '' : `@id=${xpathLiteral(pairId)} and `}@name=${xpathLiteral(name)}]`;
   const base = `/cib/configuration/resources//*[@id=${xpathLiteral(id)}]`;
-  const found = await findElements(client, `${base}${block}//nvpair${which}`);
+  const found = await findElements(client, `${base}${block}//nvpair${predicate}`);
   if (found.length > 1) {
     report.note(`Multiple attributes match name=${name}`);
     for (const pair of found) report.note(`  Value: ${pair.get('value') ?? '(null)'} \t(id=${pair.id ?? '<none>'})`);

@@ -3,7 +3,7 @@ import { isClone, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { plainPairs, setForModify, withoutScheduled } from '../../../lib/editing/settings/assign.js';
+import { plainPairs, setForModify, unusedId, withoutScheduled } from '../../../lib/editing/settings/assign.js';
 import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import type { ResourceJob } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
@@ -144,7 +144,7 @@ function plan(
   const place =
     attribute.setId === undefined ? setForModify(owner, set, name, `${id}-${set}`) : { id: attribute.setId };
   const setId = place.id;
-  const generatedId = attribute.pairId === undefined ? `${setId}-${name}` : undefined;
+  const generatedId = attribute.pairId === undefined ? unusedId([owner], `${setId}-${name}`) : undefined;
   const pairElement = new Element('nvpair', { id: attribute.pairId ?? generatedId ?? '', name, value });
   const block = new Element(set, place, [pairElement]);
   const input = new Element(owner.name, { id }, [block]);

@@ -1,6 +1,5 @@
 /** `crm_resource --move`, `--ban` and `--clear`. As in Pacemaker, each request is a change of its own. */
 import type { Request } from '../../../cib/operations/request.js';
-import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { removedConstraints } from '../../../lib/editing/locations/constrain.js';
@@ -63,12 +62,7 @@ function planned(job: ResourceJob, planner: typeof planMove): RelocationPlan {
 
 export async function clearCommand(job: ClusterJob): Promise<undefined> {
   const { request, client, cib, node, report, context } = job;
-  try {
-    await sendAll(client, planClear(job, { ...request, id: request.resource, node }, context.now()).requests);
-  } catch (error) {
-    // Pacemaker reports a failure only when it does not list the removed constraints.
-    if (request.quiet || !(error instanceof CibError)) throw error;
-  }
+  await sendAll(client, planClear(job, { ...request, id: request.resource, node }, context.now()).requests);
   if (request.quiet) return;
   const { output } = await client.call({ operation: 'query' });
   for (const id of removedConstraints(cib, output as Element)) report.note(`Removing constraint: ${id}`);
