@@ -1,13 +1,15 @@
 import { executionText, exitText } from '../../cib/cluster/history/text.js';
 import { int } from '../../cib/number/int.js';
-import { EXIT } from '../../cib/result/codes.js';
+import { EXIT, RC } from '../../cib/result/codes.js';
 import type { Element } from '../../cib/xml/element.js';
+import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import { parseOperationKey } from '../../lib/status/operation-key.js';
 
 /** An event for the external agent. */
 export interface Event {
   readonly node: string;
-  readonly resource: string;
+  /** Absent for fencing. */
+  readonly resource?: string;
   readonly task: string;
   readonly description: string;
   readonly exit: number;
@@ -57,10 +59,23 @@ function ancestorNodeName(element: Element): string | undefined {
   return undefined;
 }
 
+export function fencingEvent({ target, action, state, client, origin, reason }: FencingAction): Event {
+  const result = state === 'success' ? 'OK' : `failed${reason ? ` (${reason})` : ''}`;
+  const description = `Operation ${action} of ${target} for ${client}@${origin}: ${result}`;
+  return {
+    node: target,
+    task: 'st_notify_fence',
+    description,
+    exit: state === 'success' ? 0 : RC.error.legacy,
+    expected: 0,
+    status: 0,
+  };
+}
+
 /** The environment variables that describe an event to the agent. */
 export const agentEnvironment = (event: Event, recipient: string | undefined): Record<string, string> => ({
   ...(recipient !== undefined && { CRM_notify_recipient: recipient }),
-  CRM_notify_rsc: event.resource,
+  ...(event.resource !== undefined && { CRM_notify_rsc: event.resource }),
   CRM_notify_node: event.node,
   CRM_notify_task: event.task,
   CRM_notify_desc: event.description,

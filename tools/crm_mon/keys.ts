@@ -1,8 +1,8 @@
 import { DETAIL, type Section, type Show } from '../../lib/status/view.js';
 import { type Name, OPTIONS } from './options.js';
+import { SUMMARY } from './sections.js';
 import type { DisplayOptions } from './status.js';
 
-const SUMMARY: readonly Section[] = ['stack', 'dc', 'times', 'counts', 'maint-mode'];
 const FENCING: readonly (readonly Section[])[] = [
   [],
   ['fencing-failed', 'fencing-pending'],

@@ -73,7 +73,9 @@ function usageFailure(
 async function runMode(mode: Mode, args: Args<Name>, context: Context): Promise<CommandResult<Value>> {
   // A file sends no change notifications.
   if (mode.run === 'once' || isFile(args, context)) return showStatus(mode, args, context);
-  const { daemonize, IN_BACKGROUND, processWatchIo } = await import('./process.js');
+  const { daemonize, IN_BACKGROUND, processWatchIo, writePage } = await import('./process.js');
+  // As for --output-to, an unwritable file is reported before daemonizing.
+  if (args.has('as-html') && mode.to !== undefined) writePage(mode.to, '', mode.format);
   if (mode.run === 'background' && context.env[IN_BACKGROUND] === undefined) {
     return daemonize(context, args.value('pid-file')) === undefined ? { exit: 'OSERR' } : {};
   }

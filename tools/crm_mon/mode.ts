@@ -62,7 +62,8 @@ function intervalOf(args: Args<Name>): number {
   const text = args.value('interval');
   if (text === undefined) return DEFAULT_INTERVAL_MS;
   try {
-    return parseInterval(text);
+    // An interval of 0 would query the CIB in a busy loop.
+    return parseInterval(text) || DEFAULT_INTERVAL_MS;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     throw new UsageError(`Invalid value for -i: ${text}`);

@@ -56,7 +56,7 @@ export const OPTIONS = {
     ...additional,
   }),
   'external-recipient': value('RCPT', 'Recipient passed to --external-agent', { short: 'e', ...additional }),
-  'watch-fencing': flag('Notify --external-agent of fencing instead of resource operations', {
+  'watch-fencing': flag('Also notify --external-agent of fencing', {
     short: 'W',
     ...additional,
   }),

@@ -3,16 +3,16 @@ import { UsageError } from '../../lib/os/arguments/parse.js';
 import { SECTIONS, type Section } from '../../lib/status/view.js';
 import type { Name } from './options.js';
 
-const SUMMARY: readonly Section[] = ['stack', 'dc', 'times', 'counts', 'maint-mode'];
+export const SUMMARY: readonly Section[] = ['stack', 'dc', 'times', 'counts', 'maint-mode'];
 const FENCING: readonly Section[] = ['fencing-failed', 'fencing-pending', 'fencing-succeeded'];
 const FAILED_FENCING: readonly Section[] = ['fencing-failed', 'fencing-pending'];
 
 /** Names that stand for several sections. */
-const GROUPS: Readonly<Record<string, readonly Section[]>> = { fencing: FENCING, summary: SUMMARY };
+const GROUPS = new Map(Object.entries({ fencing: FENCING, summary: SUMMARY }));
 
 const sectionsNamed = (name: string): readonly Section[] => {
   const lower = name.toLowerCase();
-  return GROUPS[lower] ?? SECTIONS.filter((section) => section === lower);
+  return GROUPS.get(lower) ?? SECTIONS.filter((section) => section === lower);
 };
 
 type Format = 'text' | 'html' | 'xml' | 'none';

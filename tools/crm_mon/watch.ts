@@ -2,10 +2,11 @@ import { EXIT } from '../../cib/result/codes.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
+import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import type { Context } from '../../lib/command/context.js';
 import { renderXml } from '../../lib/command/render.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
-import { agentEnvironment, eventsOf } from './agent.js';
+import { agentEnvironment, type Event, eventsOf, fencingEvent } from './agent.js';
 import { helpText, press, type Screen, screenOf } from './keys.js';
 import type { Mode } from './mode.js';
 import type { Name } from './options.js';
@@ -35,10 +36,12 @@ export class Watch {
   private screen: Screen;
   private readonly refresh: Refresh;
   private client: LiveClient | undefined;
+  private fencer: Fencer | undefined;
   private cib: Element | undefined;
   private cancel: (() => void) | undefined;
   private busy = false;
   private isRedrawQueued = false;
+  private hasWriteFailed = false;
   private ended = false;
   private done: () => void = () => {};
 
@@ -68,6 +71,7 @@ export class Watch {
     this.redraw(true);
     await finished;
     terminal?.leave();
+    this.fencer?.close();
     await this.client?.close();
   }
 
@@ -87,10 +91,7 @@ export class Watch {
 
   /** Handle a CIB notification. */
   private changed(patch: Element): void {
-    if (this.args.has('external-agent')) {
-      const recipient = this.args.value('external-recipient');
-      for (const event of eventsOf(patch)) this.io.notify(agentEnvironment(event, recipient));
-    }
+    if (this.args.has('external-agent')) for (const event of eventsOf(patch)) this.notify(event);
     const wait = this.refresh.changed(this.context.now().getTime());
     if (wait === 0) this.redraw(true);
     else this.scheduleRedraw(wait);
@@ -130,7 +131,7 @@ export class Watch {
         ? helpText(this.screen)
         : await renderStatus(status, this.mode, this.args, this.context);
       if (this.io.terminal) this.io.terminal.show(text);
-      else if (this.mode.format !== 'none') this.io.write(text);
+      else if (this.mode.format !== 'none') this.write(text);
     } catch (error) {
       if (error instanceof UpgradeError) this.message(error.lines.join('\n'));
       else if (error instanceof CibError) this.lost(error);
@@ -140,6 +141,7 @@ export class Watch {
 
   private async query(): Promise<Element> {
     this.client ??= await this.connect();
+    if (this.args.has('watch-fencing') && !this.fencer) await this.watchFencing();
     return (await this.client.call({ operation: 'query' })).output as Element;
   }
 
@@ -154,6 +156,38 @@ export class Watch {
     return client;
   }
 
+  private notify(event: Event): void {
+    this.io.notify(agentEnvironment(event, this.args.value('external-recipient')));
+  }
+
+  /** If the fencer is down, the next refresh tries again. */
+  private async watchFencing(): Promise<void> {
+    try {
+      this.fencer = await this.context.fencer();
+      this.fencer.onEvent((event) => {
+        if (event.kind === 'fenced') this.notify(fencingEvent(event.action));
+      });
+      this.fencer.onClosed(() => {
+        this.fencer = undefined;
+      });
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+    }
+  }
+
+  /** A full disk must not end the notifications, or the updates that follow. */
+  private write(text: string): void {
+    try {
+      this.io.write(text);
+      this.hasWriteFailed = false;
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      if (!this.hasWriteFailed)
+        this.context.warn(`${this.context.program}: cannot write ${this.mode.to}: ${error.message}\n`);
+      this.hasWriteFailed = true;
+    }
+  }
+
   /** Drop the connection. The next interval reconnects. */
   private lost(error: CibError): void {
     void this.client?.close().catch(() => {});
@@ -164,9 +198,9 @@ export class Watch {
   private message(text: string): void {
     if (this.ended) return;
     if (this.io.terminal) this.io.terminal.show(`${text}\n`);
-    else if (this.mode.format === 'text') this.io.write(`${text}\n`);
+    else if (this.mode.format === 'text') this.write(`${text}\n`);
     else if (this.mode.format === 'html') void this.htmlMessage(text);
-    else if (this.mode.format !== 'none') this.io.write(this.failureDocument(text));
+    else if (this.mode.format !== 'none') this.write(this.failureDocument(text));
   }
 
   /** Programs that read the file must not take the last status for the current one. */
@@ -181,6 +215,6 @@ export class Watch {
       import('../../lib/status/html/write.js'),
       import('./page.js'),
     ]);
-    if (!this.cib) this.io.write(pageText([tag('span', {}, text)], pageOptions(this.mode, this.args)));
+    if (!this.cib) this.write(pageText([tag('span', {}, text)], pageOptions(this.mode, this.args)));
   }
 }

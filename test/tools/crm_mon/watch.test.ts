@@ -48,6 +48,7 @@ function bench(line: string) {
     events: [] as Readonly<Record<string, string>>[],
     timers: [] as { readonly wait: number; readonly callback: () => void }[],
     lost: false,
+    isDiskFull: false,
     change: (_: Notification): void => {},
     end: (): void => {},
     wrote: (): void => {},
@@ -89,6 +90,7 @@ function bench(line: string) {
     write(text) {
       state.pages.push(text);
       state.wrote();
+      if (state.isDiskFull) throw new CibError('ENOSPC');
     },
     notify: (environment) => void state.events.push(environment),
     after(wait, callback) {
@@ -169,6 +171,20 @@ t.test('an XML file does not keep the last status when the cluster is gone', asy
   state.lost = true;
   state.change(PATCH);
   t.match(await page((text) => text.includes('Transport endpoint')), '<status code="102"');
+  state.end();
+  await ended;
+});
+
+t.test('a failed write is retried, and an interval of 0 is the default', async (t) => {
+  const { state, watch, page } = bench('--output-to=f --interval=0');
+  state.isDiskFull = true;
+  const ended = watch.run();
+  await page((text) => text.includes('Online'));
+  await new Promise(setImmediate);
+  t.same(
+    state.timers.map(({ wait }) => wait),
+    [5000],
+  );
   state.end();
   await ended;
 });
