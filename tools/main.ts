@@ -5,7 +5,7 @@ import { unknownCommand } from './unknown.js';
 
 /** Run the tool of that name with this process's streams. Returns the exit status. */
 export async function runTool(name: string, argv: readonly string[]): Promise<number> {
-  const load = TOOLS[name];
+  const load = Object.hasOwn(TOOLS, name) && TOOLS[name];
   if (!load) return unknownCommand(name, Object.keys(TOOLS));
   return runCommand(await load(), name, argv, processContext, processStreams);
 }

@@ -12,14 +12,13 @@ export async function requestWithTimeout<Client extends { close(): void }, Reply
   ask: (client: Client) => Promise<Reply>,
 ): Promise<Reply> {
   const client = await connecting;
-  let cancel = () => {};
-  const timeout = new Promise<never>((_, reject) => {
-    if (timeoutMs > 0) cancel = systemClock.after(timeoutMs, () => reject(new CibError('ETIME')));
+  return withTimeout(timeoutMs, ask(client)).finally(() => client.close());
+}
+
+/** @param timeoutMs 0 waits forever. @throws CibError `ETIME` */
+export function withTimeout<Result>(timeoutMs: number, work: Promise<Result>): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    const cancel = timeoutMs > 0 ? systemClock.after(timeoutMs, () => reject(new CibError('ETIME'))) : undefined;
+    void work.then(resolve, reject).finally(cancel);
   });
-  try {
-    return await Promise.race([ask(client), timeout]);
-  } finally {
-    cancel();
-    client.close();
-  }
 }

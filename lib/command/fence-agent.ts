@@ -58,7 +58,9 @@ export const fenceAgent = (agent: FenceAgent) =>
   });
 
 const parseParameters = (text: string): Map<string, string> =>
-  new Map([...text.matchAll(/^\s*([\w-]+)\s*=\s*(.*?)\s*$/gm)].map(([, name = '', content = '']) => [name, content]));
+  new Map(
+    [...text.matchAll(/^\s*([\w-]+)[ \t]*=(.*)$/gm)].map(([, name = '', content = '']) => [name, content.trim()]),
+  );
 
 function metadataOf(agent: FenceAgent): string {
   const parameter = (name: string, getopt: string, text: string, content: Readonly<Record<string, string>>) =>

@@ -73,7 +73,8 @@ function escaped(text: string): string {
 function inline(element: Element): string {
   let out = '';
   for (const child of element.children) {
-    if (child.kind === 'text') out += child.cdata ? `<![CDATA[${child.text}]]>` : escapeText(child.text);
+    if (child.kind === 'text')
+      out += child.cdata ? `<![CDATA[${child.text.replaceAll(']]>', ']]]]><![CDATA[>')}]]>` : escapeText(child.text);
     else if (child.kind === 'element') out += resultXml(child, 0).trimEnd();
   }
   return out;

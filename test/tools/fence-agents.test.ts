@@ -37,6 +37,7 @@ t.test("cluster-glue's stonith gets the plugin's parameters by its environment",
     ],
     [['plugin=external/ssh', 'hostlist=n1', 'action=list'], 0, '-t external/ssh -E -l hostlist=n1\n'],
     [['plugin=external/ssh', 'action=monitor'], 1, '-t external/ssh -E -S hostlist=\n'],
+    [['plugin=x', 'hostlist=n1', 'nodename=n1', 'passwd=', 'action=status'], 0, '-t x -E -S hostlist=n1\n'],
     [['action=off', 'nodename=n1'], 1, ''],
   ];
   for (const [lines, code, stdout] of rows) t.match(await run(...lines), { code, stdout }, lines.join(' '));

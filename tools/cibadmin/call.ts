@@ -6,6 +6,7 @@ import { serializePretty } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { CommandResult } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
+import { withTimeout } from '../../lib/command/daemon-request.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { type CibCommand, COMMANDS, type CommandName } from './commands.js';
 import { type Name, SCOPES } from './options.js';
@@ -51,16 +52,22 @@ export class CibCall {
     } catch (error) {
       return this.failed('Could not connect to the CIB API', error, true);
     }
-    if (Number(this.args.value('timeout') ?? DEFAULT_TIMEOUT_S) < 1) {
-      this.warn(`Timeout must be positive, defaulting to ${DEFAULT_TIMEOUT_S}`);
-    }
     try {
-      return { ...(await this.perform(client, request, render)), errors: this.warnings };
+      return { ...(await withTimeout(this.timeoutMs(), this.perform(client, request, render))), errors: this.warnings };
     } catch (error) {
       return this.failed('CIB API call failed', error);
     } finally {
       await client.close();
     }
+  }
+
+  /** Without --timeout there is none, because a change may have to wait for a long Corosync token. */
+  private timeoutMs(): number {
+    if (!this.args.has('timeout')) return 0;
+    const seconds = Number(this.args.value('timeout'));
+    if (seconds >= 1) return seconds * 1000;
+    this.warn(`Timeout must be positive, defaulting to ${DEFAULT_TIMEOUT_S}`);
+    return DEFAULT_TIMEOUT_S * 1000;
   }
 
   private request({ input, user }: CallInput): Request {

@@ -43,7 +43,10 @@ export const OPTIONS = {
   'xml-pipe': flag('Read XML from standard input', { short: 'p', ...data }),
 
   force: flag('Force a dangerous operation', { short: 'f', ...additional }),
-  timeout: value('value', 'Timeout in seconds', { short: 't', ...additional }),
+  timeout: value('value', 'Timeout in seconds; a change that times out may still take effect', {
+    short: 't',
+    ...additional,
+  }),
   user: value('value', 'Act with the permissions of this user (for root and hacluster only)', {
     short: 'U',
     ...additional,

@@ -126,7 +126,13 @@ export class ClusterReader {
     const { watcher } = this;
     if (!watcher || client === this.watched || client.backend !== 'live') return;
     const live = client as LiveClient;
-    await live.subscribe(({ patch }) => watcher.changed(patch));
+    try {
+      await live.subscribe(({ patch }) => watcher.changed(patch));
+    } catch (error) {
+      if (!(error instanceof CibError && error.code === 'EACCES')) throw error;
+      // A user under ACLs gets no notifications, so each read may have missed changes.
+      return watcher.disconnected();
+    }
     this.watched = client;
     live.onClosed(() => {
       if (this.watched === client) this.watched = undefined;

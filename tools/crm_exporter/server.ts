@@ -1,5 +1,6 @@
 /** The exporter's HTTP service: routes and limits. */
 import { createServer, type IncomingMessage, type Server } from 'node:http';
+import { unescape as percentDecode } from 'node:querystring';
 import type { ClientEnvironment } from '../../lib/clients/cib/client.js';
 import { assess } from '../../lib/health/assess.js';
 import type { Clock } from '../../lib/os/time/clock.js';
@@ -44,7 +45,7 @@ function routes(env: ClientEnvironment, clock: Clock): (request: IncomingMessage
     const [, id, role] = ROLE_PATH.exec(path) ?? [];
     if (id === undefined) return [404, 'Expected /metrics or /resources/ID/started, /promoted or /unpromoted\n'];
     checker ??= new RoleChecker(env, clock, reader, readCluster);
-    const { answer, reading } = await checker.check(id, role as CheckedRole);
+    const { answer, reading } = await checker.check(percentDecode(id), role as CheckedRole);
     if (answer === 'yes') return [200, `${role}\n`];
     if (answer === 'contested') return [503, `May also be ${role} on a node whose daemons an upgrade has stopped\n`];
     if (!reading.snapshot) return [503, 'The cluster daemons of this node do not answer\n'];

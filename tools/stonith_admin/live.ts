@@ -14,6 +14,7 @@ import type {
   LevelTarget,
 } from '../../lib/clients/fencer/fencer.js';
 import type { CommandResult } from '../../lib/command/command.js';
+import { HIGHEST_LEVEL } from '../../lib/fencing/topology.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { fencingText, fencingXml, laterSuccess } from '../../lib/status/fencing-history.js';
 import type { CommandName, OPTIONS } from './options.js';
@@ -95,6 +96,8 @@ export async function runFencerCommand(
       await fencer.deregister(argument);
       return NOTHING;
     case 'register-level':
+      if (indexOf(args) < 1 || indexOf(args) > HIGHEST_LEVEL)
+        throw new CibError('EINVAL', `--register-level requires an --index from 1 to ${HIGHEST_LEVEL}`);
       await fencer.registerLevel({
         target: levelTarget(argument),
         index: indexOf(args),

@@ -22,6 +22,7 @@ type Options = Args<keyof typeof OPTIONS>;
 const DEFAULT_TIMEOUT_S = 120;
 /** The longest timeout whose milliseconds fit in 32 bits. */
 const MAX_TIMEOUT_S = 4294967;
+const MAX_FENCER_TIMEOUT_MS = 0x7fff_ffff;
 const NOT_CONNECTED = 'Transport endpoint is not connected';
 
 export const stonithAdmin = command<Value, typeof OPTIONS>({
@@ -88,7 +89,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
           if (!(error instanceof CibError)) throw error;
           return unreachable(name, args);
         }
-        const timeoutMs = (timeout || DEFAULT_TIMEOUT_S) * 1000;
+        const timeoutMs = Math.min((timeout || DEFAULT_TIMEOUT_S) * 1000, MAX_FENCER_TIMEOUT_MS);
         const outcome = await runFencerCommand(fencer, name, {
           args,
           timeout: timeoutMs,
