@@ -16,10 +16,12 @@ export function guardedPatch(
   epoch: number | string,
   changes: readonly PatchChange[],
 ): Request {
+  return guardedRequest(adminEpoch, epoch, { operation: 'patch', input: writePatchset({ changes }) });
+}
+
+/** Wraps a request so that it fails with `ENXIO` at another version of the configuration. */
+export function guardedRequest(adminEpoch: number | string, epoch: number | string, request: Request): Request {
   const guard = `/cib[@admin_epoch='${adminEpoch}'][@epoch='${epoch}']`;
-  const requests: Request[] = [
-    { operation: 'modify', xpath: guard, input: new Element('cib') },
-    { operation: 'patch', input: writePatchset({ changes }) },
-  ];
+  const requests: Request[] = [{ operation: 'modify', xpath: guard, input: new Element('cib') }, request];
   return { operation: 'transaction', requests };
 }

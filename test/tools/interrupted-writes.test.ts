@@ -35,7 +35,8 @@ async function runInterrupted(line: string, interrupt: (client: CibClient) => Pr
       }
       return call(request);
     };
-    return client;
+    // The file stands in for a cluster.
+    return Object.assign(client, { backend: 'live' });
   };
   return inWorld(name, world, (make, streams) => {
     const makeIntercepted: MakeContext = (invocation) => {

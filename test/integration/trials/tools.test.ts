@@ -29,6 +29,9 @@ const TRIALS: Trials = {
     'crm_attribute -N n1 -n a/b -v 2 --set-name nodes-1',
     ['crm_attribute -N n1 -n a:b -v 3', 'crm_attribute -N n1 -G', /a\.b value=1.*a\/b value=2.*a:b value=3/s],
   ],
+  '--element keeps the order of resources': [
+    ['crm_resource -r a --element -p description -v x', 'crm_resource -l', /^a\nb\n$/],
+  ],
   cibsecret: [
     ['cibsecret set a x secret', ...RENAMED],
     ['cibsecret set b new secret', 'crm_resource -r b -g new', /^lrm:\/\/\n$/],

@@ -1,7 +1,7 @@
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { guardedRequest } from '../../../cib/patch/guarded.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { rejectAsOutdated, retrying } from '../../../lib/clients/cib/retry.js';
 import type { ResourceJob } from '../job.js';
 import { Fault } from '../report.js';
@@ -27,14 +27,14 @@ export async function changeElement(job: ResourceJob, name: string, value: strin
   if (name === 'id') throw new Fault('USAGE', "Cannot change the id of a resource: use 'crm configure rename'");
   await retrying(
     () => client.call({ operation: 'query' }),
-    async ({ output, version }) => {
+    async ({ output }) => {
       const input = configured(output as Element, resource).clone();
       if (value === undefined) input.unset(name);
       else input.set(name, value);
-      // At another version, replacing the element could undo a concurrent change inside it.
-      const root = `/cib[@admin_epoch='${version.adminEpoch}'][@epoch='${version.epoch}']`;
-      const xpath = `${root}/configuration/resources//${input.name}[@id=${xpathLiteral(input.id ?? '')}]`;
-      return () => client.call({ operation: 'replace', xpath, input }).catch(rejectAsOutdated);
+      const replace = { operation: 'replace', section: 'resources', input } as const;
+      const guarded = guardedRequest(output?.get('admin_epoch') ?? 0, output?.get('epoch') ?? 0, replace);
+      // The guard keeps a concurrent change inside the element. Files go without, to keep Pacemaker's epoch numbers.
+      return () => client.call(client.backend === 'live' ? guarded : replace).catch(rejectAsOutdated);
     },
   );
   report.note(value === undefined ? `Deleted attribute: ${name}` : `Set attribute: name=${name} value=${value}`);
