@@ -260,8 +260,9 @@ export class LiveDocument {
     return this.size > MAX_USER_CIB_LENGTH;
   }
 
+  /** Case-sensitive, as in older releases: all replicas must decide alike. */
   ignoresQuorum(now: number): boolean {
-    return this.options(now).get('no-quorum-policy')?.toLowerCase() === 'ignore';
+    return this.options(now).get('no-quorum-policy') === 'ignore';
   }
 
   private describe(
