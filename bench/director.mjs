@@ -14,7 +14,7 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { at } from '../build/bootstrap.mjs';
 
-const { inNamespace } = await import('../../dist/js/test/harness/namespace.js');
+const { inNamespace } = await import('../dist/js/test/harness/namespace.js');
 
 const PEER = process.env.METRONOME_LDIRECTORD ?? '/usr/sbin/ldirectord';
 const RUNS = Number(process.env.RUNS ?? 3);

@@ -11,8 +11,8 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { Lab } from '../../dist/js/tools/lab/lab.js';
 import { at } from '../build/bootstrap.mjs';
+import { Lab } from '../dist/js/lib/lab/lab.js';
 
 const TOLERANCE = 0.25;
 const RECOVERY_TIMEOUT_MS = 45_000;

@@ -10,9 +10,9 @@ import { tmpdir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { at } from '../build/bootstrap.mjs';
 
-const { inNamespace } = await import('../../dist/js/test/harness/namespace.js');
-const { CorosyncNodes } = await import('../../dist/js/test/harness/corosync-nodes.js');
-const { Processes } = await import('../../dist/js/test/integration/daemon/membership/processes.js');
+const { inNamespace } = await import('../dist/js/test/harness/namespace.js');
+const { CorosyncNodes } = await import('../dist/js/test/harness/corosync-nodes.js');
+const { Processes } = await import('../dist/js/test/integration/daemon/membership/processes.js');
 
 const RUNS = Number(process.env.RUNS ?? 7);
 const NODES = [1, 2, 3];

@@ -12,10 +12,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { serializePretty } from '../../dist/js/cib/xml/serialize.js';
-import { largeCib } from '../../dist/js/test/harness/large-cib/cib.js';
-import { KINDS } from '../../dist/js/test/harness/large-cib/kinds.js';
 import { at } from '../build/bootstrap.mjs';
+import { serializePretty } from '../dist/js/cib/xml/serialize.js';
+import { largeCib } from '../dist/js/test/harness/large-cib/cib.js';
+import { KINDS } from '../dist/js/test/harness/large-cib/kinds.js';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -95,10 +95,10 @@ function table() {
 
 /** Milliseconds from a failed monitor to the transition, each time of another resource. */
 async function reschedule(title, file) {
-  const { parseXml } = await import('../../dist/js/cib/xml/parse.js');
-  const { Cib } = await import('../../dist/js/cib/document/cib.js');
-  const { Editor } = await import('../../dist/js/cib/document/editor.js');
-  const { schedule } = await import('../../dist/js/daemon/scheduler/schedule.js');
+  const { parseXml } = await import('../dist/js/cib/xml/parse.js');
+  const { Cib } = await import('../dist/js/cib/document/cib.js');
+  const { Editor } = await import('../dist/js/cib/document/editor.js');
+  const { schedule } = await import('../dist/js/lib/scheduler/schedule.js');
   const cib = new Cib(parseXml(readFileSync(file, 'utf8')));
   const monitors = [...(cib.root.child('status')?.walk() ?? [])].filter(
     (entry) => entry.name === 'lrm_rsc_op' && entry.get('operation') === 'monitor' && entry.get('interval') !== '0',

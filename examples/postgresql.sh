@@ -9,7 +9,7 @@
 # of METRONOME_LAB, or your own one, which must be new. The host's own PostgreSQL is not touched.
 set -eu
 here=$(dirname "$(readlink -f "$0")")
-PATH=$here/../../dist/bin:$PATH
+PATH=$here/../dist/bin:$PATH
 programs=$(ls -d /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
 data=/var/lib/pgsql/data
 address=192.0.2.100

@@ -36,17 +36,17 @@ function findRoot(from: string): string {
   }
 }
 
-function sources(folder: string): Source[] {
+function sources(folder: string, extension = /\.tsx?$/): Source[] {
   return readdirSync(join(root, folder), { recursive: true })
     .map(String)
-    .filter((file) => /\.tsx?$/.test(file))
+    .filter((file) => extension.test(file))
     .map((file) => ({
       path: `${folder}/${file.split(sep).join('/')}`,
       text: readFileSync(join(root, folder, file), 'utf8'),
     }));
 }
 
-const all = FOLDERS.flatMap(sources);
+const all = FOLDERS.flatMap((folder) => sources(folder));
 const pathsOf = (found: readonly Source[]): string[] => found.map(({ path }) => path);
 const matching = (found: readonly Source[], pattern: RegExp): string[] =>
   pathsOf(found.filter(({ text }) => pattern.test(text)));
@@ -184,4 +184,12 @@ t.test('the paths in ARCHITECTURE.md and the design pages exist', async (t) => {
 
 t.test('no machine-specific path appears', async (t) => {
   t.same(matching([...all, ...sources('test')], /['"`]\/(work|opt\/ref)\//), []);
+});
+
+t.test('the imports of benchmarks and comparisons exist', async (t) => {
+  const scripts = ['bench', 'test/compare'].flatMap((folder) => sources(folder, /\.mjs$/));
+  t.same(
+    scripts.flatMap(imports).filter((path) => !existsSync(join(root, path.replace(/^dist\/js\//, '')))),
+    [],
+  );
 });

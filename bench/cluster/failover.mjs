@@ -8,9 +8,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { Lab } from '../../../dist/js/tools/lab/lab.js';
-import { processesOf } from '../../../dist/js/tools/lab/processes.js';
 import { at } from '../../build/bootstrap.mjs';
+import { Lab } from '../../dist/js/lib/lab/lab.js';
+import { processesOf } from '../../dist/js/lib/lab/processes.js';
 import { options, until as waitUntil } from './common.mjs';
 
 /** Milliseconds until what has to come is given up, and until daemons have given back the memory of their start. */

@@ -1,5 +1,5 @@
 /** Probes and starts ever more resources, and fences a host outside the cluster every second meanwhile. */
-import { inNamespace } from '../../../dist/js/test/harness/namespace.js';
+import { inNamespace } from '../../dist/js/test/harness/namespace.js';
 import { options, printRow, until } from './common.mjs';
 import { BUILDS, NEEDED, withStack } from './stack.mjs';
 

@@ -1,6 +1,6 @@
 /** Three nodes with many resources: ours, then Pacemaker or the build of --ref. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { inNamespace } from '../../../dist/js/test/harness/namespace.js';
+import { inNamespace } from '../../dist/js/test/harness/namespace.js';
 import { median, options, printRow, until } from './common.mjs';
 import { NEEDED, OURS, PACEMAKER, withStack } from './stack.mjs';
 

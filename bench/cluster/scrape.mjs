@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { inNamespace } from '../../../dist/js/test/harness/namespace.js';
+import { inNamespace } from '../../dist/js/test/harness/namespace.js';
 import { median, printRow, until } from './common.mjs';
 import { BUILDS, NEEDED, withStack } from './stack.mjs';
 

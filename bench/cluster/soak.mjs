@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { inNamespace } from '../../../dist/js/test/harness/namespace.js';
+import { inNamespace } from '../../dist/js/test/harness/namespace.js';
 import { median, options, printRow, until } from './common.mjs';
 import { NEEDED, OURS, withStack } from './stack.mjs';
 

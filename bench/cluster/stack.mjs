@@ -2,9 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { corosyncConf } from '../../../dist/js/test/companions/pacemaker.js';
-import { Machines } from '../../../dist/js/test/harness/machines.js';
 import { at } from '../../build/bootstrap.mjs';
+import { corosyncConf } from '../../dist/js/test/companions/pacemaker.js';
+import { Machines } from '../../dist/js/test/harness/machines.js';
 import { options, until } from './common.mjs';
 
 export const OURS = at('dist', 'bin');

@@ -60,7 +60,9 @@ refuse(releaseProblems({ version, copies, changelog, isClean, isTaggedElsewhere 
 rmSync(OUTPUT, { recursive: true, force: true });
 const env = { ...process.env, METRONOME_BYTECODE: '' };
 run(process.execPath, [at('build', 'package', 'main.mjs'), '--output', OUTPUT], { env });
-writeFileSync(join(OUTPUT, 'NOTES.md'), `# metronome ${version}\n\n${latestSection(changelog).notes}\n`);
+// The release directory has no manual to link to.
+const notes = latestSection(changelog).notes.replace(/\[([^\]]+)\]\((docs\/[^)]+)\)/g, '$1 ($2)');
+writeFileSync(join(OUTPUT, 'NOTES.md'), `# metronome ${version}\n\n${notes}\n`);
 writeLicences(OUTPUT);
 writeFileSync(join(OUTPUT, 'SHA256SUMS'), checksums());
 const next = version.endsWith('-dev') ? 'This is a development snapshot.' : `Tag it with: git tag v${version}`;

@@ -92,7 +92,7 @@ t.test('docs/scripting.md', (t) => follow(t, examplesOf('docs/scripting.md')));
 
 t.test('docs/shell.md', async (t) => {
   const commands = examplesOf('docs/shell.md').map(({ command }) => command);
-  // The other examples show what only a terminal does, which `test/shell/terminal/person/` checks.
+  // The other examples show what only a terminal does, which `test/integration/shell/terminal/person/` checks.
   const script = commands.slice(commands.indexOf('configure'), commands.indexOf('commit') + 1);
   t.match(await run(`crm -w <<'END'\n${script.join('\n')}\nEND`), { status: 0, output: /Start +queue on node2/ });
   t.match(await run('crm -w resource stop queue; crm configure delete queue; crm_resource --wait'), { status: 0 });

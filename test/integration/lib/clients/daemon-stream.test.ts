@@ -8,7 +8,6 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import t, { type Test } from 'tap';
 import { connectTo } from '../../../../lib/clients/daemon-stream.js';
 
-/** From dist/js/test/cib/client. */
 const root = fileURLToPath(new URL('../../../../../..', import.meta.url));
 
 /** Larger than what a socket takes at once. */

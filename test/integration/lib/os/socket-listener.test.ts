@@ -6,7 +6,6 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import t, { type Test } from 'tap';
 import * as listener from '../../../../lib/os/net/socket-listener.js';
 
-/** From dist/js/test/lib/os. */
 const root = fileURLToPath(new URL('../../../../../..', import.meta.url));
 
 /** A socket's path may have no more than 107 characters. */
