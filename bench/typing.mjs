@@ -2,6 +2,7 @@
  * The interactive shell on a CIB daemon with a large configuration: milliseconds from a key to its answer on an
  * 80x24 terminal. With --ref, also the shells of other builds, on the same daemon, and the CPU time of one-shot
  * commands against theirs. --key measures only the keys whose title begins so. Needs ocf:heartbeat:Dummy.
+ * The menu of resources must exceed the screen.
  *
  *   node bench/typing.mjs [--resources N] [--runs N] [--key TEXT] [--ref BIN_DIR,BIN_DIR]
  */

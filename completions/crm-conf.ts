@@ -12,7 +12,8 @@ const INTRODUCTION = [
   ].join('\n'),
   code('[core]\nwait = yes\ndelete_running = refuse'),
   "`crm options set core.wait yes` writes the user's file, and `crm options show all` lists the current values. " +
-    'The entries of `ignore_advice` in both files apply together. ' +
+    '`ignore_advice` is read only from the two files, whose entries apply together. ' +
+    'So is `obscure_pattern` for snapshots, previews, the journal and the web UI: **`-o` does not mask there.** ' +
     'Options that have no effect are accepted for compatibility with crmsh.',
 ];
 
