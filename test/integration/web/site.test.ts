@@ -39,6 +39,7 @@ const access: ClusterAccess = {
       subscribe: async (listener: () => void) => {
         if (user === 'restricted') throw new CibError('EACCES');
         changed = listener;
+        return () => {};
       },
       onClosed() {},
       async close() {},
