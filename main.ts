@@ -13,7 +13,7 @@ const OWN_NAMES = new Set(['exe', 'metronome', 'main', 'main.js', 'main.ts']);
 
 type Run = (args: readonly string[]) => Promise<number>;
 
-/** By the names that people watch and end them by. */
+/** By process name. */
 const DAEMONS: ReadonlyMap<string, () => Promise<Run>> = new Map([
   ['corosync', async () => (await import('./daemon/membership/main.js')).runCorosync],
   ['metronome-cibd', async () => (await import('./daemon/cib/main.js')).runDaemon],
@@ -27,16 +27,16 @@ const DAEMONS: ReadonlyMap<string, () => Promise<Run>> = new Map([
   ['pacemaker-schedulerd', async () => (await import('./daemon/scheduler/main.js')).runScheduler],
   ['pcsd', async () => (await import('./web/main.js')).runPcsd],
 ]);
-/** Clients ask them what version they are, and what options they have. */
+/** Arguments that make a daemon print its options or version instead of running. */
 const TOLD = new Set(['metadata', 'version']);
 const DESCRIBED = /^pacemaker-(?:based|controld|fenced|schedulerd)$/;
 
-/** What the runtime puts in the place of bytes that are no UTF-8: saved, it would damage a configuration. */
+/** The runtime substitutes this for invalid UTF-8. Saving it would corrupt the configuration. */
 const UNREADABLE = '\ufffd';
 
 const ABOUT = ['', '--help', '-h', '--version'];
 const NEEDS_NO_CLUSTER = new Set([...ABOUT, 'complete']);
-/** To ignore `CIB_port` would be to act on the local cluster instead of the one that is meant. */
+/** Ignoring `CIB_port` would change the local cluster instead of the intended one. */
 const NO_REMOTE_CIB =
   'CIB_port is set, but remote CIB administration is not supported: run the command on a cluster node ' +
   '(ssh NODE COMMAND) or use pcsd; unset CIB_port to act locally';
@@ -48,7 +48,7 @@ const WORKS_ON_PACEMAKER = new Set(['complete', 'crm', 'crm_exporter', 'crm_shad
 const ATTRIBUTE_TOOLS = new Set(['crm_attribute', 'crm_master']);
 
 async function main(): Promise<number> {
-  // A compiled executable reports its own path in argv[1]; what the user called it by is argv0.
+  // A compiled executable reports its own path in argv[1]; argv0 has the invoked name.
   let [name, args] = [basename(process.env['METRONOME_ARGV0'] ?? process.argv0), process.argv.slice(2)];
   if (OWN_NAMES.has(name) || name === 'node' || name === 'bun') {
     const [first = '', ...rest] = args;
@@ -70,7 +70,7 @@ async function main(): Promise<number> {
     (await import('./lib/os/processes/process.js')).ignoreDebugSignals();
     const { switchToDaemonUser } = await import('./daemon/launcher/unprivileged.js');
     await switchToDaemonUser(name, process.env);
-    // What a daemon has left open must not keep it when it has been told to stop.
+    // Open handles must not keep a stopped daemon alive.
     process.exit(await (await daemon())(args));
   }
   if (process.env['CIB_port'] && !NEEDS_NO_CLUSTER.has(name)) {
@@ -120,7 +120,7 @@ async function runCommand(name: string, args: string[]): Promise<number> {
 
 /** @returns the exit status */
 async function failed(error: unknown): Promise<number> {
-  // A full disk behind the standard output, and the like, are no fault of ours.
+  // A system error, such as a full disk under standard output, is not an internal error.
   if (error instanceof Error && 'syscall' in error) {
     const { fromFileError } = await import('./cib/result/error.js');
     const { message, exit } = fromFileError(error);

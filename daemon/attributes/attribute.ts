@@ -3,7 +3,7 @@ import { posixPattern } from '../../cib/posix/pattern.js';
 import type { AttributeSetType, AttributeUpdate, FailureFilter } from '../../lib/clients/attributes/attributes.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 
-/** What one node's value of an attribute is; undefined once it has been unset. */
+/** One node's value of an attribute; undefined once it has been unset. */
 export interface NodeValue {
   readonly value: string | undefined;
   /** The node is a remote or guest node. */
@@ -14,15 +14,15 @@ export interface NodeValue {
 export interface Attribute {
   readonly name: string;
   readonly setType: AttributeSetType;
-  /** Of the set that holds it, if a client has named one. */
+  /** Id of its attribute set, if a client has named one. */
   readonly setId: string | undefined;
   readonly isPrivate: boolean;
-  /** Milliseconds that writing waits for further changes. */
+  /** Milliseconds for which a write waits for further changes. */
   dampening: number;
   readonly values: Map<string, NodeValue>;
 }
 
-/** An update as all managers get it. */
+/** An update as it is multicast to all managers. */
 export type SentUpdate = Omit<AttributeUpdate, 'node'> & {
   /** Absent: all nodes that have a value. */
   readonly node?: string | undefined;
@@ -41,14 +41,14 @@ export type AttributeChange =
 /** All attributes by name. Every manager applies the same changes in the same order. */
 export type AttributeTable = Map<string, Attribute>;
 
-/** The attributes that an update is about. */
+/** The names of the attributes that an update affects. */
 export function namesOf(table: AttributeTable, { name, pattern }: SentUpdate): string[] {
   if (!pattern) return [name];
   const expression = posixPattern(name);
   return [...table.keys()].filter((known) => expression?.test(known));
 }
 
-/** Attributes without a value on any node. They are kept so that a new writer takes them out of the CIB. */
+/** Attributes without a value on any node. They are kept so that a new writer deletes them from the CIB. */
 export const unsetNames = (table: AttributeTable): string[] =>
   [...table.values()]
     .filter(({ values }) => [...values.values()].every(({ value }) => value === undefined))
@@ -58,7 +58,7 @@ export const unsetNames = (table: AttributeTable): string[] =>
 export const keyOf = ({ values }: Attribute, node: string): string =>
   values.has(node) ? node : ([...values.keys()].find((known) => isSameName(known, node)) ?? node);
 
-/** Carry out an update, and say what it changes. */
+/** Applies an update. @returns the resulting changes */
 export function applyUpdate(table: AttributeTable, update: SentUpdate): AttributeChange[] {
   if (update.pattern) {
     return namesOf(table, update).flatMap((name) => applyUpdate(table, { ...update, name, pattern: false }));
@@ -112,7 +112,7 @@ function countOn({ name, value }: SentUpdate, before: string | undefined): strin
 
 const escaped = (text: string): string => text.replace(/[\\^$.[\]|()?*+{}]/g, '\\$&');
 
-/** Updates that forget failures: `fail-count-RSC#OP_INTERVAL` and `last-failure-…`. */
+/** The updates that delete the matching `fail-count-RSC#OP_INTERVAL` and `last-failure-…` attributes. */
 export function clearedFailures(table: AttributeTable, filter: FailureFilter): SentUpdate[] {
   const { resource, operation, interval = 0, node } = filter;
   const about = resource === undefined ? '.+' : escaped(resource);
@@ -124,7 +124,7 @@ export function clearedFailures(table: AttributeTable, filter: FailureFilter): S
     .map(({ name }) => ({ name, node }));
 }
 
-/** An attribute as managers tell each other. */
+/** An attribute's wire format. */
 export type SentAttribute = Omit<Attribute, 'values'> & {
   readonly values: readonly (readonly [node: string, value: NodeValue])[];
 };

@@ -26,7 +26,7 @@ import { changeEvent, changeText, refusal, refusedUpdate } from './texts.js';
 import { PROBE_TICKET, WriterWatch } from './writer-watch.js';
 import { type Write, Writes } from './writes.js';
 
-/** A request of a client; its ticket is the number that its answer goes by. */
+/** A client's request. The ticket pairs it with its reply. */
 export interface ClientRequest {
   readonly kind: 'request';
   readonly ticket: number;
@@ -45,12 +45,12 @@ export type AttributesEvent =
       readonly left: readonly GroupMember[];
     }
   | { readonly kind: 'message'; readonly from: GroupMember; readonly message: Message }
-  /** Ids of the nodes that are there now. */
+  /** Ids of the current members of the cluster layer. */
   | { readonly kind: 'view'; readonly nodes: readonly number[]; readonly quorate: boolean }
   | { readonly kind: 'nodelist'; readonly nodes: readonly Member[] }
-  /** The change of the CIB that was asked for is made, or cannot be. */
+  /** The requested CIB write has succeeded or failed. */
   | { readonly kind: 'written'; readonly error?: string | undefined }
-  /** Somebody has changed the CIB's status without us: what it holds may not be what we do. */
+  /** Another client has changed the CIB's status section, which may now differ from the table. */
   | { readonly kind: 'overwritten'; readonly by: string };
 
 export type AttributesEffect =
@@ -62,11 +62,11 @@ export type AttributesEffect =
 export interface AttributesSettings {
   readonly self: Member;
   readonly pid: number;
-  /** The process has ended and was started again, while its node went on: others know its node's values. */
+  /** Only this process has restarted, so the values that peers have for its node are still valid. */
   readonly isRespawned: boolean;
   /** Without a cluster and its CIB. */
   readonly standAlone: boolean;
-  /** Nodes that are configured. */
+  /** Corosync's nodelist. */
   readonly nodes: readonly Member[];
 }
 
@@ -74,20 +74,20 @@ export interface AttributesSettings {
 const MAX_UNSET = 100;
 
 /**
- * The attribute manager: every node's holds the same values, as all carry out the same changes in
- * the order of the group. One of them, the writer, keeps the CIB's status section up to date.
+ * The attribute manager. All nodes hold the same values, because they apply the same changes in the process group's
+ * order. One of them, the writer, keeps the CIB's status section up to date.
  */
 export class AttributeManager implements Machine<AttributesEvent, AttributesEffect> {
   private table: AttributeTable = new Map();
   private changes = 0;
   private writer: MemberKey | undefined;
   private departed = new Set<number>();
-  /** Nodes of which the CIB may hold what is no longer so. */
+  /** Nodes for which the CIB may have outdated attributes. */
   private stale = new Set<string>();
   private members: readonly GroupMember[] = [];
   private present: ReadonlySet<number> = new Set();
   private isQuorate = false;
-  /** Ever since members came together there was quorum here: nobody else can have written the CIB. */
+  /** This node has had quorum since the last synchronisation, so no other partition can have written the CIB. */
   private knowsCib = false;
   private readonly nodes = new KnownNodes();
   private readonly quota = new Quota();
@@ -99,7 +99,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   /** Members whose probe waits for the write under way. */
   private readonly probers = new Set<MemberKey>();
   private hasTakenPart = false;
-  /** Changes that came while members gather. */
+  /** Changes that arrived during a synchronisation. */
   private held: { readonly message: ChangeMessage; readonly from: GroupMember }[] = [];
   private readonly confirmations = new Confirmations();
   private effects: AttributesEffect[] = [];
@@ -136,7 +136,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     const attribute = this.table.get(name);
     if (!attribute) return undefined;
     const wanted = node === undefined ? undefined : keyOf(attribute, this.hostOf(node));
-    // Agents such as mariadb take an error for a fault of the cluster: a node without a value has an empty one.
+    // Agents such as mariadb treat an error as a cluster failure, so a node without a value has an empty one.
     if (wanted !== undefined) return [{ name, node: wanted, value: attribute.values.get(wanted)?.value ?? '' }];
     return [...attribute.values]
       .flatMap(([host, { value }]) => (value === undefined ? [] : [{ name, node: host, value }]))
@@ -253,12 +253,12 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   private regroup({ members, joined, left }: AttributesEvent & { kind: 'group' }, now: number): void {
-    // Who comes now has not got what is held back: it counts as what this one holds.
+    // A joining member never received the held changes, so they must be part of this member's contribution.
     this.release(now);
     this.members = members;
     const { alike } = this.gathering;
     const speaks = this.gathering.change(members, joined, now);
-    // Of others this one does not know enough to keep it for them.
+    // Values are kept for a respawn only if the departed manager was in sync with this one.
     for (const { node } of left) {
       const isGone = !members.some((member) => member.node === node);
       if (isGone && alike.some((member) => member.node === node)) this.departed.add(node);
@@ -327,7 +327,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.declareLost();
   }
 
-  /** Members have come together: their common state is this node's, too. */
+  /** Replaces the local state with the merged contributions. */
   private adopt(told: readonly Contribution[], now: number): void {
     const { table, changes, writer, departed } = merge(told);
     this.delays.merge(told, this.table, table, now);
@@ -341,10 +341,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.stale = new Set(told.flatMap(({ stale }) => stale));
     for (const { isFresh, host, speaksFor } of told)
       if (isFresh || (speaksFor.length === 0 && !kept.has(host))) this.stale.add(host);
-    // Those who wrote last may all be gone, with what they knew.
+    // The last writer's whole partition may be gone, so the CIB's content is unknown.
     if (!told.some(({ knowsCib }) => knowsCib)) for (const { name } of this.nodes.clusterNodes) this.stale.add(name);
     this.knowsCib = this.isQuorate;
-    // The CIB, too, may now be that of others.
+    // The CIB may have been replaced by another partition's.
     if (this.writer === this.self) this.writeAll(now);
   }
 
@@ -398,7 +398,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     }
   }
 
-  /** What has been held back while members gathered is done now. */
+  /** Applies the changes that were held during a synchronisation. */
   private release(now: number): void {
     for (const { message, from } of this.held.splice(0)) this.change(message, from, now);
   }
@@ -467,7 +467,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
 
   private forget(node: string, source: string): void {
     this.log('notice', `Removing all ${node} attributes for node ${node} | ${source}`);
-    // Unset, not deleted: should this writer end before the CIB is written, the next one knows what to take out.
+    // Unset, not deleted: if this writer exits before the write, the next one knows what to delete from the CIB.
     for (const attribute of this.table.values()) {
       const key = keyOf(attribute, node);
       const known = attribute.values.get(key);
@@ -480,7 +480,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
 
   idOf = (name: string): string | undefined => this.nodes.resolve(name)?.id;
 
-  /** A request's change is made here: say so to who waits for it. */
+  /** A change has been applied on this node: notifies the waiting peer or client. */
   private done(ticket: number, from: GroupMember, confirm: boolean | undefined, now: number): void {
     const own = memberKey(from) === this.self;
     if (confirm && !own) this.send({ kind: 'confirmed', to: memberKey(from), ticket });
@@ -496,7 +496,9 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     }
   }
 
-  /** Nodes whose manager is gone and that are gone themselves have no attributes; the first member and the writer say it. */
+  /**
+   * A node loses its attributes once both it and its manager have left. The first member and the writer announce that.
+   */
   private declareLost(): void {
     const [first] = this.members;
     if (this.gathering.isUnderWay || !first || (memberKey(first) !== this.self && this.writer !== this.self)) return;

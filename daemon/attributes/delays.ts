@@ -6,7 +6,7 @@ import type { Contribution, SentDelay } from './messages.js';
 /** A value that keeps changing is written after this many times its dampening. */
 const MAX_PERIODS = 3;
 
-/** A node's value that the CIB is not to have yet. Times are monotonic. */
+/** A node's value that must not be written to the CIB yet. Times are monotonic. */
 export interface Delay {
   readonly name: string;
   readonly node: string;

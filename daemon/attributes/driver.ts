@@ -13,7 +13,7 @@ import { ATTRIBUTES_REQUESTS, askedOn } from './request.js';
 import { ATTRIBUTES_PROTOCOL } from './wire.js';
 import type { Write } from './writes.js';
 
-/** What a manager needs of the world. */
+/** The attribute manager's I/O. */
 export interface AttributesHost {
   readonly membership: Membership;
   readonly clock: Clock;
@@ -27,7 +27,7 @@ export interface AttributesHost {
   findRemote(node: string): Promise<string | undefined>;
 }
 
-/** An attribute manager that runs. */
+/** Runs the attribute manager's state machine, and performs its effects. */
 export class AttributesDriver implements Service {
   private readonly running: Running<AttributesEvent>;
   private readonly tickets = new Map<number, { done(): void; failed(error: CibError): void }>();
@@ -63,7 +63,7 @@ export class AttributesDriver implements Service {
           nodes = current;
           running.post({ kind: 'nodelist', nodes });
         },
-        // Peers also tell their names when they join.
+        // Peers also send their names when they join.
         (error: Error) => host.log('info', `Could not read the node list: ${error.message}`),
       );
     });
@@ -108,7 +108,7 @@ export class AttributesDriver implements Service {
     );
   }
 
-  /** Id of a node by its name; undefined if it is no member. */
+  /** Id of a node by its name; undefined if it is not a known cluster node. */
   idOf(node: string): string | undefined {
     return this.manager.idOf(node === 'localhost' ? this.host.membership.self.name : node);
   }
@@ -152,7 +152,7 @@ export class AttributesDriver implements Service {
     });
   }
 
-  /** Somebody has replaced the CIB's status. */
+  /** Another client has changed the CIB's status section. */
   overwritten(by: string): void {
     this.running.post({ kind: 'overwritten', by });
   }

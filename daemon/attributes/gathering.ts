@@ -8,14 +8,14 @@ import type { Contribution } from './messages.js';
 const SYNC_TIMEOUT_MS = 5000;
 
 /**
- * Members that come together, at first or again, each say what they hold. Until all have, changes
- * wait; then all members make the same state of it, at the same place in the order of messages.
+ * When members join, each side sends its state as a contribution. Changes are held until all contributions have
+ * arrived. Every member then merges them, at the same position in the message order.
  */
 export class Gathering {
-  /** All who are there, and those of them who are waited for. */
+  /** All members of the group, and those that take part in this round. */
   private present: readonly GroupMember[] = [];
   private members: readonly GroupMember[] = [];
-  /** Those who hold the same as this one. */
+  /** The members whose state equals this one's. */
   private together = new Set<MemberKey>();
   private told: Map<MemberKey, Contribution> | undefined;
   private timeoutAt: number | undefined;
@@ -30,17 +30,17 @@ export class Gathering {
     return this.timeoutAt;
   }
 
-  /** Says for whom a message is. */
+  /** Identifies the round that a message belongs to. */
   get key(): string {
     return this.members.map(memberKey).sort().join(' ');
   }
 
-  /** Those whose managers hold the same as this one, itself included. */
+  /** The members whose state equals this one's, including itself. */
   get alike(): readonly GroupMember[] {
     return this.members.filter((member) => this.together.has(memberKey(member)));
   }
 
-  /** Processes have come or gone. @returns whether this one has to say what it holds */
+  /** The group has changed. @returns whether this member must send a contribution */
   change(members: readonly GroupMember[], joined: readonly GroupMember[], now: number): boolean {
     this.present = members;
     const present = new Set(members.map(memberKey));
@@ -65,7 +65,7 @@ export class Gathering {
     return speaker !== undefined && memberKey(speaker) === this.self;
   }
 
-  /** @returns what has been said, once that is for all */
+  /** @returns all contributions, once they cover every member */
   hear(contribution: Contribution, from: GroupMember): readonly Contribution[] | undefined {
     if (!this.told || contribution.members !== this.key) return undefined;
     // A member that has not noticed a partition yet believes that it holds this side's values, too.
@@ -76,7 +76,7 @@ export class Gathering {
     if (this.silent().length > 0) return undefined;
     const told = [...this.told.values()];
     this.stop();
-    // Also who was not waited for gets the same.
+    // Members that were dropped from the round receive the same contributions.
     this.together = new Set(this.present.map(memberKey));
     return told;
   }
@@ -90,7 +90,7 @@ export class Gathering {
   goOn(members: string, now: number): boolean {
     if (!this.told || members !== this.key) return false;
     const silent = new Set(this.silent().map(memberKey));
-    // Of those who hold the same, only the speaker is known to be silent: the next one has its turn.
+    // Of members that are in sync, only their sender is known to be silent, so the next one sends instead.
     const speakers = this.members.filter((member) => silent.has(memberKey(member))).slice(0, 1);
     return this.begin(
       this.members.filter((member) => !speakers.includes(member)),

@@ -18,7 +18,7 @@ import type { AttributeNews } from './writes.js';
 
 const NAME = 'pacemaker-attrd';
 
-/** Run the attribute manager until it is told to stop. @returns the exit status */
+/** Runs the attribute manager until it is stopped. @returns the exit status */
 export const runAttributes = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log, standAlone }, lifetime) => {
     const { env } = process;
@@ -43,12 +43,12 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
       }
     };
     const closed = () => {
-      // By Pacemaker's name for the socket, which people look for.
+      // Operators search logs for Pacemaker's name of the socket.
       log('error', 'Connection to cib_rw closed');
       lifetime.lose('the CIB manager');
     };
     const watcher = { overwritten: (by: string) => overwritten(by), alerts: readAlerts, closed };
-    // What others tell is to be written at once: the CIB comes first.
+    // Connect to the CIB first, so that the peers' values can be written at once.
     if (!standAlone) await untilThere(() => section.watch(watcher), systemClock);
     const driver = await AttributesDriver.start({
       ...{ membership, log, standAlone, clock: systemClock, pid: process.pid },

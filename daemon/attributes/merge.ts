@@ -10,12 +10,11 @@ export interface Merged {
 }
 
 /**
- * One state of several that have grown apart. What a group of nodes holds of itself counts; of nodes
- * that are nobody's (remote ones, those that are down) the largest group knows most, and of equal ones
- * the one that has seen more.
+ * Merges the states of several partitions. Each partition is the authority on its own nodes. For remote and absent
+ * nodes the largest partition wins, and then the one that has seen more changes.
  *
- * A manager that has started with its node holds nothing. Others may have been told of that node since
- * it came: that it is to shut down, say. That counts, unless they still hold what was before it left.
+ * A manager that has started with its node has no values. Its peers may have received some since the node joined, such
+ * as a shutdown request. Those are kept, unless the peers still hold values from before the node left.
  */
 export function merge(told: readonly Contribution[]): Merged {
   const byRank = [...told].sort(
@@ -24,7 +23,7 @@ export function merge(told: readonly Contribution[]): Merged {
   const departed = new Set(told.flatMap((one) => one.departed));
   const spokenFor = ({ isFresh, host, names, speaksFor }: Contribution) =>
     isFresh && !names.some(([id, name]) => name === host && departed.has(id)) ? [] : speaksFor;
-  // What is left over from an earlier meeting may speak for a node that now speaks for itself.
+  // A node's own contribution overrides one that claims to cover it from an earlier round.
   const speakers = new Map(byRank.filter((one) => spokenFor(one).includes(one.host)).map((one) => [one.host, one]));
   for (const one of byRank) for (const node of spokenFor(one)) if (!speakers.has(node)) speakers.set(node, one);
   const table: AttributeTable = new Map();
@@ -33,7 +32,7 @@ export function merge(told: readonly Contribution[]): Merged {
       const attribute = known(table, fromSent({ ...sent, values: [] }));
       for (const [node, value] of sent.values) {
         if ((speakers.get(node) ?? byRank[0]) === one) attribute.values.set(node, value);
-        // What is no longer so may still be in the CIB: it is unset, not forgotten.
+        // An outdated value may still be in the CIB, so it is unset rather than dropped.
         else if (!attribute.values.has(node)) attribute.values.set(node, { ...value, value: undefined });
       }
     }
@@ -46,7 +45,7 @@ export function merge(told: readonly Contribution[]): Merged {
   };
 }
 
-/** Who ranks higher also says what kind of attribute it is. */
+/** The highest-ranking contribution also decides an attribute's set, dampening and privacy. */
 function known(table: AttributeTable, attribute: Attribute): Attribute {
   const there = table.get(attribute.name);
   if (there) return there;

@@ -2,18 +2,18 @@ import type { FailureFilter } from '../../lib/clients/attributes/attributes.js';
 import type { MemberKey } from '../../lib/clients/membership/membership.js';
 import type { SentAttribute, SentUpdate } from './attribute.js';
 
-/** What a client waits for: the ticket is its request's number with the manager it asked. */
+/** Present if a client waits for the change. The ticket is the request's number on the sending node. */
 interface Awaited {
   readonly ticket?: number | undefined;
-  /** Everyone tells the sender once it is done. */
+  /** Every member confirms to the sender that it has applied the change. */
   readonly confirm?: boolean | undefined;
 }
 
-/** Changes; all managers carry them out in the order in which the group delivers them. */
+/** All managers apply these in the order in which the group delivers them. */
 export type ChangeMessage =
   | ({ readonly kind: 'update'; readonly updates: readonly SentUpdate[] } & Awaited)
   | ({ readonly kind: 'clear-failures'; readonly filter: FailureFilter } & Awaited)
-  /** All values of a node are forgotten, because somebody asks for it or the node is lost. */
+  /** Deletes all values of a node, at a client's request. */
   | ({
       readonly kind: 'forget-node';
       readonly node: string;
@@ -28,7 +28,7 @@ export type ChangeMessage =
       /** No client has asked for it, so it does not override dampening. */
       readonly keepsDelays?: boolean | undefined;
     }
-  /** The writer has taken all transient attributes of these nodes out of the CIB. */
+  /** The writer has deleted all transient attributes of these nodes from the CIB. */
   | {
       readonly kind: 'erased';
       readonly nodes: readonly string[];
@@ -36,25 +36,22 @@ export type ChangeMessage =
       readonly writtenUpTo?: number | undefined;
     };
 
-/**
- * What is said when others come. Those who have been together hold the same, so one of them speaks
- * for all.
- */
+/** A partition's state, sent when members join. One member sends it for all that are in sync. */
 export interface Contribution {
   readonly kind: 'contribution';
-  /** Members that it is for; for others it is out of date. */
+  /** The round that it belongs to. It is ignored in any other. */
   readonly members: string;
-  /** Members that hold the same. */
+  /** The members that have this state. */
   readonly covers: readonly MemberKey[];
   /** Name of the sender's node. */
   readonly host: string;
   /** Names of nodes by id. */
   readonly names: readonly (readonly [id: number, name: string])[];
-  /** Nodes whose values are as they are here, whatever others hold. */
+  /** The nodes for whose values this contribution is the authority. */
   readonly speaksFor: readonly string[];
-  /** The sender has started with its node: what was known of the node before is void. */
+  /** The sender has started with its node, so the node's earlier values are invalid. */
   readonly isFresh: boolean;
-  /** Nobody but its group can have written the CIB since it was last written whole. */
+  /** No other partition can have written the CIB since the last full write. */
   readonly knowsCib: boolean;
   /** How many changes it has seen. */
   readonly changes: number;
@@ -74,13 +71,13 @@ export interface SentDelay {
   readonly previous?: string | undefined;
   readonly value?: string | undefined;
   readonly leftMs: number;
-  /** However often the attribute changes again. */
+  /** The upper bound, however often the attribute changes again. */
   readonly maxLeftMs: number;
 }
 
 export type Message =
   | ChangeMessage
   | Contribution
-  /** Members that have said nothing for long are no longer waited for. */
+  /** The synchronisation has timed out, and restarts without a silent member. */
   | { readonly kind: 'go-on'; readonly members: string }
   | { readonly kind: 'confirmed'; readonly to: MemberKey; readonly ticket: number };

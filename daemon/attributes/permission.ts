@@ -6,14 +6,14 @@ import { checkRequest } from '../../lib/ipc/shape.js';
 import { ATTRIBUTES_REQUESTS } from './request.js';
 import { writeRequest } from './status.js';
 
-/** No attribute has it: setting it is a change. */
+/** No attribute has this value, so setting it is always a change. */
 const OTHER_VALUE = 'f3b1c7e4-may-this-be-changed';
 /** Stands for all attributes of a node, and for all nodes. */
 const ANY = 'any';
 
 /**
- * What a request to the attribute manager would be to the CIB, for users whom ACLs bind: who may read or write an
- * attribute there, may do so here.
+ * The CIB requests by which a request is checked against the ACLs. A user may read or write an attribute here only if
+ * the ACLs allow that in the CIB.
  * @param idOf id of a node by its name, `localhost` for this one; undefined if it is not known
  * @param nodesWith the nodes that have a value of an attribute
  */
@@ -44,13 +44,13 @@ export function equivalentRequests(
       return [node, ...(node === undefined ? nodesWith(name) : [])].map((each) => read(each, name));
     }
     case 'update':
-      // A pattern is no name: it stands for attributes that nobody can tell yet.
+      // A pattern may match any attribute.
       return request.updates.flatMap(({ node, name, set, pattern }) =>
         pattern ? WRITING_STATUS : write(node, name, set),
       );
     case 'clear-failures': {
       const { node, resource = ANY } = request.filter;
-      // Without a node it is for all, so for one that no permission names, too.
+      // Without a node it affects all nodes, including those that no permission names.
       return write(node ?? ANY, `fail-count-${resource}`);
     }
     case 'forget-node':

@@ -29,7 +29,7 @@ export const ATTRIBUTES_REQUESTS: Readonly<Record<AttributesRequest['kind'], Che
   refresh: () => true,
 };
 
-/** To a client on a remote node the local node is that one, and not the one whose manager answers. */
+/** For a client on a remote node, the local node is that remote node, not the host of its connection. */
 export function askedOn(remote: string, request: AttributesRequest): AttributesRequest {
   const meant = (node = 'localhost'): string => (node === 'localhost' ? remote : node);
   if (request.kind === 'query' && request.node !== undefined) return { ...request, node: meant(request.node) };

@@ -20,7 +20,7 @@ const REMOTE_NAMES = [
   ["//nvpair[@name='remote-node']", 'value'],
 ] as const;
 
-/** The change of the CIB that a write stands for. */
+/** The CIB transaction for a write. */
 export function writeRequest({ erased, values }: Write): Request {
   const requests: Request[] = erased.map((node) => ({
     operation: 'delete',
@@ -69,17 +69,17 @@ function append(states: Map<string, Element>, written: WrittenValue, value: stri
   set.append(new Element('nvpair', { id: pairIdOf(written), name, value }));
 }
 
-/** Who wants to know what becomes of the CIB. */
+/** Receives the CIB events that concern the attribute manager. */
 export interface StatusWatcher {
-  /** People's tools have changed the nodes or their state. */
+  /** A client other than the daemons has changed the nodes or their status. */
   overwritten(by: string): void;
-  /** What the CIB says of alerts, at first and whenever it changes. */
+  /** The `alerts` section, initially and after each change. */
   alerts(section: Element | undefined): void;
-  /** The CIB daemon has ended. */
+  /** The CIB manager has exited. */
   closed(): void;
 }
 
-/** The CIB of this host, to write the attributes to. */
+/** The attribute manager's connection to the local CIB. */
 export class StatusSection {
   private opened: Promise<LiveClient> | undefined;
 

@@ -8,7 +8,7 @@ import type { AttributeChange, AttributeTable } from './attribute.js';
 const masked = (name: string, value: string | undefined): string | undefined =>
   value && maskedValue(name, value, SECRET_NAMES);
 
-/** The lines by which people and scripts follow attributes in the log. */
+/** The log message for a change. Scripts match this text. */
 export function changeText(
   change: AttributeChange,
   source: string,
@@ -25,7 +25,7 @@ export function changeText(
   return `${what} | from ${source} with ${delay} write delay and node XML ID ${idOf(change.node) ?? 'unknown'}`;
 }
 
-/** The same as data; undefined if it is no value that has changed. */
+/** The structured event for a change of value. */
 export function changeEvent(change: AttributeChange): ClusterEvent | undefined {
   if (change.kind !== 'value') return undefined;
   const { name } = change.attribute;
@@ -34,7 +34,7 @@ export function changeEvent(change: AttributeChange): ClusterEvent | undefined {
 
 export interface Refusal {
   text(client: string): string;
-  /** What the client is told; nothing, where Pacemaker's clients take it for a success. */
+  /** The error for the client. Absent where Pacemaker reports success. */
   readonly told?: string;
 }
 
@@ -43,7 +43,7 @@ export const refusedUpdate = (told: string): Refusal => ({
   text: (client) => `Processed update request from client ${client}: Error (${told})`,
 });
 
-/** Why a request cannot be carried out, if that can be told beforehand. */
+/** Validates a request before it is multicast. */
 export function refusal(
   request: Exclude<AttributesRequest, { kind: 'query' }>,
   table: AttributeTable,

@@ -5,7 +5,7 @@ import type { LogLevel } from '../../lib/os/logging/log.js';
 import type { Attribute, AttributeTable } from './attribute.js';
 import type { Delays } from './delays.js';
 
-/** A value as it goes into the CIB; undefined: it comes out. */
+/** A value to write to the CIB; undefined deletes it. */
 export interface WrittenValue {
   /** Id of the node's state. */
   readonly nodeId: string;
@@ -24,22 +24,19 @@ export interface AttributeNews {
   readonly value: string;
 }
 
-/** One change of the CIB, all of it or nothing. */
+/** One atomic change of the CIB. */
 export interface Write {
-  /** Nodes whose transient attributes all go first, by name. */
+  /** Names of the nodes whose transient attributes are all deleted first. */
   readonly erased: readonly string[];
   readonly values: readonly WrittenValue[];
-  /** What people may want to be told of. */
+  /** The changes for which alerts are run. */
   readonly news: readonly AttributeNews[];
 }
 
 /** A failed write is retried without limit, so a stall of the cluster layer only delays it. */
 const RETRY_INTERVAL_MS = 2000;
 
-/**
- * What of the attributes is still to be written, and when. One change is under way at a time; what
- * comes meanwhile goes into the next.
- */
+/** The writer's queue. One CIB write is in flight at a time; changes that arrive meanwhile go into the next. */
 export class Writes {
   private readonly due = new Map<string, number>();
   /** Nodes whose values have changed, by attribute. */
@@ -61,7 +58,7 @@ export class Writes {
     this.due.set(attribute.name, now);
   }
 
-  /** As `add`, for a change that is news. */
+  /** As `add`, and the change raises an alert. */
   change(attribute: Attribute, node: string, now: number): void {
     this.markChanged(attribute.name, node);
     this.add(attribute, now);
@@ -75,7 +72,7 @@ export class Writes {
     if (!this.standAlone) this.erased.add(node);
   }
 
-  /** Somebody else writes from now on. */
+  /** The writer has changed. */
   clear(): void {
     this.due.clear();
     this.changed.clear();
@@ -98,7 +95,7 @@ export class Writes {
         );
   }
 
-  /** What is to be written now, if anything. */
+  /** The write that is due now, if any. */
   next(table: AttributeTable, now: number): Write | undefined {
     const { deadline } = this;
     if (deadline === undefined || deadline > now) return undefined;
@@ -154,7 +151,7 @@ export class Writes {
     return written;
   }
 
-  /** The change under way has ended. @returns nodes whose attributes have been erased */
+  /** The write in flight has ended. @returns the nodes whose attributes it erased */
   done(error: string | undefined, table: AttributeTable, now: number): readonly string[] {
     const { underWay } = this;
     this.underWay = undefined;

@@ -33,7 +33,7 @@ export class AlertSender {
       this.recipients = readRecipients(output, new Date(clock.now()));
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      // There need not be such a section.
+      // The section is optional.
       this.recipients = [];
       if (error.code !== 'ENXIO') log('warning', `Could not read alerts: ${error.message}`);
     }

@@ -16,7 +16,7 @@ interface QueueHost {
 export class AttributeQueue {
   private tail: Promise<void> = Promise.resolve();
 
-  /** @param isObsolete is asked right before a request is sent */
+  /** @param isObsolete is called right before a request is sent */
   constructor(
     private readonly host: QueueHost,
     private readonly isObsolete: (effect: AttributeEffect) => boolean,

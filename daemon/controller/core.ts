@@ -370,7 +370,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.operate({ kind: 'asked', action, key }, action.router === undefined ? undefined : action.node?.name);
   }
 
-  /** @param remote node behind this one */
+  /** @param remote the remote node that the event concerns */
   operate(event: OperationEvent, remote?: string): void {
     this.resources.operate(event, remote);
   }

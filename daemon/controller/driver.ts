@@ -48,18 +48,17 @@ export interface ControllerHost {
   readonly scheduler: () => Promise<Scheduler>;
   readonly fencer: () => Promise<Fencer>;
   readonly attributes: () => Promise<Attributes>;
-  /** Seconds after which the watchdog of this host ends it (0: not known); undefined if there is none. */
+  /** This host's watchdog timeout in seconds (0 if unknown); undefined without a watchdog. */
   readonly watchdog?: number | undefined;
-  /** How many processes want to run, averaged over a minute, and where. */
+  /** The one-minute load average, and the number of cores. */
   readonly processors?: () => { readonly average: number; readonly cores: number };
-  /** Actions that this node takes at a time, whatever the cluster's option says; 0 is as that says. */
+  /** Overrides `node-action-limit` for this node, unless it is 0. */
   readonly actionLimit?: number;
   /** Identifies this boot of the node. */
   readonly boot?: string;
   readonly fencedMark?: FencedMark;
   /** The launcher has started this controller after another one failed. */
   readonly isRespawned?: boolean;
-  /** End the process. */
   exit(status: number): void;
 }
 
@@ -75,12 +74,12 @@ export class ControllerDriver implements Service {
   readonly controller: Controller;
   private readonly machine: Running<ControllerEvent>;
   private readonly group = new MessageGroup(CONTROLLER_PROTOCOL);
-  /** Changes of the CIB that are on their way. */
+  /** The CIB writes in flight. */
   private readonly writes = new Set<Promise<void>>();
   private readonly fencer: FencerLink;
   private readonly attributes: AttributeQueue;
   private readonly alerts: AlertSender;
-  /** Clients that wait for an answer, by the numbers of their requests. */
+  /** The clients that wait for a reply, by request id. */
   private readonly clients = new Map<number, (outcome: RequestResult) => void>();
   private requests = 0;
   private readonly progress = new CibProgress();
@@ -106,7 +105,7 @@ export class ControllerDriver implements Service {
     this.machine = runMachine(controller, world.clock, (effect) => this.execute(effect));
   }
 
-  /** Join the other controllers. Settles when this one is there. */
+  /** Starts a controller, and joins the controllers' process group. */
   static async start(world: ControllerHost): Promise<ControllerDriver> {
     const { membership, clock, uuid, executor, cib, boot, isRespawned } = world;
     const time = () => Math.floor(clock.now() / 1000);
@@ -139,7 +138,7 @@ export class ControllerDriver implements Service {
       driver.alerts.readConfiguration(),
     ]);
     executor.onResult((result) => {
-      // Others have things run, too.
+      // Other clients also run actions.
       if (readKey(result.request.userData))
         machine.post({ kind: 'operation', event: { kind: 'ended', result }, node: result.request.node });
       driver.alerts.operationEnded(result);
@@ -187,7 +186,7 @@ export class ControllerDriver implements Service {
     if (this.load) this.group.send({ kind: 'load', load: this.load });
   }
 
-  /** The DC asks less of a busy node. */
+  /** The DC throttles actions on a busy node. */
   private measureLoad(): void {
     const { processors, actionLimit } = this.world;
     if (!processors) return;
@@ -213,7 +212,7 @@ export class ControllerDriver implements Service {
     return resultOf(outcome);
   }
 
-  /** The node's resources are moved away, then the process ends. */
+  /** Moves the node's resources away, then exits. */
   shutDown(): void {
     this.machine.post({ kind: 'shutdown' });
   }
@@ -223,9 +222,9 @@ export class ControllerDriver implements Service {
   }
 
   /**
-   * The controller cannot do without this, and ends: the launcher starts another. It says so in the
-   * words of Pacemaker's state machine, which people look for.
-   * @param origin the function that notices, in Pacemaker
+   * Exits after the loss of an essential connection, so that the launcher respawns the controller. It logs Pacemaker's
+   * messages, which operators search for.
+   * @param origin the function that Pacemaker's messages name
    */
   lose(what: string, origin: string): void {
     const { log, exit } = this.world;
@@ -457,7 +456,7 @@ export class ControllerDriver implements Service {
     }
   }
 
-  /** The scheduler fences for want of quorum only where there was quorum before. */
+  /** The scheduler applies `no-quorum-policy=fence` only if the partition has had quorum before. */
   private markLostQuorum(cib: string): string {
     return this.hadQuorum && !this.controller.isQuorate() ? cib.replace('<cib ', '<cib no-quorum-panic="1" ') : cib;
   }
@@ -467,7 +466,7 @@ export class ControllerDriver implements Service {
     this.machine.post({ kind: 'fenced', ...ticketOf(effect), result });
   }
 
-  /** What was said and written last shall still arrive, unless this node may not run any more. */
+  /** Flushes pending writes and messages first, unless the exit is fatal. */
   private async exit(status: number): Promise<void> {
     this.machine.stop();
     if (status >= FATAL) {
@@ -481,5 +480,4 @@ export class ControllerDriver implements Service {
   }
 }
 
-/** Milliseconds between two looks at the load of this node. */
 const LOAD_INTERVAL = 30_000;

@@ -56,23 +56,22 @@ export type ControllerEvent =
   | { readonly kind: 'written'; readonly id: number | undefined; readonly error: CibError | undefined }
   /** The fencer reports a finished action, whoever requested it. */
   | { readonly kind: 'fencing'; readonly action: FencingAction }
-  /** All fencing actions that are in progress; undefined while the fencer cannot tell. */
+  /** All fencing actions that are in progress; undefined while the fencer does not know them. */
   | { readonly kind: 'fencing-pending'; readonly actions: readonly FencingAction[] | undefined }
-  /** On a remote node behind this one, or on this one. */
+  /** An event on this node, or on the named remote node. */
   | { readonly kind: 'operation'; readonly event: OperationEvent; readonly node?: string | undefined }
-  /** A remote node behind this one wants to stop. */
+  /** A connected remote node requests its shutdown. */
   | { readonly kind: 'remote-leaves'; readonly node: string }
   | { readonly kind: 'remote-lost'; readonly node: string }
   /** All writes before the `flush` with this id have ended. */
   | { readonly kind: 'flushed'; readonly id: number }
-  /** A client asks, on this node or on a remote one behind it. */
+  /** A request of a client on this node or on a connected remote node. */
   | {
       readonly kind: 'client';
       readonly id: number;
       readonly request: ControllerRequest;
       readonly remote?: string | undefined;
     }
-  /** This node is to stop. */
   | { readonly kind: 'shutdown' };
 
 /** Requests to the attribute manager; they are retried until it accepts them. */
@@ -93,7 +92,7 @@ export type ControllerEffect =
   /** Whether the CIB reports the daemons' status changes, which only the DC needs. */
   | { readonly kind: 'watch-status'; readonly isOn: boolean }
   | (Ticket & { readonly kind: 'dc-write'; readonly request: Request })
-  /** Ask the local CIB manager and fencer for any answer. */
+  /** Check that the local CIB manager and fencer respond. */
   | (Ticket & { readonly kind: 'ping' })
   /** Calculate a transition from the CIB as it is after all earlier writes. */
   | (Ticket & { readonly kind: 'schedule' })
@@ -103,9 +102,8 @@ export type ControllerEffect =
   | { readonly kind: 'remote-alert'; readonly node: string; readonly state: 'member' | 'lost' }
   /** The answer to a client. */
   | { readonly kind: 'reply'; readonly id: number; readonly outcome: RequestResult }
-  /** Tell later controllers of this boot whether it is fenced. */
+  /** Record for later controllers of this boot whether it is fenced. */
   | { readonly kind: 'mark-fenced'; readonly isFenced: boolean }
-  /** End the process. */
   | { readonly kind: 'exit'; readonly status: number }
   | Exclude<OperationEffect, { readonly kind: 'record' | 'erase' | 'answer' | 'migration-obsolete' }>;
 

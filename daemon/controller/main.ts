@@ -24,10 +24,10 @@ import { schedulerOfCopy } from './lab-copy.js';
 import { enterStartState } from './nodes/start-state.js';
 
 const NAME = 'pacemaker-controld';
-/** Exit status where something is lost that a controller can't do without: Pacemaker's has its own. */
+/** As in Pacemaker, the exit status after the loss of an essential connection. */
 const LOST = 1;
 
-/** Run the controller until it is told to stop. @returns the exit status */
+/** Runs the controller until it is stopped. @returns the exit status */
 export const runController = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log }, lifetime) => {
     const { env } = process;
@@ -53,7 +53,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
       ),
       fencer: reconnecting(() => connectFencer(env, NAME), clock),
       watchdog: hasSbd() ? (watchdogSeconds(env['SBD_WATCHDOG_TIMEOUT']) ?? 0) : undefined,
-      // The nodes of a lab share a host, whose load says nothing of theirs
+      // The nodes of a lab share a host, so its load average is not theirs.
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),
       }),
@@ -63,7 +63,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
       actionLimit: Math.max(0, int(env['PCMK_node_action_limit'], 0)),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),
     });
-    // Others may know of it already: it must not leave without a word.
+    // Peers may have seen this controller already, so it must announce its exit.
     lifetime.stop = () => void starting.then((driver) => driver.shutDown());
     const driver = await starting;
     lose = (what, origin) => driver.lose(what, origin);

@@ -9,16 +9,16 @@ import { FATAL, PANIC } from '../../lib/os/processes/panic.js';
 import { NodeLoads } from './nodes/load.js';
 import type { LoadLimits } from './transition/execution.js';
 
-/** What a controller knows from the start. */
+/** A controller's initial settings. */
 export interface ControllerSetup {
   readonly self: Member;
   /** Identifies this boot of the node. */
   readonly boot?: string | undefined;
-  /** All nodes that are configured, be they there or not. */
+  /** Corosync's nodelist. */
   readonly configured: readonly Member[];
   /** Seconds since 1970-01-01 UTC. */
   readonly time: () => number;
-  /** Names a term; the same is never given twice. */
+  /** Generates the unique id of a term. */
   readonly uuid: () => string;
   readonly featureSet?: string;
   /** An earlier controller of this node failed: resources may be running that this one does not know. */
@@ -30,7 +30,7 @@ export interface ControllerSetup {
   readonly about?: Readonly<Record<string, string>>;
 }
 
-/** Names of the options below, old ones too: a change of others is no reason to read them. */
+/** The options used below, with their legacy names. They are read again only when one of these changes. */
 export const CONTROLLER_OPTIONS = [
   'cluster-recheck-interval',
   'dc-deadtime',
@@ -56,7 +56,7 @@ export const CONTROLLER_OPTIONS = [
 
 type Name = (typeof CONTROLLER_OPTIONS)[number];
 
-/** Cluster options that the controller itself heeds, as they are now. */
+/** The current values of the cluster options that the controller uses. */
 export class ControllerOptions {
   /** A configured agent needs words instead of timestamps in `node_state`. */
   hasLegacyAgents = false;
@@ -86,7 +86,7 @@ export class ControllerOptions {
     }
   }
 
-  /** Milliseconds after which the scheduler looks again though nothing has changed; 0 is never. */
+  /** Milliseconds after which an idle DC calculates a transition; 0 for never. */
   get recheckInterval(): number {
     return this.duration('cluster-recheck-interval', 15 * 60_000);
   }
@@ -111,27 +111,27 @@ export class ControllerOptions {
     return this.duration('join-finalization-timeout', 0) || 30 * 60_000;
   }
 
-  /** Milliseconds that a node may take to get rid of its resources. */
+  /** Milliseconds that a node may take to stop its resources at shutdown. */
   get shutdownEscalation(): number {
     return this.duration('shutdown-escalation', 20 * 60_000);
   }
 
-  /** Milliseconds that a member may be without its controller; 0 is any time. */
+  /** Milliseconds that a member may be without its controller; 0 for no limit. */
   get nodePendingTimeout(): number {
     return this.duration('node-pending-timeout', 0);
   }
 
-  /** Milliseconds for which further changes are waited for before the scheduler is asked. */
+  /** Milliseconds to wait for further changes before calculating a transition. */
   get transitionDelay(): number {
     return this.duration('transition-delay', 0);
   }
 
-  /** Resources wait for the node that they were shut down with. */
+  /** Resources stay locked to a node that has shut down cleanly. */
   get keepsLocks(): boolean {
     return isTrue(this.get('shutdown-lock'));
   }
 
-  /** Failures to fence a node after which nobody tries any more. */
+  /** The number of failures to fence a node after which the DC gives up. */
   get fencingAttempts(): number {
     const text = this.get('fencing-max-attempts') ?? this.get('stonith-max-attempts');
     const count = text === undefined ? undefined : parseScore(text);
@@ -144,12 +144,12 @@ export class ControllerOptions {
     return reaction === 'panic' ? PANIC : FATAL;
   }
 
-  /** Who has lost quorum is to be fenced: if nobody does that, by its own watchdog. */
+  /** A node that loses quorum must be fenced, if necessary by its own watchdog. */
   get fencesWithoutQuorum(): boolean {
     return /^(?:fence|suicide)$/i.test(this.get('no-quorum-policy') ?? '');
   }
 
-  /** Why this node may not take part: others would count on a watchdog that does not end it in time. */
+  /** Why this node must not join: its peers would rely on a watchdog that does not reset it in time. */
   watchdogProblem(hasWatchdog: boolean, seconds: number): string | undefined {
     const name = 'fencing-watchdog-timeout';
     const value = this.get(name) ?? this.get('stonith-watchdog-timeout') ?? '0';
@@ -160,12 +160,11 @@ export class ControllerOptions {
     return isTooShort ? `${name} (${value}) too short (must be >${1000 * seconds}ms)` : undefined;
   }
 
-  /** Share of a node's cores that the cluster may bring it to. */
+  /** The fraction of a node's CPU capacity above which actions are throttled. */
   get loadThreshold(): number {
     return Number.parseFloat(this.get('load-threshold') ?? '80%') / 100 || 0;
   }
 
-  /** How much nodes take at a time. */
   get limits(): LoadLimits {
     return this.loads.limits(Math.max(0, int(this.get('node-action-limit'), 0)));
   }

@@ -9,15 +9,15 @@ import { FATAL, PANIC } from '../../lib/os/processes/panic.js';
 import type { ProcessEnd } from '../../lib/os/processes/subdaemon.js';
 import { Liveness, MOST_MISSED } from './liveness.js';
 
-/** A daemon that the launcher looks after. */
+/** A daemon that the launcher supervises. */
 export interface Subdaemon {
   readonly name: string;
   readonly socket: DaemonName;
-  /** It cannot live without the cluster layer. */
+  /** It exits without the cluster layer. */
   readonly needsCluster: boolean;
 }
 
-/** In the order in which they start; they stop the other way round. */
+/** In start order; they stop in reverse. */
 export const SUBDAEMONS: readonly Subdaemon[] = [
   { name: 'pacemaker-based', socket: 'cib', needsCluster: true },
   { name: 'pacemaker-fenced', socket: 'fencer', needsCluster: true },
@@ -28,15 +28,18 @@ export const SUBDAEMONS: readonly Subdaemon[] = [
 ];
 
 export type LauncherEvent =
-  /** With the process ids of daemons that have outlived an earlier launcher; and whether sbd has to ask first. */
+  /**
+   * `survivors`: the process ids of daemons that have outlived an earlier launcher. `awaitsSbd`: wait for sbd's first
+   * ping.
+   */
   | { readonly kind: 'start'; readonly survivors?: ReadonlyMap<string, number>; readonly awaitsSbd?: boolean }
-  /** sbd has asked how this node is; or it has heard that all has stopped, and has let go. */
+  /** sbd has pinged the launcher, or has disconnected after learning of the completed shutdown. */
   | { readonly kind: 'sbd-asked' | 'sbd-left' }
   | { readonly kind: 'started'; readonly name: string; readonly pid: number }
-  /** Nobody knows how a survivor has ended. */
+  /** The exit status of a survivor is unknown. */
   | { readonly kind: 'ended'; readonly name: string; readonly end: ProcessEnd | undefined }
   | { readonly kind: 'answered'; readonly name: string }
-  /** The cluster layer has gone, or come back. */
+  /** The connection to the cluster layer was lost or restored. */
   | { readonly kind: 'cluster'; readonly isThere: boolean }
   | { readonly kind: 'shutdown' };
 
@@ -47,20 +50,20 @@ export type LauncherEffect =
   /** Tell the fencers that this node runs the cluster daemons. */
   | { readonly kind: 'announce' }
   | LogEffect
-  /** End the host at once; if that cannot be, all daemons. */
+  /** Reset the host at once or, if that is impossible, kill all daemons. */
   | { readonly kind: 'panic' }
   | { readonly kind: 'exit'; readonly status: number };
 
-/** It cannot work on this host: another attempt would end the same way. */
+/** The exit status of a daemon that cannot run on this host, so that a respawn would fail too. */
 const UNAVAILABLE = 69;
 /** A daemon that keeps exiting is respawned at once this many times, and then at intervals. It is never given up. */
 const IMMEDIATE_RESPAWNS = 10;
 const RESPAWN_INTERVAL_MS = 2000;
 /** A daemon that has run this long starts with a clean record. */
 const STABLE_UPTIME_MS = 60_000;
-/** Milliseconds that a daemon may take to stop. The controller takes as long as the node's resources do. */
+/** The controller has no such limit, since it waits for the node's resources. */
 const STOP_TIME = 180_000;
-/** Milliseconds that sbd may take to learn that all has stopped. It asks once a second, as a rule. */
+/** How long sbd may take to learn of the completed shutdown. By default it pings once a second. */
 const SBD_TIME = 30_000;
 const CONTROLLER = 'pacemaker-controld';
 
@@ -72,28 +75,28 @@ interface Child extends Subdaemon {
   ends: number;
   endedAt?: number;
   respawnAt?: number | undefined;
-  /** It is to run again when the cluster layer is back. */
+  /** It will be respawned when the cluster layer is back. */
   waits: boolean;
 }
 
-/** Starts the daemons of a node, starts those again that end by mistake or hang, and stops them in order. */
+/** Starts a node's daemons, respawns those that exit or hang, and stops them in order. */
 export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   state: LauncherState = 'init';
   private readonly children: readonly Child[];
   private hasCluster = true;
   private isFatal = false;
-  /** sbd resets the host if this ends without a word to it. */
+  /** sbd resets the host if the launcher exits without notifying it. */
   private isWatched = false;
   /** The last controller has failed: resources may still run. */
   private isAbandoned = false;
   /** The daemon that is being stopped. */
   private stopping: Child | undefined;
-  /** When it is killed, or sbd is waited for no longer, on the monotonic clock. */
+  /** When that daemon is killed, or the wait for sbd ends, on the monotonic clock. */
   private forceAt: number | undefined;
   private readonly liveness = new Liveness();
   private effects: LauncherEffect[] = [];
 
-  /** @param failsFast the failure of a daemon ends the host (`PCMK_fail_fast`) */
+  /** @param failsFast the failure of a daemon resets the host (`PCMK_fail_fast`) */
   constructor(private readonly failsFast = false) {
     this.children = SUBDAEMONS.map((one) => ({ ...one, pid: undefined, isAlive: false, ends: 0, waits: false }));
   }
@@ -143,7 +146,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     this.effects.push({ kind: 'log', level, text, event });
   }
 
-  /** Nothing is to run that sbd does not watch. For survivors it has been waited for before. */
+  /** No daemon starts before sbd watches the node. If there are survivors, an earlier launcher has waited for that. */
   private begin(survivors: ReadonlyMap<string, number>, awaitsSbd: boolean, now: number): void {
     if (this.isEnding) return;
     if (awaitsSbd && !this.isWatched && survivors.size === 0) {
@@ -289,7 +292,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     this.stopNext(now);
   }
 
-  /** One after the other: each is needed until those that started after it have stopped. */
+  /** Stops one daemon at a time: each is needed until those that started after it have stopped. */
   private stopNext(now: number): void {
     const next = [...this.children].reverse().find(({ isAlive }) => isAlive);
     if (next && next === this.stopping) return;
@@ -299,7 +302,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       this.state = 'shutdown_complete';
       const text = this.isFatal ? 'Shutting down and staying down after fatal error' : 'Shutdown complete';
       this.log('notice', text, { kind: 'stopped' });
-      // Once sbd has heard of it, it does not reset this node any more, on which others may count.
+      // After a clean stop sbd no longer resets this node. After a failure, peers may rely on that reset.
       if (this.isWatched && !this.isFatal && !this.isAbandoned) this.forceAt = now + SBD_TIME;
       else this.exit();
       return;

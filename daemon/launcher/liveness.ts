@@ -1,27 +1,27 @@
-/** Milliseconds between two rounds of questions, and the rounds that a daemon may miss: Pacemaker's half a minute. */
+/** Together, these give Pacemaker's limit of half a minute. */
 export const PING_INTERVAL = 6000;
 export const MOST_MISSED = 5;
 
 /**
- * Which daemons answer. One that hangs keeps its place in the cluster, which then waits for it for ever.
- * Rounds count, not time: if a whole host stands still, none of its daemons is to blame.
+ * Detects hung daemons, which would stay in their process groups and block the cluster. It counts missed pings, not
+ * time, so that no daemon is killed after the whole host was paused.
  */
 export class Liveness {
   /** When the next round is due, on the monotonic clock; undefined before `begin`. */
   deadline: number | undefined;
-  /** Rounds that have passed since a question that is still open, by daemon. */
+  /** By daemon, the rounds since its unanswered ping. */
   private readonly open = new Map<string, number>();
 
   begin(now: number): void {
     this.deadline = now + PING_INTERVAL;
   }
 
-  /** It has answered, or ended. */
+  /** The daemon has answered or exited. */
   clear(name: string): void {
     this.open.delete(name);
   }
 
-  /** @returns how many rounds each daemon has missed; one that has missed none is to be asked. Empty unless a round is due. */
+  /** @returns the rounds that each daemon has missed; one with 0 is due for a ping. Empty unless a round is due. */
   round(names: readonly string[], now: number): ReadonlyMap<string, number> {
     if (this.deadline === undefined || now < this.deadline) return new Map();
     this.begin(now);

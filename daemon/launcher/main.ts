@@ -18,10 +18,10 @@ import { Launcher, type LauncherEffect, type LauncherEvent } from './core.js';
 import { DaemonProcesses, hasSurvivors } from './processes.js';
 import { SbdLink } from './sbd/link.js';
 
-/** Exit status where what it needs does not run: whoever supervises it may start it again. */
+/** The exit status if a required service is not running. The service manager may then retry. */
 const UNAVAILABLE = 69;
 
-/** Start the cluster on this node, and look after its daemons until it is stopped. @returns the exit status */
+/** Starts and supervises this node's daemons until it is stopped. @returns the exit status */
 export async function runLauncher(version: string): Promise<number> {
   const { env } = process;
   const settings = readDaemonSettings('pacemakerd', [], env, clock.now);

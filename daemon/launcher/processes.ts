@@ -4,20 +4,20 @@ import { bootId, startOf } from '../../lib/os/processes/process.js';
 import { type ProcessEnd, startDaemon } from '../../lib/os/processes/subdaemon.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 
-/** A process: its id alone may be another's later. */
+/** The start time guards against the reuse of a process id. */
 interface Known {
   readonly pid: number;
   readonly start: string | undefined;
 }
 
-/** What a launcher leaves for the next one, should it be killed. */
+/** The record from which the next launcher takes over, if this one is killed. */
 interface Roster {
   readonly boot: string;
   readonly run: string;
   readonly daemons: readonly (readonly [name: string, Known])[];
 }
 
-/** Milliseconds between two looks at a process that is not our child: nobody tells us of its end. */
+/** An adopted process is not our child, so its exit has to be polled. */
 const LOOK = 100;
 const NOT_EXECUTED = 127;
 
@@ -25,17 +25,17 @@ const isAlive = ({ pid, start }: Known): boolean => start !== undefined && start
 const wantsPanic = ({ pid }: Known): boolean => existsSync(panicRequest(pid));
 
 /**
- * The processes of a node's daemons. They outlive a launcher that is killed, and so do the node's
- * resources: the next launcher finds them by a roster, and goes on with them.
+ * The processes of a node's daemons. They and the node's resources outlive a launcher that is killed. The next launcher
+ * finds them in the roster, and adopts them.
  */
 export class DaemonProcesses {
   private readonly running: Map<string, Known>;
-  /** What the CIB says of a node's state lasts as long as one of these daemons, or their launcher. */
+  /** Identifies this run. The CIB's status stays valid while any of its daemons or their launcher is running. */
   private readonly run: string;
 
   /**
    * @param file of the roster, in the run directory; only the launcher that has the socket there may use it
-   * @param ended how is not known of those that were taken over
+   * @param ended gets no exit status for an adopted process
    */
   constructor(
     private readonly file: string,
@@ -54,8 +54,8 @@ export class DaemonProcesses {
   }
 
   /**
-   * @param isRespawn it need not take what others know of its node for void
-   * @returns undefined if no process could be made; its end is told all the same
+   * @param isRespawn the state that peers have for this node is still valid
+   * @returns undefined if the process could not be created; `ended` is then called too
    */
   start(name: string, isRespawn: boolean): number | undefined {
     const environment = { ...process.env, METRONOME_RUN: this.run, ...(isRespawn && { PCMK_respawned: 'true' }) };
@@ -81,7 +81,7 @@ export class DaemonProcesses {
     try {
       if (known && isAlive(known)) process.kill(known.pid, signal);
     } catch {
-      // It has ended this very moment.
+      // It has just exited.
     }
   }
 
@@ -114,12 +114,12 @@ function readRoster(file: string): Roster | undefined {
   }
 }
 
-/** Whole or not at all, but without waiting for a disk: it means nothing after a crash of the host. */
+/** Atomic, but not synced: the roster is obsolete after a crash of the host. */
 function writeRoster(file: string, roster: Roster): void {
   try {
     writeFileSync(`${file}.new`, JSON.stringify(roster), { mode: 0o600 });
     renameSync(`${file}.new`, file);
   } catch {
-    // A full /run is no reason not to serve.
+    // The cluster must start even if /run is full.
   }
 }

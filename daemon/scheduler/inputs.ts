@@ -6,10 +6,10 @@ import { type Files, systemFiles } from '../../lib/os/fs/files.js';
 import { withTimeouts } from '../../lib/os/fs/timeouts.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 
-/** Why an input is kept: those that something is wrong with are kept longer. */
+/** Inputs with errors or warnings have their own series, which are kept longer. */
 export type Series = 'pe-error' | 'pe-warn' | 'pe-input';
 
-/** The option that says how many are kept, and how many if it is not set; -1 is all. */
+/** The option that limits each series, and its default; -1 for no limit. */
 const LIMITS: Readonly<Record<Series, readonly [option: string, otherwise: number]>> = {
   'pe-error': ['pe-error-series-max', -1],
   'pe-warn': ['pe-warn-series-max', 5000],
@@ -22,12 +22,12 @@ const READ_TIMEOUT_MS = 2000;
 const MAX_BACKLOG = 64 * 1024 * 1024;
 
 /**
- * The CIBs that were decided on, to be replayed (`crm_simulate -x`): numbered files of each series,
- * where the oldest is replaced once there are enough. `SERIES.last` has the next number.
+ * The scheduler's inputs, saved for `crm_simulate -x`. Each series is a ring of numbered files, and `SERIES.last` has
+ * the next number.
  */
 export class SavedInputs {
   private readonly next = new Map<Series, number>();
-  /** One after the other, so that a number is never that of two. */
+  /** Serialises the writes, so that two never use the same number at once. */
   private saving: Promise<void> = Promise.resolve();
   private backlog = 0;
 
@@ -37,8 +37,8 @@ export class SavedInputs {
   ) {}
 
   /**
-   * Save a CIB, later.
-   * @param failed told if it could not be saved
+   * Saves a CIB in the background.
+   * @param failed is called if it could not be saved
    * @returns where it will be; undefined if none of this series are kept, or the disk hangs
    */
   async save(
@@ -81,14 +81,14 @@ export class SavedInputs {
     await mkdir(this.directory, { recursive: true, mode: 0o750 });
     await bzip2To(`${path}.new`, text);
     await rename(`${path}.new`, path);
-    // The directory is hacluster's: nothing that is in it is written through.
+    // hacluster owns the directory, so a symbolic link in it must not be followed.
     const last = join(this.directory, `${series}.last`);
     await rm(`${last}.new`, { force: true });
     await writeFile(`${last}.new`, String(following), { flag: 'wx' });
     await rename(`${last}.new`, last);
   }
 
-  /** Settles when all that was to be saved is. */
+  /** Waits for the pending writes. */
   async finish(): Promise<void> {
     await this.saving;
   }

@@ -8,7 +8,7 @@ import { SchedulerService } from './service.js';
 
 const NAME = 'pacemaker-schedulerd';
 
-/** Run the scheduler until it is told to stop. @returns the exit status */
+/** Runs the scheduler until it is stopped. @returns the exit status */
 export const runScheduler = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log }) => {
     const { env } = process;

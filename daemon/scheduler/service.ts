@@ -15,11 +15,11 @@ import type { SavedInputs, Series } from './inputs.js';
 
 const DEPTH = 256;
 
-/** The scheduler as a daemon: decides on the CIBs that it is given, and saves them. */
+/** Calculates transitions for the DC, and saves their inputs. */
 export class SchedulerService implements Service {
   /** The last input, and where it is saved. */
   private last: { readonly digest: string; readonly file: string | undefined } | undefined;
-  /** Those of the last input. Each is logged when it appears, not with every transition. */
+  /** The last input's deprecation messages. Each is logged when it appears, not with every transition. */
   private deprecations: ReadonlySet<string> = new Set();
 
   constructor(
@@ -35,7 +35,7 @@ export class SchedulerService implements Service {
     return { graph, inputFile: await this.tell(cluster, cib, transition) };
   }
 
-  /** Log what was decided, and save what it was decided on. */
+  /** @returns the file of the saved input */
   private async tell(cluster: Cluster, text: string, transition: number): Promise<string | undefined> {
     const deprecations = new Set<string>();
     for (const { level, text: line, legacy, finding } of cluster.log) {

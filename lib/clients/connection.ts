@@ -8,20 +8,20 @@ import { nextSerial } from '../os/serial.js';
 import type { Stream } from './daemon-stream.js';
 import { connectToDaemon } from './listener.js';
 
-/** Daemons split nothing: a reply is as large as it is. */
+/** A reply of any size comes as one frame. */
 const MAX_FRAME = 0x7fff_ffff;
 
 /** A connection to a daemon that speaks JSON (`lib/ipc/service.ts`). */
 export interface Connection {
-  /** @throws CibError the daemon's, or `ENOTCONN` if it ends meanwhile */
+  /** @throws CibError the daemon's error, or `ENOTCONN` if it exits meanwhile */
   request<Reply>(body: object): Promise<Reply>;
-  /** What the daemon tells unasked. While one listens, the process stays alive. */
+  /** Subscribes to the daemon's notifications. A listener keeps the process alive. */
   onEvent(listener: (event: unknown) => void): void;
   /** Send bytes on a channel that client and daemon have agreed on. */
   send(channel: number, data: Buffer): void;
   /** Bytes from the daemon; valid only until the listener returns. */
   onData(listener: (channel: number, data: Buffer) => void): void;
-  /** The daemon has ended. */
+  /** The daemon has closed the connection. */
   onClosed(listener: () => void): void;
   close(): void;
 }
@@ -33,7 +33,7 @@ interface Waiting {
 
 /**
  * Connect to a daemon of this host.
- * @param program what the client calls itself, for the daemon's log
+ * @param program the client's name, for the daemon's log
  * @throws CibError `ENOTCONN` if it does not run, `EACCES` if it does not serve this user
  */
 export async function connectDaemon(name: DaemonName, env: LocationEnvironment, program: string): Promise<Connection> {
@@ -41,7 +41,7 @@ export async function connectDaemon(name: DaemonName, env: LocationEnvironment, 
   return connectionOver(stream, program);
 }
 
-/** Speak with a daemon over a connection that is there. */
+/** A connection over an open stream. */
 export const connectionOver = (stream: Stream, program: string): Connection => new StreamConnection(stream, program);
 
 class StreamConnection implements Connection {
@@ -51,7 +51,7 @@ class StreamConnection implements Connection {
   private received: (channel: number, data: Buffer) => void = () => {};
   private readonly output = new FrameGatherer((bytes) => this.stream.write(bytes));
   private nextId = 1;
-  /** Why nothing can be asked any more. */
+  /** The error for all further requests. */
   private closed: CibError | undefined;
 
   constructor(
@@ -127,7 +127,7 @@ class StreamConnection implements Connection {
     const value = parsed(text, kind !== FRAME.done);
     if (kind === FRAME.done) this.settle(id)?.done(value);
     else if (kind === FRAME.event) for (const listener of this.events) listener(value);
-    // Without an id it is about the connection.
+    // An error without an id concerns the whole connection.
     else if (id === 0) this.lost(readError(text));
     else this.settle(id)?.failed(readError(text));
   }

@@ -2,21 +2,20 @@ import { connect } from 'node:net';
 
 /** A connection to a daemon, as a stream of bytes. */
 export interface Stream {
-  /** Called with what comes in, and once when the connection is no more. */
+  /** `closed` is called once, when the connection ends. */
   listen(data: (chunk: Buffer) => void, closed: () => void): void;
   write(data: Buffer): void;
-  /** Send what is waiting, then close. */
+  /** Flushes, then closes. */
   end(): void;
   destroy(): void;
-  /** Does waiting for it keep the process alive? At first it does. */
+  /** Whether the stream keeps the process alive. Initially it does. */
   ref(): void;
   unref(): void;
 }
 
 /**
- * Connect to a Unix socket. The executable is built with `build/bun/daemon-stream.js` in the place of this
- * file, which does the same at less cost.
- * @returns the code of the error if that cannot be done
+ * Connects to a Unix socket. The executable replaces this module with the faster `build/bun/daemon-stream.js`.
+ * @returns the error code on failure
  */
 export function connectTo(path: string): Promise<Stream | string> {
   return new Promise((resolve) => {

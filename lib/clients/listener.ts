@@ -5,9 +5,9 @@ import { daemonAccount } from '../os/accounts.js';
 import { connectTo, type Stream } from './daemon-stream.js';
 
 /**
- * Connect to the first of some sockets on which a daemon of root, hacluster or this user listens. Nothing
- * is said to anybody else's: a client tells secrets, and would act on what it is told.
- * @throws CibError `ENOTCONN` if no daemon listens, `EACCES` if the one that may be there is not to be talked to
+ * Connects to the first socket on which a daemon of root, hacluster or this user listens. Other users' sockets are
+ * skipped, because a client sends secrets and acts on the replies.
+ * @throws CibError `ENOTCONN` if no daemon listens, `EACCES` if a socket is untrusted or inaccessible
  */
 export async function connectToDaemon(paths: readonly string[]): Promise<{ stream: Stream; path: string }> {
   let refused: CibError | undefined;
@@ -35,16 +35,15 @@ function resolved(path: string): string | undefined {
 }
 
 /**
- * What lets others decide who listens at a path without links: a socket that is theirs, or a
- * directory above it in which they could put another. As nobody else can change a path of which this
- * finds nothing, it stays true until the connection is made.
+ * Why a path without symbolic links is untrusted: another user owns it, or could replace one of its components. No
+ * other user can change a path that passes, so the check does not race with the connection.
  */
 export function foreignPart(path: string): string | undefined {
   const trusted = new Set([0, process.geteuid?.(), lstatSync('/').uid]);
   for (let at = path; ; at = dirname(at)) {
     const { uid, mode } = lstatSync(at);
     if (!trusted.has(uid) && uid !== daemonAccount()?.uid) return `${at} belongs to another user (uid ${uid})`;
-    // Where a sticky bit is, only the owner of an entry can replace it.
+    // With the sticky bit, only the owner of an entry can replace it.
     if (at !== path && (mode & 0o022) !== 0 && (mode & 0o1000) === 0) return `${at} is writable by other users`;
     if (at === dirname(at)) return undefined;
   }

@@ -3,7 +3,7 @@ import { encodeFrame, FRAME } from '../ipc/frame.js';
 import { type DaemonName, type LocationEnvironment, socketPaths } from '../ipc/location.js';
 import { connectToDaemon } from './listener.js';
 
-/** Settles unless a daemon hangs: when it has taken a client and read from it, or at once if it does not listen. */
+/** Resolves when a daemon has accepted and read a ping, or at once if it does not listen. Blocks while it hangs. */
 export async function ping(name: DaemonName, env: LocationEnvironment): Promise<void> {
   try {
     const { stream } = await connectToDaemon(socketPaths(name, env));

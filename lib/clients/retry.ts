@@ -1,10 +1,9 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Clock } from '../os/time/clock.js';
 
-/** Milliseconds between attempts, and until a daemon that does not come is given up. */
 const RETRY_INTERVAL_MS = 50;
 const CONNECT_TIMEOUT_MS = 30_000;
-/** It does not listen yet, or is busy with its own start. */
+/** The errors of a daemon that is still starting. */
 const COMING: readonly string[] = ['ENOTCONN', 'EAGAIN'];
 
 /** Connect to a daemon that may still be starting. @throws CibError the last attempt's */
@@ -20,7 +19,7 @@ export async function untilThere<Client>(connect: () => Promise<Client>, clock: 
   }
 }
 
-/** A connection that is made when it is needed first, and anew when it was lost. */
+/** Connects on first use, and again after the connection is lost. */
 export function reconnecting<Client extends { onClosed(listener: () => void): void }>(
   connect: () => Promise<Client>,
   clock: Clock,

@@ -2,12 +2,12 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { Notification } from '../../../lib/clients/cib/client.js';
 import { isOfDaemons } from '../../../lib/clients/cib/touches.js';
 
-/** States of nodes and the histories in them; their attributes have a manager of their own. */
+/** Node states and their resource history. Transient attributes are left to the attribute manager. */
 const STATE = /^\/cib\/status(?:$|\/node_state(?:\[[^\]]*\])?(?:$|\/lrm))/;
 const NODE = /^\/cib(?:\/configuration(?:\/nodes(?:\/node\[[^\]]*\])?)?)?$/;
 const OF_ROOT = ['dc-uuid', 'have-quorum'];
 
-/** Whether what only controllers know was changed by others, as when the CIB is erased, or replaced by an older copy. */
+/** Whether another client changed state that controllers own, as by erasing the CIB or restoring an older copy. */
 export const isOverwriting = (change: Notification): boolean =>
   change.isTakeover || (!isOfDaemons(change) && change.patch.elements('change').some(concernsState));
 

@@ -20,9 +20,8 @@ const REQUESTS: Readonly<Record<ControllerRequest['kind'], Check>> = {
 };
 
 /**
- * What a request to the controller would be to the CIB, for users whom ACLs bind: what it knows of resources
- * stands in the states of nodes.
- * @throws CibError `EPROTO`; `EACCES` for what takes root, whatever the ACLs say
+ * The CIB requests by which a request is checked against the ACLs: a read or write of the node states concerned.
+ * @throws CibError `EPROTO`; `EACCES` for a request that needs root, whatever the ACLs allow
  */
 export function equivalentRequests(body: unknown): readonly Request[] {
   const request = checkRequest<ControllerRequest>(body, REQUESTS);

@@ -6,7 +6,6 @@ import type { Answer, OperationEvent } from '../operations/effects.js';
 import type { ControllerMessage } from '../protocol/messages.js';
 import type { ControllerState } from '../states.js';
 
-/** What clients' requests need of the controller. */
 interface RequestHost {
   readonly self: NodeRecord;
   readonly nodes: ClusterNodes;
@@ -23,7 +22,7 @@ export interface RequestResult {
   readonly error?: { readonly code: ErrorCode; readonly message: string } | undefined;
 }
 
-/** Keys of what clients have asked for: they are paired with no transition. */
+/** The key of a client's operation, which belongs to no transition. */
 const KEY = /^client:(\d+):(\d+)$/;
 
 const isMember = ({ member, online }: NodeRecord): boolean => member > 0 && online > 0;
@@ -36,7 +35,7 @@ export class ClientRequests {
 
   constructor(private readonly host: RequestHost) {}
 
-  /** A client of this node asks. @param remote the node behind this one where it runs */
+  /** Handles a local client's request. @param remote the remote node where the client runs */
   ask(id: number, request: ControllerRequest, remote?: string): void {
     const { self, nodes, emit } = this.host;
     const node = request.node === undefined ? self : nodes.byName(request.node);
@@ -60,7 +59,7 @@ export class ClientRequests {
     for (const [id, owing] of this.forwarded) if (owing === node) this.responded(id, { error });
   }
 
-  /** Do what a client wants of this node, be it a client of another. */
+  /** Performs a request that is addressed to this node, by a client on any node. */
   perform(request: ControllerRequest, from: number, id: number, remote?: string): void {
     const { host } = this;
     const reply = (value: unknown): void => this.reply(from, id, { value });
@@ -99,7 +98,7 @@ export class ClientRequests {
     }
   }
 
-  /** @returns whether that is the end of what a client has asked for */
+  /** @returns whether the answer was for a client's request */
   answered({ key, refused }: Answer): boolean {
     const parts = KEY.exec(key);
     if (!parts) return false;

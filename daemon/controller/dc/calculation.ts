@@ -10,7 +10,7 @@ const MAX_SCHEDULER_FAILURES = 5;
 export class Calculation {
   /** The cluster has changed since the scheduler's last input was read. */
   isDue = true;
-  /** The next moment at which `proceed` has something to do. */
+  /** When `proceed` must be called next. */
   deadline: number | undefined;
   private request: { readonly id: number; readonly timeoutAt: number; isSuperseded?: boolean } | undefined;
   private lastId = 0;

@@ -7,7 +7,7 @@ import type { ControllerOptions } from '../options.js';
 import type { ControllerState } from '../states.js';
 import type { GraphAction } from '../transition/graph.js';
 
-/** What the DC role uses of its controller. */
+/** The DC role's interface to its controller. */
 export interface DcHost {
   readonly nodes: ClusterNodes;
   readonly ledger: FencingLedger;

@@ -6,7 +6,6 @@ import type { Observation } from '../transition/observation.js';
 import { countFailure, describeResult, judgeResult } from '../transition/result.js';
 import type { DcHost } from './host.js';
 
-/** The DC, as far as changes of the CIB steer it. */
 interface Steered {
   readonly term: string;
   readonly execution: TransitionExecution | undefined;
@@ -17,7 +16,7 @@ interface Steered {
 const connects = ({ task, resource }: GraphAction): boolean =>
   task === 'start' && resource !== undefined && isRemoteNode(resource.agent);
 
-/** What changes of the CIB lead to: actions end, failures are counted, transitions are aborted. */
+/** Reacts to changes of the CIB: confirms actions, counts failures and aborts transitions. */
 export class CibObserver {
   constructor(
     private readonly dc: Steered,
@@ -55,7 +54,7 @@ export class CibObserver {
 
   private takeRemoval({ node, reason, path }: Extract<Observation, { kind: 'removed' }>): void {
     const { dc } = this;
-    // Where it is expected, the transition goes on. But what is gone may have kept something from starting.
+    // An expected removal does not abort the transition, but the removed state may have blocked a start.
     if (dc.execution?.takesDown(node)) dc.recalculate(reason, path);
     else dc.abort(reason, path);
   }
@@ -76,7 +75,7 @@ export class CibObserver {
       this.host.log(verdict.exit === verdict.expected ? 'info' : 'notice', describeResult(entry, name, verdict));
     if (abort) this.dc.abort(abort);
     else if (ends && !ends.succeeded) this.dc.abort('Event failed');
-    // Resources are probed on a guest node only once it is there.
+    // Resources are probed on a guest node only once it is connected.
     else if (ends && connects(ends.action)) this.dc.recalculate('Remote node integrated');
   }
 }

@@ -1,13 +1,13 @@
 import type { NodeRecord } from '../nodes/nodes.js';
 
-/** Why the scheduler is to look again later. */
+/** The reason for a planned recalculation. */
 type Cause =
-  /** Time alone may have changed something. */
+  /** A time-based rule or timeout may have taken effect. */
   | 'time'
-  /** The controller of the node with this id should be there by then (`node-pending-timeout`). */
+  /** The `node-pending-timeout` of the node with this id. */
   | number;
 
-/** When the scheduler is to look again; moments of the monotonic clock. */
+/** The planned recalculations, on the monotonic clock. */
 export class Rechecks {
   private readonly due = new Map<Cause, number>();
 
@@ -15,12 +15,12 @@ export class Rechecks {
     return this.due.size > 0 ? Math.min(...this.due.values()) : undefined;
   }
 
-  /** Of several moments for one cause the earliest counts, so that nothing puts it off for ever. */
+  /** The earliest time for a cause wins, so that it cannot be postponed indefinitely. */
   plan(cause: Cause, at: number): void {
     this.due.set(cause, Math.min(at, this.due.get(cause) ?? at));
   }
 
-  /** Nodes have come or gone. @param timeout milliseconds that a member may be without its controller; 0 is any time */
+  /** Nodes have joined or left. @param timeout `node-pending-timeout` in milliseconds; 0 for none */
   awaitControllers(nodes: readonly NodeRecord[], timeout: number, now: number): void {
     for (const { id, member, online } of nodes) {
       if (timeout > 0 && member > 0 && online === 0) this.plan(id, now + timeout);
@@ -32,7 +32,7 @@ export class Rechecks {
     for (const cause of causes) this.due.delete(cause);
   }
 
-  /** @returns whether any is due; those are over then */
+  /** Removes the rechecks that are due. @returns whether there were any */
   take(now: number): boolean {
     const causes = [...this.due].filter(([, at]) => at <= now).map(([cause]) => cause);
     this.cancel(...causes);

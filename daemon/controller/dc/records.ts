@@ -9,7 +9,7 @@ import type { FencedNode } from '../fencing/ledger.js';
 import { type ClusterNodes, NO_TIME, type NodeRecord } from '../nodes/nodes.js';
 import { remoteState, removeHistory, statePath } from '../operations/cib-requests.js';
 
-/** Where Pacemaker's own options are. */
+/** The property set for the options that the DC maintains. */
 const OPTIONS = 'cib-bootstrap-options';
 
 function merge(section: string, input: Element): Request {
@@ -41,7 +41,7 @@ function nodeState(node: NodeRecord, inWords: boolean): Element {
   return expected === undefined ? state : state.set('expected', expected);
 }
 
-/** Of such a node, this controller knows only that it is not here. */
+/** Whether this controller knows nothing about a node except that it is absent. */
 export const isUnaccounted = ({ member, online, expected }: NodeRecord): boolean =>
   member === 0 && online === 0 && expected === undefined;
 

@@ -6,7 +6,7 @@ import type { DcHost } from './host.js';
 
 /** Asks the interlock before an action is sent, and reports what it refuses. A refusal has no other effect. */
 export class Refusals {
-  /** Those of the last transition, and of the running one so far. */
+  /** The refusals of the last transition, and of the running one so far. */
   notices: readonly RefusalNotice[] = [];
   private current: RefusalNotice[] = [];
 

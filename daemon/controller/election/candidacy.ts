@@ -26,11 +26,11 @@ export interface ElectionResult {
   readonly silent: readonly number[];
 }
 
-/** One controller's part in elections: when it calls one, what it sends, and when it has heard enough. */
+/** One controller's part in elections: when it calls one, what it sends, and when the election is complete. */
 export class Candidacy {
   private members: readonly GroupMember[] = [];
   private readonly candidates = new Map<number, Candidate>();
-  /** By node, since when it owes a candidacy. A further election does not extend its time. */
+  /** By node, since when its candidacy is awaited. A further election does not extend its time. */
   private readonly owedSince = new Map<number, number>();
   /** `closing`: this node has proposed to go on without the missing ones. */
   private phase: 'open' | 'closing' | 'over' = 'over';

@@ -1,13 +1,13 @@
 import type { GroupMember } from '../../../lib/clients/membership/membership.js';
 import { isSameName } from '../../../lib/clients/membership/registry.js';
 
-/** What a controller says of itself when the group changes. */
+/** The state that a controller announces in an election. */
 export interface Candidate {
   readonly node: number;
   readonly name: string;
   readonly boot?: string | undefined;
   readonly featureSet: string;
-  /** Milliseconds that it has run. */
+  /** Milliseconds. */
   readonly uptime: number;
   /** The term in which it last joined a DC, or is the DC. */
   readonly term?: string | undefined;
@@ -61,7 +61,7 @@ export function elect(candidates: readonly Candidate[]): Candidate | undefined {
   return best;
 }
 
-/** Names a group by its members, so that what is said of one is never taken for another. */
+/** Identifies a group by its members, so that candidacies from an earlier membership are recognised. */
 export const groupName = (members: readonly GroupMember[]): string =>
   members
     .map(({ node, pid }) => `${node}.${pid}`)

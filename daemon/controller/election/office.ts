@@ -16,7 +16,7 @@ export interface OfficeHost extends DcHost {
   readonly quorumChangedAt: number;
 }
 
-/** Who the DC is, as one controller sees it. Terms begin and end only here. */
+/** Tracks which node is the DC, as one controller sees it. Terms begin and end only here. */
 export class Office {
   /** Id of the node that was elected last. */
   dcNode: number | undefined;
@@ -66,7 +66,7 @@ export class Office {
     if (!host.standing.isEstablished && host.isQuorate()) this.dc.quorumChanged(host.quorumChangedAt);
   }
 
-  /** Stop acting for the current DC, be it this node or another. */
+  /** Stop acting for the current DC, whether that is this node or another. */
   endTerm(state: ControllerState, input: string): void {
     const { host } = this;
     if (this.dc) host.emit({ kind: 'watch-status', isOn: false });

@@ -13,7 +13,7 @@ import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ControllerEvent } from '../effects.js';
 
-/** A controller's view of who is in office. */
+/** A controller's view of the current DC and its term. */
 export interface Authority {
   /** Id of the node that was elected last. */
   readonly dcNode: number | undefined;

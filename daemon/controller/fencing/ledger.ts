@@ -4,7 +4,7 @@ import { invariant } from '../../../lib/os/invariant.js';
 import type { Candidate } from '../election/election.js';
 import { type ClusterNodes, NO_TIME, type NodeRecord } from '../nodes/nodes.js';
 
-/** Action ids that are remembered; the fencer's own history is no longer. */
+/** The number of action ids to remember: at least the length of the fencer's history. */
 const MAX_REMEMBERED = 500;
 const MAX_RECENT = 32;
 

@@ -1,13 +1,13 @@
 import type { LoadLimits } from '../transition/execution.js';
 
-/** How busy a node is, as far as that keeps it from work for the cluster. */
+/** The throttling level that follows from a node's load. */
 type Strain = 'high' | 'medium' | 'low' | 'none';
 
 export interface NodeLoad {
   readonly strain: Strain;
-  /** Actions that an idle node takes at a time. */
+  /** The number of concurrent actions on an idle node. */
   readonly capacity: number;
-  /** The same as its operator wants it, before any other number (`PCMK_node_action_limit`). */
+  /** `PCMK_node_action_limit`, which overrides `capacity` and the cluster option. */
   readonly limit?: number | undefined;
 }
 
@@ -20,11 +20,11 @@ const EXCESS: readonly (readonly [Strain, number])[] = [
 const SHARES: Readonly<Record<Strain, number>> = { none: 1, low: 1 / 2, medium: 1 / 4, high: 0 };
 
 /**
- * @param average how many processes wanted to run during the last minute
- * @param threshold share of the cores that the cluster may bring a node to; 0 is any
+ * @param average the one-minute load average
+ * @param threshold `load-threshold` as a fraction; 0 disables throttling
  */
 export function loadOf(average: number, cores: number, threshold: number): NodeLoad {
-  // With a single core, little has to come before all else waits
+  // A single core saturates sooner.
   const limit = threshold * (cores === 1 ? 0.6 : cores);
   const strain = limit > 0 ? EXCESS.find(([, factor]) => average > factor * limit)?.[0] : undefined;
   return { strain: strain ?? 'none', capacity: 2 * cores };
@@ -38,7 +38,7 @@ export class NodeLoads {
     this.byName.set(node, load);
   }
 
-  /** @param limit actions at a time on any node; 0: each its own */
+  /** @param limit `node-action-limit`; 0 to use each node's capacity */
   limits(limit: number): LoadLimits {
     return {
       perNode: (node) => {

@@ -8,7 +8,7 @@ import type { ConfiguredNodes } from '../effects.js';
 export interface NodeRecord {
   readonly id: number;
   name: string;
-  /** Since when it is a member of the cluster layer; 0 if it is none. */
+  /** Since when it is a member of the cluster layer; 0 if it is not. */
   member: number;
   /** Since when its controller is in the process group; 0 if it is not. */
   online: number;
@@ -175,7 +175,7 @@ export class ClusterNodes {
   }
 }
 
-/** A node has come or gone. */
+/** The log entry for a node that has joined or left the cluster layer. */
 export function announcePresence({ name, member, expected }: NodeRecord): LogEffect {
   const state = member === 0 ? 'lost' : 'member';
   const kind = state === 'lost' && expected === 'down' ? 'left' : state;

@@ -15,7 +15,7 @@ import { addHistory, statePath } from '../operations/cib-requests.js';
 /** An ordinary election or join is over long before this. */
 const WAIT_NOTICE_DELAY_MS = 5000;
 
-/** Keeps what this controller is holding back in its `node_state`. */
+/** Publishes this controller's long waits and interlock refusals in its `node_state`. */
 export class Notices {
   /** When the current wait is to be published. */
   deadline: number | undefined;

@@ -3,15 +3,15 @@ import { CibError } from '../../../cib/result/error.js';
 import { STANDBY, setStandby } from '../../../lib/clients/cib/start-state.js';
 import type { ControllerHost } from '../driver.js';
 
-/** Milliseconds between attempts: the CIB manager may hear of quorum a moment after the controller. */
+/** The CIB manager may learn of quorum a moment after the controller. */
 const PAUSE = 20;
 
 type Host = Pick<ControllerHost, 'cib' | 'clock' | 'log' | 'membership'>;
 
 /**
- * Have this node join in standby, or online, whatever it was before (`PCMK_node_start_state`, `pacemakerd --standby`).
- * Settles when that is in the configuration; or at once without quorum, and then it is written when quorum comes.
- * @throws CibError if the CIB refuses for another reason: a node that is meant to run nothing must not join so
+ * Puts this node in standby or online before it joins (`PCMK_node_start_state`, `pacemakerd --standby`). Without quorum
+ * it returns at once, and writes the state when quorum is gained.
+ * @throws CibError if the CIB refuses for another reason, since a node meant for standby must not join online
  */
 export async function enterStartState(state: string | undefined, host: Host): Promise<void> {
   const { log, membership } = host;

@@ -10,7 +10,7 @@ interface AnnouncementHost {
 }
 
 /**
- * Makes sure that a migration's target hears of it. A target that was cut off at that moment would otherwise rejoin
+ * Ensures that a migration's target is notified of it. A target that was cut off at that moment would otherwise rejoin
  * with a history that says "not running", and nothing would contradict that once the source is lost.
  */
 export class MigrationAnnouncements {

@@ -32,7 +32,7 @@ export const pendingMigrationsPath = (node: string, resource: string): string =>
 export const remoteState = (name: string, values: Readonly<Record<string, string>>): Request =>
   addHistory(new Element('node_state', { remote_node: 'true', id: name, uname: name, ...values }));
 
-/** The change of the CIB that adds what a `node_state` says of resources to what is known of them. */
+/** Merges a `node_state` into the status section. */
 export const addHistory = (state: Element): Request => ({
   operation: 'modify',
   section: 'status',
@@ -40,7 +40,7 @@ export const addHistory = (state: Element): Request => ({
   options: { canCreate: true },
 });
 
-/** The same where that is all there is to know of the node's resources. */
+/** Replaces a node's whole resource history. */
 export const replaceHistory = (state: Element, keepsLocks: boolean): Request[] => [
   ...removeHistory(state.id ?? '', keepsLocks),
   addHistory(state),
@@ -52,7 +52,7 @@ export function migrationTargetsPath(source: string, resource?: string): string 
   return `/cib/status/node_state/lrm/lrm_resources/lrm_resource${which}[@${MIGRATION_SOURCE}=${xpathLiteral(source)}]`;
 }
 
-/** What the CIB says of a node's resources is old; which of them wait for it may have to stay. */
+/** Deletes a node's resource history. @param keepsLocks keep its shutdown locks */
 export function removeHistory(id: string, keepsLocks: boolean): Request[] {
   const history = `${statePath(id)}/lrm`;
   const resources = `${history}/lrm_resources/lrm_resource`;

@@ -3,7 +3,7 @@ import type { ActionResult, AgentReference, ResourceAction } from '../../../lib/
 import type { LogEffect } from '../../../lib/os/logging/log.js';
 import type { GraphAction } from '../transition/graph.js';
 
-/** What happens to a node's resources. */
+/** The events that concern one node's resources. */
 export type OperationEvent =
   /** The results of these actions were lost with a previous executor or controller. */
   | { readonly kind: 'unreported'; readonly actions: readonly ResourceAction[] }
@@ -11,7 +11,7 @@ export type OperationEvent =
   | { readonly kind: 'asked'; readonly action: GraphAction; readonly key: string }
   /** An agent's metadata; undefined if it has none. */
   | { readonly kind: 'described'; readonly agent: AgentReference; readonly metadata: string | undefined }
-  /** The executor did not take an action. */
+  /** The executor rejected an action. */
   | { readonly kind: 'refused'; readonly action: ResourceAction; readonly reason: string }
   /** The action was recorded as pending, but never reached the executor. */
   | { readonly kind: 'withdrawn'; readonly action: ResourceAction; readonly reason: string }
@@ -29,7 +29,7 @@ export type OperationEvent =
   | { readonly kind: 'guest-exited'; readonly container: string }
   /** A failure that no monitor has seen. */
   | { readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference; readonly reason?: string }
-  /** An operation that does not recur any more; false if there was none. */
+  /** A recurring operation was cancelled; `found` is false if the executor did not have it. */
   | { readonly kind: 'cancelled'; readonly request: Cancellation; readonly found: boolean };
 
 /** Earlier migrations of a resource to `target` no longer show where it is. */
@@ -39,7 +39,7 @@ export interface MigrationObsolete {
   readonly target: string;
   /** Id of the node from which a new migration begins, if one does. */
   readonly source?: string | undefined;
-  /** Only says that the target has heard of the new migration. */
+  /** The message only confirms that the target knows of the new migration. */
   readonly isConfirmation?: boolean | undefined;
 }
 
@@ -47,7 +47,7 @@ export interface Cancellation {
   readonly resource: string;
   readonly action: string;
   readonly interval: number;
-  /** Of the action that asked for it. */
+  /** The transition key of the `cancel` action. */
   readonly key: string;
 }
 
@@ -73,12 +73,12 @@ export type OperationEffect =
   | { readonly kind: 'answer'; readonly answer: Answer }
   | LogEffect;
 
-/** The end of an action that leaves no trace in the CIB. */
+/** The result of an action that has no history entry. */
 export interface Answer {
   readonly key: string;
   readonly exitStatus: number;
   /** Why it was not executed. */
   readonly refused?: string | undefined;
-  /** Instead of an end: an action needs more time. `key` is then empty, so that an older DC ignores the answer. */
+  /** Not a result: an action needs more time. `key` is then empty, so that an older DC ignores the answer. */
   readonly queued?: { readonly key: string; readonly waitMs: number } | undefined;
 }

@@ -7,7 +7,6 @@ import type { ActionResult, ExecutionStatus } from '../../../lib/clients/executo
 import { NO_TERM, readKey, writeKey } from '../transition/key.js';
 import type { AgentTraits } from './traits.js';
 
-/** How an operation ended, or that it has not. */
 export type RecordedStatus = ExecutionStatus | 'pending';
 
 /** A result as it is recorded. */
@@ -100,7 +99,7 @@ function traitDigests(
   const digests: [string, string][] = [];
   if (!traits) return digests;
   const { reload, restart, secret } = traits;
-  // Names are looked for with the blanks around them
+  // The scheduler searches for a name with its surrounding spaces.
   const list = (names: readonly string[]): string => ` ${names.join(' ')} `;
   if (interval === 0 && reload !== undefined) {
     const counting = new Map([...parameters].filter(([name]) => restart.includes(name)));

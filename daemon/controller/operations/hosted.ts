@@ -54,7 +54,7 @@ export class HostedResources {
     for (const node of this.nodes) node.written(id, error);
   }
 
-  /** The writes that put all that is known here into the CIB. */
+  /** The requests that write the whole history of this node and its remote nodes. */
   history(): Request[] {
     const state = this.local.operations.history.state();
     const inFlight = this.nodes.flatMap(({ operations }) => operations.listInFlight());

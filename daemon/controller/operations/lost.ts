@@ -7,11 +7,11 @@ import { historyEntries } from './entry.js';
 const UNRECORDED = new Set(['cancel', 'delete', 'notify', 'meta-data']);
 
 /**
- * An operation whose result never came is recorded as one that took too long: a node that hangs may still
- * carry it out, and the resource must not start elsewhere before it was stopped there, or the node fenced.
+ * Records an operation whose result never arrived as timed out. A hung node may still execute it, so the resource must
+ * not start elsewhere until it has been stopped there or the node is fenced.
  * @param key of the action in its transition
  * @param now seconds since 1970-01-01 UTC
- * @returns the change of the CIB that says so; none if such an action leaves no trace
+ * @returns the CIB requests; none for an action that has no history entry
  */
 export function recordLost(action: GraphAction, key: string, now: number): Request[] {
   const { kind, task, node, resource, interval, timeout, parameters } = action;

@@ -94,7 +94,7 @@ export class NodeHistory {
     return made;
   }
 
-  /** Drop what an operation outdates by beginning. */
+  /** Drop the entries that become outdated when an operation begins. */
   begin(request: ResourceAction, action: GraphAction): void {
     const history = this.open(request, action);
     if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
@@ -102,7 +102,7 @@ export class NodeHistory {
     // A probe may come before the migration has ended.
     const mayBeMarked = history.migrationSource || this.kind === 'inherited';
     if (mayBeMarked && (changesState(request) || request.interval > 0)) history.migrationSource = '';
-    // It means that the CIB has lost these entries, and a resync must not bring them back.
+    // A probe shows that the CIB has lost these entries, and a resync must not restore them.
     else if (request.action === 'monitor' && history.migrationSource) history.entries.clear();
   }
 
@@ -237,7 +237,7 @@ export class NodeHistory {
     if (id !== undefined && entries.get(id) === obsoleteMigration) this.erase(resource, id);
   }
 
-  /** @param answer is sent once the CIB has lost the entry */
+  /** @param answer is sent once the entry has been deleted from the CIB */
   erase(resource: string, id: string, answer?: Answer): void {
     this.resources.get(resource)?.entries.delete(id);
     this.emit({ kind: 'erase', xpath: historyPath(this.node.name, resource, id), ...(answer && { answer }) });

@@ -21,7 +21,7 @@ const UNRECORDED = new Set(['notify', 'cancel', 'delete', 'meta-data']);
 const RELEASING = new Set(['stop', 'demote', 'migrate_to']);
 /** After a change of agent, these still concern the service that the old agent started. */
 const FOR_RUNNING_AGENT = new Set(['stop', 'demote', 'notify']);
-/** Longer delays are not waited for, in milliseconds. */
+/** The transition does not wait for a monitor with a longer `start-delay`. */
 const LONGEST_DELAY = 5 * 60 * 1000;
 
 const withMeta = (parameters: Readonly<Record<string, string>>, meta: boolean): [string, string][] =>
@@ -30,7 +30,7 @@ const withMeta = (parameters: Readonly<Record<string, string>>, meta: boolean): 
 /** Executes actions on one node's resources, and records them in its history. Results come back as events. */
 export class NodeOperations {
   readonly history: NodeHistory;
-  /** No resource is started any more. */
+  /** The node is shutting down, and refuses starts. */
   isStopping = false;
   private readonly metadata = new AgentMetadata((agent) =>
     this.effects.push({ kind: 'describe', agent, node: this.place }),
@@ -278,7 +278,7 @@ export class NodeOperations {
     this.effects.push({ kind: 'cancel', request, node: this.place });
   }
 
-  /** An operation recurs no more. Its entry is erased if the DC cancelled it; a stop leaves it. */
+  /** A recurring operation has ended. Its entry is erased if the DC cancelled it; a stop leaves it. */
   private forgetOperation({ resource, action, interval }: Cancellation): void {
     const id = `${resource}_${action}_${interval}`;
     const request = this.cancelling.get(id);

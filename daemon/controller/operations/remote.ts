@@ -25,7 +25,7 @@ interface RemoteHost {
 
 /** A connection that this node has, or is making. */
 interface RemoteConnection {
-  /** Or the probe that may find it. */
+  /** The action that opens it, or the probe that may find it. */
   readonly start: GraphAction;
   /**
    * `handed over`: another node takes it over, so its end here is not that of the remote node. `detached`: the node has
@@ -160,7 +160,7 @@ export class RemoteNodes {
       if (connection?.state !== 'handed over') this.depart(node);
       this.connections.delete(node);
     }
-    // It may have been connected to another node meanwhile: what is known here is old.
+    // Another node may have hosted the connection meanwhile, so the local history is outdated.
     if (isOpening(action) || action === 'stop') this.byName.delete(node);
   }
 
@@ -186,7 +186,7 @@ export class RemoteNodes {
     this.announcePresence(node, true, !isResumed);
   }
 
-  /** With `shutdown` among its attributes it would never be connected again. */
+  /** Deletes the node's attributes: with `shutdown` set, it would never be connected again. */
   private depart(node: string): void {
     this.host.emit({ kind: 'forget-attributes', node });
     this.announcePresence(node, false);
@@ -245,8 +245,8 @@ export class RemoteNodes {
   }
 
   /**
-   * A remote node wants to stop: the scheduler empties a node that has the attribute `shutdown`, and then
-   * disconnects it. In maintenance it would do neither: then the node is let go with all that runs there.
+   * A remote node requests its shutdown. The scheduler drains and disconnects a node that has the `shutdown` attribute.
+   * In maintenance mode it would do neither, so the node is disconnected with its resources running.
    */
   leave(node: string): void {
     const connection = this.connections.get(node);

@@ -74,7 +74,7 @@ const UNPROMOTED_EXITS = new Set<number>([Exit.ok, Exit.notRunning]);
 const PROMOTED_EXITS = new Set<number>([Exit.runningPromoted, Exit.failedPromoted]);
 
 /**
- * Follow a clone instance's role, and tell the scheduler of a doubt when its stop fails.
+ * Tracks a clone instance's role, and marks a failed stop if the instance may still be promoted.
  * @param promoted the instances that may be promoted
  * @param hasUnknownPast a failed probe may then hide a promotion. Otherwise it is of an instance that never ran.
  */

@@ -11,7 +11,7 @@ import { hasFailed } from './entry.js';
 export const readable = (action: string, interval: number): string =>
   action === 'monitor' && interval === 0 ? 'probe' : action;
 
-/** What the log says of the end of an action, and the event that it is. */
+/** The log entries and the structured event for an action's result. */
 export function logResult(result: ActionResult, node: string): LogEffect[] {
   const { request, status, exitStatus, exitReason, call, output } = result;
   const { resource, action, interval, timeout } = request;

@@ -3,11 +3,11 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseAgentXml } from '../../../lib/agents/metadata-xml.js';
 
-/** What the history of a resource needs to know of its agent. */
+/** The parts of an agent's metadata that history entries depend on. */
 export interface AgentTraits {
-  /** The action by which a running resource takes new parameters, if there is one. */
+  /** The agent's reload action, if it has one. */
   readonly reload: 'reload' | 'reload-agent' | undefined;
-  /** Parameters whose change takes a restart. */
+  /** Parameters whose change requires a restart. */
   readonly restart: readonly string[];
   /** Parameters that reports leave out. */
   readonly secret: readonly string[];
@@ -15,10 +15,10 @@ export interface AgentTraits {
 
 export const NO_TRAITS: AgentTraits = { reload: undefined, restart: [], secret: [] };
 
-/** Names that hold secrets where an agent does not say which do. */
+/** The default for an agent that marks no parameter as private. */
 const USUAL_SECRETS = new Set(['password', 'passwd', 'user']);
 
-/** Read them from an agent's metadata; what cannot be read has none. */
+/** Invalid metadata yields no traits. */
 export function readTraits(metadata: string): AgentTraits {
   let root: Element;
   try {
@@ -42,7 +42,7 @@ export function readTraits(metadata: string): AgentTraits {
   const reload = isRecent ? 'reload-agent' : 'reload';
   return {
     reload: actions.has(reload) ? reload : undefined,
-    // Before OCF 1.1, what is not unique could be changed by a reload
+    // Before OCF 1.1, every parameter that is not unique is reloadable.
     restart: named((parameter) => (isRecent ? !isTrue(parameter.get('reloadable')) : isTrue(parameter.get('unique')))),
     secret: secret.length > 0 ? secret : named((parameter) => USUAL_SECRETS.has(parameter.get('name') ?? '')),
   };

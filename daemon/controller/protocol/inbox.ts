@@ -16,7 +16,7 @@ interface InboxHost extends OfficeHost, ResultHost {
   finishJoin(): void;
 }
 
-/** What a controller does with the group's messages, its own included. Orders of a former term never get here. */
+/** Handles the group's messages, including this controller's own. Orders of a former term never get here. */
 export class Inbox {
   constructor(
     private readonly host: InboxHost,

@@ -6,7 +6,7 @@ import type { NodeLoad } from '../nodes/load.js';
 import type { Answer, MigrationObsolete } from '../operations/effects.js';
 import type { GraphAction } from '../transition/graph.js';
 
-/** What only the DC sends. */
+/** The messages that only the DC sends. */
 export type DcOrder =
   /** `nodes` are to bring their resource history in the CIB up to date; those in `rewrite` replace all of it. */
   | {
@@ -34,7 +34,7 @@ export type DcOrder =
 /** Sent by all when an election begins. */
 export interface Hello {
   readonly kind: 'hello';
-  /** Names the electorate. */
+  /** Identifies the group's membership (`groupName`). */
   readonly group: string;
   readonly candidate: Candidate;
   /** In a repetition after `election-timeout`: the election is to end without these nodes. */

@@ -8,17 +8,17 @@ import { ReadyQueue } from './ready-queue.js';
 const COMPLETION_ACTIONS = ['done', 'wait', 'restart', 'shutdown'] as const;
 export type CompletionAction = (typeof COMPLETION_ACTIONS)[number];
 
-/** How many actions a cluster takes at a time. */
+/** Limits on concurrent actions. */
 export interface LoadLimits {
   /** On one node, by its name. */
   perNode(node: string): number;
-  /** In all, where the transition asks for so many; 0 is any number. */
+  /** In the whole cluster, given the transition's `batch-limit`; 0 for no limit. */
   total(wanted: number): number;
 }
 
 export const NO_LIMITS: LoadLimits = { perNode: () => Number.POSITIVE_INFINITY, total: (wanted) => wanted };
 
-/** Synapses, by what became of them. */
+/** Numbers of synapses, by outcome. */
 export interface TransitionCounts {
   readonly complete: number;
   readonly pending: number;
@@ -31,7 +31,7 @@ type State = 'waiting' | 'running' | 'confirmed' | 'lost';
 interface Job {
   readonly place: number;
   readonly synapse: Synapse;
-  /** Names of the nodes whose load it counts to. */
+  /** Names of the nodes against whose limits it counts. */
   readonly nodes: readonly string[];
   state: State;
   hasFailed: boolean;
@@ -46,7 +46,7 @@ const isMigration = ({ task }: GraphAction): boolean => task === 'migrate_to' ||
 const disconnects = ({ task, resource }: GraphAction): boolean =>
   task === 'stop' && resource !== undefined && isRemoteNode(resource.agent);
 
-/** Whose load an action counts to: both ends of a migration; for a remote node, the host of its connection. */
+/** The nodes against whose limits an action counts: both ends of a migration, or the host of a remote connection. */
 function nodesOf(action: GraphAction): string[] {
   const { kind, router, parameters, node } = action;
   if (kind !== 'resource') return [];
@@ -61,7 +61,7 @@ function nodesOf(action: GraphAction): string[] {
 /** Milliseconds; 0 unless the action starts a recurring monitor. */
 const recurrenceOf = ({ task, interval }: GraphAction): number => (task === 'monitor' ? interval : 0);
 
-/** All that decides whether a job may begin. */
+/** Jobs with the same key are subject to the same limits. */
 const laneOf = ({ synapse: { action, isUnconditional }, nodes }: Job): string =>
   `${action.kind} ${isUnconditional} ${isMigration(action)} ${recurrenceOf(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
 
@@ -85,7 +85,7 @@ export class TransitionExecution {
   private running = 0;
   /** On the monotonic clock. */
   private yieldingSince: number | undefined;
-  /** Those whose time runs. */
+  /** The running jobs that have a deadline. */
   private readonly timed = new Set<Job>();
   private readonly load = new Map<string, { jobs: number; migrations: number }>();
 
@@ -120,8 +120,8 @@ export class TransitionExecution {
   }
 
   /**
-   * Actions that begin now, in order, with the pseudo-actions that are passed. When there
-   * are none, and none runs, the transition is complete.
+   * Begins all actions that can begin now, including pseudo-actions, and returns them in order. If there are none and
+   * none is running, the transition is complete.
    */
   advance(now: number): GraphAction[] {
     const begun: GraphAction[] = [];
@@ -235,7 +235,7 @@ export class TransitionExecution {
     return this.byId.get(id)?.state === 'confirmed';
   }
 
-  /** The end of an action. @returns false if it had ended before */
+  /** Records an action's result. @returns false if it had ended before */
   confirm(id: number, succeeded: boolean): boolean {
     const job = this.byId.get(id);
     if (!job || job.state === 'confirmed' || job.state === 'lost') return false;
@@ -256,8 +256,8 @@ export class TransitionExecution {
   }
 
   /**
-   * A node is gone: what it did, or was to do, will never end. Fencing goes on.
-   * @returns what is lost by that
+   * A node is lost, so its running and waiting actions will never end. Fencing continues.
+   * @returns those actions
    */
   loseNode({ id, name }: { readonly id: string; readonly name: string }): GraphAction[] {
     const isThere = ({ kind, node, router }: GraphAction): boolean =>
@@ -302,7 +302,7 @@ export class TransitionExecution {
     return actions.find(({ kind }) => kind === 'fencing') ?? actions[0];
   }
 
-  /** The cancellation of a recurring operation, if it is part of this. */
+  /** This transition's action that cancels a recurring operation, if any. */
   cancellation(key: string, node: string): GraphAction | undefined {
     return this.cancellations.get(`${node} ${key}`);
   }
@@ -336,7 +336,7 @@ export class TransitionExecution {
     );
   }
 
-  /** Free a complete transition's actions, but for those that late changes of the CIB are matched with. */
+  /** Free a complete transition's actions, except those that late changes of the CIB are matched with. */
   release(): void {
     invariant(this.isComplete, 'only a complete transition is released');
     this.graph = { ...this.graph, synapses: [], holdings: [] };
@@ -346,7 +346,7 @@ export class TransitionExecution {
     this.dependents.clear();
   }
 
-  /** What became of it, for the log. @param source where its input is saved */
+  /** The transition's summary for the log. @param source where its input is saved */
   describe(source: string): string {
     const { complete, pending, skipped, incomplete } = this.counts;
     const counts = `Complete=${complete}, Pending=${pending}, Fired=0, Skipped=${skipped}, Incomplete=${incomplete}`;

@@ -6,26 +6,26 @@ import { parseInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { AgentReference } from '../../../lib/clients/executor/executor.js';
 
-/** A transition as the scheduler hands it over (`transition_graph`). */
+/** The scheduler's `transition_graph`, parsed. */
 export interface TransitionGraph {
   readonly id: number;
   /** Milliseconds that an answer may take beyond the action itself (`cluster-delay`). */
   readonly networkDelay: number;
   /** Milliseconds. */
   readonly fencingTimeout: number;
-  /** Actions at a time: 0 as the load allows, -1 any number. */
+  /** Maximum of concurrent actions: 0 as the load allows, -1 for no limit. */
   readonly batchLimit: number;
-  /** Migrations at a time on a node: 0 or less is any number. */
+  /** Maximum of concurrent migrations per node; 0 or less for no limit. */
   readonly migrationLimit: number;
   /** What a failed start and a failed stop add to the fail count: `INFINITY` or `1`. */
   readonly failedStartOffset: string;
   readonly failedStopOffset: string;
-  /** Seconds since 1970-01-01 UTC: time alone changes something then; 0 for never. */
+  /** When a time-based rule or timeout next takes effect, in seconds since 1970-01-01 UTC; 0 for never. */
   readonly recheckBy: number;
   /** The names of the nodes that are still executing an action of a former DC. */
   readonly busyNodes: readonly string[];
   readonly synapses: readonly Synapse[];
-  /** What was active when the transition was calculated. Empty unless an action has a limit. */
+  /** The resources that were active when the transition was calculated. Empty unless an action has a limit. */
   readonly holdings: readonly Holding[];
 }
 
@@ -36,9 +36,9 @@ export interface Holding {
   readonly isPromoted: boolean;
 }
 
-/** An action, and what must be done before it. */
+/** An action and its prerequisites. */
 export interface Synapse {
-  /** It also follows a failed input, and goes on in an aborted transition: a notification of what has happened. */
+  /** It also runs after a failed input and in an aborted transition, as post-notifications do. */
   readonly isUnconditional: boolean;
   readonly action: GraphAction;
   /** Ids of actions. */
@@ -59,24 +59,21 @@ export interface GraphResource {
 
 export interface GraphAction {
   readonly id: number;
-  /**
-   * Who does it: an executor; a controller, or the fencer; or nobody, as it is only a point in the
-   * transition.
-   */
+  /** Executed by an executor, a controller or the fencer. A pseudo-action is only an ordering point. */
   readonly kind: 'resource' | 'cluster' | 'fencing' | 'pseudo';
   readonly task: string;
-  /** RESOURCE_TASK_INTERVAL, or what else names it. */
+  /** The operation key, usually RESOURCE_TASK_INTERVAL. */
   readonly key: string;
   readonly node?: GraphNode | undefined;
-  /** Name of the cluster node behind which a remote node is. */
+  /** For an action on a remote node, the name of its connection's host. */
   readonly router?: string | undefined;
-  /** Milliseconds, with the delay of the start. */
+  /** Milliseconds, including `start-delay`. */
   readonly timeout: number;
   /** Milliseconds. */
   readonly interval: number;
-  /** Nobody waits for its result. */
+  /** The transition does not wait for its result. */
   readonly noWait: boolean;
-  /** Exit status that it should have. */
+  /** The expected exit status. */
   readonly expected: number;
   readonly resource?: GraphResource | undefined;
   /** Parameters, and meta attributes with `CRM_meta_` before their names. */
@@ -87,7 +84,7 @@ export interface GraphAction {
   readonly maintenance?: readonly { readonly node: string; readonly isOn: boolean }[] | undefined;
   /** When the resource was locked to its node, in seconds since 1970-01-01 UTC. */
   readonly lockedAt: number;
-  /** A history to be deleted is that in the CIB, whoever's it was. */
+  /** The DC deletes the history directly from the CIB, without the node's controller. */
   readonly inCib: boolean;
   /** How many nodes may hold the role that it enters; the interlock enforces this. */
   readonly limit?: number | undefined;
@@ -95,7 +92,7 @@ export interface GraphAction {
 
 const KINDS = { rsc_op: 'resource', crm_event: 'cluster', pseudo_event: 'pseudo' } as const;
 
-/** @throws CibError `bad_xml` if it is no transition */
+/** @throws CibError `bad_xml` if the element is not a valid transition graph */
 export function readGraph(root: Element): TransitionGraph {
   if (root.name !== 'transition_graph') throw new CibError('bad_xml', `<${root.name}> is not a transition graph`);
   const networkDelay = duration(root.get('cluster-delay'), 60_000);
@@ -151,7 +148,7 @@ function readAction(element: Element): GraphAction {
   const task = element.get('operation') ?? '';
   const [nodeId, name] = [element.get('on_node_uuid'), element.get('on_node')];
   const primitive = element.child('primitive');
-  // Not the scheduler's business for a recurring monitor, whose own timeout is part of its digest.
+  // The scheduler cannot apply `pcmk_monitor_timeout`, because a recurring monitor's timeout is part of its digest.
   const isDeviceMonitor = task === 'monitor' && primitive?.get('class') === 'stonith';
   const deviceTimeout = isDeviceMonitor ? Math.max(0, duration(parameters['pcmk_monitor_timeout'], 0)) : 0;
   return {
@@ -182,7 +179,7 @@ function readAction(element: Element): GraphAction {
   };
 }
 
-/** Those whose names cannot be an attribute's are elements. */
+/** Parameters whose names are invalid as XML attributes are `param` elements. */
 function readParameters(attributes: Element | undefined): Record<string, string> {
   const parameters = Object.fromEntries(attributes?.attributes() ?? []);
   for (const pair of attributes?.elements('param') ?? []) parameters[pair.get('name') ?? ''] = pair.get('value') ?? '';

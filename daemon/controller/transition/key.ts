@@ -1,12 +1,12 @@
 import { int } from '../../../cib/number/int.js';
 
-/** What pairs a result with the action that asked for it, on whatever node and in whatever transition. */
+/** Pairs a result with its action, across nodes and transitions. */
 export interface TransitionKey {
-  /** Id of the action; of what did not come from a transition, the number of its call. */
+  /** Id of the action, or the call id of an operation outside any transition. */
   readonly action: number;
   /** Number of the transition; -1 if there was none. */
   readonly transition: number;
-  /** Exit status that would be no failure. */
+  /** The expected exit status. */
   readonly expected: number;
   /** The DC's term: a UUID. */
   readonly term: string;
@@ -18,7 +18,7 @@ export const NO_TERM = 'xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx';
 export const writeKey = ({ action, transition, expected, term }: TransitionKey): string =>
   `${action}:${transition}:${expected}:${term}`;
 
-/** Undefined if the text is no such key. */
+/** Undefined if the text is not a valid key. */
 export function readKey(text: string): TransitionKey | undefined {
   const parts = /^(-?\d+):(-?\d+):(-?\d+):(\S{1,36})\s*$/.exec(text);
   if (!parts) return undefined;

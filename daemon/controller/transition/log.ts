@@ -11,10 +11,10 @@ export class TransitionLog {
 
   constructor(private readonly term: string) {}
 
-  /** Something has happened that the scheduler has to look at. @param path of what changed in the CIB */
+  /** Records a reason for the next transition. @param path of the change in the CIB */
   because(reason: string, path = ''): void {
     const id = path.match(/(?<=@id=')[^']*/g)?.at(-1) ?? '';
-    // A node's number says nothing to people
+    // A numeric node id would not help the reader.
     const subject = /^\d*$/.test(id) ? '' : `: ${id}`;
     if (this.reasons.size < MAX_REASONS) this.reasons.add(reason + subject);
   }

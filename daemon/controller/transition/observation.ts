@@ -1,16 +1,16 @@
 import type { Element } from '../../../cib/xml/element.js';
 
-/** What a change of the CIB means for the DC. */
+/** A change of the CIB, classified for the DC. */
 export type Observation =
-  /** The scheduler must look again. */
+  /** It aborts the transition. */
   | { readonly kind: 'changed'; readonly reason: string; readonly path: string }
-  /** The same, but a transition that itself takes the node down goes on. */
+  /** It aborts the transition, unless that transition is taking the node down. */
   | { readonly kind: 'removed'; readonly reason: string; readonly path: string; readonly node: string }
   /** An entry of a resource's history. */
   | { readonly kind: 'result'; readonly entry: Element; readonly node: string }
   /** Histories of several resources at once: a node has rewritten its history. */
   | { readonly kind: 'refreshed'; readonly results: readonly { readonly entry: Element; readonly node: string }[] }
-  /** An entry is gone: that is how a cancelled operation ends. */
+  /** An entry was deleted, which confirms a cancellation. */
   | { readonly kind: 'forgotten'; readonly entry: string; readonly node: string; readonly path: string };
 
 /** Read a v2 patchset, as subscribers of the CIB get it. */
@@ -21,7 +21,7 @@ const changed = (reason: string, path: string): Observation[] => [{ kind: 'chang
 function observeChange(change: Element): Observation[] {
   const [operation, path] = [change.get('operation'), change.get('path')];
   if (operation === undefined || path === undefined) return [];
-  // Where resources stand in the list decides about where they are placed
+  // The order of resources affects their placement.
   if (operation === 'move' && !path.startsWith('/cib/configuration/resources')) return [];
   const [subject] = (operation === 'modify' ? change.child('change-result') : change)?.elements() ?? [];
   const name = subject?.name;
@@ -47,7 +47,7 @@ function observeDeletion(path: string, node: string | undefined): Observation[] 
   return [{ kind: 'removed', reason: 'Node state removal', path, node }];
 }
 
-/** What was created, or what an element is after a change. */
+/** @param subject a created element, or a modified one in its new state */
 function observeContent(subject: Element, node: string | undefined, path: string): Observation[] {
   switch (subject.name) {
     case 'cib':

@@ -7,15 +7,15 @@ import type { TransitionExecution } from './execution.js';
 import type { GraphAction } from './graph.js';
 import { readKey } from './key.js';
 
-/** What an entry of a resource's history means to the DC. */
+/** The DC's interpretation of a history entry. */
 export interface ResultVerdict {
-  /** Action of the present transition that it ends. */
+  /** The action of the current transition that it ends. */
   readonly ends?: { readonly action: GraphAction; readonly succeeded: boolean } | undefined;
   /** Why the transition is aborted. */
   readonly abort?: string | undefined;
-  /** It is a failure that counts. */
+  /** The failure to add to the fail count. */
   readonly failure?: Failure | undefined;
-  /** Of what is not a result of the present transition: where it comes from. */
+  /** For a result outside the current transition: its origin, for the log. */
   readonly source?: string | undefined;
   readonly exit: number;
   readonly expected: number;
@@ -31,8 +31,8 @@ export interface Failure {
 }
 
 /**
- * Judge a result that came into the CIB (Pacemaker's process_graph_event). Undefined if the operation
- * has not ended, or its end is known.
+ * Interprets a result in the CIB (Pacemaker's process_graph_event). Undefined if the operation is pending, or has been
+ * confirmed already.
  * @param term of this DC
  */
 export function judgeResult(
@@ -80,7 +80,7 @@ export function judgeResult(
   return { ends: { action, succeeded }, failure: failure && { ...failure, isIgnored }, exit, expected };
 }
 
-/** What failed, if that is a failure which counts: a probe that finds something is none. */
+/** The failure to count, if any. A probe that finds a resource running does not count. */
 function failureOf(entry: Element, exit: number, expected: number, always: boolean): Failure | undefined {
   // The history that a node writes at its join was counted when it happened.
   if (exit === expected || entry.get('crm-debug-origin') === 'build_active_RAs') return undefined;
@@ -93,7 +93,7 @@ function failureOf(entry: Element, exit: number, expected: number, always: boole
   return { resource: key.slice(0, -suffix.length), task, interval, isIgnored: false };
 }
 
-/** How the attribute manager counts a failure; after a start or a stop that failed the count may be infinite. */
+/** The attribute updates for a failure. A failed start or stop may set the fail count to INFINITY. */
 export function countFailure(
   { resource, task, interval, isIgnored }: Failure,
   node: string,
@@ -107,13 +107,13 @@ export function countFailure(
   return [...(isIgnored ? [] : [count]), { name: `last-failure-${suffix}`, value: String(now), node }];
 }
 
-/** An action whose result has not come. @param delay milliseconds that a result may take to arrive */
+/** The log message for an overdue result. @param delay `cluster-delay` in milliseconds */
 export function describeLateness({ task, node, timeout }: GraphAction, delay: number): string {
   const within = `${timeout + delay}ms (action timeout plus cluster-delay)`;
   return `Node ${node?.name} did not send ${task} result (via controller) within ${within}`;
 }
 
-/** A result in words, for the log. */
+/** The log message for a result. */
 export function describeResult(entry: Element, node: string, { exit, expected, source }: ResultVerdict): string {
   const key = readKey(entry.get('transition-key') ?? '');
   const what = `Transition ${key?.transition} action ${key?.action} (${historyKey(entry)} on ${node})`;

@@ -25,18 +25,18 @@ export interface SbdWorld {
   /** Name of this node. */
   readonly node: string;
   state(): LauncherState;
-  /** By the cluster layer. The CIB learns of a loss from a controller, which may hang. */
+  /** According to the cluster layer. The CIB learns of a loss from a controller, which may hang. */
   isQuorate(): boolean;
   post(event: LauncherEvent): void;
 }
 
-/** Answers sbd's watcher of Pacemaker, which lets the watchdog be fed only while it hears that all is well. */
+/** Serves sbd's Pacemaker watcher. sbd feeds the watchdog only while that watcher reports a healthy node. */
 export class SbdDriver {
   private readonly observer: Observer;
   private readonly guard: Running<WatcherEvent>;
-  /** With the requests by which they have subscribed. */
+  /** Each subscriber with its subscription request. */
   private readonly subscribers = new Map<QbClient, Packet>();
-  /** Who has been told that all has stopped. */
+  /** The watcher that has been notified of the completed shutdown. */
   private dismissed: QbClient | undefined;
 
   constructor(private readonly world: SbdWorld) {
@@ -62,7 +62,7 @@ export class SbdDriver {
     void this.observer.follow(() => openLive(env, 'pacemakerd'));
   }
 
-  /** Have sbd look again now: others begin to count its time at about this moment. */
+  /** Notifies sbd at once, since peers start counting the watchdog timeout at about this moment. */
   changed(): void {
     for (const [client, request] of this.subscribers) {
       if (this.isCibOver) client.close();
@@ -93,13 +93,13 @@ export class SbdDriver {
     return [node, sbdOption(env, 'n') ?? hostname().toLowerCase()];
   }
 
-  /** The CIB daemon has ended, and will not be started again. */
+  /** The CIB manager has exited, and will not be respawned. */
   private get isCibOver(): boolean {
     const state = this.world.state();
     return state === 'shutdown_complete' || (state === 'shutting_down' && !this.observer.hasCib);
   }
 
-  /** A watcher that hears of the end while it still has a CIB crashes, and then sbd resets the host. */
+  /** A watcher crashes if it learns of the shutdown while it is connected to the CIB, and sbd then resets the host. */
   private stateFor(client: QbClient): LauncherState {
     const state = this.world.state();
     if (state !== 'shutdown_complete') return state;
@@ -115,7 +115,7 @@ export class SbdDriver {
     admits: (peer) => isSbdWatcher(peer) && !this.isCibOver,
     received: (client, request) => {
       const operation = request.message.get('cib_op');
-      // sbd takes a subscription back only to make it anew.
+      // sbd unsubscribes only to subscribe again.
       if (operation === 'cib_notify') {
         this.subscribers.set(client, request);
         this.report();

@@ -7,21 +7,21 @@ import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { type Standing, standingIn, UNKNOWN } from '../../../lib/clients/sbd/minimal-cib.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 
-/** Milliseconds between two readings of a CIB that keeps changing: at least, and at most. */
+/** The pause between two reads of a CIB that keeps changing. */
 const [PAUSE, LONGEST_PAUSE] = [100, 1000];
-/** Between those, a pause is so many times as long as the reading was. */
+/** Within those bounds, the pause is this multiple of the last read's duration. */
 const REST = 9;
 
 export type ObservedCib = Pick<LiveClient, 'call' | 'subscribe' | 'onClosed' | 'close'>;
 
-/** Keeps to what the CIB says of a node, however often its daemon ends. */
+/** Tracks a node's health in the CIB, across restarts of the CIB manager. */
 export class Observer {
   private known = UNKNOWN;
   private client: ObservedCib | undefined;
   private wake = (): void => {};
 
   /**
-   * @param changed is called when the node stands otherwise
+   * @param changed is called when the node's health changes
    * @param correction the change that a CIB needs, if any; it is tried again after each reading
    */
   constructor(
@@ -39,7 +39,7 @@ export class Observer {
     this.wake();
   }
 
-  /** Does not settle while the CIB daemon hangs: then nobody must vouch for the node. */
+  /** Blocks while the CIB manager hangs, so that the node is not reported as healthy. */
   async standing(): Promise<Standing> {
     try {
       await this.client?.call({ operation: 'query', options: { noChildren: true } });
@@ -65,7 +65,7 @@ export class Observer {
     }
   }
 
-  /** @throws CibError when the daemon has ended */
+  /** @throws CibError when the CIB manager exits */
   private async read(client: ObservedCib): Promise<never> {
     const { clock, node } = this;
     client.onClosed(() => this.wake());

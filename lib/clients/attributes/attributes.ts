@@ -1,4 +1,4 @@
-/** Which element holds the attribute: utilization attributes count towards what a node can take. */
+/** The element that holds the attribute. Utilization attributes define a node's capacity. */
 export type AttributeSetType = 'instance_attributes' | 'utilization';
 
 /** A change of a transient node attribute. */
@@ -6,18 +6,18 @@ export interface AttributeUpdate {
   readonly name: string;
   /** The name is a POSIX extended regular expression: all attributes that match it change. */
   readonly pattern?: boolean | undefined;
-  /** Absent: the attribute goes. `value++` and `value+=5` (or `NAME++`, `NAME+=5`) count on. */
+  /** Absent to delete the attribute. `value++` and `value+=5` increment it. */
   readonly value?: string | undefined;
   /** The local node if absent. */
   readonly node?: string | undefined;
-  /** The node is a remote or guest node: its values go with it, not with the member that runs it. */
+  /** The node is a remote or guest node, whose values do not depend on the host of its connection. */
   readonly remote?: boolean | undefined;
   /**
-   * Milliseconds to wait for further changes before the CIB is written. An attribute keeps what it was
-   * made with, unless `changes` says otherwise.
+   * Milliseconds to wait for further changes before the CIB is written. An existing attribute keeps its dampening,
+   * unless `changes` includes it.
    */
   readonly dampening?: number | undefined;
-  /** What changes of an attribute that exists already: its value if absent. */
+  /** The part of an existing attribute to update; by default its value. */
   readonly changes?: 'value' | 'dampening' | 'both' | undefined;
   /** Known to the attribute managers only, never written to the CIB. */
   readonly private?: boolean | undefined;
@@ -25,7 +25,7 @@ export interface AttributeUpdate {
   readonly set?: { readonly type?: AttributeSetType | undefined; readonly id?: string | undefined } | undefined;
 }
 
-/** When a client hears that its changes are made: when they are accepted, or this node's manager, or every node's, has them. */
+/** When an update is acknowledged: once it is accepted, applied on this node, or applied on all nodes. */
 export type SyncPoint = 'no' | 'local' | 'cluster';
 
 export interface AttributeValue {
@@ -34,7 +34,7 @@ export interface AttributeValue {
   readonly value: string;
 }
 
-/** Failures to be forgotten; what is absent matches all. */
+/** Selects the failures to clear; an absent field matches all. */
 export interface FailureFilter {
   readonly resource?: string | undefined;
   readonly node?: string | undefined;
@@ -49,9 +49,9 @@ export interface Attributes {
   update(updates: readonly AttributeUpdate[], wait?: SyncPoint): Promise<void>;
   /** Values on one node, or on all. @throws CibError `ENXIO` if there is no such attribute */
   query(name: string, node?: string): Promise<readonly AttributeValue[]>;
-  /** Forget failures: fail counts and times of last failures. */
+  /** Deletes fail counts and the times of last failures. */
   clearFailures(filter: FailureFilter): Promise<void>;
-  /** Forget all values of a node; `purge`: and that there was such a node. */
+  /** Deletes all values of a node. With `purge`, the node is also removed from the node cache. */
   forgetNode(node: string, purge?: boolean): Promise<void>;
   /** Write everything to the CIB again. */
   refresh(): Promise<void>;

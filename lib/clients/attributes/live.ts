@@ -3,7 +3,7 @@ import { type Connection, connectDaemon } from '../connection.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
 import type { Attributes, AttributeUpdate, FailureFilter, SyncPoint } from './attributes.js';
 
-/** What clients ask the attribute manager. Only a query has an answer worth reading. */
+/** Only a query returns data. */
 export type AttributesRequest =
   | { readonly kind: 'update'; readonly updates: readonly AttributeUpdate[]; readonly wait: SyncPoint }
   | { readonly kind: 'query'; readonly name: string; readonly node?: string | undefined }

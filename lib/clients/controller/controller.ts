@@ -3,12 +3,12 @@ import { type Connection, connectDaemon } from '../connection.js';
 import type { AgentReference } from '../executor/executor.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
 
-/** What a controller says of itself (`crmadmin --status`). */
+/** The reply to `crmadmin --status`. */
 export interface ControllerStatus {
   readonly node: string;
   /** State of its state machine: `S_IDLE`, `S_NOT_DC` … */
   readonly state: string;
-  /** Name of the node that coordinates the cluster. */
+  /** Name of the DC. */
   readonly dc?: string | undefined;
 }
 
@@ -16,7 +16,7 @@ export interface ControllerStatus {
 export interface KnownNode {
   readonly id: number;
   readonly name: string;
-  /** The cluster layer has it, and its controller is there. */
+  /** It is a member of the cluster layer, and its controller is running. */
   readonly isMember: boolean;
 }
 
@@ -27,11 +27,11 @@ export interface KnownNodes {
   readonly isQuorate: boolean;
 }
 
-/** The way to a resource. */
+/** Identifies the node of a resource operation. */
 export interface ResourceRoute {
-  /** Whose controller looks after it. */
+  /** The cluster node whose controller handles the request. */
   readonly node?: string | undefined;
-  /** The remote node behind that one, if it is there. */
+  /** The remote node, if the resource is on one that `node` is connected to. */
   readonly remote?: string | undefined;
 }
 
@@ -50,7 +50,7 @@ export interface WholeCleanup {
   readonly force: boolean;
 }
 
-/** What clients ask the controller; without a node, that of the local one. */
+/** A request without a node is for the local controller. */
 export type ControllerRequest =
   | { readonly kind: 'status'; readonly node?: string | undefined }
   | { readonly kind: 'nodes'; readonly node?: undefined }
@@ -61,19 +61,19 @@ export type ControllerRequest =
 
 /** The local controller, for tools. */
 export interface ControllerClient {
-  /** @throws CibError `ENXIO` if there is no such node, or its controller is not there */
+  /** @throws CibError `ENXIO` if the node is unknown or offline */
   status(node?: string): Promise<ControllerStatus>;
   nodes(): Promise<KnownNodes>;
-  /** Forget the history of a resource on a node, so that it is looked for again. */
+  /** Erases a resource's history on a node, so that it is probed again. */
   forget(resource: string, scope: CleanupScope): Promise<void>;
   /**
    * Perform a whole clean-up or refresh, fail counts included. Present where each `forget` costs a process.
    * @returns the report, as `crm_resource` prints it
    */
   cleanUp?(request: WholeCleanup): Promise<string>;
-  /** Take a resource for failed. */
+  /** Records a resource as failed. */
   fail(resource: string, agent: AgentReference, route: ResourceRoute): Promise<void>;
-  /** Have the controller of a node forget another node, unless that is still there. */
+  /** Removes a node from a controller's node cache, unless it is still a member. */
   purge(removed: string, node?: string): Promise<void>;
   /** Move a node's resources away, then stop its controller; settles when that has begun. */
   shutDown(node?: string): Promise<void>;

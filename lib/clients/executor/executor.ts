@@ -9,12 +9,12 @@ export interface AgentReference {
   readonly type: string;
 }
 
-/** Something to be done with a resource on one node. */
+/** An action of a resource on one node. */
 export interface ResourceAction {
   /** Id of the resource, with the instance number of anonymous clones as the history names it. */
   readonly resource: string;
   readonly agent: AgentReference;
-  /** Remote node where it is to run, by the name of the resource that is its connection. */
+  /** The remote node to run it on, by the id of its connection resource. */
   readonly node?: string | undefined;
   /** `start`, `monitor`, `notify` … */
   readonly action: string;
@@ -26,7 +26,7 @@ export interface ResourceAction {
   readonly startDelay: number;
   /** As the transition has them: parameters by their names, meta-attributes as `CRM_meta_…`. */
   readonly parameters: Readonly<Record<string, string>>;
-  /** Comes back with the result, untouched: the transition's key. */
+  /** Returned unchanged with the result. The controller puts the transition key here. */
   readonly userData: string;
 }
 
@@ -41,19 +41,19 @@ export interface QueuedAction {
 }
 
 /**
- * The end of one run. Every call ends with one, be it `cancelled`; a recurring action tells its first
- * result, then those that differ from the last.
+ * The result of one run. Every call has one, if only `cancelled`. A recurring action reports its first result, and then
+ * only changes.
  */
 export interface ActionResult {
   readonly request: ResourceAction;
-  /** Number of the call on its node; a recurring action keeps its own. */
+  /** The call id on its node. All runs of a recurring action share one. */
   readonly call: number;
   readonly status: ExecutionStatus;
-  /** OCF's exit status, 0 to 9, 190 and 191; of what was cancelled, that of its last run. */
+  /** The OCF exit status: 0 to 9, 190 or 191. For a cancelled action, that of its last run. */
   readonly exitStatus: number;
-  /** What the agent said of why (`ocf_exit_reason`), or the executor; empty if nothing. */
+  /** From the agent (`ocf_exit_reason`) or the executor; may be empty. */
   readonly exitReason: string;
-  /** What the agent wrote to standard error, or else to standard output; cut off if it is long. */
+  /** The agent's standard error, or else its standard output; truncated if it is long. */
   readonly output: string;
   /** Seconds since 1970-01-01 UTC: when it ran, and when its result last changed. 0: it never ran. */
   readonly ranAt: number;
@@ -63,11 +63,11 @@ export interface ActionResult {
   readonly queueTime: number;
 }
 
-/** What is told of an action, and how long it lasts; a controller needs none of them. */
+/** The controller uses none of these. */
 export interface ExecutionOptions {
-  /** Tell the result of every run. */
+  /** Report the result of every run. */
   readonly everyRun?: boolean | undefined;
-  /** Tell only this client; others hear of nothing. */
+  /** Report results only to this client. */
   readonly private?: boolean | undefined;
   /** A recurring action does not end with its client. */
   readonly lasting?: boolean | undefined;
@@ -75,7 +75,7 @@ export interface ExecutionOptions {
 
 /** An alert agent to be run, for one event and one recipient. */
 export interface AlertRun {
-  /** Of the alert, for the log. */
+  /** The alert's id, for the log. */
   readonly id: string;
   /** The program. */
   readonly path: string;
@@ -91,49 +91,49 @@ export interface AlertRun {
  */
 export interface Executor {
   /**
-   * Begin an action. Those of one resource run one after the other. A stop ends what recurs; an
-   * action that recurs already is not doubled but runs at once, under the new number.
-   * @returns the number of the call
+   * Queues an action. The actions of one resource run one at a time, and a stop cancels its recurring actions. A
+   * duplicate of a recurring action replaces it and runs at once, under the new call id.
+   * @returns the call id
    * @throws CibError
    */
   execute(action: ResourceAction, options?: ExecutionOptions): Promise<number>;
   /**
-   * Take back an action that recurs or has not begun; a recurring one that is running is killed.
+   * Cancels a recurring or queued action; a recurring one that is running is killed.
    * Its result, `cancelled`, may come before this settles.
    * @returns whether there was such an action
    */
   cancel(resource: string, action: string, interval: number, node?: string): Promise<boolean>;
-  /** Forget a resource: all its actions are cancelled, but for one that runs once and has begun. */
+  /** Removes a resource and cancels its actions, except a non-recurring one that has begun. */
   forget(resource: string, node?: string): Promise<void>;
   /**
    * The actions whose results were lost with a previous executor or client.
    * @throws CibError `EINVAL` from an executor of an earlier release
    */
   unreported(node?: string): Promise<readonly ResourceAction[]>;
-  /** The agent's own description, XML. @throws CibError */
+  /** The agent's metadata as XML. @throws CibError */
   metadata(agent: AgentReference, node?: string): Promise<string>;
-  /** Run an alert agent; nobody waits for it. */
+  /** Starts an alert agent, without waiting for its result. */
   alert(alert: AlertRun): Promise<void>;
-  /** Results of all clients' actions, also of those that have gone. */
+  /** Reports the results of all clients' actions, even if the client has disconnected. */
   onResult(listener: (result: ActionResult) => void): void;
   onQueued(listener: (queued: QueuedAction) => void): void;
   /** A remote node asks to shut down, or its connection is lost. */
   onRemoteEvent(listener: (node: string, event: 'leaving' | 'disconnected') => void): void;
-  /** The executor has ended, or cannot be reached any more. */
+  /** The connection to the executor is lost. */
   onClosed(listener: () => void): void;
   close(): void;
 }
 
-/** The agent whose resources are connections to remote nodes: it is no program. */
+/** Whether this is the built-in agent for remote connections. */
 export const isRemoteNode = ({ standard, provider, type }: AgentReference): boolean =>
   standard === 'ocf' && provider === 'pacemaker' && type === 'remote';
 
 export const REMOTE_CONNECTION_LOST = 'Lost connection to remote executor';
 
-/** The output of the action that opens a remote connection tells the controller what still holds of the node. */
+/** The output of the action that opens a remote connection: which of the node's state is still valid. */
 export const ConnectionOutput = {
-  /** The node has not restarted, so its attributes hold. */
+  /** The node has not restarted, so its attributes are valid. */
   resumed: 'resumed',
-  /** After a migration of the connection: its resource history holds, too. */
+  /** The connection has migrated, so the resource history is valid too. */
   handedOver: 'handed over',
 } as const;

@@ -16,11 +16,10 @@ interface OnNode {
   readonly node?: string | undefined;
 }
 
-/** What clients ask the executor. */
 export type ExecutorRequest =
-  /** Be told events from now on. */
+  /** Subscribes to events. */
   | { readonly kind: 'listen' }
-  /** Answered with the number of the call. */
+  /** Answered with the call id. */
   | { readonly kind: 'execute'; readonly action: ResourceAction; readonly options: ExecutionOptions }
   /** Answered with whether there was such an action. */
   | ({
@@ -29,7 +28,7 @@ export type ExecutorRequest =
       readonly action: string;
       readonly interval: number;
     } & OnNode)
-  /** Tell the agent of a resource before there is anything to do. */
+  /** Registers a resource's agent before its first action. */
   | { readonly kind: 'register'; readonly resource: string; readonly agent: AgentReference }
   /** Answered with the agent, or null if the resource is not known. */
   | { readonly kind: 'agent'; readonly resource: string }
@@ -38,7 +37,6 @@ export type ExecutorRequest =
   | { readonly kind: 'alert'; readonly alert: AlertRun }
   | ({ readonly kind: 'metadata'; readonly agent: AgentReference } & OnNode);
 
-/** What the executor tells its clients. */
 export type ExecutorEvent =
   | { readonly kind: 'result'; readonly result: ActionResult }
   | ({ readonly kind: 'queued' } & QueuedAction)
@@ -57,11 +55,11 @@ export interface RemoteGreeting {
   readonly startState?: string | undefined;
 }
 
-/** What the executor of a remote node tells besides. */
+/** The additional events of a remote node's executor. */
 export type RemoteEvent =
-  /** A client there wants to speak with a daemon of the cluster node, on a channel of the connection. */
+  /** A client on the remote node opens a channel to a daemon of the cluster node. */
   | { readonly kind: 'open'; readonly channel: number; readonly daemon: DaemonName }
-  /** It wants to stop, as soon as nothing runs there any more. */
+  /** The node requests to shut down once its resources have stopped. */
   | { readonly kind: 'shutdown' };
 
 /** The executor of this host. @throws CibError as `connectDaemon` */
@@ -88,7 +86,7 @@ export function executorOver(connection: Connection): Executor {
         const told = event as ExecutorEvent;
         if (told.kind === 'result') listener(told.result);
       });
-      // If the executor has gone, onClosed tells.
+      // A lost connection is reported by `onClosed`.
       ask({ kind: 'listen' }).catch(() => {});
     },
     onQueued(listener) {

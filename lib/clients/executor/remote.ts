@@ -15,7 +15,7 @@ export const REMOTE_PORT = 3121;
 export const KEY_FILE = '/etc/pacemaker/authkey';
 
 export interface RemoteNode {
-  /** What the cluster calls it; as its host if absent. */
+  /** The node name; by default `host`. */
   readonly name?: string;
   /** Name or address. */
   readonly host: string;
@@ -28,14 +28,14 @@ export interface RemoteNode {
 export interface RemoteExecutor extends Executor, RemoteGreeting {
   /** Settles if the node still answers. @throws CibError */
   ping(): Promise<void>;
-  /** The node wants to stop: it does so when this connection is closed. */
+  /** The node requests its shutdown, and exits when this connection is closed. */
   onShutdown(listener: () => void): void;
 }
 
 /**
  * Connect to a remote node. As long as the connection lasts, commands that agents run there reach the
  * daemons of this node.
- * @param program what the client calls itself
+ * @param program the client's name
  * @throws CibError `ENOTCONN` if it cannot be reached, `EACCES` if it has another key
  */
 export async function connectRemoteExecutor(
@@ -71,7 +71,7 @@ export async function connectRemoteExecutor(
   };
 }
 
-/** The connection below it. @throws CibError */
+/** As `connectRemoteExecutor`, but returns the raw connection. @throws CibError */
 export async function connectRemote(node: RemoteNode, env: LocationEnvironment, program: string): Promise<Connection> {
   return attach(await reach(node), node, env, program);
 }
@@ -106,7 +106,7 @@ async function reach({ host, port, key }: RemoteNode): Promise<SocketConnection>
   }
 }
 
-/** A daemon that has connections does not end by itself: there is nothing to keep alive. */
+/** `ref` and `unref` do nothing, since the calling daemon stays alive anyway. */
 const streamOver = (connection: SocketConnection): Stream => ({
   listen(data, closed) {
     connection.onData(data);
@@ -119,7 +119,7 @@ const streamOver = (connection: SocketConnection): Stream => ({
   unref: () => {},
 });
 
-/** Pass on what clients on the remote node say to daemons of this one, and the answers. No bytes: it is over. */
+/** Relays between clients on the remote node and local daemons. An empty frame closes a channel. */
 function relay(connection: Connection, node: string, env: LocationEnvironment): void {
   const channels = new Map<number, Stream>();
   const early = new Map<number, Buffer[]>();
@@ -132,7 +132,7 @@ function relay(connection: Connection, node: string, env: LocationEnvironment): 
       const { stream } = await connectToDaemon(socketPaths(daemon, env));
       channels.set(channel, stream);
       stream.listen((data) => connection.send(channel, data), over);
-      // The CIB is the same from everywhere.
+      // CIB requests do not depend on the client's node.
       if (daemon !== 'cib') stream.write(encodeFrame(FRAME.relayed, 0, node));
       for (const data of early.get(channel) ?? []) pass(channel, data);
     } catch {

@@ -1,21 +1,21 @@
 import type { ExecutionStatus } from '../executor/executor.js';
 
-/** What is done to a node: `on` unfences it. */
+/** `on` unfences a node. */
 export type FencingActionName = 'reboot' | 'off' | 'on';
 
-/** A node to be fenced, or brought back. */
+/** A request to fence or unfence a node. */
 export interface FencingRequest {
   readonly target: string;
   readonly action: FencingActionName;
   /** Milliseconds that all devices together may take. */
   readonly timeout: number;
-  /** Milliseconds: the same action, done this recently, counts. None if absent. */
+  /** Succeed at once if the same action succeeded within this many milliseconds. */
   readonly tolerance?: number | undefined;
-  /** Milliseconds to wait first; -1: not even the delays that devices are configured with. None if absent. */
+  /** Milliseconds to wait first. -1 also disables the devices' configured delays. */
   readonly delay?: number | undefined;
-  /** The boot of the target that is to end; by default, the last that the fencer knows of. */
+  /** The target's boot to fence; by default, the last that the fencer knows of. */
   readonly boot?: string | undefined;
-  /** The client believes that it has quorum. The request fails if the fencer knows better. */
+  /** The client assumes quorum. The request fails if the fencer knows that it is lost. */
   readonly hadQuorum?: boolean | undefined;
 }
 
@@ -28,18 +28,18 @@ export interface FencingAction {
   /** The boot of the target that it is about. Absent from a manual confirmation or an older build: then it is about any. */
   readonly boot?: string | undefined;
   readonly state: 'pending' | 'success' | 'failed';
-  /** Node whose fencer was asked, and what asked it there. */
+  /** The node and the client that requested it. */
   readonly origin: string;
   readonly client: string;
   /** Node that carried it out, if any has; `a human` after a manual confirmation. */
   readonly delegate?: string | undefined;
   /** Milliseconds since 1970-01-01 UTC; absent while it is pending. */
   readonly completedAt?: number | undefined;
-  /** How it ended; `noFenceDevice`: nobody can fence this target. Absent while it is pending. */
+  /** `noFenceDevice` if no node can fence the target. Absent while it is pending. */
   readonly status?: ExecutionStatus | undefined;
   /** Why it failed, if that is known. */
   readonly reason?: string | undefined;
-  /** It waited for an equal one that was under way, and ended with it. */
+  /** It was merged with an equal pending action, and shares its result. */
   readonly merged?: boolean | undefined;
   /** No device has confirmed it: the target's watchdog is taken to have expired. */
   readonly assumed?: boolean | undefined;
@@ -52,7 +52,6 @@ export const UNSEEN_BOOT = 'unseen';
 export const mayBeSameBoot = (a: string | undefined, b: string | undefined): boolean =>
   a === undefined || b === undefined || a === b;
 
-/** A fence device: an agent and what it is told. */
 export interface FencingDevice {
   readonly id: string;
   /** `fence_ipmilan` …, or `external/ssh` and the like of cluster-glue. */
@@ -61,7 +60,7 @@ export interface FencingDevice {
   readonly parameters: Readonly<Record<string, string>>;
 }
 
-/** Whom a level of the topology is for: a node, nodes whose names match, or nodes with an attribute. */
+/** The target of a fencing level: a node, a pattern of node names, or a node attribute. */
 export type LevelTarget =
   | { readonly kind: 'name'; readonly name: string }
   | { readonly kind: 'pattern'; readonly pattern: string }
@@ -78,25 +77,25 @@ export interface FencingLevel {
 /** How one action of a device ended. */
 export interface DeviceResult {
   readonly status: ExecutionStatus;
-  /** As OCF counts: 0 is success. */
+  /** An OCF exit status. */
   readonly exitStatus: number;
   /** Why it failed; empty if that is not known. */
   readonly reason: string;
   readonly output: string;
 }
 
-/** What the fencer tells its clients, on all nodes. */
+/** The fencer's notifications, on all nodes. */
 export type FencingEvent =
   | { readonly kind: 'fenced'; readonly action: FencingAction }
   | { readonly kind: 'device' | 'level'; readonly change: 'added' | 'removed'; readonly id: string }
-  /** Past actions were forgotten, or learnt of other nodes: ask for the history again. */
+  /** The history has changed, and should be read again. */
   | { readonly kind: 'history' };
 
 /** The local fencer; it finds the node that can reach the device. */
 export interface Fencer {
   /**
-   * Settles when the node is fenced, or cannot be: then its state is `failed`.
-   * @throws CibError if the fencer cannot be asked
+   * Resolves when the action has ended, also if its state is `failed`.
+   * @throws CibError if the request does not reach the fencer
    */
   fence(request: FencingRequest): Promise<FencingAction>;
   /** An operator confirms that a node is down. */
@@ -108,14 +107,14 @@ export interface Fencer {
   /** Drop the finished actions, on all nodes; of one target, or all. */
   forgetHistory(target?: string): Promise<void>;
 
-  /** Make a device known, replacing one with the same id. Whether its agent works is found out when it is used. */
+  /** Registers a device, replacing one with the same id. Its agent is not tested. */
   register(device: FencingDevice): Promise<void>;
   deregister(device: string): Promise<void>;
   registerLevel(level: FencingLevel): Promise<void>;
   deregisterLevel(target: LevelTarget, index: number): Promise<void>;
   /** Ids of the local devices that can fence a target, or of all. */
   devices(target?: string): Promise<readonly string[]>;
-  /** Run an action that fences nobody with a local device: `monitor`, `list`, `status` (of a target). */
+  /** Runs a query on a local device: `monitor`, `list` or a target's `status`. */
   run(device: string, action: string, timeout: number, target?: string): Promise<DeviceResult>;
 
   onEvent(listener: (event: FencingEvent) => void): void;

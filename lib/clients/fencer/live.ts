@@ -3,11 +3,11 @@ import { type Connection, connectDaemon } from '../connection.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
 import type { Fencer, FencingDevice, FencingEvent, FencingLevel, FencingRequest, LevelTarget } from './fencer.js';
 
-/** What clients ask the fencer; the answers are those of the methods of the same names. */
+/** The replies are those of the corresponding methods of `Fencer`. */
 export type FencerRequest =
   | { readonly kind: 'fence'; readonly request: FencingRequest }
   | { readonly kind: 'confirm'; readonly target: string }
-  /** Hear of all that happens, from now on. */
+  /** Subscribes to events. */
   | { readonly kind: 'listen' }
   | { readonly kind: 'pending' }
   | { readonly kind: 'history' | 'forget-history' | 'devices'; readonly target?: string | undefined }
@@ -48,7 +48,7 @@ export function fencerOver(connection: Connection): Fencer {
     run: (device, action, timeout, target) => ask({ kind: 'run', device, action, timeout, target }),
     onEvent: (listener) => {
       connection.onEvent((event) => listener(event as FencingEvent));
-      // Where that fails, the connection has ended, which is told by itself.
+      // A lost connection is reported by `onClosed`.
       ask({ kind: 'listen' }).catch(() => {});
     },
     onClosed: (listener) => connection.onClosed(listener),

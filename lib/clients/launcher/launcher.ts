@@ -7,7 +7,7 @@ export type LauncherState =
 
 export interface LauncherStatus {
   readonly state: LauncherState;
-  /** Milliseconds since 1970-01-01 UTC: when the state was last looked at. */
+  /** The time of the reply, in milliseconds since 1970-01-01 UTC. */
   readonly updatedAt: number;
   /** sbd's Pacemaker watcher is subscribed to the CIB. Older builds do not report it. */
   readonly hasSbdWatcher?: boolean;
@@ -15,13 +15,12 @@ export interface LauncherStatus {
   readonly sbdWatchdogSeconds?: number | undefined;
 }
 
-/** What clients ask pacemakerd. */
 export type LauncherRequest = { readonly kind: 'status' | 'shutdown' };
 
 /** The local pacemakerd. */
 export interface LauncherClient {
   status(): Promise<LauncherStatus>;
-  /** Stop the cluster on this node. Settles when it has begun; `onClosed` tells the end. */
+  /** Begins to stop the cluster on this node. `onClosed` reports the completion. */
   shutDown(): Promise<void>;
   onClosed(listener: () => void): void;
   close(): void;
@@ -35,7 +34,7 @@ export async function connectLauncher(env: ClientEnvironment, program: string): 
     status: () => ask({ kind: 'status' }),
     shutDown: () => ask({ kind: 'shutdown' }),
     onClosed(listener) {
-      // Who waits for the end must not end before it: only events keep a process alive.
+      // Only an event listener keeps the process alive until then.
       connection.onEvent(() => {});
       connection.onClosed(listener);
     },

@@ -1,4 +1,4 @@
-/** The certificates by which a cluster and qnetd know each other. All input and output is base64. */
+/** The certificates by which a cluster and qnetd authenticate each other. All input and output is base64. */
 import { NODE_PATHS, type NodeAccess } from './access.js';
 
 const { qnetd: SERVER, qdevice: CLIENT } = NODE_PATHS;

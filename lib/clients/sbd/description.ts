@@ -1,4 +1,4 @@
-/** What protects a cluster from split brain, as plain data. Times are in seconds. */
+/** The SBD configuration of a node, as plain data. Times are in seconds. */
 
 /** The settings of one sbd daemon. */
 export interface SbdSetup {
@@ -14,14 +14,14 @@ export interface SbdSetup {
 
 export interface SbdDisk {
   readonly path: string;
-  /** Tells that two paths name one disk. Old headers have none. */
+  /** Identifies a disk that has several paths. Old headers have none. */
   readonly uuid?: string | undefined;
   readonly watchdog: number;
   readonly msgwait: number;
 }
 
 export interface NodeSbd {
-  /** What the next start will use; undefined if sbd is disabled. */
+  /** The settings for the next start; undefined if sbd is disabled. */
   readonly configured: SbdSetup | undefined;
   /** Undefined if sbd does not run. */
   readonly running: SbdSetup | undefined;

@@ -1,13 +1,13 @@
-/** What sbd's calls of libcib (cib_native.c) and libcrmcommon (ipc_pacemakerd.c) expect to hear. */
+/** The replies that sbd expects through libcib (cib_native.c) and libcrmcommon (ipc_pacemakerd.c). */
 import { Element } from '../../../cib/xml/element.js';
 import type { LauncherState } from '../launcher/launcher.js';
 
-/** Signing on, subscribing, and seeing whether anybody is there need nothing but a yes. */
+/** The supported operations. All but the query only need an acknowledgement. */
 const OPERATIONS: readonly string[] = ['register', 'cib_notify', 'noop', 'cib_query'];
 /** `-EOPNOTSUPP` */
 const UNSUPPORTED = '-95';
 
-/** The reply to a request on the socket `cib_ro`. @param cib what a query finds */
+/** The reply to a request on the socket `cib_ro`. @param cib the result of a query */
 export function cibReply(request: Element, cib?: Element): Element {
   const operation = request.get('cib_op') ?? '';
   const about = {

@@ -1,14 +1,14 @@
 /**
- * sbd reads a CIB to learn three things: whether there is a coordinator, whether there is quorum, and how its
- * node is. It gets a CIB that says only that. The real one may be of a schema and a feature set that the host's
- * libraries refuse, has times where those before Pacemaker 2.1.7 want words, and may not fit their buffers.
+ * sbd reads three facts from a CIB: whether there is a DC, whether there is quorum, and its node's state. It gets a CIB
+ * with only those. The real one may have a schema or feature set that the host's libraries refuse, has timestamps where
+ * Pacemaker before 2.1.7 expects words, and may not fit their buffers.
  */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { emptyCib } from '../../../cib/document/empty.js';
 import { Element } from '../../../cib/xml/element.js';
 
-/** A `node_state` that each version of Pacemaker takes for this. */
+/** For each state, `node_state` attributes that all versions of Pacemaker read alike. */
 const STATES = {
   online: { in_ccm: 'true', crmd: 'online', join: 'member', expected: 'member' },
   pending: { in_ccm: 'true', crmd: 'online', join: 'pending', expected: 'member' },
@@ -16,14 +16,14 @@ const STATES = {
   offline: { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'down' },
 } as const;
 
-/** How a node stands in its cluster. */
+/** The facts by which sbd judges a node. */
 export interface Standing {
   readonly hasCoordinator: boolean;
   readonly quorate: boolean;
   readonly state: keyof typeof STATES;
 }
 
-/** While there is no CIB. Without a coordinator sbd neither vouches for a node nor gives it up at once. */
+/** Used while there is no CIB. Without a DC, sbd neither counts a node as healthy nor resets it at once. */
 export const UNKNOWN: Standing = { hasCoordinator: false, quorate: false, state: 'offline' };
 
 export function standingIn(cluster: Cluster, name: string): Standing {
@@ -36,7 +36,7 @@ export function standingIn(cluster: Cluster, name: string): Standing {
 const SCHEMA = 'pacemaker-3.0';
 const FEATURE_SET = '3.1.0';
 
-/** The smallest CIB in which a node has this standing under each of its names. It is the DC, if there is one. */
+/** The smallest CIB in which a node has this health under each of its names. It is the DC, if there is one. */
 export function cibOf({ hasCoordinator, quorate, state }: Standing, ...names: string[]): Element {
   const cib = emptyCib(SCHEMA)
     .set('crm_feature_set', FEATURE_SET)

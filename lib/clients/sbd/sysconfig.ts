@@ -5,7 +5,6 @@ export const SBD_FILES = ['/etc/sysconfig/sbd', '/etc/default/sbd'];
 export interface Settings {
   readonly path: string;
   readonly text: string;
-  /** There is such a file. */
   readonly exists: boolean;
 }
 
@@ -32,7 +31,7 @@ export function settingOf({ text }: Pick<Settings, 'text'>, name: string): strin
   return undefined;
 }
 
-/** The text with some settings changed in their places, new ones at the end; an empty value removes one. */
+/** Changes settings in place, and appends new ones. An empty value removes a setting. */
 export function withSettings(text: string, changes: Readonly<Record<string, string | undefined>>): string {
   const left = new Map(Object.entries(changes));
   const lines = text
@@ -58,7 +57,7 @@ export const devicesOf = (settings: Pick<Settings, 'text'>): string[] =>
     .map((device) => device.trim())
     .filter(Boolean);
 
-/** The settings as they count: no comments, no empty lines. */
+/** The lines without comments and blank lines. */
 export const effectiveLines = ({ text }: Pick<Settings, 'text'>): string[] =>
   text
     .split('\n')

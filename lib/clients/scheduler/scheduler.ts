@@ -1,10 +1,9 @@
-/** A CIB to decide on. */
 export interface SchedulingRequest {
   /** The whole CIB, as XML. */
   readonly cib: string;
   /** Milliseconds since 1970-01-01 UTC. */
   readonly now: number;
-  /** Number of the transition: the asker's, so that results are never taken for those of another. */
+  /** The transition's number. The DC assigns it, so that it is unique within the term. */
   readonly transition: number;
 }
 
@@ -15,7 +14,7 @@ export interface SchedulingReply {
   readonly inputFile: string | undefined;
 }
 
-/** Decides in a process of its own, so that a large cluster holds nothing up. */
+/** The scheduler runs in its own process, so that a large cluster does not block the controller. */
 export interface Scheduler {
   /** @throws CibError if the CIB is of a newer feature set, or the scheduler has gone */
   schedule(request: SchedulingRequest): Promise<SchedulingReply>;

@@ -42,7 +42,7 @@ async function start() {
   return { driver, log, set, status };
 }
 
-t.test('what is set stands in the CIB, and what is unset goes', async (t) => {
+t.test('values are written to the CIB, and deleted when they are unset', async (t) => {
   const { driver, set, status } = await start();
   await set({ name: 'pgsql-status', value: 'PRI' }, { name: 'cpu', value: '4', set: { type: 'utilization' } });
   await set({ name: 'ping', value: '100', node: 'far', remote: true }, { name: 'secret', value: '1', private: true });
@@ -62,7 +62,7 @@ t.test('what is set stands in the CIB, and what is unset goes', async (t) => {
   driver.stop();
 });
 
-t.test('counting, and forgetting failures', async (t) => {
+t.test('increments, and clearing failures', async (t) => {
   const { driver, set } = await start();
   const names = [
     'fail-count-db#monitor_10000',
@@ -104,7 +104,7 @@ t.test('counting, and forgetting failures', async (t) => {
   driver.stop();
 });
 
-t.test('the log says what changes, as people look for it', async (t) => {
+t.test('changes are logged in the format of Pacemaker', async (t) => {
   const { driver, log, set } = await start();
   log.length = 0;
   await set({ name: 'a', value: '1', dampening: 90_000 });

@@ -3,7 +3,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { meta } from '../../harness/cib.js';
 import { device, Scene, service } from './scene.js';
 
-t.test('an old copy of the status does not count', async (t) => {
+t.test('a restored copy of an old status is overwritten', async (t) => {
   const scene = await Scene.of();
   const input = parseXml(scene.text).child('status')?.clone();
   await scene.modify('<rsc_location id="a-node1" node="node2"/>');
@@ -23,7 +23,7 @@ t.test('after the CIB is erased the nodes are in it again, and stop what they ra
   t.same(scene.fenced, []);
 });
 
-t.test('a failure that has expired does not come back with the next coordinator', async (t) => {
+t.test('an expired failure does not return with the next DC', async (t) => {
   let failures = 1;
   const scene = await Scene.of({
     resources: device() + service('a', meta('a', { 'failure-timeout': '20s' })),
@@ -69,7 +69,7 @@ t.test('transition-delay makes one transition of changes that come close togethe
   t.equal((await scene.pass()).match(/Processing graph/g)?.length, 1);
 });
 
-t.test('nodes tell their feature set', async (t) => {
+t.test('nodes publish their feature set', async (t) => {
   const scene = await Scene.of();
   t.equal(scene.text.match(/name="#feature-set"/g)?.length, 3);
 });

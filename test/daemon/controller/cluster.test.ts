@@ -47,14 +47,14 @@ const coordinatorOf = (cluster: SimulatedCluster): number =>
       .slice('node'.length),
   );
 
-t.test('three nodes start, and what is configured runs', async (t) => {
+t.test('three nodes start and run the configured resources', async (t) => {
   const cluster = await start();
   t.ok(cluster.timeline.now < 5000, 'no timer was waited for');
   t.same(cluster.reality.places('a'), cluster.reality.places('b'), 'a group is on one node');
   t.not(nodeOf(cluster, 'a'), nodeOf(cluster, 'c'), 'the load is spread');
 });
 
-t.test('what ran on a lost node runs elsewhere, be it the coordinator or another', async (t) => {
+t.test('the resources of a lost node are recovered, also if it was the DC', async (t) => {
   for (const fencing of [false, true]) {
     for (const which of ['coordinator', 'other'] as const) {
       const cluster = await start({ fencing });
@@ -75,7 +75,7 @@ t.test('what ran on a lost node runs elsewhere, be it the coordinator or another
   }
 });
 
-t.test('what happened can be told afterwards', async (t) => {
+t.test('the event log records a recovery', async (t) => {
   const cluster = await start({ fencing: true });
   const dc = coordinatorOf(cluster);
   cluster.events = [];
@@ -101,7 +101,7 @@ t.test('what happened can be told afterwards', async (t) => {
   );
 });
 
-t.test('also while there is no coordinator, a node does not stop and leave resources behind', async (t) => {
+t.test('a node does not exit with running resources while there is no DC', async (t) => {
   const cluster = await start({ fencing: true });
   const dc = coordinatorOf(cluster);
   const leaving = cluster.members.find(({ id, name }) => id !== dc && cluster.reality.of(name).size > 0)?.id ?? 0;
@@ -177,7 +177,7 @@ t.test('clients ask any controller about any node', async (t) => {
   t.match(serialize(cluster.cib.root), 'name="fail-count-c#asyncmon_0" value="1"', 'it counts once');
 });
 
-t.test('people are told of what happens', async (t) => {
+t.test('cluster events raise alerts', async (t) => {
   const alerts = '<alert id="mail" path="/mail"><recipient id="r" value="ann"/></alert>';
   const cib = cibWith({ crm_config: options(true), resources: DEVICE + RESOURCES }).replace(
     '</configuration>',
@@ -207,7 +207,7 @@ const PATIENT = REMOTE.replace(
   '<instance_attributes id="far-p"><nvpair id="far-r" name="reconnect_interval" value="60s"/></instance_attributes>$&',
 );
 
-t.test('resources run on a remote node, and are looked after there', async (t) => {
+t.test('resources run and are monitored on a remote node', async (t) => {
   const constraints =
     '<rsc_location id="l" rsc="c" node="far" score="INFINITY"/><rsc_location id="l2" rsc="g" node="far" score="-INFINITY"/>';
   const cib = cibWith({ crm_config: options(false), resources: REMOTE + RESOURCES, constraints });
@@ -250,7 +250,7 @@ t.test('a remote node that hangs is fenced once, and connected again', async (t)
   }
 });
 
-t.test('a change that comes in one go with the answer to a query, but after it, is decided about', async (t) => {
+t.test('a change that arrives right after the reply to a query starts another transition', async (t) => {
   const cluster = new SimulatedCluster({ seed: 1, nodes: 1, cib: cibWith({ crm_config: options(false) }) });
   const { cib } = cluster;
   const connect = cib.connect.bind(cib);
@@ -276,7 +276,7 @@ t.test('a change that comes in one go with the answer to a query, but after it, 
   t.ok(isDone);
 });
 
-t.test('nobody who is there is fenced because a CIB does not know of it', async (t) => {
+t.test('a member is not fenced because it is missing from the CIB', async (t) => {
   const cluster = await start({ fencing: true });
   await cluster.cib.perform({ operation: 'replace', section: 'status', input: parseXml('<status/>') }, 'cibadmin');
   await cluster.until('it is seen', () => !cluster.isIdle);

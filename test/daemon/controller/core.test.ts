@@ -196,7 +196,7 @@ t.test('a node that boots before its fencing is confirmed stays up', async (t) =
   t.notOk(effects.some(({ kind }) => kind === 'exit'));
 });
 
-t.test('a node that may not run any more ends as it is told to', async (t) => {
+t.test('a node that must not keep running exits with the configured reaction', async (t) => {
   const statusAfter = (options: Readonly<Record<string, string>>, event: ControllerEvent) =>
     new Bench(options, true).step(event).flatMap((effect) => (effect.kind === 'exit' ? effect.status : []));
   const fenced: ControllerEvent = {
@@ -213,7 +213,7 @@ t.test('a node that may not run any more ends as it is told to', async (t) => {
   t.same(statusAfter({ 'no-quorum-policy': 'suicide' }, alone), [101]);
 });
 
-t.test('a node takes part only if its watchdog ends it in time', async (t) => {
+t.test('a node joins only if its watchdog resets it in time', async (t) => {
   const problem = (timeout: string, hasWatchdog = true) => {
     const options = new ControllerOptions();
     options.update(new Map([['stonith-watchdog-timeout', timeout]]));
@@ -227,7 +227,7 @@ t.test('a node takes part only if its watchdog ends it in time', async (t) => {
   t.match(problem('-1', false), 'SBD not active');
 });
 
-t.test('a node that was removed is forgotten, but not while it is there', async (t) => {
+t.test('a removed node is purged, unless it is still a member', async (t) => {
   const node = new Bench();
   const knownAfterPurge = () => {
     node.step({ kind: 'client', id: 1, request: { kind: 'purge', removed: 'node2' } });
@@ -258,7 +258,7 @@ t.test('a node that is being fenced does not get in by a late join of its own te
   t.equal(node.controller.nodes.get(4)?.controller, 'joining');
 });
 
-t.test('a transition that is stuck in a loop is calculated again, if it got anywhere', async (t) => {
+t.test('a transition that is stuck in a loop is recalculated if it made progress', async (t) => {
   for (const [task, isRepeated] of Object.entries({ start: true, notify: false })) {
     const node = new Bench();
     node.group([1, 2, 3]);

@@ -3,7 +3,7 @@ import { cibWith, meta, pairs } from '../../harness/cib.js';
 import { Host } from '../../simulator/host.js';
 import { device, Scene, service } from './scene.js';
 
-t.test('nodes are unfenced when they come, and again only when the device changes', async (t) => {
+t.test('nodes are unfenced when they join, and again only when the device changes', async (t) => {
   const disk = (devices: string) => pairs('instance_attributes', 'p', { devices });
   const scene = await Scene.of({
     resources: device(disk('sda') + meta('fence', { provides: 'unfencing' })) + service('a'),
@@ -18,7 +18,7 @@ t.test('nodes are unfenced when they come, and again only when the device change
   t.same(unfenced(), ['node1', 'node2', 'node3']);
 });
 
-t.test('after fencing was given up, the word of a person lets resources run again', async (t) => {
+t.test('after the DC gives up fencing, a manual confirmation lets resources start', async (t) => {
   const scene = await Scene.of({ options: { 'stonith-max-attempts': 2 }, fences: () => false });
   scene.crash(1);
   t.match(await scene.pass(), 'giving up');
@@ -28,7 +28,7 @@ t.test('after fencing was given up, the word of a person lets resources run agai
   t.equal(scene.reality.places('a').length, 1);
 });
 
-t.test('of two nodes, the one that runs more is fenced later', async (t) => {
+t.test('of two nodes, the one with the higher priority is fenced later', async (t) => {
   const scene = await Scene.of({
     nodes: 2,
     options: { 'priority-fencing-delay': '7s', 'no-quorum-policy': 'ignore' },
@@ -39,7 +39,7 @@ t.test('of two nodes, the one that runs more is fenced later', async (t) => {
   t.match(scene.fencingRequests, [{ target: 'node1', delay: 7000 }]);
 });
 
-t.test('a member whose controller does not come is fenced after node-pending-timeout', async (t) => {
+t.test('a member whose controller does not join is fenced after node-pending-timeout', async (t) => {
   const scene = await Scene.of({ options: { 'node-pending-timeout': '30s' } });
   scene.shutDown(3);
   await scene.pass();

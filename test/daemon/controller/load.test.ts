@@ -10,12 +10,12 @@ const CASES = [
   { average: 1, cores: 1, threshold: 0.8, strain: 'high' },
 ] as const;
 
-t.test('load beyond the threshold strains a node', async (t) => {
+t.test('load beyond the threshold throttles a node', async (t) => {
   for (const { average, cores, threshold, strain } of CASES)
     t.same(loadOf(average, cores, threshold), { strain, capacity: 2 * cores }, `${average} of ${cores}`);
 });
 
-t.test('busy nodes take less at a time, but always something', async (t) => {
+t.test('busy nodes get fewer concurrent actions, but at least one', async (t) => {
   const loads = new NodeLoads();
   for (const [at, strain] of (['none', 'low', 'medium'] as const).entries())
     loads.update(`node${at}`, { strain, capacity: 8 });

@@ -4,7 +4,7 @@ import { CibProgress } from '../../../daemon/controller/cib/progress.js';
 
 const versionOf = (numUpdates: number) => `admin_epoch="0" epoch="7" num_updates="${numUpdates}"`;
 
-t.test('what the scheduler is asked about has all changes that were told of, or is out of date', async (t) => {
+t.test('a scheduler input is outdated unless it has all notified changes', async (t) => {
   const text = `<cib crm_feature_set="3.20.5" ${versionOf(4)}>\n  <configuration epoch="9"/>\n</cib>\n`;
   const progress = new CibProgress();
   t.ok(progress.isIn(text), 'nothing was told of');

@@ -39,7 +39,7 @@ class Story {
 
 const names = SUBDAEMONS.map(({ name }) => name);
 
-t.test('all start together, and stop one after the other', async (t) => {
+t.test('daemons start together, and stop one at a time', async (t) => {
   const story = new Story();
   t.same(
     story.step({ kind: 'start' }),
@@ -54,7 +54,7 @@ t.test('all start together, and stop one after the other', async (t) => {
   }
 });
 
-t.test('what ends by mistake runs again; what fails for good takes all down', async (t) => {
+t.test('a crashed daemon is respawned, and a fatal exit stops all', async (t) => {
   const story = new Story();
   story.step({ kind: 'start' });
   t.same(story.ended('pacemaker-execd', 1), ['launch pacemaker-execd']);
@@ -63,7 +63,7 @@ t.test('what ends by mistake runs again; what fails for good takes all down', as
   t.equal(story.launcher.state, 'shutdown_complete');
 });
 
-t.test('without the cluster layer nothing starts that needs it', async (t) => {
+t.test('a daemon that needs the cluster layer is not respawned without it', async (t) => {
   const story = new Story();
   story.step({ kind: 'start' });
   story.step({ kind: 'cluster', isThere: false });
@@ -82,7 +82,7 @@ t.test('a daemon that does not stop is killed; the controller has the time it ne
   t.same(story.until(2_000_000), ['1180000 SIGKILL pacemaker-schedulerd'], 'whoever else ends meanwhile');
 });
 
-t.test('a daemon that hangs is killed, and runs again', async (t) => {
+t.test('a hung daemon is killed and respawned', async (t) => {
   const story = new Story();
   story.step({ kind: 'start' });
   story.hung.add('pacemaker-based').add('pacemaker-attrd');
@@ -94,7 +94,7 @@ t.test('a daemon that hangs is killed, and runs again', async (t) => {
   t.same(story.until(100_000), []);
 });
 
-t.test('nobody is killed because the whole host stood still', async (t) => {
+t.test('no daemon is killed after the whole host was paused', async (t) => {
   const story = new Story();
   story.step({ kind: 'start' });
   story.hung.add('pacemaker-based');
@@ -102,7 +102,7 @@ t.test('nobody is killed because the whole host stood still', async (t) => {
   t.same(story.step({ kind: 'tick' }, 600_000), []);
 });
 
-t.test('daemons that have outlived a launcher go on under the next', async (t) => {
+t.test('the next launcher adopts surviving daemons', async (t) => {
   const story = new Story();
   const survivors = new Map(names.slice(1).map((name, at) => [name, at + 2]));
   t.same(story.step({ kind: 'start', survivors }), ['launch pacemaker-based']);
@@ -111,7 +111,7 @@ t.test('daemons that have outlived a launcher go on under the next', async (t) =
   t.same(story.step({ kind: 'shutdown' }), ['SIGTERM pacemaker-controld']);
 });
 
-t.test('where failure is to be fast, any ends the host, but a stop does not', async (t) => {
+t.test('with PCMK_fail_fast, a failure resets the host, but a shutdown does not', async (t) => {
   const [failing, stopping] = [new Story(new Launcher(true)), new Story(new Launcher(true))];
   for (const story of [failing, stopping]) story.step({ kind: 'start' });
   t.equal(failing.ended('pacemaker-execd', 1)[0], 'panic');
@@ -119,7 +119,7 @@ t.test('where failure is to be fast, any ends the host, but a stop does not', as
   t.same(stopping.ended('pacemaker-controld'), ['SIGTERM pacemaker-schedulerd']);
 });
 
-t.test('a daemon that says so ends the host, and whatever of it may go on', async (t) => {
+t.test('a panic resets the host and kills the remaining daemons', async (t) => {
   const story = new Story();
   story.step({ kind: 'start' });
   const others = names.filter((name) => name !== 'pacemaker-fenced');
@@ -127,7 +127,7 @@ t.test('a daemon that says so ends the host, and whatever of it may go on', asyn
   t.same(story.ended('pacemaker-fenced', 101), done);
 });
 
-t.test('daemons start when sbd has asked, unless some run already', async (t) => {
+t.test('daemons start after the first ping of sbd, unless some are running', async (t) => {
   const [late, early, again] = [new Story(), new Story(), new Story()];
   t.same(late.step({ kind: 'start', awaitsSbd: true }), []);
   t.equal(late.launcher.state, 'wait_for_ping');
@@ -139,7 +139,7 @@ t.test('daemons start when sbd has asked, unless some run already', async (t) =>
   t.equal(again.launcher.state, 'running');
 });
 
-t.test('sbd hears of a stop only if the controller has ended in order', async (t) => {
+t.test('sbd is notified of a stop only if the controller has exited cleanly', async (t) => {
   const stopped = (status: number) => {
     const story = new Story();
     for (const kind of ['start', 'sbd-asked', 'shutdown'] as const) story.step({ kind });

@@ -3,7 +3,7 @@ import t from 'tap';
 import { SavedInputs } from '../../../daemon/scheduler/inputs.js';
 import { NEEDS_BZIP2 } from '../../harness/bzip2.js';
 
-t.test('no link among the saved inputs is written through', NEEDS_BZIP2, async (t) => {
+t.test('saving an input does not follow symbolic links', NEEDS_BZIP2, async (t) => {
   const folder = t.testdir({ victim: 'secret', pengine: {} });
   for (const name of ['pe-input-0.bz2.new', 'pe-input.last', 'pe-input.last.new']) {
     symlinkSync(`${folder}/victim`, `${folder}/pengine/${name}`);

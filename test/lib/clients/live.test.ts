@@ -19,7 +19,7 @@ async function echo(t: Test, name: string): Promise<Record<string, string>> {
   return { METRONOME_DIR: directory };
 }
 
-t.test('what the attribute manager is asked arrives as it is', async (t) => {
+t.test('requests reach the attribute manager unchanged', async (t) => {
   const attributes = await connectAttributes(await echo(t, 'attributes'), 'test');
   const updates = [{ name: 'pgsql-status', value: 'PRI', node: 'node1', dampening: 5000 }];
   t.same(await attributes.update(updates), { kind: 'update', updates, wait: 'no' });
@@ -30,7 +30,7 @@ t.test('what the attribute manager is asked arrives as it is', async (t) => {
   attributes.close();
 });
 
-t.test('what the fencer is asked arrives as it is', async (t) => {
+t.test('requests reach the fencer unchanged', async (t) => {
   const fencer = await connectFencer(await echo(t, 'fencer'), 'test');
   const request = { target: 'node1', action: 'reboot', timeout: 60_000 } as const;
   t.same(await fencer.fence(request), { kind: 'fence', request });

@@ -26,7 +26,7 @@ const failing = (codes: readonly ErrorCode[]) => {
   };
 };
 
-t.test('a daemon that is starting, or busy with its start, is waited for', async (t) => {
+t.test('a connection is retried while its daemon is starting', async (t) => {
   t.equal(await untilThere(failing(['ENOTCONN', 'EAGAIN', 'ENOTCONN']), quickClock()), 'client');
   await t.rejects(untilThere(failing(['ENOTCONN', 'EACCES']), quickClock()), { code: 'EACCES' });
   await t.rejects(

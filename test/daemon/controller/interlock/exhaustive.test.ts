@@ -142,7 +142,7 @@ function replay(path: readonly number[]): World {
   return world;
 }
 
-t.test('no limit is exceeded, and no node is taken for a holder that is none', async (t) => {
+t.test('no limit is exceeded, and no node is wrongly counted as a holder', async (t) => {
   const paths = new Map<string, readonly number[]>([[new World().key, []]]);
   let refusals = 0;
   for (const path of paths.values())

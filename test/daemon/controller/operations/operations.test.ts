@@ -104,7 +104,7 @@ const dummy = (parameters: string, operations = ''): string =>
   <operations><op id="m" name="monitor" interval="10s" timeout="20s"/>${operations}</operations></primitive>`;
 const STATE = '<nvpair id="i-s" name="state" value="/a"/>';
 
-t.test('what was done is recorded so that the scheduler has nothing left to do', async (t) => {
+t.test('recorded results leave the scheduler nothing to do', async (t) => {
   const node = new OneNode(dummy(STATE));
   t.same(node.run(), ['r_monitor_0', 'r_start_0', 'r_monitor_10000']);
   t.same(node.run(), []);
@@ -132,7 +132,7 @@ t.test('changed parameters: a reload, or a restart', async (t) => {
   t.same(node.run(), []);
 });
 
-t.test('an operation that is not configured any more ends, and its entry with it', async (t) => {
+t.test('a deleted operation is cancelled, and its entry erased', async (t) => {
   const node = new OneNode(dummy(STATE, '<op id="m2" name="monitor" interval="30s" timeout="20s"/>'));
   node.run();
   t.equal(node.history().length, 3);
@@ -145,7 +145,7 @@ t.test('an operation that is not configured any more ends, and its entry with it
   t.same(node.run(), []);
 });
 
-t.test('a failed start is kept beside what was last done', async (t) => {
+t.test('a failed start is kept beside the last operation', async (t) => {
   const node = new OneNode(dummy(STATE));
   t.same(node.run({ r_start_0: 1 }), ['r_monitor_0', 'r_start_0']);
   t.same(
@@ -157,7 +157,7 @@ t.test('a failed start is kept beside what was last done', async (t) => {
   );
 });
 
-t.test('what a node tells when it joins is what the CIB has of it', async (t) => {
+t.test('the history that a node writes at its join equals that in the CIB', async (t) => {
   const node = new OneNode(dummy(STATE));
   node.run();
   const told = serialize(node.operations.history.state()).replaceAll(
@@ -167,7 +167,7 @@ t.test('what a node tells when it joins is what the CIB has of it', async (t) =>
   for (const entry of node.history()) t.ok(told.includes(entry), entry);
 });
 
-t.test('what may have been started, or not, is stopped first', async (t) => {
+t.test('a resource whose start has no result is stopped first', async (t) => {
   const node = new OneNode(dummy(STATE));
   t.same(node.run({}, 'r_start_0'), ['r_monitor_0']);
   t.same(node.run(), ['r_stop_0', 'r_start_0', 'r_monitor_10000']);
@@ -195,7 +195,7 @@ t.test('a stop does not overtake the start that was asked for before it', (t) =>
   t.end();
 });
 
-t.test('a failure is recorded whatever the agent says of it', async (t) => {
+t.test('a failure is recorded whatever its exit reason contains', async (t) => {
   const request = { resource: 'db', action: 'start', interval: 0, parameters: {}, userData: '' };
   const result = { request, call: 1, status: 'done', exitStatus: 1, exitReason: '\u001b[31mno' } as OperationResult;
   const reasons = historyEntries(result, 'n1', undefined, 'test').map((entry) =>

@@ -11,14 +11,14 @@ const withRemote = (interval = '10s', fails: Fault = () => false) =>
     fails,
   });
 
-t.test('a remote node that has stopped in order is connected and probed again', async (t) => {
+t.test('a remote node that has shut down cleanly is connected and probed again', async (t) => {
   const scene = await withRemote();
   scene.reality.shutdowns.get('far')?.();
   t.match(await scene.pass(), /stop operation for a on far.*start operation for far.*probe operation for a on far/s);
   t.same(scene.reality.places('a'), ['far']);
 });
 
-t.test('in maintenance it is let go with what runs there', async (t) => {
+t.test('in maintenance mode, a remote node shuts down with its resources running', async (t) => {
   const scene = await withRemote();
   await scene.set({ 'maintenance-mode': 'true' });
   await scene.pass();
@@ -29,7 +29,7 @@ t.test('in maintenance it is let go with what runs there', async (t) => {
   t.same(scene.fenced, []);
 });
 
-t.test('it stays as it is when its connection moves', async (t) => {
+t.test('a remote node is unaffected when its connection moves', async (t) => {
   const scene = await withRemote();
   scene.writeAttributes([{ node: 'far', name: 'kept', value: '1' }]);
   await scene.modify('<rsc_location id="far-node1" node="node2"/>');
@@ -37,7 +37,7 @@ t.test('it stays as it is when its connection moves', async (t) => {
   t.match(scene.text, /id="far"[^>]*in_ccm="true".*name="kept"/s);
 });
 
-t.test('nobody waits for an action on a node that is lost', async (t) => {
+t.test('the transition does not wait for an action on a lost remote node', async (t) => {
   const scene = await withRemote('2s', (node, { action }) => node === 'far' && action === 'stop' && 'hangs');
   await scene.modify('<rsc_location id="a-far" node="node2"/>');
   await scene.pass(1);
@@ -46,7 +46,7 @@ t.test('nobody waits for an action on a node that is lost', async (t) => {
   t.match(scene.fenced, [{ node: 'far' }]);
 });
 
-t.test('when a person has fenced it, its connection is made anew', async (t) => {
+t.test('a remote node is reconnected after a manual fencing', async (t) => {
   const scene = await withRemote('1h');
   scene.reality.clear('far');
   scene.announce({ target: 'far', action: 'reboot', origin: 'node2', client: 'stonith_admin' });
@@ -54,7 +54,7 @@ t.test('when a person has fenced it, its connection is made anew', async (t) => 
   t.same(scene.fenced, []);
 });
 
-t.test('its resources can be cleaned up from any node', async (t) => {
+t.test('the resources of a remote node can be cleaned up from any node', async (t) => {
   const scene = await withRemote();
   void scene.running.get(2)?.driver?.request({ kind: 'forget', resource: 'a', node: 'node1', remote: 'far' });
   t.match(await scene.pass(), 'Result of probe operation for a on far');

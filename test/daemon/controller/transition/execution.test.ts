@@ -31,7 +31,7 @@ function transition(steps: readonly Step[], limits: LoadLimits = NO_LIMITS, head
 
 const ids = (actions: readonly GraphAction[]): string => actions.map(({ id }) => id).join(' ');
 
-t.test('an action begins when all that it waits for has ended', async (t) => {
+t.test('an action begins when all its inputs have ended', async (t) => {
   const run = transition([{}, { after: [1], kind: 'pseudo_event' }, { after: [2] }, { after: [1, 3] }]);
   t.equal(ids(run.advance(0)), '1');
   t.ok(run.confirm(1, true));
@@ -76,13 +76,13 @@ t.test('after a failure only unconditional notifications go on, whatever the pri
   t.equal(ids(run.advance(0)), '3');
 });
 
-t.test('what waits for itself is found out', async (t) => {
+t.test('a loop in the graph is detected', async (t) => {
   const run = transition([{ after: [2] }, { after: [1] }]);
   run.advance(0);
   t.match(run, { isComplete: true, isStuck: true });
 });
 
-t.test('results are waited for as long as the action and the network may take', async (t) => {
+t.test('a result is awaited for the action timeout plus cluster-delay', async (t) => {
   const run = transition([{ meta: 'CRM_meta_start_delay="500"' }, { kind: 'crm_event', task: 'stonith' }]);
   run.advance(100);
   t.equal(run.deadline, 61_600);
@@ -90,7 +90,7 @@ t.test('results are waited for as long as the action and the network may take', 
   t.equal(ids(run.overdue(61_600)), '1', 'the fencer keeps its own time');
 });
 
-t.test('a lost node takes its actions along, but not its fencing', async (t) => {
+t.test('the actions of a lost node are dropped, but not its fencing', async (t) => {
   const fence = { kind: 'crm_event', task: 'stonith', node: 'b', downed: 'b' } as const;
   const run = transition([{ node: 'b' }, { node: 'b', after: [1] }, { node: 'a' }, fence, { after: [1] }]);
   run.advance(0);
@@ -104,7 +104,7 @@ t.test('a lost node takes its actions along, but not its fencing', async (t) => 
   t.ok(run.isComplete);
 });
 
-t.test('nobody waits for a shutdown', async (t) => {
+t.test('the transition does not wait for a shutdown', async (t) => {
   const run = transition([
     { kind: 'crm_event', task: 'do_shutdown', node: 'b', downed: 'b', meta: 'CRM_meta_op_no_wait="true"' },
   ]);

@@ -57,7 +57,7 @@ const CASES: readonly [name: string, changes: string, told: readonly string[]][]
   ],
 ];
 
-t.test('what a change of the CIB tells', async (t) => {
+t.test('changes of the CIB are classified', async (t) => {
   for (const [name, changes, told] of CASES) {
     const seen = observe(patch(changes)).map((observation) => {
       switch (observation.kind) {

@@ -6,7 +6,7 @@ import { cibOf, standingIn } from '../../../../lib/clients/sbd/minimal-cib.js';
 
 const NOW = 1_800_000_000_000;
 
-t.test("sbd's CIB says what it is to say, also once Pacemaker 3 has upgraded it", async (t) => {
+t.test('the minimal CIB has the given health, also after an upgrade by Pacemaker 3', async (t) => {
   for (const state of ['online', 'pending', 'unclean', 'offline'] as const)
     for (const quorate of [true, false])
       for (const hasCoordinator of [true, false]) {
@@ -30,7 +30,7 @@ const afterStop = (status: number) =>
     <node_state id="2" uname="bob" in_ccm="1700000000" crmd="1700000000" join="member" expected="member"/>
   </status></cib>`);
 
-t.test('what a resource does to its node counts, though sbd sees no resources', async (t) => {
+t.test('a resource failure affects the health of its node, although sbd sees no resources', async (t) => {
   t.same(standingIn(unpack(afterStop(0), { now: NOW }), 'alice'), {
     hasCoordinator: true,
     quorate: true,

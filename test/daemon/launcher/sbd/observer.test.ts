@@ -8,7 +8,7 @@ import { cibOf, type Standing, UNKNOWN } from '../../../../lib/clients/sbd/minim
 const WELL: Standing = { hasCoordinator: true, quorate: true, state: 'online' };
 const says = (standing: Standing) => async () => ({ output: cibOf(standing, 'alice') }) as Reply;
 
-t.test('a node is vouched for only while its CIB daemon answers', async (t) => {
+t.test('a node is reported as healthy only while its CIB manager answers', async (t) => {
   const timers: (() => void)[] = [];
   const after = (_: number, timer: () => void) => {
     timers.push(timer);

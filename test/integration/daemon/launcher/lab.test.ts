@@ -20,11 +20,11 @@ t.teardown(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-t.test('the node has joined in the state that was asked for', async (t) => {
+t.test('the node joins in its configured start state', async (t) => {
   t.match(await lab('sh node1 crm_mon -1'), 'Node node1: standby');
 });
 
-t.test('every daemon answers a ping, and finds nothing wrong with it', async (t) => {
+t.test('every daemon answers a ping without logging an error', async (t) => {
   await Promise.all(SUBDAEMONS.map(({ socket }) => ping(socket, { METRONOME_DIR: node })));
   t.notMatch(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), /unexpected message|internal error/);
 });

@@ -19,7 +19,7 @@ t.test('settings are read', (t) => {
   t.end();
 });
 
-t.test('settings are changed in their places', (t) => {
+t.test('settings are changed in place', (t) => {
   t.equal(
     withSettings(TEXT, { SBD_DEVICE: '/dev/c', SBD_OPTS: undefined, SBD_NEW: 'a b' }),
     '# Devices\nSBD_DEVICE=/dev/c\n#SBD_OPTS=none\nSBD_STARTMODE=always\n\nSBD_NEW="a b"\n',
