@@ -1,10 +1,7 @@
 import type { AttributeValue } from '../../lib/clients/attributes/attributes.js';
-import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
 import { type GroupMember, type Member, type MemberKey, memberKey } from '../../lib/clients/membership/membership.js';
-import { isSameName } from '../../lib/clients/membership/registry.js';
 import { invariant } from '../../lib/os/invariant.js';
-import type { ClusterEvent } from '../../lib/os/logging/events.js';
-import type { LogEffect, LogLevel } from '../../lib/os/logging/log.js';
+import type { Log } from '../../lib/os/logging/log.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
 import {
   type AttributeChange,
@@ -15,49 +12,17 @@ import {
   toSent,
   unsetNames,
 } from './attribute.js';
-import { Confirmations, type WaitingClient } from './confirmations.js';
-import { type Delay, Delays } from './delays.js';
+import { ClientRequests } from './clients.js';
+import type { AttributesEffect, AttributesEvent } from './effects.js';
 import { Gathering } from './gathering.js';
+import type { ManagerHost } from './host.js';
 import { merge } from './merge.js';
 import type { ChangeMessage, Contribution, Message } from './messages.js';
 import { KnownNodes } from './nodes.js';
 import { Quota } from './quota.js';
-import { changeEvent, changeText, refusal, refusedUpdate } from './texts.js';
-import { PROBE_TICKET, WriterWatch } from './writer-watch.js';
-import { type Write, Writes } from './writes.js';
-
-/** A client's request. The ticket pairs it with its reply. */
-export interface ClientRequest {
-  readonly kind: 'request';
-  readonly ticket: number;
-  /** For the log. */
-  readonly client: string;
-  readonly isPrivileged: boolean;
-  readonly request: Exclude<AttributesRequest, { kind: 'query' }>;
-}
-
-export type AttributesEvent =
-  | ClientRequest
-  | {
-      readonly kind: 'group';
-      readonly members: readonly GroupMember[];
-      readonly joined: readonly GroupMember[];
-      readonly left: readonly GroupMember[];
-    }
-  | { readonly kind: 'message'; readonly from: GroupMember; readonly message: Message }
-  /** Ids of the current members of the cluster layer. */
-  | { readonly kind: 'view'; readonly nodes: readonly number[]; readonly quorate: boolean }
-  | { readonly kind: 'nodelist'; readonly nodes: readonly Member[] }
-  /** The requested CIB write has succeeded or failed. */
-  | { readonly kind: 'written'; readonly error?: string | undefined }
-  /** Another client has changed the CIB's status section, which may now differ from the table. */
-  | { readonly kind: 'overwritten'; readonly by: string };
-
-export type AttributesEffect =
-  | { readonly kind: 'send'; readonly message: Message }
-  | { readonly kind: 'reply'; readonly ticket: number; readonly error?: string | undefined; readonly isTimeout?: true }
-  | { readonly kind: 'write'; readonly write: Write }
-  | LogEffect;
+import { changeEvent, changeText } from './texts.js';
+import { Writer } from './writer.js';
+import { PROBE_TICKET } from './writer-watch.js';
 
 export interface AttributesSettings {
   readonly self: Member;
@@ -77,31 +42,25 @@ const MAX_UNSET = 100;
  * The attribute manager. All nodes hold the same values, because they apply the same changes in the process group's
  * order. One of them, the writer, keeps the CIB's status section up to date.
  */
-export class AttributeManager implements Machine<AttributesEvent, AttributesEffect> {
-  private table: AttributeTable = new Map();
+export class AttributeManager implements Machine<AttributesEvent, AttributesEffect>, ManagerHost {
+  table: AttributeTable = new Map();
+  readonly nodes = new KnownNodes();
+  readonly self: MemberKey;
   private changes = 0;
-  private writer: MemberKey | undefined;
+  /** Ids of the nodes whose manager has left, but may respawn. */
   private departed = new Set<number>();
-  /** Nodes for which the CIB may have outdated attributes. */
-  private stale = new Set<string>();
   private members: readonly GroupMember[] = [];
   private present: ReadonlySet<number> = new Set();
   private isQuorate = false;
   /** This node has had quorum since the last synchronisation, so no other partition can have written the CIB. */
   private knowsCib = false;
-  private readonly nodes = new KnownNodes();
   private readonly quota = new Quota();
-  private readonly self: MemberKey;
   private readonly gathering: Gathering;
-  private readonly writes: Writes;
-  private readonly delays = new Delays();
-  private readonly watch = new WriterWatch();
-  /** Members whose probe waits for the write under way. */
-  private readonly probers = new Set<MemberKey>();
+  private readonly writer: Writer;
+  private readonly clients = new ClientRequests(this, this.quota);
   private hasTakenPart = false;
   /** Changes that arrived during a synchronisation. */
   private held: { readonly message: ChangeMessage; readonly from: GroupMember }[] = [];
-  private readonly confirmations = new Confirmations();
   private effects: AttributesEffect[] = [];
 
   constructor(private readonly settings: AttributesSettings) {
@@ -110,25 +69,23 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.nodes.update('nodelist', nodes);
     this.nodes.update('membership', [self]);
     this.gathering = new Gathering(this.self);
-    this.writes = new Writes(this.log, (name) => this.idOf(name), standAlone, this.delays);
+    this.writer = new Writer(this, standAlone);
   }
 
   step(event: AttributesEvent | Tick, now: number): readonly AttributesEffect[] {
     this.effects = [];
-    this.endDelays(({ until }) => until <= now, now);
+    this.writer.endDelays(({ until }) => until <= now, now);
     this.take(event, now);
     invariant(
       this.gathering.isUnderWay || this.held.length === 0,
       'changes are held back only while peers synchronise',
     );
-    const write = this.writer === this.self ? this.writes.next(this.table, now) : undefined;
-    if (write) this.effects.push({ kind: 'write', write });
+    this.writer.proceed(now);
     return this.effects;
   }
 
   get deadline(): number | undefined {
-    const { deadline } = this.writer === this.self ? this.writes : this.watch;
-    return earliest(this.gathering.deadline, deadline, this.delays.deadline, this.confirmations.deadline);
+    return earliest(this.gathering.deadline, this.writer.deadline, this.clients.deadline);
   }
 
   /** Values of an attribute, by node; of all nodes if none is named. Undefined if there is no such attribute. */
@@ -155,7 +112,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.tick(now);
         return;
       case 'request':
-        this.ask(event);
+        this.clients.submit(event);
         break;
       case 'group':
         this.regroup(event, now);
@@ -176,9 +133,9 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.written(event.error, now);
         break;
       case 'overwritten':
-        if (this.writer !== this.self) return;
+        if (!this.writer.isLocal) return;
         this.log('notice', `Updating all attributes after a change of the CIB by ${event.by}`);
-        this.writeAll(now);
+        this.writer.writeAll(now);
         break;
     }
   }
@@ -188,67 +145,11 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       this.gathering.calm();
       this.send({ kind: 'go-on', members: this.gathering.key });
     }
-    if (this.writer !== this.self) this.watchWriter(now);
-    for (const ticket of this.confirmations.overdue(now)) this.send({ kind: 'confirmed', to: this.self, ticket });
+    this.writer.tick(this.gathering.isUnderWay, now);
+    this.clients.tick(now);
   }
 
-  /** This member's message to itself has arrived, so delivery works and the missing members are at fault. */
-  private timeOut(ticket: number): void {
-    for (const { missing } of this.confirmations.expire(ticket)) {
-      const error = `Timed out waiting for confirmation from ${[...missing].map((key) => this.nameOf(key)).join(', ')}`;
-      this.log('warning', error);
-      this.effects.push({ kind: 'reply', ticket, error, isTimeout: true });
-    }
-  }
-
-  private watchWriter(now: number): void {
-    const due = this.watch.tick(now);
-    // Probes are held back meanwhile. The watch restarts afterwards.
-    if (this.gathering.isUnderWay || this.writer === undefined) return;
-    if (due === 'probe') this.send({ kind: 'update', updates: [], ticket: PROBE_TICKET, confirm: true });
-    if (due !== 'replace') return;
-    this.log('warning', `Attribute writer ${this.nameOf(this.writer)} does not respond; taking over`);
-    this.send({ kind: 'refresh', replaces: this.writer, keepsDelays: true });
-  }
-
-  private confirmProbes(): void {
-    if (this.writes.isUnderWay) return;
-    for (const to of this.probers) this.send({ kind: 'confirmed', to, ticket: PROBE_TICKET });
-    this.probers.clear();
-  }
-
-  private ask({ ticket, client, isPrivileged, request }: ClientRequest): void {
-    const given = request.kind === 'update' ? request.updates : [];
-    const updates = given.map((update) => ({ ...update, node: this.hostOf(update.node) }));
-    const excess = this.quota.check(this.table, updates, isPrivileged);
-    const error = excess === undefined ? refusal(request, this.table) : refusedUpdate(excess);
-    if (error) {
-      this.log('warning', error.text(client));
-      this.effects.push({ kind: 'reply', ticket, error: error.told });
-      return;
-    }
-    const until = request.kind === 'update' ? request.wait : 'no';
-    const awaited = until === 'no' ? {} : { ticket, ...(until === 'cluster' && { confirm: true }) };
-    switch (request.kind) {
-      case 'update':
-        this.send({ kind: 'update', updates, ...awaited });
-        break;
-      case 'clear-failures':
-        this.send({ kind: 'clear-failures', filter: request.filter });
-        break;
-      case 'forget-node':
-        this.send({ kind: 'forget-node', node: this.hostOf(request.node), source: client, purge: request.purge });
-        break;
-      case 'refresh':
-        this.send({ kind: 'refresh' });
-        break;
-    }
-    // After sending: if this process dies in between, the client must see an error and retry.
-    if (until === 'no') this.effects.push({ kind: 'reply', ticket });
-    else this.confirmations.add(ticket, client, until);
-  }
-
-  private hostOf(node = 'localhost'): string {
+  hostOf(node = 'localhost'): string {
     return node === 'localhost' ? this.settings.self.name : (this.nodes.resolve(node)?.name ?? node);
   }
 
@@ -263,14 +164,13 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       const isGone = !members.some((member) => member.node === node);
       if (isGone && alike.some((member) => member.node === node)) this.departed.add(node);
     }
-    for (const member of left) this.answer(this.confirmations.left(memberKey(member)));
-    this.confirmations.restart(now);
-    if (left.some((member) => memberKey(member) === this.writer)) {
-      this.log('notice', `Lost attribute writer ${this.nameOf(this.writer)}`);
-      this.appoint(this.gathering.alike[0], now);
+    this.clients.groupChanged(left, now);
+    if (left.some((member) => memberKey(member) === this.writer.key)) {
+      this.log('notice', `Lost attribute writer ${this.writer.name}`);
+      this.writer.appoint(this.gathering.alike[0], now);
     }
     if (speaks) this.contribute(now);
-    this.watch.restart(now);
+    this.writer.watch.restart(now);
     this.declareLost();
   }
 
@@ -288,11 +188,11 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       isFresh: isFirst && !isRespawned,
       knowsCib: this.knowsCib,
       changes: this.changes,
-      writer: this.writer,
+      writer: this.writer.key,
       departed: [...this.departed],
-      stale: [...this.stale],
+      stale: [...this.writer.stale],
       attributes: [...this.table.values()].map(toSent),
-      ...(this.delays.deadline !== undefined && { delays: this.delays.toSent(this.table, now) }),
+      ...(this.writer.delays.deadline !== undefined && { delays: this.writer.delays.toSent(this.table, now) }),
     });
   }
 
@@ -306,9 +206,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         break;
       case 'confirmed':
         if (message.to !== this.self) return;
-        if (memberKey(from) === this.self) this.timeOut(message.ticket);
-        if (message.ticket === PROBE_TICKET && memberKey(from) === this.writer) this.watch.confirmed();
-        this.answer(this.confirmations.confirmed(message.ticket, memberKey(from)));
+        if (message.ticket === PROBE_TICKET && memberKey(from) === this.writer.key) this.writer.watch.confirmed();
+        this.clients.confirmed(message.ticket, memberKey(from));
         return;
       default:
         if (this.gathering.isUnderWay) this.held.push({ message, from });
@@ -322,7 +221,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     if (!told) return;
     this.hasTakenPart = true;
     this.adopt(told, now);
-    this.watch.restart(now);
+    this.writer.watch.restart(now);
     this.release(now);
     this.declareLost();
   }
@@ -330,72 +229,36 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   /** Replaces the local state with the merged contributions. */
   private adopt(told: readonly Contribution[], now: number): void {
     const { table, changes, writer, departed } = merge(told);
-    this.delays.merge(told, this.table, table, now);
+    this.writer.delays.merge(told, this.table, table, now);
     this.table = table;
     this.quota.reset();
     // A merge counts as a change: the CIB may be another one now.
     this.changes = changes + 1;
     this.departed = new Set([...departed].filter((id) => !this.members.some(({ node }) => node === id)));
-    this.appoint(this.members.find((member) => memberKey(member) === writer) ?? this.members[0], now);
+    this.writer.appoint(this.members.find((member) => memberKey(member) === writer) ?? this.members[0], now);
     const kept = new Set([...departed].map((id) => this.nodes.nameOf(id)));
-    this.stale = new Set(told.flatMap(({ stale }) => stale));
+    this.writer.stale = new Set(told.flatMap(({ stale }) => stale));
     for (const { isFresh, host, speaksFor } of told)
-      if (isFresh || (speaksFor.length === 0 && !kept.has(host))) this.stale.add(host);
+      if (isFresh || (speaksFor.length === 0 && !kept.has(host))) this.writer.stale.add(host);
     // The last writer's whole partition may be gone, so the CIB's content is unknown.
-    if (!told.some(({ knowsCib }) => knowsCib)) for (const { name } of this.nodes.clusterNodes) this.stale.add(name);
+    if (!told.some(({ knowsCib }) => knowsCib))
+      for (const { name } of this.nodes.clusterNodes) this.writer.stale.add(name);
     this.knowsCib = this.isQuorate;
     // The CIB may have been replaced by another partition's.
-    if (this.writer === this.self) this.writeAll(now);
-  }
-
-  private appoint(member: GroupMember | undefined, now: number): void {
-    const key = member && memberKey(member);
-    if (!member || key === this.writer) return;
-    const was = `(was ${this.nameOf(this.writer) ?? 'unset'})`;
-    this.writer = key;
-    this.writes.clear();
-    this.watch.restart(now);
-    if (key === this.self) {
-      this.log('notice', `Recorded local node as attribute writer ${was}`);
-      this.writeAll(now);
-    } else this.log('notice', `Recorded new attribute writer: ${this.nameOf(key)} ${was}`);
+    this.writer.writeAll(now);
   }
 
   private written(error: string | undefined, now: number): void {
-    const erased = this.writes.done(error, this.table, now);
-    this.confirmProbes();
-    if (erased.length > 0) this.send({ kind: 'erased', nodes: erased });
+    this.writer.written(error, now);
     // Another member has become the writer meanwhile, or is about to: this write may have undone one of its own.
-    if (this.writer !== this.self || this.gathering.isUnderWay) this.send({ kind: 'refresh', keepsDelays: true });
-    else if (
-      this.writes.deadline === undefined &&
-      !this.delays.hasDeletion(this.table) &&
-      this.table.size > MAX_UNSET &&
-      unsetNames(this.table).length > MAX_UNSET
-    )
+    if (!this.writer.isLocal || this.gathering.isUnderWay) this.send({ kind: 'refresh', keepsDelays: true });
+    else if (this.writer.isFlushed && this.table.size > MAX_UNSET && unsetNames(this.table).length > MAX_UNSET)
       this.send({ kind: 'erased', nodes: [], writtenUpTo: this.changes });
   }
 
   private forgetUnset(): void {
     for (const name of unsetNames(this.table)) this.table.delete(name);
     this.quota.reset();
-  }
-
-  private nameOf(key: MemberKey | undefined): string | undefined {
-    return key === undefined ? undefined : this.nodes.nameOf(Number(key.split(':')[0]));
-  }
-
-  private writeAll(now: number): void {
-    for (const node of this.stale) this.writes.erase(node);
-    for (const attribute of this.table.values()) this.writes.add(attribute, now);
-  }
-
-  private endDelays(isOver: (delay: Delay) => boolean, now: number): void {
-    for (const { name, node } of this.delays.end(isOver)) {
-      const attribute = this.table.get(name);
-      if (attribute && this.writer === this.self) this.writes.change(attribute, node, now);
-      this.watch.expectWrite(now);
-    }
   }
 
   /** Applies the changes that were held during a synchronisation. */
@@ -406,12 +269,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private change(message: ChangeMessage, from: GroupMember, now: number): void {
     this.changes++;
     if (message.kind === 'update' && message.ticket === PROBE_TICKET) {
-      if (this.writer === this.self) this.probers.add(memberKey(from));
-      else if (memberKey(from) === this.self) this.watch.probeDelivered(now);
-      this.confirmProbes();
+      this.writer.probed(memberKey(from), now);
       return;
     }
-    this.watch.expectWrite(now);
+    this.writer.watch.expectWrite(now);
     switch (message.kind) {
       case 'update':
         for (const update of message.updates) {
@@ -432,19 +293,21 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.forget(this.nodes.nameOf(message.node) ?? '', 'loss');
         break;
       case 'refresh':
-        if (message.replaces !== undefined && message.replaces === this.writer) {
-          this.appoint(from, now);
+        if (message.replaces !== undefined && message.replaces === this.writer.key) {
+          this.writer.appoint(from, now);
           this.declareLost();
         }
         this.log('info', 'Updating all attributes');
-        if (!message.keepsDelays) this.endDelays(() => true, now);
-        this.writeAll(now);
+        if (!message.keepsDelays) this.writer.endDelays(() => true, now);
+        this.writer.writeAll(now);
         break;
       case 'erased':
-        for (const node of message.nodes) this.stale.delete(node);
+        for (const node of message.nodes) this.writer.stale.delete(node);
         if (message.writtenUpTo === this.changes - 1) this.forgetUnset();
     }
-    if ('ticket' in message && message.ticket !== undefined) this.done(message.ticket, from, message.confirm, now);
+    if (!('ticket' in message) || message.ticket === undefined) return;
+    if (memberKey(from) === this.self) this.clients.applied(message.ticket, this.members, now);
+    else if (message.confirm) this.send({ kind: 'confirmed', to: memberKey(from), ticket: message.ticket });
   }
 
   private note(changes: readonly AttributeChange[], from: GroupMember, now: number): void {
@@ -453,15 +316,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     for (const change of changes) {
       const event = isOwn ? changeEvent(change) : undefined;
       this.log(change.kind === 'value' ? 'notice' : 'info', changeText(change, source, this.idOf), event);
-      const { attribute } = change;
-      // A new writer starts by writing everything.
-      const isWriter = this.writer === this.self;
-      if (change.kind === 'dampening') {
-        // As in Pacemaker, a change of the delay writes at once.
-        this.endDelays(({ name }) => name === attribute.name, now);
-        if (isWriter) this.writes.add(attribute, now);
-      } else if (attribute.dampening > 0) this.delays.change(change, now);
-      else if (isWriter) this.writes.change(attribute, change.node, now);
+      this.writer.changed(change, now);
     }
   }
 
@@ -473,43 +328,27 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       const known = attribute.values.get(key);
       if (known) attribute.values.set(key, { ...known, value: undefined });
     }
-    this.delays.end((delay) => isSameName(delay.node, node));
-    this.stale.add(node);
-    if (this.writer === this.self) this.writes.erase(node);
+    this.writer.eraseNode(node);
   }
 
   idOf = (name: string): string | undefined => this.nodes.resolve(name)?.id;
-
-  /** A change has been applied on this node: notifies the waiting peer or client. */
-  private done(ticket: number, from: GroupMember, confirm: boolean | undefined, now: number): void {
-    const own = memberKey(from) === this.self;
-    if (confirm && !own) this.send({ kind: 'confirmed', to: memberKey(from), ticket });
-    if (!own) return;
-    const peers = this.members.map(memberKey).filter((key) => key !== this.self);
-    this.answer(this.confirmations.applied(ticket, peers, now));
-  }
-
-  private answer(clients: readonly WaitingClient[]): void {
-    for (const { ticket, client, until } of clients) {
-      this.log('notice', `Alerting client ${client} for reached ${until} sync point`);
-      this.effects.push({ kind: 'reply', ticket });
-    }
-  }
 
   /**
    * A node loses its attributes once both it and its manager have left. The first member and the writer announce that.
    */
   private declareLost(): void {
     const [first] = this.members;
-    if (this.gathering.isUnderWay || !first || (memberKey(first) !== this.self && this.writer !== this.self)) return;
+    if (this.gathering.isUnderWay || !first || (memberKey(first) !== this.self && !this.writer.isLocal)) return;
     for (const node of this.departed) if (!this.present.has(node)) this.send({ kind: 'lost', node });
   }
 
-  private send(message: Message): void {
-    this.effects.push({ kind: 'send', message });
+  emit(effect: AttributesEffect): void {
+    this.effects.push(effect);
   }
 
-  private log = (level: LogLevel, text: string, event?: ClusterEvent): void => {
-    this.effects.push({ kind: 'log', level, text, event });
-  };
+  send(message: Message): void {
+    this.emit({ kind: 'send', message });
+  }
+
+  readonly log: Log = (level, text, event) => this.emit({ kind: 'log', level, text, event });
 }

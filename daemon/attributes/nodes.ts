@@ -1,4 +1,4 @@
-import type { Member } from '../../lib/clients/membership/membership.js';
+import type { Member, MemberKey } from '../../lib/clients/membership/membership.js';
 import { isSameName, NodeRegistry } from '../../lib/clients/membership/registry.js';
 import type { Contribution } from './messages.js';
 
@@ -13,6 +13,10 @@ export class KnownNodes extends NodeRegistry {
       'membership',
       nodes.filter(({ id }) => covered.has(id)),
     );
+  }
+
+  nameOfMember(key: MemberKey): string | undefined {
+    return this.nameOf(Number.parseInt(key, 10));
   }
 
   /** The node was removed from the cluster. */

@@ -1,5 +1,6 @@
 import t from 'tap';
-import { AttributeManager, type AttributesEffect, type AttributesEvent } from '../../../daemon/attributes/core.js';
+import { AttributeManager } from '../../../daemon/attributes/core.js';
+import type { AttributesEffect, AttributesEvent } from '../../../daemon/attributes/effects.js';
 import type { Tick } from '../../../lib/os/machine.js';
 
 const NODES = [1, 2, 3].map((id) => ({ id, name: `n${id}` }));
