@@ -28,11 +28,11 @@ const DAEMONS: ReadonlyMap<string, () => Promise<Run>> = new Map([
   ['pcsd', async () => (await import('./web/main.js')).runPcsd],
 ]);
 /** Arguments that make a daemon print its options or version instead of running. */
-const TOLD = new Set(['metadata', 'version']);
-const DESCRIBED = /^pacemaker-(?:based|controld|fenced|schedulerd)$/;
+const INFO_ARGUMENTS = new Set(['metadata', 'version']);
+const HAS_METADATA = /^pacemaker-(?:based|controld|fenced|schedulerd)$/;
 
 /** The runtime substitutes this for invalid UTF-8. Saving it would corrupt the configuration. */
-const UNREADABLE = '\ufffd';
+const REPLACEMENT_CHARACTER = '\ufffd';
 
 const ABOUT = ['', '--help', '-h', '--version'];
 const NEEDS_NO_CLUSTER = new Set([...ABOUT, 'complete']);
@@ -56,12 +56,12 @@ async function main(): Promise<number> {
   }
   // The name of crm in metronome-tools, which installs beside crmsh.
   if (name === 'mcrm') name = 'crm';
-  const broken = args.findIndex((arg) => arg.includes(UNREADABLE));
+  const broken = args.findIndex((arg) => arg.includes(REPLACEMENT_CHARACTER));
   if (broken >= 0) {
     writeAll(2, `${name}: argument ${broken + 1} is not valid UTF-8\n`);
     return name === 'crm' ? 2 : 64;
   }
-  if (DESCRIBED.test(name) && (TOLD.has(args[0] ?? '') || !DAEMONS.has(name))) {
+  if (HAS_METADATA.test(name) && (INFO_ARGUMENTS.has(args[0] ?? '') || !DAEMONS.has(name))) {
     const { printDaemonInfo } = await import('./tools/daemon-metadata.js');
     return printDaemonInfo(name, args);
   }

@@ -75,7 +75,7 @@ export function applyUpdate(table: AttributeTable, update: SentUpdate): Attribut
   if (changes === 'dampening') return changed;
   for (const node of update.node === undefined ? [...attribute.values.keys()] : [keyOf(attribute, update.node)]) {
     const before = attribute.values.get(node);
-    const after = countOn(update, before?.value);
+    const after = expandIncrement(update, before?.value);
     attribute.values.set(node, { value: after, remote: update.remote ?? before?.remote ?? false });
     if (after !== before?.value) changed.push({ kind: 'value', attribute, node, before: before?.value, after });
   }
@@ -99,14 +99,14 @@ function create(table: AttributeTable, update: SentUpdate): Attribute {
  * `value++` and `value+=N` increment. Pacemaker accepts any five characters for `value`. Of those, only the attribute's
  * own name does so here: `count++` is meant that way, and `clang++` is not.
  */
-const COUNTING = /^(.{5})\+(?:\+|=(.*))/s;
+const INCREMENT = /^(.{5})\+(?:\+|=(.*))/s;
 
-function countOn({ name, value }: SentUpdate, before: string | undefined): string | undefined {
-  const counting = value === undefined ? undefined : COUNTING.exec(value);
-  if (!counting || (counting[1] !== 'value' && counting[1] !== name)) return value;
+function expandIncrement({ name, value }: SentUpdate, before: string | undefined): string | undefined {
+  const increment = value === undefined ? undefined : INCREMENT.exec(value);
+  if (!increment || (increment[1] !== 'value' && increment[1] !== name)) return value;
   const sum = before === undefined ? 0 : parseScore(before);
   if (sum === undefined) return '0';
-  const step = counting[2] === undefined ? 1 : (parseScore(counting[2]) ?? 0);
+  const step = increment[2] === undefined ? 1 : (parseScore(increment[2]) ?? 0);
   return String(Math.max(-INFINITY_SCORE, Math.min(INFINITY_SCORE, sum + step)));
 }
 

@@ -25,7 +25,7 @@ export class ClientRequests {
     const error = excess === undefined ? refusal(request, this.host.table) : refusedUpdate(excess);
     if (error) {
       this.host.log('warning', error.text(client));
-      this.host.emit({ kind: 'reply', ticket, error: error.told });
+      this.host.emit({ kind: 'reply', ticket, error: error.reply });
       return;
     }
     const until = request.kind === 'update' ? request.wait : 'no';

@@ -14,12 +14,12 @@ import {
 } from './attribute.js';
 import { ClientRequests } from './clients.js';
 import type { AttributesEffect, AttributesEvent } from './effects.js';
-import { Gathering } from './gathering.js';
 import type { ManagerHost } from './host.js';
 import { merge } from './merge.js';
 import type { ChangeMessage, Contribution, Message } from './messages.js';
 import { KnownNodes } from './nodes.js';
 import { Quota } from './quota.js';
+import { Synchronisation } from './sync.js';
 import { changeEvent, changeText } from './texts.js';
 import { Writer } from './writer.js';
 import { PROBE_TICKET } from './writer-watch.js';
@@ -55,10 +55,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   /** This node has had quorum since the last synchronisation, so no other partition can have written the CIB. */
   private knowsCib = false;
   private readonly quota = new Quota();
-  private readonly gathering: Gathering;
+  private readonly sync: Synchronisation;
   private readonly writer: Writer;
   private readonly clients = new ClientRequests(this, this.quota);
-  private hasTakenPart = false;
+  private hasSynchronised = false;
   /** Changes that arrived during a synchronisation. */
   private held: { readonly message: ChangeMessage; readonly from: GroupMember }[] = [];
   private effects: AttributesEffect[] = [];
@@ -68,24 +68,21 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.self = memberKey({ node: self.id, pid });
     this.nodes.update('nodelist', nodes);
     this.nodes.update('membership', [self]);
-    this.gathering = new Gathering(this.self);
+    this.sync = new Synchronisation(this.self);
     this.writer = new Writer(this, standAlone);
   }
 
   step(event: AttributesEvent | Tick, now: number): readonly AttributesEffect[] {
     this.effects = [];
     this.writer.endDelays(({ until }) => until <= now, now);
-    this.take(event, now);
-    invariant(
-      this.gathering.isUnderWay || this.held.length === 0,
-      'changes are held back only while peers synchronise',
-    );
+    this.handle(event, now);
+    invariant(this.sync.isUnderWay || this.held.length === 0, 'changes are held back only while peers synchronise');
     this.writer.proceed(now);
     return this.effects;
   }
 
   get deadline(): number | undefined {
-    return earliest(this.gathering.deadline, this.writer.deadline, this.clients.deadline);
+    return earliest(this.sync.deadline, this.writer.deadline, this.clients.deadline);
   }
 
   /** Values of an attribute, by node; of all nodes if none is named. Undefined if there is no such attribute. */
@@ -106,7 +103,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     return this.present.has(id) || this.nodes.from('nodelist').some((listed) => listed.id === id);
   }
 
-  private take(event: AttributesEvent | Tick, now: number): void {
+  private handle(event: AttributesEvent | Tick, now: number): void {
     switch (event.kind) {
       case 'tick':
         this.tick(now);
@@ -115,7 +112,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.clients.submit(event);
         break;
       case 'group':
-        this.regroup(event, now);
+        this.groupChanged(event, now);
         break;
       case 'view':
         this.present = new Set(event.nodes);
@@ -141,11 +138,11 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   private tick(now: number): void {
-    if (this.gathering.deadline !== undefined && this.gathering.deadline <= now) {
-      this.gathering.calm();
-      this.send({ kind: 'go-on', members: this.gathering.key });
+    if (this.sync.deadline !== undefined && this.sync.deadline <= now) {
+      this.sync.clearTimeout();
+      this.send({ kind: 'go-on', members: this.sync.key });
     }
-    this.writer.tick(this.gathering.isUnderWay, now);
+    this.writer.tick(this.sync.isUnderWay, now);
     this.clients.tick(now);
   }
 
@@ -153,38 +150,38 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     return node === 'localhost' ? this.settings.self.name : (this.nodes.resolve(node)?.name ?? node);
   }
 
-  private regroup({ members, joined, left }: AttributesEvent & { kind: 'group' }, now: number): void {
+  private groupChanged({ members, joined, left }: AttributesEvent & { kind: 'group' }, now: number): void {
     // A joining member never received the held changes, so they must be part of this member's contribution.
-    this.release(now);
+    this.applyHeld(now);
     this.members = members;
-    const { alike } = this.gathering;
-    const speaks = this.gathering.change(members, joined, now);
+    const { inSync } = this.sync;
+    const isSender = this.sync.change(members, joined, now);
     // Values are kept for a respawn only if the departed manager was in sync with this one.
     for (const { node } of left) {
       const isGone = !members.some((member) => member.node === node);
-      if (isGone && alike.some((member) => member.node === node)) this.departed.add(node);
+      if (isGone && inSync.some((member) => member.node === node)) this.departed.add(node);
     }
     this.clients.groupChanged(left, now);
     if (left.some((member) => memberKey(member) === this.writer.key)) {
       this.log('notice', `Lost attribute writer ${this.writer.name}`);
-      this.writer.appoint(this.gathering.alike[0], now);
+      this.writer.appoint(this.sync.inSync[0], now);
     }
-    if (speaks) this.contribute(now);
+    if (isSender) this.contribute(now);
     this.writer.watch.restart(now);
     this.declareLost();
   }
 
   private contribute(now: number): void {
     const { self, isRespawned } = this.settings;
-    const { key, alike } = this.gathering;
-    const isFirst = !this.hasTakenPart;
+    const { key, inSync } = this.sync;
+    const isFirst = !this.hasSynchronised;
     this.send({
       kind: 'contribution',
       members: key,
-      covers: alike.map(memberKey),
+      covers: inSync.map(memberKey),
       host: self.name,
       names: this.nodes.clusterNodes.map(({ id, name }) => [id, name]),
-      speaksFor: isFirst && isRespawned ? [] : alike.map(({ node }) => this.nodes.nameOf(node) ?? ''),
+      speaksFor: isFirst && isRespawned ? [] : inSync.map(({ node }) => this.nodes.nameOf(node) ?? ''),
       isFresh: isFirst && !isRespawned,
       knowsCib: this.knowsCib,
       changes: this.changes,
@@ -199,10 +196,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private receive(message: Message, from: GroupMember, now: number): void {
     switch (message.kind) {
       case 'contribution':
-        this.hear(message, from, now);
+        this.receiveContribution(message, from, now);
         break;
       case 'go-on':
-        if (this.gathering.goOn(message.members, now)) this.contribute(now);
+        if (this.sync.dropSilent(message.members, now)) this.contribute(now);
         break;
       case 'confirmed':
         if (message.to !== this.self) return;
@@ -210,26 +207,26 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.clients.confirmed(message.ticket, memberKey(from));
         return;
       default:
-        if (this.gathering.isUnderWay) this.held.push({ message, from });
+        if (this.sync.isUnderWay) this.held.push({ message, from });
         else this.change(message, from, now);
     }
   }
 
-  private hear(contribution: Contribution, from: GroupMember, now: number): void {
+  private receiveContribution(contribution: Contribution, from: GroupMember, now: number): void {
     this.nodes.learn(contribution);
-    const told = this.gathering.hear(contribution, from);
-    if (!told) return;
-    this.hasTakenPart = true;
-    this.adopt(told, now);
+    const contributions = this.sync.receive(contribution, from);
+    if (!contributions) return;
+    this.hasSynchronised = true;
+    this.adopt(contributions, now);
     this.writer.watch.restart(now);
-    this.release(now);
+    this.applyHeld(now);
     this.declareLost();
   }
 
   /** Replaces the local state with the merged contributions. */
-  private adopt(told: readonly Contribution[], now: number): void {
-    const { table, changes, writer, departed } = merge(told);
-    this.writer.delays.merge(told, this.table, table, now);
+  private adopt(contributions: readonly Contribution[], now: number): void {
+    const { table, changes, writer, departed } = merge(contributions);
+    this.writer.delays.merge(contributions, this.table, table, now);
     this.table = table;
     this.quota.reset();
     // A merge counts as a change: the CIB may be another one now.
@@ -237,11 +234,11 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.departed = new Set([...departed].filter((id) => !this.members.some(({ node }) => node === id)));
     this.writer.appoint(this.members.find((member) => memberKey(member) === writer) ?? this.members[0], now);
     const kept = new Set([...departed].map((id) => this.nodes.nameOf(id)));
-    this.writer.stale = new Set(told.flatMap(({ stale }) => stale));
-    for (const { isFresh, host, speaksFor } of told)
+    this.writer.stale = new Set(contributions.flatMap(({ stale }) => stale));
+    for (const { isFresh, host, speaksFor } of contributions)
       if (isFresh || (speaksFor.length === 0 && !kept.has(host))) this.writer.stale.add(host);
     // The last writer's whole partition may be gone, so the CIB's content is unknown.
-    if (!told.some(({ knowsCib }) => knowsCib))
+    if (!contributions.some(({ knowsCib }) => knowsCib))
       for (const { name } of this.nodes.clusterNodes) this.writer.stale.add(name);
     this.knowsCib = this.isQuorate;
     // The CIB may have been replaced by another partition's.
@@ -251,7 +248,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private written(error: string | undefined, now: number): void {
     this.writer.written(error, now);
     // Another member has become the writer meanwhile, or is about to: this write may have undone one of its own.
-    if (!this.writer.isLocal || this.gathering.isUnderWay) this.send({ kind: 'refresh', keepsDelays: true });
+    if (!this.writer.isLocal || this.sync.isUnderWay) this.send({ kind: 'refresh', keepsDelays: true });
     else if (this.writer.isFlushed && this.table.size > MAX_UNSET && unsetNames(this.table).length > MAX_UNSET)
       this.send({ kind: 'erased', nodes: [], writtenUpTo: this.changes });
   }
@@ -262,7 +259,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   /** Applies the changes that were held during a synchronisation. */
-  private release(now: number): void {
+  private applyHeld(now: number): void {
     for (const { message, from } of this.held.splice(0)) this.change(message, from, now);
   }
 
@@ -277,12 +274,12 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       case 'update':
         for (const update of message.updates) {
           this.quota.charge(this.table, update);
-          this.note(applyUpdate(this.table, update), from, now);
+          this.recordChanges(applyUpdate(this.table, update), from, now);
         }
         break;
       case 'clear-failures':
         for (const update of clearedFailures(this.table, message.filter))
-          this.note(applyUpdate(this.table, update), from, now);
+          this.recordChanges(applyUpdate(this.table, update), from, now);
         break;
       case 'forget-node':
         this.forget(message.node, message.source);
@@ -310,7 +307,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     else if (message.confirm) this.send({ kind: 'confirmed', to: memberKey(from), ticket: message.ticket });
   }
 
-  private note(changes: readonly AttributeChange[], from: GroupMember, now: number): void {
+  private recordChanges(changes: readonly AttributeChange[], from: GroupMember, now: number): void {
     const source = this.nodes.nameOf(from.node) ?? `node ${from.node}`;
     const isOwn = memberKey(from) === this.self;
     for (const change of changes) {
@@ -338,7 +335,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
    */
   private declareLost(): void {
     const [first] = this.members;
-    if (this.gathering.isUnderWay || !first || (memberKey(first) !== this.self && !this.writer.isLocal)) return;
+    if (this.sync.isUnderWay || !first || (memberKey(first) !== this.self && !this.writer.isLocal)) return;
     for (const node of this.departed) if (!this.present.has(node)) this.send({ kind: 'lost', node });
   }
 

@@ -59,11 +59,11 @@ export class Delays {
   }
 
   /** Keeps and takes over the delays of the values that have survived a merge. */
-  merge(told: readonly Contribution[], before: AttributeTable, table: AttributeTable, now: number): void {
-    const all = [...this.toSent(before, now), ...told.flatMap(({ delays = [] }) => delays)];
+  merge(contributions: readonly Contribution[], before: AttributeTable, table: AttributeTable, now: number): void {
+    const all = [...this.toSent(before, now), ...contributions.flatMap(({ delays = [] }) => delays)];
     this.running = [];
     for (const { name, node, previous, value, leftMs, maxLeftMs } of all) {
-      const hasRestarted = told.some(({ isFresh, host }) => isFresh && isSameName(host, node));
+      const hasRestarted = contributions.some(({ isFresh, host }) => isFresh && isSameName(host, node));
       // The values of a restarted node's former run are deleted at once.
       if (
         (hasRestarted && value === undefined) ||

@@ -10,7 +10,7 @@ import { type Running, runMachine } from '../../lib/os/machine.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { AttributeManager } from './core.js';
 import type { AttributesEffect, AttributesEvent, ClientRequest } from './effects.js';
-import { ATTRIBUTES_REQUESTS, askedOn } from './request.js';
+import { ATTRIBUTES_REQUESTS, fromRemoteNode } from './request.js';
 import { ATTRIBUTES_PROTOCOL } from './wire.js';
 import type { Write } from './writes.js';
 
@@ -103,7 +103,7 @@ export class AttributesDriver implements Service {
     const name = `${caller.program || 'unknown'}.${caller.pid}`;
     const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
     return this.ask(
-      caller.remoteNode === undefined ? request : askedOn(caller.remoteNode, request),
+      caller.remoteNode === undefined ? request : fromRemoteNode(caller.remoteNode, request),
       name,
       caller.privileged,
     );

@@ -5,7 +5,7 @@ import { type Recipient, readRecipients } from '../../lib/agents/alerts/recipien
 import { guarded } from '../../lib/clients/cib/guard.js';
 import { connectExecutor } from '../../lib/clients/executor/live.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
-import { reconnecting, untilThere } from '../../lib/clients/retry.js';
+import { connectWithRetry, reconnecting } from '../../lib/clients/retry.js';
 import { runDirectories } from '../../lib/ipc/location.js';
 import { serve } from '../../lib/ipc/service.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
@@ -14,7 +14,7 @@ import { systemClock } from '../../lib/os/time/clock.js';
 import { AttributesDriver } from './driver.js';
 import { equivalentRequests } from './permission.js';
 import { StatusSection } from './status.js';
-import type { AttributeNews } from './writes.js';
+import type { AttributeAlert } from './writes.js';
 
 const NAME = 'pacemaker-attrd';
 
@@ -25,15 +25,15 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     log('notice', `Starting Pacemaker node attribute manager${standAlone ? ' in standalone mode' : ''}`);
     const section = new StatusSection(env, NAME);
     const engine = standAlone ? { METRONOME_ENGINE: 'alone' } : {};
-    const membership = await untilThere(() => openMembership({ ...env, ...engine }, systemClock), systemClock);
+    const membership = await connectWithRetry(() => openMembership({ ...env, ...engine }, systemClock), systemClock);
     let overwritten = (_by: string) => {};
     let recipients: readonly Recipient[] = [];
     const readAlerts = (alerts: Element | undefined) => {
       recipients = readRecipients(alerts, new Date(systemClock.now()));
     };
     const executor = reconnecting(() => connectExecutor(env, NAME), systemClock);
-    const alert = async (news: AttributeNews) => {
-      for (const run of alertsFor({ kind: 'attribute', ...news }, recipients, new Date(systemClock.now()))) {
+    const runAlerts = async (change: AttributeAlert) => {
+      for (const run of alertsFor({ kind: 'attribute', ...change }, recipients, new Date(systemClock.now()))) {
         const send = async () => (await executor()).alert(run);
         // If the executor dies with the request, its successor gets it.
         await send().catch((error: unknown) => {
@@ -49,15 +49,15 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     };
     const watcher = { overwritten: (by: string) => overwritten(by), alerts: readAlerts, closed };
     // Connect to the CIB first, so that the peers' values can be written at once.
-    if (!standAlone) await untilThere(() => section.watch(watcher), systemClock);
+    if (!standAlone) await connectWithRetry(() => section.watch(watcher), systemClock);
     const driver = await AttributesDriver.start({
       ...{ membership, log, standAlone, clock: systemClock, pid: process.pid },
       isRespawned: env['PCMK_respawned'] === 'true',
       findRemote: async (node) => (standAlone ? undefined : section.findRemote(node)),
       write: async (write) => {
         await section.write(write);
-        for (const news of write.news)
-          alert(news).catch((error: Error) => log('error', `Could not execute alerts: ${error.message}`));
+        for (const change of write.alerts)
+          runAlerts(change).catch((error: Error) => log('error', `Could not execute alerts: ${error.message}`));
       },
     });
     overwritten = (by) => driver.overwritten(by);

@@ -16,22 +16,27 @@ export interface Merged {
  * A manager that has started with its node has no values. Its peers may have received some since the node joined, such
  * as a shutdown request. Those are kept, unless the peers still hold values from before the node left.
  */
-export function merge(told: readonly Contribution[]): Merged {
-  const byRank = [...told].sort(
+export function merge(contributions: readonly Contribution[]): Merged {
+  const byRank = [...contributions].sort(
     (a, b) => b.speaksFor.length - a.speaksFor.length || b.changes - a.changes || (a.host < b.host ? -1 : 1),
   );
-  const departed = new Set(told.flatMap((one) => one.departed));
-  const spokenFor = ({ isFresh, host, names, speaksFor }: Contribution) =>
+  const departed = new Set(contributions.flatMap((contribution) => contribution.departed));
+  const ownedNodes = ({ isFresh, host, names, speaksFor }: Contribution) =>
     isFresh && !names.some(([id, name]) => name === host && departed.has(id)) ? [] : speaksFor;
   // A node's own contribution overrides one that claims to cover it from an earlier round.
-  const speakers = new Map(byRank.filter((one) => spokenFor(one).includes(one.host)).map((one) => [one.host, one]));
-  for (const one of byRank) for (const node of spokenFor(one)) if (!speakers.has(node)) speakers.set(node, one);
+  const authorities = new Map(
+    byRank
+      .filter((contribution) => ownedNodes(contribution).includes(contribution.host))
+      .map((contribution) => [contribution.host, contribution]),
+  );
+  for (const contribution of byRank)
+    for (const node of ownedNodes(contribution)) if (!authorities.has(node)) authorities.set(node, contribution);
   const table: AttributeTable = new Map();
-  for (const one of byRank) {
-    for (const sent of one.attributes) {
-      const attribute = known(table, fromSent({ ...sent, values: [] }));
+  for (const contribution of byRank) {
+    for (const sent of contribution.attributes) {
+      const attribute = getOrAdd(table, fromSent({ ...sent, values: [] }));
       for (const [node, value] of sent.values) {
-        if ((speakers.get(node) ?? byRank[0]) === one) attribute.values.set(node, value);
+        if ((authorities.get(node) ?? byRank[0]) === contribution) attribute.values.set(node, value);
         // An outdated value may still be in the CIB, so it is unset rather than dropped.
         else if (!attribute.values.has(node)) attribute.values.set(node, { ...value, value: undefined });
       }
@@ -39,16 +44,16 @@ export function merge(told: readonly Contribution[]): Merged {
   }
   return {
     table,
-    changes: Math.max(0, ...told.map(({ changes }) => changes)),
+    changes: Math.max(0, ...contributions.map(({ changes }) => changes)),
     writer: byRank[0]?.writer,
     departed,
   };
 }
 
 /** The highest-ranking contribution also decides an attribute's set, dampening and privacy. */
-function known(table: AttributeTable, attribute: Attribute): Attribute {
-  const there = table.get(attribute.name);
-  if (there) return there;
+function getOrAdd(table: AttributeTable, attribute: Attribute): Attribute {
+  const existing = table.get(attribute.name);
+  if (existing) return existing;
   table.set(attribute.name, attribute);
   return attribute;
 }

@@ -31,7 +31,7 @@ export function equivalentRequests(
     const host = node ?? 'localhost';
     const { type = 'instance_attributes', id } = set;
     const value = { nodeId: idOf(host) ?? host, setType: type, setId: id, name, value: OTHER_VALUE };
-    return writeRequest({ erased: [], values: [value], news: [] }).requests ?? [];
+    return writeRequest({ erased: [], values: [value], alerts: [] }).requests ?? [];
   };
   const read = (node: string | undefined, name: string): Request => {
     const state = node === undefined ? '' : `[@id=${xpathLiteral(idOf(node) ?? node)}]`;

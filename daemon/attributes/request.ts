@@ -30,9 +30,9 @@ export const ATTRIBUTES_REQUESTS: Readonly<Record<AttributesRequest['kind'], Che
 };
 
 /** For a client on a remote node, the local node is that remote node, not the host of its connection. */
-export function askedOn(remote: string, request: AttributesRequest): AttributesRequest {
-  const meant = (node = 'localhost'): string => (node === 'localhost' ? remote : node);
-  if (request.kind === 'query' && request.node !== undefined) return { ...request, node: meant(request.node) };
+export function fromRemoteNode(remote: string, request: AttributesRequest): AttributesRequest {
+  const resolve = (node = 'localhost'): string => (node === 'localhost' ? remote : node);
+  if (request.kind === 'query' && request.node !== undefined) return { ...request, node: resolve(request.node) };
   if (request.kind !== 'update') return request;
-  return { ...request, updates: request.updates.map((update) => ({ ...update, node: meant(update.node) })) };
+  return { ...request, updates: request.updates.map((update) => ({ ...update, node: resolve(update.node) })) };
 }

@@ -35,12 +35,12 @@ export function changeEvent(change: AttributeChange): ClusterEvent | undefined {
 export interface Refusal {
   text(client: string): string;
   /** The error for the client. Absent where Pacemaker reports success. */
-  readonly told?: string;
+  readonly reply?: string;
 }
 
-export const refusedUpdate = (told: string): Refusal => ({
-  told,
-  text: (client) => `Processed update request from client ${client}: Error (${told})`,
+export const refusedUpdate = (reply: string): Refusal => ({
+  reply,
+  text: (client) => `Processed update request from client ${client}: Error (${reply})`,
 });
 
 /** Validates a request before it is multicast. */

@@ -16,7 +16,7 @@ export interface WrittenValue {
 }
 
 /** A value that has changed since the attribute was last written. */
-export interface AttributeNews {
+export interface AttributeAlert {
   readonly node: string;
   readonly nodeId: number;
   readonly name: string;
@@ -30,7 +30,7 @@ export interface Write {
   readonly erased: readonly string[];
   readonly values: readonly WrittenValue[];
   /** The changes for which alerts are run. */
-  readonly news: readonly AttributeNews[];
+  readonly alerts: readonly AttributeAlert[];
 }
 
 /** A failed write is retried without limit, so a stall of the cluster layer only delays it. */
@@ -42,7 +42,7 @@ export class Writes {
   /** Nodes whose values have changed, by attribute. */
   private readonly changed = new Map<string, Set<string>>();
   private readonly erased = new Set<string>();
-  private underWay: ({ readonly names: readonly string[] } & Pick<Write, 'erased' | 'news'>) | undefined;
+  private underWay: ({ readonly names: readonly string[] } & Pick<Write, 'erased' | 'alerts'>) | undefined;
   private retryAt: number | undefined;
 
   constructor(
@@ -109,16 +109,16 @@ export class Writes {
         return attribute ? [attribute] : [];
       });
     for (const { name } of ready) this.due.delete(name);
-    const news = ready.flatMap((attribute) => this.newsOf(attribute));
+    const alerts = ready.flatMap((attribute) => this.alertsOf(attribute));
     const values = ready.flatMap((attribute) => this.valuesOf(attribute));
     const erased = [...this.erased];
     this.erased.clear();
     if (values.length === 0 && erased.length === 0) return this.due.size > 0 ? this.next(table, now) : undefined;
-    this.underWay = { names: ready.map(({ name }) => name), erased, news };
-    return { erased, values, news };
+    this.underWay = { names: ready.map(({ name }) => name), erased, alerts };
+    return { erased, values, alerts };
   }
 
-  private newsOf(attribute: Attribute): AttributeNews[] {
+  private alertsOf(attribute: Attribute): AttributeAlert[] {
     const { name, isPrivate } = attribute;
     const nodes = [...(this.changed.get(name) ?? [])];
     this.changed.delete(name);
@@ -161,7 +161,7 @@ export class Writes {
     this.retryAt = now + RETRY_INTERVAL_MS;
     for (const node of underWay.erased) this.erased.add(node);
     // Their alerts are sent after the write that succeeds.
-    for (const { name, node } of underWay.news) this.markChanged(name, node);
+    for (const { name, node } of underWay.alerts) this.markChanged(name, node);
     for (const name of underWay.names) {
       const attribute = table.get(name);
       if (attribute && !this.due.has(name)) this.add(attribute, now);

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { CibError } from '../../cib/result/error.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
-import { untilThere } from '../../lib/clients/retry.js';
+import { connectWithRetry } from '../../lib/clients/retry.js';
 import { ownName, systemAccounts } from '../../lib/os/accounts.js';
 import { lockDirectory } from '../../lib/os/fs/directory-lock.js';
 import { systemFiles } from '../../lib/os/fs/files.js';
@@ -36,7 +36,7 @@ async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefin
   const { METRONOME_ENGINE: engine, METRONOME_DIR: lab } = env;
   if (engine === 'alone') return undefined;
   // The engine may have just died. A standalone daemon would acknowledge changes that never reach the other nodes.
-  if (isLaunched(env)) return untilThere(() => openMembership(env, systemClock), systemClock);
+  if (isLaunched(env)) return connectWithRetry(() => openMembership(env, systemClock), systemClock);
   if (lab !== undefined && engine === undefined) return undefined;
   try {
     return await openMembership(env, systemClock);

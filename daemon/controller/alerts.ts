@@ -22,12 +22,12 @@ export class AlertSender {
   private recipients: readonly Recipient[] = [];
   private members: readonly Member[];
 
-  constructor(private readonly world: AlertHost) {
-    this.members = world.membership.view.members;
+  constructor(private readonly host: AlertHost) {
+    this.members = host.membership.view.members;
   }
 
   async readConfiguration(): Promise<void> {
-    const { cib, clock, log } = this.world;
+    const { cib, clock, log } = this.host;
     try {
       const { output } = await cib.call({ operation: 'query', section: 'alerts' });
       this.recipients = readRecipients(output, new Date(clock.now()));
@@ -57,7 +57,7 @@ export class AlertSender {
   operationEnded(result: ActionResult): void {
     const expected = readKey(result.request.userData)?.expected;
     if (expected === undefined || result.status === 'cancelled') return;
-    this.raise({ kind: 'resource', node: result.request.node ?? this.world.membership.self.name, result, expected });
+    this.raise({ kind: 'resource', node: result.request.node ?? this.host.membership.self.name, result, expected });
   }
 
   nodeFenced(action: FencingAction): void {
@@ -65,7 +65,7 @@ export class AlertSender {
   }
 
   private raise(event: AlertEvent): void {
-    const { clock, executor, log } = this.world;
+    const { clock, executor, log } = this.host;
     for (const alert of alertsFor(event, this.recipients, new Date(clock.now())))
       executor
         .alert(alert)

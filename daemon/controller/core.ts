@@ -13,7 +13,7 @@ import type { DcHost } from './dc/host.js';
 import { type ControllerEffect, type ControllerEvent, followsHistory } from './effects.js';
 import { Candidacy } from './election/candidacy.js';
 import type { Candidate } from './election/election.js';
-import { Office } from './election/office.js';
+import { Leadership } from './election/leadership.js';
 import { type Authority, isStale } from './election/term.js';
 import { FencingLedger } from './fencing/ledger.js';
 import { takeFencingResult, takeLocalResult } from './fencing/results.js';
@@ -51,14 +51,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   readonly ledger: FencingLedger;
   readonly self: NodeRecord;
   readonly options: ControllerOptions;
-  readonly about: Readonly<Record<string, string>>;
+  readonly properties: Readonly<Record<string, string>>;
   readonly time: () => number;
   readonly resources: HostedResources;
   readonly standing: Standing;
   readonly candidacy = new Candidacy(this);
   readonly notices = new Notices(this);
   readonly join = new Join(this);
-  readonly office: Office = new Office(this, (continuing) => new Dc(this.setup.uuid(), this, continuing));
+  readonly leadership: Leadership = new Leadership(this, (continuing) => new Dc(this.setup.uuid(), this, continuing));
   readonly requests = new ClientRequests(this);
   readonly announcements = new MigrationAnnouncements(this);
   private effects: ControllerEffect[] = [];
@@ -72,7 +72,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     const { self, time, loads, configured } = setup;
     this.time = time;
     this.boot = setup.boot;
-    this.about = setup.about ?? {};
+    this.properties = setup.properties ?? {};
     this.hasServed = setup.isRespawned ?? false;
     this.isFenced = setup.isFenced ?? false;
     this.options = new ControllerOptions(loads);
@@ -81,7 +81,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.ledger = new FencingLedger(this.nodes);
     this.standing = new Standing(this.ledger);
     this.view = { sequence: 0, members: [self], quorate: false };
-    this.nodes.see(this.view);
+    this.nodes.updateMembership(this.view);
     this.self = this.nodes.get(self.id) as NodeRecord;
     this.resources = new HostedResources(
       self,
@@ -95,11 +95,11 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   get dc(): Dc | undefined {
-    return this.office.dc;
+    return this.leadership.dc;
   }
 
   get dcNode(): number | undefined {
-    return this.office.dcNode;
+    return this.leadership.dcNode;
   }
 
   get dcName(): string | undefined {
@@ -283,7 +283,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     const { quorate, sequence } = this.view;
     this.view = view;
     // This node has been known from the start, but that was not logged.
-    const changed = [...(sequence === 0 ? [this.self] : []), ...this.nodes.see(view)];
+    const changed = [...(sequence === 0 ? [this.self] : []), ...this.nodes.updateMembership(view)];
     for (const node of changed) this.emit(announcePresence(node));
     this.dc?.nodesChanged(changed);
     if (quorate === view.quorate) return;
@@ -292,13 +292,13 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.dc?.quorumChanged(this.now);
     if (view.quorate) return;
     this.standing.enteredMinority();
-    if (this.about['have-watchdog'] === 'true' && this.options.fencesWithoutQuorum)
+    if (this.properties['have-watchdog'] === 'true' && this.options.fencesWithoutQuorum)
       this.emit({ kind: 'exit', status: PANIC });
   }
 
   private takeGroup(members: readonly GroupMember[], leavers: readonly GroupMember[]): void {
-    const left = this.nodes.vanish(leavers);
-    const joined = this.nodes.appear(members);
+    const left = this.nodes.controllersLeft(leavers);
+    const joined = this.nodes.controllersJoined(members);
     // A node that was frozen sees the others leave and return in one change, and never a loss of quorum.
     if (left.length * 2 > this.candidacy.groupSize) this.standing.enteredMinority();
     this.candidacy.controllersChanged(
@@ -317,9 +317,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     }
     const lostDc = left.find(({ id }) => id === this.dcNode);
     if (lostDc) {
-      if (this.office.isDcIdle) awaitRespawn(lostDc, this.now);
+      if (this.leadership.isDcIdle) awaitRespawn(lostDc, this.now);
       this.log('notice', `Our peer on the DC (${this.dcName}) is dead`);
-      this.office.endTerm('S_ELECTION', 'I_ELECTION');
+      this.leadership.endTerm('S_ELECTION', 'I_ELECTION');
     }
     this.announcements.controllersArrived(joined);
     this.candidacy.begin(members);
@@ -351,7 +351,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   resign(reason: string): void {
-    this.office.resign(reason);
+    this.leadership.resign(reason);
   }
 
   finishJoin(): void {
@@ -397,7 +397,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
 
   stop(isClean: boolean): void {
     if (this.state === 'S_STOPPING') return;
-    this.office.endTerm('S_STOPPING', 'I_STOP');
+    this.leadership.endTerm('S_STOPPING', 'I_STOP');
     this.departure.stop(isClean);
   }
 }

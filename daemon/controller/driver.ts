@@ -89,31 +89,31 @@ export class ControllerDriver implements Service {
   private load: NodeLoad | undefined;
 
   private constructor(
-    private readonly world: ControllerHost,
+    private readonly host: ControllerHost,
     controller: Controller,
   ) {
     this.controller = controller;
-    this.alerts = new AlertSender(world);
-    this.attributes = new AttributeQueue(world, (effect) => this.isObsolete(effect));
-    this.fencer = new FencerLink(world, {
+    this.alerts = new AlertSender(host);
+    this.attributes = new AttributeQueue(host, (effect) => this.isObsolete(effect));
+    this.fencer = new FencerLink(host, {
       ended: (action) => {
         this.machine.post({ kind: 'fencing', action });
         this.alerts.nodeFenced(action);
       },
       pending: (actions) => this.machine.post({ kind: 'fencing-pending', actions }),
     });
-    this.machine = runMachine(controller, world.clock, (effect) => this.execute(effect));
+    this.machine = runMachine(controller, host.clock, (effect) => this.execute(effect));
   }
 
   /** Starts a controller, and joins the controllers' process group. */
-  static async start(world: ControllerHost): Promise<ControllerDriver> {
-    const { membership, clock, uuid, executor, cib, boot, isRespawned } = world;
+  static async start(host: ControllerHost): Promise<ControllerDriver> {
+    const { membership, clock, uuid, executor, cib, boot, isRespawned } = host;
     const time = () => Math.floor(clock.now() / 1000);
     const configured = await membership.nodes();
-    const about = {
+    const properties = {
       'cluster-infrastructure': 'corosync',
       'cluster-name': (await membership.value('totem.cluster_name')) ?? '',
-      'have-watchdog': String(world.watchdog !== undefined),
+      'have-watchdog': String(host.watchdog !== undefined),
       'dc-version': `${PACEMAKER_VERSION}-${PRODUCT_BUILD}`,
     };
     const loads = new NodeLoads();
@@ -123,12 +123,12 @@ export class ControllerDriver implements Service {
       configured,
       time,
       uuid,
-      about,
+      properties,
       loads,
       isRespawned,
-      isFenced: world.fencedMark?.isSet(),
+      isFenced: host.fencedMark?.isSet(),
     });
-    const driver = new ControllerDriver(world, controller);
+    const driver = new ControllerDriver(host, controller);
     const { machine } = driver;
     await cib.subscribe(driver.takeChange, { skipsRoutine: true });
     await Promise.all([
@@ -152,12 +152,12 @@ export class ControllerDriver implements Service {
       driver.hadQuorum ||= view.quorate;
       machine.post({ kind: 'view', view });
       driver.alerts.membersChanged(view.members);
-      driver.do(driver.readNodes());
+      driver.background(driver.readNodes());
     });
     driver.hadQuorum = membership.view.quorate;
-    driver.do(driver.fencer.keepConnected());
+    driver.background(driver.fencer.keepConnected());
     machine.post({ kind: 'view', view: membership.view });
-    await driver.group.join(membership, world.log, {
+    await driver.group.join(membership, host.log, {
       changed: (members, joined, left) => {
         if (joined.length > 0) driver.announceLoad();
         machine.post({ kind: 'group', members, left });
@@ -175,11 +175,11 @@ export class ControllerDriver implements Service {
     this.progress.note(patch);
     const isMerge = change.isTakeover === true;
     this.machine.post(isOverwriting(change) ? { kind: 'cib-replaced', isMerge } : { kind: 'cib', patch });
-    if (isMerge || changesNodeList(patch)) this.do(this.readNodes());
+    if (isMerge || changesNodeList(patch)) this.background(this.readNodes());
     const mayNeedWatchdog = this.lacksWatchdog && touches(patch, ['configuration/resources']);
-    if (this.concernsLegacyAgents(patch)) this.do(this.readLegacyAgents());
-    if (mayNeedWatchdog || touchesOptions(patch, CONTROLLER_OPTIONS)) this.do(this.readOptions());
-    if (touches(patch, ['configuration/alerts'])) this.do(this.alerts.readConfiguration());
+    if (this.concernsLegacyAgents(patch)) this.background(this.readLegacyAgents());
+    if (mayNeedWatchdog || touchesOptions(patch, CONTROLLER_OPTIONS)) this.background(this.readOptions());
+    if (touches(patch, ['configuration/alerts'])) this.background(this.alerts.readConfiguration());
   };
 
   private announceLoad(): void {
@@ -188,7 +188,7 @@ export class ControllerDriver implements Service {
 
   /** The DC throttles actions on a busy node. */
   private measureLoad(): void {
-    const { processors, actionLimit } = this.world;
+    const { processors, actionLimit } = this.host;
     if (!processors) return;
     const { average, cores } = processors();
     const before = this.load;
@@ -198,7 +198,7 @@ export class ControllerDriver implements Service {
 
   private watchLoad(): void {
     this.measureLoad();
-    this.world.clock.after(LOAD_INTERVAL, () => this.watchLoad());
+    this.host.clock.after(LOAD_INTERVAL_MS, () => this.watchLoad());
   }
 
   /** Answer a client. @throws CibError */
@@ -227,7 +227,7 @@ export class ControllerDriver implements Service {
    * @param origin the function that Pacemaker's messages name
    */
   lose(what: string, origin: string): void {
-    const { log, exit } = this.world;
+    const { log, exit } = this.host;
     const { state } = this.controller;
     this.machine.stop();
     if (state === 'S_STOPPING') return;
@@ -240,13 +240,13 @@ export class ControllerDriver implements Service {
   }
 
   /** Run work in the background. A rejection is a bug. */
-  private do(work: Promise<unknown>): void {
+  private background(work: Promise<unknown>): void {
     work.catch(this.crash);
   }
 
   private readonly crash = (error: unknown): void => {
-    this.world.log('error', `internal error: ${(error as Error).stack}`);
-    this.world.exit(70);
+    this.host.log('error', `internal error: ${(error as Error).stack}`);
+    this.host.exit(70);
   };
 
   private concernsLegacyAgents(patch: Element): boolean {
@@ -256,38 +256,38 @@ export class ControllerDriver implements Service {
 
   private readLegacyAgents(): Promise<void> {
     return this.attempt('read the configured agents', async () => {
-      this.machine.post({ kind: 'legacy-agents', areConfigured: await usesLegacyAgent(this.world.cib) });
+      this.machine.post({ kind: 'legacy-agents', areConfigured: await usesLegacyAgent(this.host.cib) });
     });
   }
 
   private async readOptions(): Promise<void> {
     try {
-      const { output } = await this.world.cib.call({ operation: 'query', section: 'crm_config' });
+      const { output } = await this.host.cib.call({ operation: 'query', section: 'crm_config' });
       const configuration = new Element('configuration', {}, output ? [output] : []);
-      const options = configuredOptions(new Element('cib', {}, [configuration]), this.world.clock.now());
+      const options = configuredOptions(new Element('cib', {}, [configuration]), this.host.clock.now());
       this.machine.post({ kind: 'options', options });
       // A new load-threshold applies at once.
       if (this.load) this.measureLoad();
-      const { watchdog } = this.world;
+      const { watchdog } = this.host;
       const problem = this.controller.options.watchdogProblem(watchdog !== undefined, watchdog ?? 0);
       this.lacksWatchdog = problem !== undefined;
       if (problem !== undefined && (await this.mustSelfFence())) {
-        this.world.log('error', `Shutting down: ${problem}`);
-        this.world.exit(FATAL);
+        this.host.log('error', `Shutting down: ${problem}`);
+        this.host.exit(FATAL);
       }
     } catch (error) {
-      this.world.log('warning', `Could not read cluster options: ${toError(error).message}`);
+      this.host.log('warning', `Could not read cluster options: ${toError(error).message}`);
     }
   }
 
   private async mustSelfFence(): Promise<boolean> {
-    const { cib, membership } = this.world;
+    const { cib, membership } = this.host;
     const { output } = await cib.call({ operation: 'query', section: 'resources' });
     return selfFences(watchdogNodes(output), membership.self.name);
   }
 
   private readNodes(): Promise<void> {
-    const { membership, cib } = this.world;
+    const { membership, cib } = this.host;
     return this.attempt('read the configured nodes', async () => {
       this.machine.post({ kind: 'nodes', nodes: await readConfiguredNodes(membership, cib) });
       // It depends on the number of nodes.
@@ -302,10 +302,10 @@ export class ControllerDriver implements Service {
   }
 
   private execute(effect: ControllerEffect): void {
-    const { world, machine } = this;
+    const { host, machine } = this;
     switch (effect.kind) {
       case 'log':
-        world.log(effect.level, effect.text, effect.event);
+        host.log(effect.level, effect.text, effect.event);
         return;
       case 'send':
         this.group.send(effect.message);
@@ -334,27 +334,27 @@ export class ControllerDriver implements Service {
         );
         return;
       case 'schedule':
-        this.do(this.schedule(ticketOf(effect)));
+        this.background(this.schedule(ticketOf(effect)));
         return;
       case 'watch-status':
-        this.do(this.watchStatus(effect.isOn));
+        this.background(this.watchStatus(effect.isOn));
         return;
       case 'fence':
-        this.do(this.fence(effect));
+        this.background(this.fence(effect));
         return;
       case 'attributes':
       case 'clear-failures':
       case 'forget-attributes':
-        this.do(this.attributes.add(effect));
+        this.background(this.attributes.add(effect));
         return;
       case 'remote-alert':
         this.alerts.remoteChanged(effect.node, effect.state);
         return;
       case 'mark-fenced':
-        world.fencedMark?.set(effect.isFenced);
+        host.fencedMark?.set(effect.isFenced);
         return;
       case 'exit':
-        this.do(this.exit(effect.status));
+        this.background(this.exit(effect.status));
         return;
       default:
         this.askExecutor(effect);
@@ -362,7 +362,7 @@ export class ControllerDriver implements Service {
   }
 
   private listUnreported(node?: string): void {
-    this.world.executor.unreported(node).then(
+    this.host.executor.unreported(node).then(
       (actions) =>
         actions.length > 0 && this.machine.post({ kind: 'operation', event: { kind: 'unreported', actions }, node }),
       // The executor is of an earlier release, or its loss is reported separately.
@@ -374,7 +374,7 @@ export class ControllerDriver implements Service {
     effect: Extract<ControllerEffect, { kind: 'list-unreported' | 'execute' | 'cancel' | 'forget' | 'describe' }>,
   ): void {
     const { machine } = this;
-    const { executor } = this.world;
+    const { executor } = this.host;
     switch (effect.kind) {
       case 'list-unreported':
         this.listUnreported(effect.node);
@@ -394,7 +394,7 @@ export class ControllerDriver implements Service {
         return;
       }
       case 'forget':
-        this.do(
+        this.background(
           this.attempt('remove a resource from the executor', () => executor.forget(effect.resource, effect.node)),
         );
         return;
@@ -411,7 +411,7 @@ export class ControllerDriver implements Service {
   /** This fails only with the connection, and then the controller exits. */
   private watchStatus(isOn: boolean): Promise<void> {
     return this.attempt('subscribe to the CIB', async () => {
-      await this.world.cib.subscribe(this.takeChange, { skipsRoutine: !isOn, replaces: true });
+      await this.host.cib.subscribe(this.takeChange, { skipsRoutine: !isOn, replaces: true });
     });
   }
 
@@ -419,7 +419,7 @@ export class ControllerDriver implements Service {
     try {
       await work();
     } catch (error) {
-      this.world.log('error', `Could not ${what}: ${toError(error).message}`);
+      this.host.log('error', `Could not ${what}: ${toError(error).message}`);
     }
   }
 
@@ -428,7 +428,7 @@ export class ControllerDriver implements Service {
       this.writes.delete(writing);
       written(error === undefined ? undefined : toError(error));
     };
-    const writing: Promise<void> = this.world.cib
+    const writing: Promise<void> = this.host.cib
       .call(request)
       .then(() => ended(), ended)
       .catch(this.crash);
@@ -437,18 +437,18 @@ export class ControllerDriver implements Service {
 
   /** An error is an answer too. */
   private pingCib(): Promise<unknown> {
-    return this.world.cib.call({ operation: 'query', xpath: '/cib', options: { noChildren: true } }).catch(toError);
+    return this.host.cib.call({ operation: 'query', xpath: '/cib', options: { noChildren: true } }).catch(toError);
   }
 
   private async schedule(ticket: Ticket): Promise<void> {
-    const { cib, clock } = this.world;
+    const { cib, clock } = this.host;
     try {
       await Promise.all(this.writes);
       const text = this.markLostQuorum(await cib.queryText({ operation: 'query' }));
       // Notifications from before this reply are processed first; later ones start another calculation.
       await new Promise<void>((resolve) => clock.after(0, resolve));
       if (this.progress.isIn(text)) this.machine.post({ kind: 'queried', ...ticket });
-      const scheduler = await this.world.scheduler();
+      const scheduler = await this.host.scheduler();
       const { graph, inputFile } = await scheduler.schedule({ cib: text, now: clock.now(), transition: ticket.id });
       this.machine.post({ kind: 'scheduled', ...ticket, graph: readGraph(parseXml(graph)), inputFile });
     } catch (error) {
@@ -470,14 +470,14 @@ export class ControllerDriver implements Service {
   private async exit(status: number): Promise<void> {
     this.machine.stop();
     if (status >= FATAL) {
-      this.world.exit(status);
+      this.host.exit(status);
       return;
     }
     await Promise.all(this.writes);
-    while (this.group.backlog > 0) await new Promise<void>((next) => this.world.clock.after(1, next));
+    while (this.group.backlog > 0) await new Promise<void>((next) => this.host.clock.after(1, next));
     this.group.leave();
-    this.world.exit(status);
+    this.host.exit(status);
   }
 }
 
-const LOAD_INTERVAL = 30_000;
+const LOAD_INTERVAL_MS = 30_000;

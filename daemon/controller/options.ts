@@ -27,7 +27,7 @@ export interface ControllerSetup {
   readonly isFenced?: boolean | undefined;
   readonly loads?: NodeLoads;
   /** Options that describe the cluster, by name: the DC writes them to the CIB. */
-  readonly about?: Readonly<Record<string, string>>;
+  readonly properties?: Readonly<Record<string, string>>;
 }
 
 /** The options used below, with their legacy names. They are read again only when one of these changes. */
@@ -75,13 +75,13 @@ export class ControllerOptions {
   }
 
   /** Milliseconds. */
-  private duration(name: Name, otherwise: number): number {
+  private duration(name: Name, fallback: number): number {
     const text = this.get(name);
-    if (text === undefined) return otherwise;
+    if (text === undefined) return fallback;
     try {
       return parseInterval(text);
     } catch (error) {
-      if (error instanceof CibError) return otherwise;
+      if (error instanceof CibError) return fallback;
       throw error;
     }
   }

@@ -5,7 +5,7 @@ import { guarded } from '../../lib/clients/cib/guard.js';
 import { openLive } from '../../lib/clients/cib/live.js';
 import { concerns } from '../../lib/clients/cib/touches.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
-import { untilThere } from '../../lib/clients/retry.js';
+import { connectWithRetry } from '../../lib/clients/retry.js';
 import { AgentRecords } from '../../lib/fencing/agent-records.js';
 import { hostFenceAgents } from '../../lib/fencing/agents.js';
 import { runDirectories } from '../../lib/ipc/location.js';
@@ -32,7 +32,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     records.killOrphans();
     await prepareReset();
     const engine = standAlone ? { METRONOME_ENGINE: 'alone' } : {};
-    const membership = await untilThere(() => openMembership({ ...env, ...engine }, clock), clock);
+    const membership = await connectWithRetry(() => openMembership({ ...env, ...engine }, clock), clock);
     const { run, describe } = hostFenceAgents(env, log, records);
     const driver = await FencerDriver.start({
       ...{ membership, clock, log, run, describe, random: Math.random, uuid: () => crypto.randomUUID() },
@@ -122,7 +122,7 @@ async function queryWithoutStatus(client: LiveClient): Promise<Element | undefin
 async function connectToCib(): Promise<LiveClient> {
   for (;;) {
     try {
-      return await untilThere(() => openLive(process.env, NAME, { command: NAME }), clock);
+      return await connectWithRetry(() => openLive(process.env, NAME, { command: NAME }), clock);
     } catch {
       await pause(RETRY_INTERVAL_MS);
     }

@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { PRESENCE_GROUP } from '../../lib/clients/launcher/presence.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
-import { untilThere } from '../../lib/clients/retry.js';
+import { connectWithRetry } from '../../lib/clients/retry.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 
@@ -32,7 +32,7 @@ export class ClusterLayer {
    * @throws CibError
    */
   async connect(changed: (isConnected: boolean) => void): Promise<string> {
-    const membership = await untilThere(this.open, this.clock);
+    const membership = await connectWithRetry(this.open, this.clock);
     this.membership = membership;
     membership.onView(() => changed(true));
     membership.onClosed(() => {

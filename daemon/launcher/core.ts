@@ -7,7 +7,7 @@ import type { LogEffect, LogLevel } from '../../lib/os/logging/log.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
 import { FATAL, PANIC } from '../../lib/os/processes/panic.js';
 import type { ProcessEnd } from '../../lib/os/processes/subdaemon.js';
-import { Liveness, MOST_MISSED } from './liveness.js';
+import { Liveness, MAX_MISSED_PINGS } from './liveness.js';
 
 /** A daemon that the launcher supervises. */
 export interface Subdaemon {
@@ -40,7 +40,7 @@ export type LauncherEvent =
   | { readonly kind: 'ended'; readonly name: string; readonly end: ProcessEnd | undefined }
   | { readonly kind: 'answered'; readonly name: string }
   /** The connection to the cluster layer was lost or restored. */
-  | { readonly kind: 'cluster'; readonly isThere: boolean }
+  | { readonly kind: 'cluster'; readonly isConnected: boolean }
   | { readonly kind: 'shutdown' };
 
 export type LauncherEffect =
@@ -62,9 +62,9 @@ const RESPAWN_INTERVAL_MS = 2000;
 /** A daemon that has run this long starts with a clean record. */
 const STABLE_UPTIME_MS = 60_000;
 /** The controller has no such limit, since it waits for the node's resources. */
-const STOP_TIME = 180_000;
+const STOP_TIMEOUT_MS = 180_000;
 /** How long sbd may take to learn of the completed shutdown. By default it pings once a second. */
-const SBD_TIME = 30_000;
+const SBD_TIMEOUT_MS = 30_000;
 const CONTROLLER = 'pacemaker-controld';
 
 interface Child extends Subdaemon {
@@ -72,11 +72,11 @@ interface Child extends Subdaemon {
   /** Launched, or running. */
   isAlive: boolean;
   /** Exits in quick succession, and the time of the last. */
-  ends: number;
+  exits: number;
   endedAt?: number;
   respawnAt?: number | undefined;
   /** It will be respawned when the cluster layer is back. */
-  waits: boolean;
+  awaitsCluster: boolean;
 }
 
 /** Starts a node's daemons, respawns those that exit or hang, and stops them in order. */
@@ -98,7 +98,13 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   /** @param failsFast the failure of a daemon resets the host (`PCMK_fail_fast`) */
   constructor(private readonly failsFast = false) {
-    this.children = SUBDAEMONS.map((one) => ({ ...one, pid: undefined, isAlive: false, ends: 0, waits: false }));
+    this.children = SUBDAEMONS.map((one) => ({
+      ...one,
+      pid: undefined,
+      isAlive: false,
+      exits: 0,
+      awaitsCluster: false,
+    }));
   }
 
   get deadline(): number | undefined {
@@ -129,7 +135,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
         this.liveness.clear(event.name);
         break;
       case 'cluster':
-        this.clusterChanged(event.isThere);
+        this.clusterChanged(event.isConnected);
         break;
       case 'shutdown':
         this.shutDown(now);
@@ -176,7 +182,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     invariant(!child.isAlive, `${child.name} runs at most once`);
     invariant(!this.isEnding, 'no daemon is launched during shutdown');
     child.isAlive = true;
-    child.waits = false;
+    child.awaitsCluster = false;
     this.effects.push({ kind: 'launch', name: child.name, isRespawn });
   }
 
@@ -206,7 +212,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       if (missed === undefined) continue;
       const text = `Subdaemon ${name}[${pid}] is unresponsive to IPC after ${missed} attempt${missed === 1 ? '' : 's'}`;
       if (missed === 0) this.effects.push({ kind: 'ping', name, socket });
-      else if (missed < MOST_MISSED) this.log('notice', `${text} (will recheck later)`);
+      else if (missed < MAX_MISSED_PINGS) this.log('notice', `${text} (will recheck later)`);
       else {
         this.log('crit', `${text} and will now be killed`);
         this.effects.push({ kind: 'signal', name, signal: 'SIGKILL' });
@@ -221,7 +227,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     this.liveness.clear(name);
     child.isAlive = false;
     child.pid = undefined;
-    child.ends = now - (child.endedAt ?? now) < STABLE_UPTIME_MS ? child.ends + 1 : 1;
+    child.exits = now - (child.endedAt ?? now) < STABLE_UPTIME_MS ? child.exits + 1 : 1;
     child.endedAt = now;
     const status = end?.kind === 'exited' ? end.status : undefined;
     if (name === CONTROLLER) this.isAbandoned = end ? status !== 0 : this.stopping !== child;
@@ -231,7 +237,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     else if (this.isFatal) this.shutDown(now);
     else if (status === UNAVAILABLE) this.log('error', `Not respawning subdaemon ${name}: fatal error`);
     else if (this.failsFast) this.panic();
-    else if (child.ends > IMMEDIATE_RESPAWNS) child.respawnAt = now + RESPAWN_INTERVAL_MS;
+    else if (child.exits > IMMEDIATE_RESPAWNS) child.respawnAt = now + RESPAWN_INTERVAL_MS;
     else this.respawn(child);
   }
 
@@ -240,7 +246,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     child.respawnAt = undefined;
     if (this.isEnding) return;
     if (child.needsCluster && !this.hasCluster) {
-      child.waits = true;
+      child.awaitsCluster = true;
       this.log('notice', `Not respawning subdaemon ${name} until cluster returns`);
     } else {
       this.log('notice', `Respawning subdaemon ${name} after unexpected exit`);
@@ -256,29 +262,29 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   }
 
   private logEnd({ name, pid }: Child, end: ProcessEnd | undefined): void {
-    const who = `${name}[${pid ?? 0}]`;
-    const tell = (level: LogLevel, how: string) =>
-      this.log(level, `${who} ${how}`, { kind: 'daemon', daemon: name, end: how });
-    if (!end && this.stopping?.name === name) this.log('info', `${who} terminated`);
-    else if (!end) tell('error', 'terminated');
+    const label = `${name}[${pid ?? 0}]`;
+    const report = (level: LogLevel, how: string) =>
+      this.log(level, `${label} ${how}`, { kind: 'daemon', daemon: name, end: how });
+    if (!end && this.stopping?.name === name) this.log('info', `${label} terminated`);
+    else if (!end) report('error', 'terminated');
     else if (end.kind === 'signalled')
-      tell(end.signal === 9 ? 'warning' : 'error', `terminated with signal ${end.signal} (${end.name})`);
-    else if (end.status === 0) this.log('info', `${who} exited with status 0 (OK)`);
-    else if (end.status === PANIC) tell('error', 'requested a panic of this node');
-    else if (end.status === FATAL) this.log('warning', `Shutting cluster down because ${who} had fatal failure`);
-    else tell('error', `exited with status ${end.status} (${exitText(end.status)})`);
+      report(end.signal === 9 ? 'warning' : 'error', `terminated with signal ${end.signal} (${end.name})`);
+    else if (end.status === 0) this.log('info', `${label} exited with status 0 (OK)`);
+    else if (end.status === PANIC) report('error', 'requested a panic of this node');
+    else if (end.status === FATAL) this.log('warning', `Shutting cluster down because ${label} had fatal failure`);
+    else report('error', `exited with status ${end.status} (${exitText(end.status)})`);
   }
 
-  private clusterChanged(isThere: boolean): void {
-    if (isThere === this.hasCluster) return;
-    this.hasCluster = isThere;
-    if (!isThere) {
+  private clusterChanged(isConnected: boolean): void {
+    if (isConnected === this.hasCluster) return;
+    this.hasCluster = isConnected;
+    if (!isConnected) {
       this.log('warning', 'Lost connection to cluster layer');
       return;
     }
     this.log('notice', 'Reconnected to cluster layer');
     if (this.isEnding) return;
-    for (const child of this.children) if (child.waits) this.launch(child);
+    for (const child of this.children) if (child.awaitsCluster) this.launch(child);
   }
 
   private get isEnding(): boolean {
@@ -303,12 +309,12 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       const text = this.isFatal ? 'Shutting down and staying down after fatal error' : 'Shutdown complete';
       this.log('notice', text, { kind: 'stopped' });
       // After a clean stop sbd no longer resets this node. After a failure, peers may rely on that reset.
-      if (this.isWatched && !this.isFatal && !this.isAbandoned) this.forceAt = now + SBD_TIME;
+      if (this.isWatched && !this.isFatal && !this.isAbandoned) this.forceAt = now + SBD_TIMEOUT_MS;
       else this.exit();
       return;
     }
     this.effects.push({ kind: 'signal', name: next.name, signal: 'SIGTERM' });
-    if (next.name !== CONTROLLER) this.forceAt = now + STOP_TIME;
+    if (next.name !== CONTROLLER) this.forceAt = now + STOP_TIMEOUT_MS;
   }
 
   private exit(): void {

@@ -1,6 +1,6 @@
 /** Together, these give Pacemaker's limit of half a minute. */
-export const PING_INTERVAL = 6000;
-export const MOST_MISSED = 5;
+export const PING_INTERVAL_MS = 6000;
+export const MAX_MISSED_PINGS = 5;
 
 /**
  * Detects hung daemons, which would stay in their process groups and block the cluster. It counts missed pings, not
@@ -13,7 +13,7 @@ export class Liveness {
   private readonly open = new Map<string, number>();
 
   begin(now: number): void {
-    this.deadline = now + PING_INTERVAL;
+    this.deadline = now + PING_INTERVAL_MS;
   }
 
   /** The daemon has answered or exited. */

@@ -69,8 +69,8 @@ export async function runLauncher(version: string): Promise<number> {
     const machine = runMachine(launcher, clock, execute);
     const begin = async () => {
       await listen(machine, () => ({ state: launcher.state, updatedAt: clock.now(), ...sbd?.status }), log);
-      const node = await cluster.connect((isThere) => {
-        machine.post({ kind: 'cluster', isThere });
+      const node = await cluster.connect((isConnected) => {
+        machine.post({ kind: 'cluster', isConnected });
         sbd?.changed();
       });
       const [state, isQuorate] = [() => launcher.state, () => cluster.isQuorate];

@@ -5,7 +5,7 @@ import { type ProcessEnd, startDaemon } from '../../lib/os/processes/subdaemon.j
 import type { Clock } from '../../lib/os/time/clock.js';
 
 /** The start time guards against the reuse of a process id. */
-interface Known {
+interface ProcessIdentity {
   readonly pid: number;
   readonly start: string | undefined;
 }
@@ -14,22 +14,22 @@ interface Known {
 interface Roster {
   readonly boot: string;
   readonly run: string;
-  readonly daemons: readonly (readonly [name: string, Known])[];
+  readonly daemons: readonly (readonly [name: string, ProcessIdentity])[];
 }
 
 /** An adopted process is not our child, so its exit has to be polled. */
-const LOOK = 100;
+const POLL_INTERVAL_MS = 100;
 const NOT_EXECUTED = 127;
 
-const isAlive = ({ pid, start }: Known): boolean => start !== undefined && startOf(pid) === start;
-const wantsPanic = ({ pid }: Known): boolean => existsSync(panicRequest(pid));
+const isAlive = ({ pid, start }: ProcessIdentity): boolean => start !== undefined && startOf(pid) === start;
+const wantsPanic = ({ pid }: ProcessIdentity): boolean => existsSync(panicRequest(pid));
 
 /**
  * The processes of a node's daemons. They and the node's resources outlive a launcher that is killed. The next launcher
  * finds them in the roster, and adopts them.
  */
 export class DaemonProcesses {
-  private readonly running: Map<string, Known>;
+  private readonly running: Map<string, ProcessIdentity>;
   /** Identifies this run. The CIB's status stays valid while any of its daemons or their launcher is running. */
   private readonly run: string;
 
@@ -68,10 +68,10 @@ export class DaemonProcesses {
 
   private spawn(name: string, environment: NodeJS.ProcessEnv): number | undefined {
     try {
-      return startDaemon(name, (end) => this.bury(name, end), { environment }).pid;
+      return startDaemon(name, (end) => this.exited(name, end), { environment }).pid;
     } catch {
       // Out of memory or processes, or the executable is being replaced: it is respawned like any other failure.
-      this.bury(name, { kind: 'exited', status: NOT_EXECUTED });
+      this.exited(name, { kind: 'exited', status: NOT_EXECUTED });
       return undefined;
     }
   }
@@ -85,16 +85,16 @@ export class DaemonProcesses {
     }
   }
 
-  private watch(name: string, known: Known): void {
-    this.clock.after(LOOK, () => {
+  private watch(name: string, known: ProcessIdentity): void {
+    this.clock.after(POLL_INTERVAL_MS, () => {
       if (isAlive(known)) return this.watch(name, known);
-      if (!wantsPanic(known)) return this.bury(name, undefined);
+      if (!wantsPanic(known)) return this.exited(name, undefined);
       rmSync(panicRequest(known.pid));
-      this.bury(name, { kind: 'exited', status: PANIC });
+      this.exited(name, { kind: 'exited', status: PANIC });
     });
   }
 
-  private bury(name: string, end: ProcessEnd | undefined): void {
+  private exited(name: string, end: ProcessEnd | undefined): void {
     this.running.delete(name);
     this.ended(name, end);
   }

@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { openAdministration } from '../../lib/clients/membership/open.js';
-import { untilThere } from '../../lib/clients/retry.js';
+import { connectWithRetry } from '../../lib/clients/retry.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../lib/ipc/location.js';
 import { type Account, daemonAccount } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
@@ -55,7 +55,7 @@ export async function switchToDaemonUser(name: string, env: Environment): Promis
 /** Corosync only serves root and the users in its configuration map, which it forgets when it restarts. */
 async function grantClusterAccess(name: string, { uid }: Account, env: Environment): Promise<void> {
   try {
-    const engine = await untilThere(() => openAdministration(env, name), systemClock);
+    const engine = await connectWithRetry(() => openAdministration(env, name), systemClock);
     await engine.set(`uidgid.uid.${uid}`, { type: 'u8', value: '1' }).finally(() => engine.close());
   } catch (error) {
     // The daemon's own connection fails next, and it logs why.

@@ -10,7 +10,7 @@ import { systemClock } from '../../lib/os/time/clock.js';
 export type Series = 'pe-error' | 'pe-warn' | 'pe-input';
 
 /** The option that limits each series, and its default; -1 for no limit. */
-const LIMITS: Readonly<Record<Series, readonly [option: string, otherwise: number]>> = {
+const LIMITS: Readonly<Record<Series, readonly [option: string, fallback: number]>> = {
   'pe-error': ['pe-error-series-max', -1],
   'pe-warn': ['pe-warn-series-max', 5000],
   'pe-input': ['pe-input-series-max', 4000],
@@ -47,8 +47,8 @@ export class SavedInputs {
     options: ReadonlyMap<string, string>,
     failed: (error: Error) => void,
   ): Promise<string | undefined> {
-    const [option, otherwise] = LIMITS[series];
-    const limit = Math.max(-1, int(options.get(option), otherwise));
+    const [option, fallback] = LIMITS[series];
+    const limit = Math.max(-1, int(options.get(option), fallback));
     if (limit === 0) return undefined;
     const number = this.next.get(series) ?? (await this.read(series));
     if (number === undefined || this.backlog > MAX_BACKLOG) {

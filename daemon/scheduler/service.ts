@@ -13,7 +13,7 @@ import { changeLog } from '../../lib/scheduler/graph/summary.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
 import type { SavedInputs, Series } from './inputs.js';
 
-const DEPTH = 256;
+const MAX_DEPTH = 256;
 
 /** Calculates transitions for the DC, and saves their inputs. */
 export class SchedulerService implements Service {
@@ -29,14 +29,14 @@ export class SchedulerService implements Service {
 
   async request(body: unknown): Promise<SchedulingReply> {
     const { cib, now, transition } = body as SchedulingRequest;
-    const root = await upgraded(parsePlain(cib, DEPTH) ?? parseXml(cib));
+    const root = await upgraded(parsePlain(cib, MAX_DEPTH) ?? parseXml(cib));
     const cluster = schedule(root, { now, noCounts: true, safeguards: true });
     const graph = serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }, transition));
-    return { graph, inputFile: await this.tell(cluster, cib, transition) };
+    return { graph, inputFile: await this.logAndSave(cluster, cib, transition) };
   }
 
   /** @returns the file of the saved input */
-  private async tell(cluster: Cluster, text: string, transition: number): Promise<string | undefined> {
+  private async logAndSave(cluster: Cluster, text: string, transition: number): Promise<string | undefined> {
     const deprecations = new Set<string>();
     for (const { level, text: line, legacy, finding } of cluster.log) {
       if (!this.deprecations.has(line) && !deprecations.has(line)) this.log(level, line);

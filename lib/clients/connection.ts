@@ -47,7 +47,7 @@ export const connectionOver = (stream: Stream, program: string): Connection => n
 class StreamConnection implements Connection {
   private readonly waiting = new Map<number, Waiting>();
   private readonly events: ((event: unknown) => void)[] = [];
-  private readonly ends: (() => void)[] = [];
+  private readonly closeListeners: (() => void)[] = [];
   private received: (channel: number, data: Buffer) => void = () => {};
   private readonly output = new FrameGatherer((bytes) => this.stream.write(bytes));
   private nextId = 1;
@@ -106,7 +106,7 @@ class StreamConnection implements Connection {
   }
 
   onClosed(listener: () => void): void {
-    this.ends.push(listener);
+    this.closeListeners.push(listener);
   }
 
   close(): void {
@@ -125,14 +125,14 @@ class StreamConnection implements Connection {
     if (kind !== FRAME.done && kind !== FRAME.failed && kind !== FRAME.event) return;
     const text = body.toString();
     const value = parsed(text, kind !== FRAME.done);
-    if (kind === FRAME.done) this.settle(id)?.done(value);
+    if (kind === FRAME.done) this.takeRequest(id)?.done(value);
     else if (kind === FRAME.event) for (const listener of this.events) listener(value);
     // An error without an id concerns the whole connection.
     else if (id === 0) this.lost(readError(text));
-    else this.settle(id)?.failed(readError(text));
+    else this.takeRequest(id)?.failed(readError(text));
   }
 
-  private settle(id: number): Waiting | undefined {
+  private takeRequest(id: number): Waiting | undefined {
     const item = this.waiting.get(id);
     this.waiting.delete(id);
     if (this.waiting.size === 0 && this.events.length === 0) this.stream.unref();
@@ -144,7 +144,7 @@ class StreamConnection implements Connection {
     this.closed = error;
     for (const item of this.waiting.values()) item.failed(error);
     this.waiting.clear();
-    for (const listener of this.ends) listener();
+    for (const listener of this.closeListeners) listener();
   }
 }
 

@@ -14,7 +14,7 @@ export async function connectToDaemon(paths: readonly string[]): Promise<{ strea
   for (const path of paths) {
     const place = resolved(path);
     if (place === undefined) continue;
-    const foreign = foreignPart(place);
+    const foreign = untrustedReason(place);
     if (foreign !== undefined) {
       refused ??= new CibError('EACCES', `not connecting to ${path}: ${foreign}`, { file: path });
       continue;
@@ -38,7 +38,7 @@ function resolved(path: string): string | undefined {
  * Why a path without symbolic links is untrusted: another user owns it, or could replace one of its components. No
  * other user can change a path that passes, so the check does not race with the connection.
  */
-export function foreignPart(path: string): string | undefined {
+export function untrustedReason(path: string): string | undefined {
   const trusted = new Set([0, process.geteuid?.(), lstatSync('/').uid]);
   for (let at = path; ; at = dirname(at)) {
     const { uid, mode } = lstatSync(at);

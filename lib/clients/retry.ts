@@ -4,16 +4,16 @@ import type { Clock } from '../os/time/clock.js';
 const RETRY_INTERVAL_MS = 50;
 const CONNECT_TIMEOUT_MS = 30_000;
 /** The errors of a daemon that is still starting. */
-const COMING: readonly string[] = ['ENOTCONN', 'EAGAIN'];
+const STARTING_ERRORS: readonly string[] = ['ENOTCONN', 'EAGAIN'];
 
 /** Connect to a daemon that may still be starting. @throws CibError the last attempt's */
-export async function untilThere<Client>(connect: () => Promise<Client>, clock: Clock): Promise<Client> {
+export async function connectWithRetry<Client>(connect: () => Promise<Client>, clock: Clock): Promise<Client> {
   const end = clock.monotonic() + CONNECT_TIMEOUT_MS;
   for (;;) {
     try {
       return await connect();
     } catch (error) {
-      if (!(error instanceof CibError) || !COMING.includes(error.code) || clock.monotonic() > end) throw error;
+      if (!(error instanceof CibError) || !STARTING_ERRORS.includes(error.code) || clock.monotonic() > end) throw error;
     }
     await new Promise<void>((resolve) => clock.after(RETRY_INTERVAL_MS, resolve));
   }
@@ -26,7 +26,7 @@ export function reconnecting<Client extends { onClosed(listener: () => void): vo
 ): () => Promise<Client> {
   let connection: Promise<Client> | undefined;
   return () => {
-    connection ??= untilThere(connect, clock).then(
+    connection ??= connectWithRetry(connect, clock).then(
       (client) => {
         client.onClosed(() => {
           connection = undefined;

@@ -13,7 +13,7 @@ import {
 import { basename, dirname, join, resolve } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { CopyStore } from '../agents/stand-ins/store.js';
-import { foreignPart } from '../clients/listener.js';
+import { untrustedReason } from '../clients/listener.js';
 import { parseDocument, setAt, writeDocument } from '../corosync/document.js';
 import { addNode, nodeNamed } from '../hosts/corosync/nodes.js';
 import type { Environment } from '../os/environment.js';
@@ -71,7 +71,7 @@ export class LabLayout {
   /** @throws CibError `EACCES` for a lab that others may change: they would decide what its nodes run */
   constructor(directory: string) {
     this.directory = resolve(directory);
-    const foreign = existsSync(directory) ? foreignPart(realpathSync(directory)) : undefined;
+    const foreign = existsSync(directory) ? untrustedReason(realpathSync(directory)) : undefined;
     if (foreign !== undefined) throw new CibError('EACCES', `not using the lab in ${directory}: ${foreign}`);
   }
 

@@ -5,7 +5,7 @@ import { isOfDaemons } from '../../../lib/clients/cib/touches.js';
 /** Node states and their resource history. Transient attributes are left to the attribute manager. */
 const STATE = /^\/cib\/status(?:$|\/node_state(?:\[[^\]]*\])?(?:$|\/lrm))/;
 const NODE = /^\/cib(?:\/configuration(?:\/nodes(?:\/node\[[^\]]*\])?)?)?$/;
-const OF_ROOT = ['dc-uuid', 'have-quorum'];
+const ROOT_ATTRIBUTES = ['dc-uuid', 'have-quorum'];
 
 /** Whether another client changed state that controllers own, as by erasing the CIB or restoring an older copy. */
 export const isOverwriting = (change: Notification): boolean =>
@@ -20,7 +20,9 @@ function concernsState(change: Element): boolean {
       return STATE.test(path) || NODE.test(path);
     case 'modify': {
       const changed = change.child('change-list')?.elements() ?? [];
-      return path === '/cib' ? changed.some((one) => OF_ROOT.includes(one.get('name') ?? '')) : STATE.test(path);
+      return path === '/cib'
+        ? changed.some((one) => ROOT_ATTRIBUTES.includes(one.get('name') ?? ''))
+        : STATE.test(path);
     }
     default:
       return false;

@@ -14,7 +14,7 @@ import type { GraphAction, TransitionGraph } from '../transition/graph.js';
 import { readKey, writeKey } from '../transition/key.js';
 import { TransitionLog } from '../transition/log.js';
 import { observe } from '../transition/observation.js';
-import { describeLateness } from '../transition/result.js';
+import { describeOverdue } from '../transition/result.js';
 import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
 import { Dispatcher } from './dispatch.js';
@@ -73,7 +73,7 @@ export class Dc {
     this.observer = new CibObserver(this, host);
     this.refusals = new Refusals(host);
     this.transitionLog = new TransitionLog(term);
-    this.transitionLog.because('DC election');
+    this.transitionLog.addReason('DC election');
     this.rechecks.awaitControllers(host.nodes.all(), host.options.nodePendingTimeout, host.now);
   }
 
@@ -225,7 +225,7 @@ export class Dc {
 
   /** Calculate another transition once the running one has finished. @param path of the change in the CIB */
   recalculate(reason: string, path = '', completion: CompletionAction = 'restart'): void {
-    this.transitionLog.because(reason, path);
+    this.transitionLog.addReason(reason, path);
     if (this.running) this.running.requestCompletion(completion);
     else this.calculation.markDue();
   }
@@ -243,7 +243,7 @@ export class Dc {
     const { now, log } = this.host;
     const { running, integration } = this;
     for (const action of running?.overdue(now) ?? []) {
-      log('error', describeLateness(action, running?.graph.networkDelay ?? 0));
+      log('error', describeOverdue(action, running?.graph.networkDelay ?? 0));
       running?.confirm(action.id, false);
       this.outbox.write(recordLost(action, this.keyOf(action), this.host.time()));
       this.abort('Action lost');

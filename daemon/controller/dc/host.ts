@@ -17,7 +17,7 @@ export interface DcHost {
   readonly log: Log;
   readonly state: ControllerState;
   /** Cluster options that the DC maintains, such as `dc-version`. */
-  readonly about: Readonly<Record<string, string>>;
+  readonly properties: Readonly<Record<string, string>>;
   /** Milliseconds on the `DeliveryClock`: of the current event, and of the controller's start. */
   readonly now: number;
   readonly startedAt: number;

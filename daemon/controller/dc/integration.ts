@@ -25,9 +25,9 @@ export class Integration {
   /** Ids of nodes whose fencing is in the CIB. */
   private readonly recorded = new Set<string>();
   private round = 0;
-  private owesPresence = true;
-  private owesConfiguration = true;
-  private owesWelcome = false;
+  private isPresenceDue = true;
+  private isConfigurationDue = true;
+  private isJoinAckDue = false;
   private failures = 0;
   /** When the CIB is claimed again after a failed write. */
   private retryAt: number | undefined;
@@ -86,8 +86,8 @@ export class Integration {
   }
 
   nodesChanged(): void {
-    this.owesPresence = true;
-    this.owesConfiguration = true;
+    this.isPresenceDue = true;
+    this.isConfigurationDue = true;
   }
 
   /** A node's history must be written again before it gets more actions. */
@@ -105,14 +105,14 @@ export class Integration {
   /** Nodes ignore orders from a DC that they have not elected yet, so unanswered ones are sent again. */
   reelected(): void {
     for (const [node, round] of this.syncs) if (round !== 'done') this.syncs.delete(node);
-    this.owesWelcome = true;
+    this.isJoinAckDue = true;
   }
 
   synced(node: number, round: number): void {
     if (this.syncs.get(node) !== round) return;
     this.syncs.set(node, 'done');
     this.dueAt.delete(node);
-    this.owesWelcome = true;
+    this.isJoinAckDue = true;
     this.nodesChanged();
   }
 
@@ -154,18 +154,18 @@ export class Integration {
       outbox.claim();
     }
     if (!this.holdsClaim) return false;
-    if (this.owesPresence) this.writePresence();
+    if (this.isPresenceDue) this.writePresence();
     // A fenced node's old history is erased before the node writes its new one.
     if (outbox.writingSince !== undefined) return false;
     this.requestSyncs();
     if (this.isJoining) return false;
-    if (this.owesConfiguration) {
-      this.owesConfiguration = false;
-      outbox.write(configuration(host.about, host.nodes), 'optional');
+    if (this.isConfigurationDue) {
+      this.isConfigurationDue = false;
+      outbox.write(configuration(host.properties, host.nodes), 'optional');
       return false;
     }
-    if (this.owesWelcome) outbox.order({ kind: 'welcome', nodes: this.admissible().map(({ id }) => id) });
-    this.owesWelcome = false;
+    if (this.isJoinAckDue) outbox.order({ kind: 'welcome', nodes: this.admissible().map(({ id }) => id) });
+    this.isJoinAckDue = false;
     this.failures = 0;
     return !this.awaitsFencing;
   }
@@ -185,7 +185,7 @@ export class Integration {
 
   private writePresence(): void {
     const { host, outbox } = this;
-    this.owesPresence = false;
+    this.isPresenceDue = false;
     const nodes = host.nodes.all();
     const unrecorded = host.ledger.fencedNodes.filter(({ id }) => !this.recorded.has(id));
     const { hasLegacyAgents } = host.options;

@@ -6,7 +6,7 @@ import type { Observation } from '../transition/observation.js';
 import { countFailure, describeResult, judgeResult } from '../transition/result.js';
 import type { DcHost } from './host.js';
 
-interface Steered {
+interface TransitionControl {
   readonly term: string;
   readonly execution: TransitionExecution | undefined;
   abort(reason: string, path?: string): void;
@@ -19,7 +19,7 @@ const connects = ({ task, resource }: GraphAction): boolean =>
 /** Reacts to changes of the CIB: confirms actions, counts failures and aborts transitions. */
 export class CibObserver {
   constructor(
-    private readonly dc: Steered,
+    private readonly dc: TransitionControl,
     private readonly host: DcHost,
   ) {}
 

@@ -95,8 +95,8 @@ export const unfenced = (id: string): Request => ({
 });
 
 /** The options and `node` entries that the DC maintains. Unseen nodes are listed for `startup-fencing`. */
-export function configuration(about: Readonly<Record<string, string>>, nodes: ClusterNodes): Request[] {
-  const pairs = Object.entries(about)
+export function configuration(properties: Readonly<Record<string, string>>, nodes: ClusterNodes): Request[] {
+  const pairs = Object.entries(properties)
     .filter(([, value]) => value !== '')
     .map(([name, value]) => new Element('nvpair', { id: `${OPTIONS}-${name}`, name, value }));
   const joined = nodes.all().filter(({ controller }) => controller === 'joined');

@@ -31,7 +31,7 @@ export class Candidacy {
   private members: readonly GroupMember[] = [];
   private readonly candidates = new Map<number, Candidate>();
   /** By node, since when its candidacy is awaited. A further election does not extend its time. */
-  private readonly owedSince = new Map<number, number>();
+  private readonly awaitedSince = new Map<number, number>();
   /** `closing`: this node has proposed to go on without the missing ones. */
   private phase: 'open' | 'closing' | 'over' = 'over';
   private own: Candidate | undefined;
@@ -65,7 +65,9 @@ export class Candidacy {
   private get timeoutAt(): number | undefined {
     if (this.phase !== 'open' || !this.own || !this.candidates.has(this.own.node)) return undefined;
     if (![...this.candidates.values()].every(({ hasTimeouts }) => hasTimeouts)) return undefined;
-    return Math.max(...this.missing.map((node) => this.owedSince.get(node) ?? 0)) + this.host.options.electionTimeout;
+    return (
+      Math.max(...this.missing.map((node) => this.awaitedSince.get(node) ?? 0)) + this.host.options.electionTimeout
+    );
   }
 
   /** All members send their candidacy again. @param members the group, if it has changed */
@@ -75,7 +77,7 @@ export class Candidacy {
     this.phase = 'open';
     this.callAt = undefined;
     this.candidates.clear();
-    for (const { node } of members) if (!this.owedSince.has(node)) this.owedSince.set(node, now);
+    for (const { node } of members) if (!this.awaitedSince.has(node)) this.awaitedSince.set(node, now);
     this.own = { ...candidate, isUnfit: candidate.isUnfit || now < this.unfitUntil };
     emit({ kind: 'send', message: { kind: 'hello', group: groupName(members), candidate: this.own } });
   }
@@ -83,9 +85,9 @@ export class Candidacy {
   /** @returns the result, at the same place in the message order on all controllers */
   receive({ group, candidate, silent = [] }: Hello, from: number): ElectionResult | undefined {
     const isCurrent = group === groupName(this.members);
-    this.owedSince.delete(from);
+    this.awaitedSince.delete(from);
     if (!isCurrent) {
-      this.owedSince.set(from, this.host.now);
+      this.awaitedSince.set(from, this.host.now);
       return undefined;
     }
     // An election that has ended without the sender is repeated, since an older build draws its own conclusion.
@@ -106,7 +108,7 @@ export class Candidacy {
   /** @param left ids of nodes */
   controllersChanged(hasArrivals: boolean, left: readonly number[]): void {
     if (hasArrivals) this.isGroupUnmixed = false;
-    for (const node of left) this.owedSince.delete(node);
+    for (const node of left) this.awaitedSince.delete(node);
   }
 
   joinedDc(): void {

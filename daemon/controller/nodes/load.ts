@@ -1,10 +1,10 @@
 import type { LoadLimits } from '../transition/execution.js';
 
 /** The throttling level that follows from a node's load. */
-type Strain = 'high' | 'medium' | 'low' | 'none';
+type ThrottleLevel = 'high' | 'medium' | 'low' | 'none';
 
 export interface NodeLoad {
-  readonly strain: Strain;
+  readonly strain: ThrottleLevel;
   /** The number of concurrent actions on an idle node. */
   readonly capacity: number;
   /** `PCMK_node_action_limit`, which overrides `capacity` and the cluster option. */
@@ -12,12 +12,12 @@ export interface NodeLoad {
 }
 
 /** By how much the load exceeds the threshold (Pacemaker's throttle_check_thresholds). */
-const EXCESS: readonly (readonly [Strain, number])[] = [
+const THROTTLE_FACTORS: readonly (readonly [ThrottleLevel, number])[] = [
   ['high', 2],
   ['medium', 1.6],
   ['low', 1.2],
 ];
-const SHARES: Readonly<Record<Strain, number>> = { none: 1, low: 1 / 2, medium: 1 / 4, high: 0 };
+const SHARES: Readonly<Record<ThrottleLevel, number>> = { none: 1, low: 1 / 2, medium: 1 / 4, high: 0 };
 
 /**
  * @param average the one-minute load average
@@ -26,7 +26,7 @@ const SHARES: Readonly<Record<Strain, number>> = { none: 1, low: 1 / 2, medium: 
 export function loadOf(average: number, cores: number, threshold: number): NodeLoad {
   // A single core saturates sooner.
   const limit = threshold * (cores === 1 ? 0.6 : cores);
-  const strain = limit > 0 ? EXCESS.find(([, factor]) => average > factor * limit)?.[0] : undefined;
+  const strain = limit > 0 ? THROTTLE_FACTORS.find(([, factor]) => average > factor * limit)?.[0] : undefined;
   return { strain: strain ?? 'none', capacity: 2 * cores };
 }
 

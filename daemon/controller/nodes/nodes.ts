@@ -117,7 +117,7 @@ export class ClusterNodes {
   }
 
   /** @returns the nodes that joined or left the cluster layer */
-  see({ members }: MembershipView): NodeRecord[] {
+  updateMembership({ members }: MembershipView): NodeRecord[] {
     this.registry.update('membership', members);
     this.sorted = undefined;
     const present = members.map(({ id }) => this.recordOf(id));
@@ -132,7 +132,7 @@ export class ClusterNodes {
   }
 
   /** @param members all controllers in the group @returns the nodes whose controllers are new */
-  appear(members: readonly GroupMember[]): NodeRecord[] {
+  controllersJoined(members: readonly GroupMember[]): NodeRecord[] {
     const joined = members.map(({ node }) => this.recordOf(node)).filter(({ online }) => online === 0);
     for (const node of joined) {
       node.online = this.time();
@@ -142,7 +142,7 @@ export class ClusterNodes {
   }
 
   /** Controllers have left the group. @returns their nodes */
-  vanish(left: readonly GroupMember[]): NodeRecord[] {
+  controllersLeft(left: readonly GroupMember[]): NodeRecord[] {
     const nodes = left.flatMap(({ node }) => this.byId.get(node) ?? []);
     for (const node of nodes) {
       if (node.controller !== 'exiting') node.expected ??= 'member';

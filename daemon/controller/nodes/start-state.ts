@@ -4,7 +4,7 @@ import { STANDBY, setStandby } from '../../../lib/clients/cib/start-state.js';
 import type { ControllerHost } from '../driver.js';
 
 /** The CIB manager may learn of quorum a moment after the controller. */
-const PAUSE = 20;
+const RETRY_INTERVAL_MS = 20;
 
 type Host = Pick<ControllerHost, 'cib' | 'clock' | 'log' | 'membership'>;
 
@@ -41,6 +41,6 @@ async function write(request: Request, { cib, clock, membership }: Host): Promis
       if (!(error instanceof CibError && error.code === 'no_quorum')) throw error;
     }
     if (!membership.view.quorate) return false;
-    await new Promise<void>((next) => clock.after(PAUSE, next));
+    await new Promise<void>((next) => clock.after(RETRY_INTERVAL_MS, next));
   }
 }

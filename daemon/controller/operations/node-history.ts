@@ -28,8 +28,8 @@ import {
   isStopped,
   outdatesFailure,
   type ResourceHistory,
+  recordSuccess,
   resourceElement,
-  settle,
 } from './resource-history.js';
 import type { AgentTraits } from './traits.js';
 import { activates } from './write-ahead.js';
@@ -123,7 +123,7 @@ export class NodeHistory {
     if (status !== 'pending') {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;
-      if (!hasFailed(result, expected) && interval === 0) settle(history, action, parameters);
+      if (!hasFailed(result, expected) && interval === 0) recordSuccess(history, action, parameters);
       else adoptParameters(history, result);
       if (interval > 0) for (const entry of entries) dateAfterEarlierResults(entry, history);
       if (!keepsLock(result)) history.lockedAt &&= 0;

@@ -14,7 +14,7 @@ import type { Cancellation, OperationEffect, OperationEvent } from './effects.js
 import type { OperationResult } from './entry.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
 import { changesState, NodeHistory, type NodeKind } from './node-history.js';
-import { logResult, readable } from './result-log.js';
+import { actionLabel, logResult } from './result-log.js';
 
 const CONTAINER_AGENTS = new Set(['ocf:heartbeat:docker', 'ocf:heartbeat:podman']);
 const UNRECORDED = new Set(['notify', 'cancel', 'delete', 'meta-data']);
@@ -22,7 +22,7 @@ const RELEASING = new Set(['stop', 'demote', 'migrate_to']);
 /** After a change of agent, these still concern the service that the old agent started. */
 const FOR_RUNNING_AGENT = new Set(['stop', 'demote', 'notify']);
 /** The transition does not wait for a monitor with a longer `start-delay`. */
-const LONGEST_DELAY = 5 * 60 * 1000;
+const MAX_AWAITED_DELAY_MS = 5 * 60 * 1000;
 
 const withMeta = (parameters: Readonly<Record<string, string>>, meta: boolean): [string, string][] =>
   Object.entries(parameters).filter(([name]) => name.startsWith('CRM_meta_') === meta);
@@ -33,7 +33,7 @@ export class NodeOperations {
   /** The node is shutting down, and refuses starts. */
   isStopping = false;
   private readonly metadata = new AgentMetadata((agent) =>
-    this.effects.push({ kind: 'describe', agent, node: this.place }),
+    this.effects.push({ kind: 'describe', agent, node: this.remoteNode }),
   );
   /** Calls that have had no result yet, by transition key. */
   private readonly pending = new Map<string, ResourceAction>();
@@ -44,7 +44,7 @@ export class NodeOperations {
   /** By the transition key of its probe, each action whose result was lost. */
   private readonly unreported = new Map<string, ResourceAction>();
   /** The remote node, as the executor's requests name it. */
-  private readonly place: string | undefined;
+  private readonly remoteNode: string | undefined;
   private effects: OperationEffect[] = [];
 
   /** @param time seconds since 1970-01-01 UTC */
@@ -53,7 +53,7 @@ export class NodeOperations {
     kind: NodeKind,
     private readonly time: () => number,
   ) {
-    this.place = kind === 'cluster' ? undefined : node.name;
+    this.remoteNode = kind === 'cluster' ? undefined : node.name;
     this.history = new NodeHistory(node, kind, (effect) => this.effects.push(effect));
   }
 
@@ -138,7 +138,7 @@ export class NodeOperations {
     for (const [index, action] of actions.entries()) {
       // With transition -1, the DC would count a running resource as an injected failure.
       const userData = writeKey({ action: index, transition: 0, expected: Exit.notRunning, term: NO_TERM });
-      const probe = { ...action, node: this.place, action: 'monitor', startDelay: 0, userData };
+      const probe = { ...action, node: this.remoteNode, action: 'monitor', startDelay: 0, userData };
       this.log(
         'notice',
         `Probing ${action.resource} on ${this.node.name}: the result of its ${action.action} was lost`,
@@ -178,7 +178,7 @@ export class NodeOperations {
 
   private begin({ action, key }: Ordered): void {
     const request = this.requestOf(action, key);
-    const what = readable(request.action, request.interval);
+    const what = actionLabel(request.action, request.interval);
     this.log('notice', `Requesting local execution of ${what} operation for ${request.resource} on ${this.node.name}`);
     this.history.begin(request, action);
     if (changesState(request)) this.endRecurring(request.resource);
@@ -203,7 +203,7 @@ export class NodeOperations {
   /** A monitor expects a state that is about to change. */
   private endRecurring(resource: string): void {
     for (const operation of this.history.recurring(resource))
-      this.effects.push({ kind: 'cancel', request: { resource, ...operation, key: '' }, node: this.place });
+      this.effects.push({ kind: 'cancel', request: { resource, ...operation, key: '' }, node: this.remoteNode });
   }
 
   private requestOf(action: GraphAction, key: string): ResourceAction {
@@ -220,7 +220,7 @@ export class NodeOperations {
     return {
       resource,
       agent,
-      ...(this.place !== undefined && { node: this.place }),
+      ...(this.remoteNode !== undefined && { node: this.remoteNode }),
       action: reload ?? task,
       interval,
       timeout: Math.max(0, action.timeout - startDelay) || interval,
@@ -275,7 +275,7 @@ export class NodeOperations {
       key,
     };
     this.cancelling.set(`${request.resource}_${request.action}_${request.interval}`, request);
-    this.effects.push({ kind: 'cancel', request, node: this.place });
+    this.effects.push({ kind: 'cancel', request, node: this.remoteNode });
   }
 
   /** A recurring operation has ended. Its entry is erased if the DC cancelled it; a stop leaves it. */
@@ -312,4 +312,5 @@ export class NodeOperations {
   }
 }
 
-const isPostponed = ({ interval, startDelay }: ResourceAction): boolean => interval > 0 && startDelay > LONGEST_DELAY;
+const isPostponed = ({ interval, startDelay }: ResourceAction): boolean =>
+  interval > 0 && startDelay > MAX_AWAITED_DELAY_MS;

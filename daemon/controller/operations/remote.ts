@@ -136,19 +136,19 @@ export class RemoteNodes {
   private takeResult(result: ActionResult): void {
     const { resource: node, action, interval } = result.request;
     const connection = this.connections.get(node);
-    const isWell = result.status === 'done' && result.exitStatus === Exit.ok;
+    const succeeded = result.status === 'done' && result.exitStatus === Exit.ok;
     if (connection?.state === 'probing' && isProbe(action, interval)) {
-      this.takeProbe(node, connection, isWell);
+      this.takeProbe(node, connection, succeeded);
       return;
     }
     if (interval > 0) {
-      if (connection) connection.health = isWell ? result : undefined;
-      if (!isWell && result.status !== 'cancelled') {
+      if (connection) connection.health = succeeded ? result : undefined;
+      if (!succeeded && result.status !== 'cancelled') {
         markFailed(connection);
         this.step(node, { kind: 'disconnected' });
       }
     }
-    if (!isWell) return;
+    if (!succeeded) return;
     // Any other migration has found the node restarted, or without its former host and so without monitors.
     const isInherited = action === 'migrate_from' && result.output === ConnectionOutput.handedOver;
     if (connection && isOpening(action)) Object.assign(connection, { state: 'up', isInherited });

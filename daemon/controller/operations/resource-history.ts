@@ -48,7 +48,11 @@ export function resourceElement(id: string, history: ResourceHistory, entries: r
 }
 
 /** Update a history for a non-recurring operation that has succeeded. */
-export function settle(history: ResourceHistory, action: string, parameters: Readonly<Record<string, string>>): void {
+export function recordSuccess(
+  history: ResourceHistory,
+  action: string,
+  parameters: Readonly<Record<string, string>>,
+): void {
   if (/^(?:start|migrate_from|reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
   if (action === 'monitor') return;
   // Recurring operations end with the state in which they ran.
@@ -62,7 +66,7 @@ export function settle(history: ResourceHistory, action: string, parameters: Rea
 
 /**
  * A resource that a monitor finds running, but whose start is not known, is stopped with that monitor's parameters.
- * A probe with this result counts as failed, so `settle` does not see it, and a deleted resource would have none.
+ * A probe with this result counts as failed, so `recordSuccess` does not see it, and a deleted resource would have none.
  */
 export function adoptParameters(history: ResourceHistory, { request, status, exitStatus }: OperationResult): void {
   const exit = effectiveExit(exitStatus);

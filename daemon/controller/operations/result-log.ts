@@ -8,7 +8,7 @@ import { readKey } from '../transition/key.js';
 import { hasFailed } from './entry.js';
 
 /** A monitor without an interval is a probe. */
-export const readable = (action: string, interval: number): string =>
+export const actionLabel = (action: string, interval: number): string =>
   action === 'monitor' && interval === 0 ? 'probe' : action;
 
 /** The log entries and the structured event for an action's result. */
@@ -23,7 +23,7 @@ export function logResult(result: ActionResult, node: string): LogEffect[] {
     }[status as string] ?? executionText(Execution[status]);
   const level = status === 'done' ? 'notice' : status === 'cancelled' ? 'info' : 'error';
   const reason = exitReason !== '' && (status !== 'done' || exitStatus !== Exit.ok) ? ` (${exitReason})` : '';
-  const what = `Result of ${readable(action, interval)} operation for ${resource} on ${node}`;
+  const what = `Result of ${actionLabel(action, interval)} operation for ${resource} on ${node}`;
   const text = `${what}: ${outcome}${reason} | call=${call} rc=${exitStatus}`;
   const event = status === 'cancelled' ? undefined : eventOf(result, node, outcome);
   const lines =

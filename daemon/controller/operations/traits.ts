@@ -16,7 +16,7 @@ export interface AgentTraits {
 export const NO_TRAITS: AgentTraits = { reload: undefined, restart: [], secret: [] };
 
 /** The default for an agent that marks no parameter as private. */
-const USUAL_SECRETS = new Set(['password', 'passwd', 'user']);
+const DEFAULT_SECRETS = new Set(['password', 'passwd', 'user']);
 
 /** Invalid metadata yields no traits. */
 export function readTraits(metadata: string): AgentTraits {
@@ -28,7 +28,7 @@ export function readTraits(metadata: string): AgentTraits {
     throw error;
   }
   const [major = 0, minor = 0] = (root.child('version')?.text ?? '').trim().split('.').map(Number);
-  const isRecent = major > 1 || (major === 1 && minor >= 1);
+  const isOcf11 = major > 1 || (major === 1 && minor >= 1);
   const actions = new Set(
     root
       .child('actions')
@@ -39,11 +39,11 @@ export function readTraits(metadata: string): AgentTraits {
   const named = (holds: (parameter: (typeof parameters)[number]) => boolean): string[] =>
     parameters.filter(holds).flatMap((parameter) => parameter.get('name') ?? []);
   const secret = named((parameter) => isTrue(parameter.get('private')));
-  const reload = isRecent ? 'reload-agent' : 'reload';
+  const reload = isOcf11 ? 'reload-agent' : 'reload';
   return {
     reload: actions.has(reload) ? reload : undefined,
     // Before OCF 1.1, every parameter that is not unique is reloadable.
-    restart: named((parameter) => (isRecent ? !isTrue(parameter.get('reloadable')) : isTrue(parameter.get('unique')))),
-    secret: secret.length > 0 ? secret : named((parameter) => USUAL_SECRETS.has(parameter.get('name') ?? '')),
+    restart: named((parameter) => (isOcf11 ? !isTrue(parameter.get('reloadable')) : isTrue(parameter.get('unique')))),
+    secret: secret.length > 0 ? secret : named((parameter) => DEFAULT_SECRETS.has(parameter.get('name') ?? '')),
   };
 }

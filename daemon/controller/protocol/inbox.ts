@@ -1,15 +1,15 @@
 import type { ClientRequests } from '../clients/requests.js';
 import type { Dc } from '../dc/dc.js';
-import type { Office, OfficeHost } from '../election/office.js';
+import type { Leadership, LeadershipHost } from '../election/leadership.js';
 import { type ResultHost, takeRepeatedResult } from '../fencing/results.js';
 import type { NodeLoads } from '../nodes/load.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { MigrationAnnouncements } from '../operations/announcements.js';
 import type { ControllerMessage, DcOrder, Hello } from './messages.js';
 
-interface InboxHost extends OfficeHost, ResultHost {
+interface InboxHost extends LeadershipHost, ResultHost {
   readonly dc: Dc | undefined;
-  readonly office: Office;
+  readonly leadership: Leadership;
   readonly requests: ClientRequests;
   readonly announcements: MigrationAnnouncements;
   /** The DC has acknowledged this node's join. */
@@ -30,7 +30,7 @@ export class Inbox {
     if (!sender?.online) return;
     switch (message.kind) {
       case 'hello':
-        this.hear(sender, message);
+        this.receiveHello(sender, message);
         return;
       case 'interlock':
         return;
@@ -47,7 +47,7 @@ export class Inbox {
         this.noteExit(sender, message.isClean);
         return;
       case 'fenced':
-        takeRepeatedResult(host, message.action, from === host.office.dcNode);
+        takeRepeatedResult(host, message.action, from === host.leadership.dcNode);
         return;
       case 'answer':
         dc?.answer(message.answer);
@@ -73,16 +73,16 @@ export class Inbox {
         this.loads?.update(sender.name, message.load);
         return;
       default:
-        this.obey(message, message.term, from);
+        this.executeOrder(message, message.term, from);
     }
   }
 
-  private hear(sender: NodeRecord, hello: Hello): void {
-    const { ledger, candidacy, office, resources } = this.host;
+  private receiveHello(sender: NodeRecord, hello: Hello): void {
+    const { ledger, candidacy, leadership, resources } = this.host;
     if (ledger.noteBoot(sender, hello.candidate)) resources.endMigrationsFrom(String(sender.id));
     if (sender.controller === 'silent') this.readmit(sender);
     const result = candidacy.receive(hello, sender.id);
-    if (result) office.finishElection(result);
+    if (result) leadership.finishElection(result);
   }
 
   private noteJoin(node: NodeRecord, term: string, round: number): void {
@@ -111,12 +111,12 @@ export class Inbox {
   }
 
   private noteActivity(isIdle: boolean, term: string): void {
-    const { office, dc } = this.host;
-    office.isDcIdle = isIdle;
+    const { leadership, dc } = this.host;
+    leadership.isDcIdle = isIdle;
     if (dc?.term === term) dc.activity.delivered();
   }
 
-  private obey(order: DcOrder, term: string, from: number): void {
+  private executeOrder(order: DcOrder, term: string, from: number): void {
     const { host } = this;
     const { self, ledger, join, resources } = host;
     switch (order.kind) {

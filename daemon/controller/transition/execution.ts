@@ -29,7 +29,7 @@ export interface TransitionCounts {
 type State = 'waiting' | 'running' | 'confirmed' | 'lost';
 
 interface Job {
-  readonly place: number;
+  readonly index: number;
   readonly synapse: Synapse;
   /** Names of the nodes against whose limits it counts. */
   readonly nodes: readonly string[];
@@ -94,9 +94,9 @@ export class TransitionExecution {
     private readonly limits: LoadLimits = NO_LIMITS,
   ) {
     this.interlock = new Interlock(graph.holdings);
-    this.jobs = graph.synapses.map((synapse, place) => {
+    this.jobs = graph.synapses.map((synapse, index) => {
       return {
-        place,
+        index,
         synapse,
         nodes: nodesOf(synapse.action),
         state: 'waiting',
@@ -260,9 +260,9 @@ export class TransitionExecution {
    * @returns those actions
    */
   loseNode({ id, name }: { readonly id: string; readonly name: string }): GraphAction[] {
-    const isThere = ({ kind, node, router }: GraphAction): boolean =>
+    const isOnNode = ({ kind, node, router }: GraphAction): boolean =>
       (kind === 'resource' || kind === 'cluster') && (node?.id === id || router === name);
-    return this.drop(({ synapse }) => isThere(synapse.action));
+    return this.drop(({ synapse }) => isOnNode(synapse.action));
   }
 
   private drop(isLost: (job: Job) => boolean): GraphAction[] {

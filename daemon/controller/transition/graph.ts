@@ -117,11 +117,11 @@ const readHolding = (element: Element): Holding => ({
   isPromoted: element.get('role') === 'promoted',
 });
 
-function duration(text: string | undefined, otherwise: number): number {
+function duration(text: string | undefined, fallback: number): number {
   try {
-    return text ? parseInterval(text) : otherwise;
+    return text ? parseInterval(text) : fallback;
   } catch (error) {
-    if (error instanceof CibError) return otherwise;
+    if (error instanceof CibError) return fallback;
     throw error;
   }
 }

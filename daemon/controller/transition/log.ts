@@ -12,7 +12,7 @@ export class TransitionLog {
   constructor(private readonly term: string) {}
 
   /** Records a reason for the next transition. @param path of the change in the CIB */
-  because(reason: string, path = ''): void {
+  addReason(reason: string, path = ''): void {
     const id = path.match(/(?<=@id=')[^']*/g)?.at(-1) ?? '';
     // A numeric node id would not help the reader.
     const subject = /^\d*$/.test(id) ? '' : `: ${id}`;

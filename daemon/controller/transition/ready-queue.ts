@@ -4,12 +4,12 @@ import { Heap } from '../../../lib/os/heap.js';
  * Jobs whose inputs are confirmed, in graph order. Jobs that the same limits hold back share a lane, so that finding
  * the next one costs a look at each lane instead of each job.
  */
-export class ReadyQueue<Job extends { readonly place: number }> {
+export class ReadyQueue<Job extends { readonly index: number }> {
   private readonly lanes = new Map<string, Heap<Job>>();
 
   add(lane: string, job: Job): void {
     let jobs = this.lanes.get(lane);
-    if (!jobs) this.lanes.set(lane, (jobs = new Heap((a, b) => a.place < b.place)));
+    if (!jobs) this.lanes.set(lane, (jobs = new Heap((a, b) => a.index < b.index)));
     jobs.push(job);
   }
 
@@ -19,7 +19,7 @@ export class ReadyQueue<Job extends { readonly place: number }> {
     this.lanes.forEach((jobs, lane) => {
       const { first } = jobs;
       if (!first) this.lanes.delete(lane);
-      else if (first.place < (best?.first?.place ?? Infinity) && mayBegin(first)) best = jobs;
+      else if (first.index < (best?.first?.index ?? Infinity) && mayBegin(first)) best = jobs;
     });
     const job = best?.first;
     best?.removeFirst();

@@ -69,8 +69,8 @@ export function judgeResult(
   if (!action) return foreign('Unknown event', 'unknown');
   if (execution.isConfirmed(key.action)) {
     // A recurring operation keeps the key that it began with
-    const isNews = intervalOf(entry) > 0 && exit !== expected && entry.id?.endsWith('_last_failure_0') === true;
-    return isNews ? foreign('Change in recurring result', 'arrived after initial scheduling') : undefined;
+    const isNewFailure = intervalOf(entry) > 0 && exit !== expected && entry.id?.endsWith('_last_failure_0') === true;
+    return isNewFailure ? foreign('Change in recurring result', 'arrived after initial scheduling') : undefined;
   }
   // The rest of the transition relies on the state that a probe expects.
   const isProbe = action.task === 'monitor' && action.interval === 0;
@@ -108,7 +108,7 @@ export function countFailure(
 }
 
 /** The log message for an overdue result. @param delay `cluster-delay` in milliseconds */
-export function describeLateness({ task, node, timeout }: GraphAction, delay: number): string {
+export function describeOverdue({ task, node, timeout }: GraphAction, delay: number): string {
   const within = `${timeout + delay}ms (action timeout plus cluster-delay)`;
   return `Node ${node?.name} did not send ${task} result (via controller) within ${within}`;
 }

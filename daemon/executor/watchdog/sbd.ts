@@ -1,5 +1,5 @@
 import { CHANGED, cibReply, pingReply } from '../../../lib/clients/sbd/messages.js';
-import { cibOf } from '../../../lib/clients/sbd/minimal-cib.js';
+import { minimalCib } from '../../../lib/clients/sbd/minimal-cib.js';
 import type { Packet } from '../../../lib/ipc/libqb/packet.js';
 import { type QbClient, type QbService, serveLibqb } from '../../../lib/ipc/libqb/server.js';
 import type { Log } from '../../../lib/os/logging/log.js';
@@ -39,10 +39,10 @@ export class SbdService {
     received: (client, request) => {
       const operation = request.message.get('cib_op');
       if (operation === 'cib_notify') this.subscribers.set(client, request);
-      const standing = { hasCoordinator: true, quorate: true, state: this.isHealthy ? 'online' : 'unclean' } as const;
+      const health = { hasDc: true, quorate: true, state: this.isHealthy ? 'online' : 'unclean' } as const;
       client.reply(
         request,
-        cibReply(request.message, operation === 'cib_query' ? cibOf(standing, this.node) : undefined),
+        cibReply(request.message, operation === 'cib_query' ? minimalCib(health, this.node) : undefined),
       );
     },
     closed: (client) => this.subscribers.delete(client),

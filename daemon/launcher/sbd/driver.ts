@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { openLive } from '../../../lib/clients/cib/live.js';
 import type { LauncherState } from '../../../lib/clients/launcher/launcher.js';
 import { CHANGED, cibReply, pingReply } from '../../../lib/clients/sbd/messages.js';
-import { cibOf } from '../../../lib/clients/sbd/minimal-cib.js';
+import { minimalCib } from '../../../lib/clients/sbd/minimal-cib.js';
 import { hasSbdDisks, sbdOption } from '../../../lib/clients/sbd/settings.js';
 import type { Packet } from '../../../lib/ipc/libqb/packet.js';
 import { type QbClient, type QbService, serveLibqb } from '../../../lib/ipc/libqb/server.js';
@@ -18,7 +18,7 @@ import { SbdGuard, type Verdict, WATCHER_TIMEOUT_MS, type WatcherEvent } from '.
 import { Observer } from './observer.js';
 import { recordVerdict } from './record.js';
 
-export interface SbdWorld {
+export interface SbdHost {
   readonly env: NodeJS.ProcessEnv;
   readonly clock: Clock;
   readonly log: Log;
@@ -39,8 +39,8 @@ export class SbdDriver {
   /** The watcher that has been notified of the completed shutdown. */
   private dismissed: QbClient | undefined;
 
-  constructor(private readonly world: SbdWorld) {
-    const { env, node, clock } = world;
+  constructor(private readonly host: SbdHost) {
+    const { env, node, clock } = host;
     const guard = new SbdGuard(booleanValue(env['SBD_PACEMAKER']) === false ? 0 : WATCHER_TIMEOUT_MS);
     this.guard = runMachine(guard, clock, (verdict) => this.takeVerdict(verdict));
     this.observer = new Observer(
@@ -57,7 +57,7 @@ export class SbdDriver {
 
   /** @throws CibError as `serveLibqb` */
   async serve(): Promise<void> {
-    const { env, log } = this.world;
+    const { env, log } = this.host;
     await serveLibqb({ cib_ro: this.cib, pacemakerd: this.launcher }, log);
     void this.observer.follow(() => openLive(env, 'pacemakerd'));
   }
@@ -65,7 +65,7 @@ export class SbdDriver {
   /** Notifies sbd at once, since peers start counting the watchdog timeout at about this moment. */
   changed(): void {
     for (const [client, request] of this.subscribers) {
-      if (this.isCibOver) client.close();
+      if (this.isCibStopped) client.close();
       else client.tell(request, CHANGED);
     }
     this.report();
@@ -73,12 +73,12 @@ export class SbdDriver {
 
   private report(): void {
     // While the launcher waits for sbd's first ping, there is no CIB to subscribe to.
-    if (['init', 'wait_for_ping'].includes(this.world.state())) return;
+    if (['init', 'wait_for_ping'].includes(this.host.state())) return;
     this.guard.post({ kind: 'watcher', isSubscribed: this.hasWatcher });
   }
 
   private takeVerdict(verdict: Verdict): void {
-    const { env, log } = this.world;
+    const { env, log } = this.host;
     if (verdict === 'watched') log('info', 'sbd watches this node');
     else {
       const text = 'sbd has no working Pacemaker watcher, so watchdog fencing does not apply to this node';
@@ -89,19 +89,19 @@ export class SbdDriver {
 
   /** sbd looks for the host name unless it is given another, and never arms itself for a node that it does not find. */
   private get names(): string[] {
-    const { env, node } = this.world;
+    const { env, node } = this.host;
     return [node, sbdOption(env, 'n') ?? hostname().toLowerCase()];
   }
 
   /** The CIB manager has exited, and will not be respawned. */
-  private get isCibOver(): boolean {
-    const state = this.world.state();
+  private get isCibStopped(): boolean {
+    const state = this.host.state();
     return state === 'shutdown_complete' || (state === 'shutting_down' && !this.observer.hasCib);
   }
 
   /** A watcher crashes if it learns of the shutdown while it is connected to the CIB, and sbd then resets the host. */
   private stateFor(client: QbClient): LauncherState {
-    const state = this.world.state();
+    const state = this.host.state();
     if (state !== 'shutdown_complete') return state;
     if (this.subscribers.size > 0) {
       this.changed();
@@ -112,7 +112,7 @@ export class SbdDriver {
   }
 
   private readonly cib: QbService = {
-    admits: (peer) => isSbdWatcher(peer) && !this.isCibOver,
+    admits: (peer) => isSbdWatcher(peer) && !this.isCibStopped,
     received: (client, request) => {
       const operation = request.message.get('cib_op');
       // sbd unsubscribes only to subscribe again.
@@ -130,22 +130,22 @@ export class SbdDriver {
   };
 
   private async query(client: QbClient, request: Packet): Promise<void> {
-    const standing = await this.observer.standing();
-    const quorate = standing.quorate && this.world.isQuorate();
-    client.reply(request, cibReply(request.message, cibOf({ ...standing, quorate }, ...this.names)));
+    const health = await this.observer.health();
+    const quorate = health.quorate && this.host.isQuorate();
+    client.reply(request, cibReply(request.message, minimalCib({ ...health, quorate }, ...this.names)));
   }
 
   private readonly launcher: QbService = {
     // The watcher that follows one that was dismissed is for the next launcher, which waits for its first ping.
     admits: (peer) => isSbdWatcher(peer) && !this.dismissed,
     received: (client, request) => {
-      const { clock, post } = this.world;
+      const { clock, post } = this.host;
       if (request.message.get('crm_task') !== 'ping') throw new CibError('ENOTSUP');
       post({ kind: 'sbd-asked' });
       client.reply(request, pingReply(request.message, this.stateFor(client), clock.now()));
     },
     closed: (client) => {
-      if (client === this.dismissed) this.world.post({ kind: 'sbd-left' });
+      if (client === this.dismissed) this.host.post({ kind: 'sbd-left' });
     },
   };
 }

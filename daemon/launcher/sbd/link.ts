@@ -3,14 +3,14 @@ import { watchdogSeconds } from '../../../cib/options/watchdog.js';
 import type { LauncherStatus } from '../../../lib/clients/launcher/launcher.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { findSbd } from '../../../lib/os/processes/panic.js';
-import type { SbdDriver, SbdWorld } from './driver.js';
+import type { SbdDriver, SbdHost } from './driver.js';
 
 /** Loads the driver only on a host with sbd: it brings along libqb and the code that reads a CIB. */
 export class SbdLink {
   private driver: SbdDriver | undefined;
   private isAttached = false;
 
-  constructor(private readonly world: SbdWorld) {}
+  constructor(private readonly host: SbdHost) {}
 
   /**
    * Start serving sbd if it runs.
@@ -20,13 +20,13 @@ export class SbdLink {
    */
   async attach({ isResumed = false } = {}): Promise<boolean> {
     if (this.isAttached) return false;
-    const { env } = this.world;
+    const { env } = this.host;
     const isRunning = findSbd(env) !== undefined;
     const isExpected = isResumed && !isLab(env) && env['SBD_WATCHDOG_TIMEOUT'] !== undefined;
     if (!isRunning && !isExpected) return false;
     this.isAttached = true;
     const { SbdDriver } = await import('./driver.js');
-    this.driver = new SbdDriver(this.world);
+    this.driver = new SbdDriver(this.host);
     await this.driver.serve();
     // Both settings are on unless they are switched off (sbd(8)).
     return (
@@ -35,8 +35,8 @@ export class SbdLink {
   }
 
   get status(): Pick<LauncherStatus, 'hasSbdWatcher' | 'sbdWatchdogSeconds'> {
-    const { driver, world } = this;
-    const sbdWatchdogSeconds = driver && watchdogSeconds(world.env['SBD_WATCHDOG_TIMEOUT']);
+    const { driver, host } = this;
+    const sbdWatchdogSeconds = driver && watchdogSeconds(host.env['SBD_WATCHDOG_TIMEOUT']);
     return { hasSbdWatcher: driver?.hasWatcher ?? false, sbdWatchdogSeconds };
   }
 

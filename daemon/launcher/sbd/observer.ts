@@ -4,13 +4,13 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
-import { type Standing, standingIn, UNKNOWN } from '../../../lib/clients/sbd/minimal-cib.js';
+import { type NodeHealth, nodeHealthIn, UNKNOWN } from '../../../lib/clients/sbd/minimal-cib.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 
 /** The pause between two reads of a CIB that keeps changing. */
-const [PAUSE, LONGEST_PAUSE] = [100, 1000];
+const [MIN_PAUSE_MS, MAX_PAUSE_MS] = [100, 1000];
 /** Within those bounds, the pause is this multiple of the last read's duration. */
-const REST = 9;
+const PAUSE_FACTOR = 9;
 
 export type ObservedCib = Pick<LiveClient, 'call' | 'subscribe' | 'onClosed' | 'close'>;
 
@@ -40,7 +40,7 @@ export class Observer {
   }
 
   /** Blocks while the CIB manager hangs, so that the node is not reported as healthy. */
-  async standing(): Promise<Standing> {
+  async health(): Promise<NodeHealth> {
     try {
       await this.client?.call({ operation: 'query', options: { noChildren: true } });
       return this.known;
@@ -61,7 +61,7 @@ export class Observer {
       await this.client?.close();
       this.client = undefined;
       this.learn(UNKNOWN);
-      await this.pause(PAUSE);
+      await this.pause(MIN_PAUSE_MS);
     }
   }
 
@@ -77,18 +77,18 @@ export class Observer {
       const began = clock.monotonic();
       const { output } = await client.call({ operation: 'query' });
       const cluster = output && unpack(output, { now: clock.now(), noCounts: true });
-      this.learn(cluster ? standingIn(cluster, node) : UNKNOWN);
+      this.learn(cluster ? nodeHealthIn(cluster, node) : UNKNOWN);
       const request = cluster && this.correction(cluster);
       // Not awaited: sbd must hear of a loss of quorum at once. Without quorum the change is refused.
       if (request) client.call(request).catch(() => {});
-      await this.pause(Math.min(Math.max(PAUSE, REST * (clock.monotonic() - began)), LONGEST_PAUSE));
+      await this.pause(Math.min(Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * (clock.monotonic() - began)), MAX_PAUSE_MS));
       await woken;
     }
   }
 
-  private learn(standing: Standing): void {
-    if (isDeepStrictEqual(standing, this.known)) return;
-    this.known = standing;
+  private learn(health: NodeHealth): void {
+    if (isDeepStrictEqual(health, this.known)) return;
+    this.known = health;
     this.changed();
   }
 

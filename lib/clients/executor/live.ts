@@ -83,22 +83,22 @@ export function executorOver(connection: Connection): Executor {
     },
     onResult(listener) {
       connection.onEvent((event) => {
-        const told = event as ExecutorEvent;
-        if (told.kind === 'result') listener(told.result);
+        const received = event as ExecutorEvent;
+        if (received.kind === 'result') listener(received.result);
       });
       // A lost connection is reported by `onClosed`.
       ask({ kind: 'listen' }).catch(() => {});
     },
     onQueued(listener) {
       connection.onEvent((event) => {
-        const told = event as ExecutorEvent;
-        if (told.kind === 'queued') listener(told);
+        const received = event as ExecutorEvent;
+        if (received.kind === 'queued') listener(received);
       });
     },
     onRemoteEvent(listener) {
       connection.onEvent((event) => {
-        const told = event as ExecutorEvent;
-        if (told.kind === 'leaving' || told.kind === 'disconnected') listener(told.node, told.kind);
+        const received = event as ExecutorEvent;
+        if (received.kind === 'leaving' || received.kind === 'disconnected') listener(received.node, received.kind);
       });
     },
     onClosed: (listener) => connection.onClosed(listener),

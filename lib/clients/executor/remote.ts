@@ -43,7 +43,7 @@ export async function connectRemoteExecutor(
   env: LocationEnvironment,
   program: string,
 ): Promise<RemoteExecutor> {
-  const socket = await reach(node);
+  const socket = await openSecureSocket(node);
   const connection = await attach(socket, node, env, program);
   const ping = async () => {
     await connection.request({ kind: 'agent', resource: '' });
@@ -73,7 +73,7 @@ export async function connectRemoteExecutor(
 
 /** As `connectRemoteExecutor`, but returns the raw connection. @throws CibError */
 export async function connectRemote(node: RemoteNode, env: LocationEnvironment, program: string): Promise<Connection> {
-  return attach(await reach(node), node, env, program);
+  return attach(await openSecureSocket(node), node, env, program);
 }
 
 async function attach(
@@ -89,7 +89,7 @@ async function attach(
   return connection;
 }
 
-async function reach({ host, port, key }: RemoteNode): Promise<SocketConnection> {
+async function openSecureSocket({ host, port, key }: RemoteNode): Promise<SocketConnection> {
   const socket = await new Promise<Socket>((resolve, reject) => {
     const connecting = connect(port, host, () => resolve(connecting));
     connecting.once('error', (error) =>
@@ -125,13 +125,13 @@ function relay(connection: Connection, node: string, env: LocationEnvironment): 
   const early = new Map<number, Buffer[]>();
   const open = async (channel: number, daemon: DaemonName) => {
     early.set(channel, []);
-    const over = () => {
+    const closeChannel = () => {
       if (channels.delete(channel)) connection.send(channel, Buffer.alloc(0));
     };
     try {
       const { stream } = await connectToDaemon(socketPaths(daemon, env));
       channels.set(channel, stream);
-      stream.listen((data) => connection.send(channel, data), over);
+      stream.listen((data) => connection.send(channel, data), closeChannel);
       // CIB requests do not depend on the client's node.
       if (daemon !== 'cib') stream.write(encodeFrame(FRAME.relayed, 0, node));
       for (const data of early.get(channel) ?? []) pass(channel, data);

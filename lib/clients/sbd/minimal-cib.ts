@@ -17,19 +17,19 @@ const STATES = {
 } as const;
 
 /** The facts by which sbd judges a node. */
-export interface Standing {
-  readonly hasCoordinator: boolean;
+export interface NodeHealth {
+  readonly hasDc: boolean;
   readonly quorate: boolean;
   readonly state: keyof typeof STATES;
 }
 
 /** Used while there is no CIB. Without a DC, sbd neither counts a node as healthy nor resets it at once. */
-export const UNKNOWN: Standing = { hasCoordinator: false, quorate: false, state: 'offline' };
+export const UNKNOWN: NodeHealth = { hasDc: false, quorate: false, state: 'offline' };
 
-export function standingIn(cluster: Cluster, name: string): Standing {
+export function nodeHealthIn(cluster: Cluster, name: string): NodeHealth {
   const node = findNode(cluster, name);
   const state = node?.online ? ((['unclean', 'pending'] as const).find((flag) => node[flag]) ?? 'online') : 'offline';
-  return { hasCoordinator: cluster.dc !== undefined, quorate: cluster.quorate, state };
+  return { hasDc: cluster.dc !== undefined, quorate: cluster.quorate, state };
 }
 
 /** Those of Pacemaker 2.0.0, which all later ones read. */
@@ -37,11 +37,11 @@ const SCHEMA = 'pacemaker-3.0';
 const FEATURE_SET = '3.1.0';
 
 /** The smallest CIB in which a node has this health under each of its names. It is the DC, if there is one. */
-export function cibOf({ hasCoordinator, quorate, state }: Standing, ...names: string[]): Element {
+export function minimalCib({ hasDc, quorate, state }: NodeHealth, ...names: string[]): Element {
   const cib = emptyCib(SCHEMA)
     .set('crm_feature_set', FEATURE_SET)
     .set('have-quorum', quorate ? '1' : '0');
-  if (hasCoordinator) cib.set('dc-uuid', '1');
+  if (hasDc) cib.set('dc-uuid', '1');
   const distinct = new Map(names.map((name) => [name.toLowerCase(), name]));
   for (const [index, uname] of [...distinct.values()].entries()) {
     const node = { id: String(index + 1), uname };

@@ -169,7 +169,7 @@ t.test('a failed write is retried with its alerts', async (t) => {
   for (const { attribute } of applyUpdate(table, { name: 'k', value: '1', node: 'node7' }))
     writes.change(attribute, 'node7', 0);
   const first = writes.next(table, 0);
-  t.equal(first?.news.length, 1);
+  t.equal(first?.alerts.length, 1);
   writes.done('busy', table, 0);
   t.same(writes.next(table, writes.deadline ?? 0), first);
 });

@@ -40,7 +40,7 @@ async function start({ fencing = false, seed = 1, ...rest }: Partial<ClusterOpti
 /** Number of a node where a resource runs. */
 const nodeOf = (cluster: SimulatedCluster, resource: string): number =>
   Number(cluster.reality.places(resource)[0]?.slice('node'.length));
-const coordinatorOf = (cluster: SimulatedCluster): number =>
+const dcOf = (cluster: SimulatedCluster): number =>
   Number(
     Object.entries(cluster.states())
       .find(([, state]) => state !== 'S_NOT_DC')?.[0]
@@ -58,7 +58,7 @@ t.test('the resources of a lost node are recovered, also if it was the DC', asyn
   for (const fencing of [false, true]) {
     for (const which of ['coordinator', 'other'] as const) {
       const cluster = await start({ fencing });
-      const dc = coordinatorOf(cluster);
+      const dc = dcOf(cluster);
       const lost = which === 'coordinator' ? dc : (cluster.members.find(({ id }) => id !== dc)?.id ?? 0);
       cluster.crash(lost);
       await cluster.until('the others know', () => cluster.events.filter(({ kind }) => kind === 'lost').length === 2);
@@ -77,7 +77,7 @@ t.test('the resources of a lost node are recovered, also if it was the DC', asyn
 
 t.test('the event log records a recovery', async (t) => {
   const cluster = await start({ fencing: true });
-  const dc = coordinatorOf(cluster);
+  const dc = dcOf(cluster);
   cluster.events = [];
   cluster.crash(dc);
   await cluster.until('the others know', () => cluster.events.some(({ kind }) => kind === 'lost'));
@@ -103,7 +103,7 @@ t.test('the event log records a recovery', async (t) => {
 
 t.test('a node does not exit with running resources while there is no DC', async (t) => {
   const cluster = await start({ fencing: true });
-  const dc = coordinatorOf(cluster);
+  const dc = dcOf(cluster);
   const leaving = cluster.members.find(({ id, name }) => id !== dc && cluster.reality.of(name).size > 0)?.id ?? 0;
   const running = cluster.running.get(leaving);
   cluster.crash(dc);
@@ -117,7 +117,7 @@ t.test('a node does not exit with running resources while there is no DC', async
 t.test('a node that stops has its resources moved first', async (t) => {
   for (const which of ['coordinator', 'other'] as const) {
     const cluster = await start({ fencing: true });
-    const dc = coordinatorOf(cluster);
+    const dc = dcOf(cluster);
     const leaving = which === 'coordinator' ? dc : (cluster.members.find(({ id }) => id !== dc)?.id ?? 0);
     const running = cluster.running.get(leaving);
     cluster.shutDown(leaving);
@@ -154,8 +154,8 @@ t.test('clients ask any controller about any node', async (t) => {
     await cluster.until('an answer comes', () => settled);
     return answer;
   };
-  const dc = `node${coordinatorOf(cluster)}`;
-  const state = where === coordinatorOf(cluster) ? 'S_IDLE' : 'S_NOT_DC';
+  const dc = `node${dcOf(cluster)}`;
+  const state = where === dcOf(cluster) ? 'S_IDLE' : 'S_NOT_DC';
   t.same(await ask({ kind: 'status', node: `node${where}` }), { node: `node${where}`, state, dc });
   t.match(await ask({ kind: 'nodes' }), { isQuorate: true, nodes: { length: 3 } });
   await t.rejects(ask({ kind: 'status', node: 'nobody' }), { code: 'ENXIO' });
@@ -291,7 +291,7 @@ t.test('node states are words while an agent is configured that cannot read time
     const state = cluster.cib.root.child('status')?.child('node_state', String(id));
     return ['in_ccm', 'crmd', 'expected'].map((name) => state?.get(name)).join(' ');
   };
-  const dc = coordinatorOf(cluster);
+  const dc = dcOf(cluster);
   t.match(await stateOf(dc), /^\d{10} \d{10} member$/);
   const input = parseXml('<primitive id="mirror" class="ocf" provider="linbit" type="drbd"/>');
   await cluster.cib.perform({ operation: 'create', section: 'resources', input });

@@ -29,7 +29,7 @@ class Bench {
       configured: [],
       time: () => 1000,
       uuid: () => `term${++terms}`,
-      about: { 'have-watchdog': 'true' },
+      properties: { 'have-watchdog': 'true' },
       isRespawned,
     });
     this.step({ kind: 'options', options: new Map(Object.entries(options)) });

@@ -10,14 +10,14 @@ t.test("a fencer's late report counts until its target joins", async (t) => {
   ledger.setPending([{ id: 'f', target: 'node1', action: 'reboot' } as FencingAction]);
   ledger.accountedByDc('f');
   t.notOk(ledger.hasEnded('f'));
-  nodes.appear([{ node: 1, pid: 7 }]);
+  nodes.controllersJoined([{ node: 1, pid: 7 }]);
   ledger.accountedByDc('f');
   t.ok(ledger.hasEnded('f'));
 });
 
 t.test("fencing names the new boot of a node whose join came before that boot's candidacy", async (t) => {
   const nodes = new ClusterNodes([{ id: 1, name: 'node1' }], () => 100);
-  const [node] = nodes.appear([{ node: 1, pid: 7 }]) as [NodeRecord];
+  const [node] = nodes.controllersJoined([{ node: 1, pid: 7 }]) as [NodeRecord];
   node.boot = 'old';
   const ledger = new FencingLedger(nodes);
   ledger.admit(node, false);
@@ -34,7 +34,7 @@ t.test('a candidacy that the fencing of its boot has overtaken causes no second 
   ]) {
     const nodes = new ClusterNodes([{ id: 1, name: 'node1' }], () => 100);
     const ledger = new FencingLedger(nodes);
-    const [node] = nodes.appear([{ node: 1, pid: 7 }]) as [NodeRecord];
+    const [node] = nodes.controllersJoined([{ node: 1, pid: 7 }]) as [NodeRecord];
     ledger.markFenced('node1', 'fenced');
     ledger.noteBoot(node, { boot, hasServed: true } as Candidate);
     ledger.noteServing(node);

@@ -66,10 +66,10 @@ t.test('a crashed daemon is respawned, and a fatal exit stops all', async (t) =>
 t.test('a daemon that needs the cluster layer is not respawned without it', async (t) => {
   const story = new Story();
   story.step({ kind: 'start' });
-  story.step({ kind: 'cluster', isThere: false });
+  story.step({ kind: 'cluster', isConnected: false });
   t.same(story.ended('pacemaker-controld', 1), []);
   t.same(story.ended('pacemaker-execd', 1), ['launch pacemaker-execd']);
-  t.same(story.step({ kind: 'cluster', isThere: true }), ['launch pacemaker-controld']);
+  t.same(story.step({ kind: 'cluster', isConnected: true }), ['launch pacemaker-controld']);
 });
 
 t.test('a daemon that does not stop is killed; the controller has the time it needs', async (t) => {

@@ -1,6 +1,6 @@
 import t from 'tap';
 import { CibError, type ErrorCode } from '../../../cib/result/error.js';
-import { untilThere } from '../../../lib/clients/retry.js';
+import { connectWithRetry } from '../../../lib/clients/retry.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 
 /** Time passes only when somebody waits for it. */
@@ -27,10 +27,10 @@ const failing = (codes: readonly ErrorCode[]) => {
 };
 
 t.test('a connection is retried while its daemon is starting', async (t) => {
-  t.equal(await untilThere(failing(['ENOTCONN', 'EAGAIN', 'ENOTCONN']), quickClock()), 'client');
-  await t.rejects(untilThere(failing(['ENOTCONN', 'EACCES']), quickClock()), { code: 'EACCES' });
+  t.equal(await connectWithRetry(failing(['ENOTCONN', 'EAGAIN', 'ENOTCONN']), quickClock()), 'client');
+  await t.rejects(connectWithRetry(failing(['ENOTCONN', 'EACCES']), quickClock()), { code: 'EACCES' });
   await t.rejects(
-    untilThere(failing(Array(1000).fill('EAGAIN')), quickClock()),
+    connectWithRetry(failing(Array(1000).fill('EAGAIN')), quickClock()),
     { code: 'EAGAIN' },
     'but not for ever',
   );

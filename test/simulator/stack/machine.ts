@@ -14,7 +14,7 @@ import { executorOver } from '../../../lib/clients/executor/live.js';
 import { fencerOver } from '../../../lib/clients/fencer/live.js';
 import { PRESENCE_GROUP } from '../../../lib/clients/launcher/presence.js';
 import type { Member, Membership } from '../../../lib/clients/membership/membership.js';
-import { reconnecting, untilThere } from '../../../lib/clients/retry.js';
+import { connectWithRetry, reconnecting } from '../../../lib/clients/retry.js';
 import type { SchedulingRequest } from '../../../lib/clients/scheduler/scheduler.js';
 import { readConfiguration } from '../../../lib/fencing/configuration.js';
 import type { Service } from '../../../lib/ipc/service.js';
@@ -148,7 +148,7 @@ export class Machine {
 
   /** Daemons exit when they lose the CIB manager. */
   private async requireCib(process: Process, program: string): Promise<LiveClient> {
-    const cib = await untilThere(() => this.openCib(process, program), process.clock);
+    const cib = await connectWithRetry(() => this.openCib(process, program), process.clock);
     cib.onClosed(() => process.crash());
     return cib;
   }
@@ -261,7 +261,7 @@ export class Machine {
     const { site, node } = this;
     const { clock } = process;
     const cib = await this.requireCib(process, 'pacemaker-controld');
-    const executor = executorOver(await untilThere(() => this.connect(process, 'executor'), clock));
+    const executor = executorOver(await connectWithRetry(() => this.connect(process, 'executor'), clock));
     executor.onClosed(() => process.crash());
     const scheduler = reconnecting(() => this.connect(process, 'scheduler'), clock);
     return ControllerDriver.start({

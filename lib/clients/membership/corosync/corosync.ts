@@ -1,7 +1,7 @@
 import { CibError } from '../../../../cib/result/error.js';
 import { DescriptorWatch } from '../../../os/ffi/descriptor-watch.js';
 import type { Clock } from '../../../os/time/clock.js';
-import { untilThere } from '../../retry.js';
+import { connectWithRetry } from '../../retry.js';
 import { LargeMessages } from '../large-messages.js';
 import type { Group, GroupListener, Member, Membership, MembershipView } from '../membership.js';
 import { CorosyncGroup, listProcesses } from './group.js';
@@ -145,7 +145,7 @@ class CorosyncMembership implements Membership {
 
   private async connect(name: string, listener: GroupListener): Promise<CorosyncGroup> {
     const { libraries, clock, lost } = this;
-    const group = await untilThere(() => CorosyncGroup.join(libraries, name, listener, clock, lost), clock);
+    const group = await connectWithRetry(() => CorosyncGroup.join(libraries, name, listener, clock, lost), clock);
     this.groups.add(group);
     return group;
   }

@@ -2,17 +2,17 @@ import t from 'tap';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { cibOf, standingIn } from '../../../../lib/clients/sbd/minimal-cib.js';
+import { minimalCib, nodeHealthIn } from '../../../../lib/clients/sbd/minimal-cib.js';
 
 const NOW = 1_800_000_000_000;
 
 t.test('the minimal CIB has the given health, also after an upgrade by Pacemaker 3', async (t) => {
   for (const state of ['online', 'pending', 'unclean', 'offline'] as const)
     for (const quorate of [true, false])
-      for (const hasCoordinator of [true, false]) {
-        const standing = { hasCoordinator, quorate, state };
-        const { root } = await upgradeConfigured(cibOf(standing, 'alice'), {});
-        t.same(standingIn(unpack(root, { now: NOW }), 'alice'), standing);
+      for (const hasDc of [true, false]) {
+        const health = { hasDc, quorate, state };
+        const { root } = await upgradeConfigured(minimalCib(health, 'alice'), {});
+        t.same(nodeHealthIn(unpack(root, { now: NOW }), 'alice'), health);
       }
 });
 
@@ -31,19 +31,19 @@ const afterStop = (status: number) =>
   </status></cib>`);
 
 t.test('a resource failure affects the health of its node, although sbd sees no resources', async (t) => {
-  t.same(standingIn(unpack(afterStop(0), { now: NOW }), 'alice'), {
-    hasCoordinator: true,
+  t.same(nodeHealthIn(unpack(afterStop(0), { now: NOW }), 'alice'), {
+    hasDc: true,
     quorate: true,
     state: 'online',
   });
   t.same(
-    ['alice', 'bob', 'stranger'].map((name) => standingIn(unpack(afterStop(1), { now: NOW }), name).state),
+    ['alice', 'bob', 'stranger'].map((name) => nodeHealthIn(unpack(afterStop(1), { now: NOW }), name).state),
     ['unclean', 'online', 'offline'],
   );
 });
 
 t.test('sbd finds its node under the host name too', async (t) => {
-  const cib = cibOf({ hasCoordinator: true, quorate: true, state: 'online' }, 'Alice', 'db1', 'alice');
+  const cib = minimalCib({ hasDc: true, quorate: true, state: 'online' }, 'Alice', 'db1', 'alice');
   t.same(
     unpack(cib, { now: NOW }).nodes.map(({ name, online }) => `${name} ${online}`),
     ['alice true', 'db1 true'],

@@ -3,10 +3,10 @@ import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
 import { type ObservedCib, Observer } from '../../../../daemon/launcher/sbd/observer.js';
 import type { Reply } from '../../../../lib/clients/cib/client.js';
-import { cibOf, type Standing, UNKNOWN } from '../../../../lib/clients/sbd/minimal-cib.js';
+import { minimalCib, type NodeHealth, UNKNOWN } from '../../../../lib/clients/sbd/minimal-cib.js';
 
-const WELL: Standing = { hasCoordinator: true, quorate: true, state: 'online' };
-const says = (standing: Standing) => async () => ({ output: cibOf(standing, 'alice') }) as Reply;
+const WELL: NodeHealth = { hasDc: true, quorate: true, state: 'online' };
+const says = (health: NodeHealth) => async () => ({ output: minimalCib(health, 'alice') }) as Reply;
 
 t.test('a node is reported as healthy only while its CIB manager answers', async (t) => {
   const timers: (() => void)[] = [];
@@ -25,7 +25,7 @@ t.test('a node is reported as healthy only while its CIB manager answers', async
   const later = async () => {
     for (const timer of timers.splice(0)) timer();
     await turn();
-    return [await Promise.race([observer.standing(), turn('silence')]), changes];
+    return [await Promise.race([observer.health(), turn('silence')]), changes];
   };
   t.same(await later(), [UNKNOWN, 0]);
   void observer.follow(async () => cib);

@@ -7,7 +7,7 @@ import type { ControllerState } from '../states.js';
 import type { Candidacy, ElectionResult } from './candidacy.js';
 import { type Candidate, elect } from './election.js';
 
-export interface OfficeHost extends DcHost {
+export interface LeadershipHost extends DcHost {
   readonly candidacy: Candidacy;
   readonly join: Join;
   readonly standing: Standing;
@@ -17,7 +17,7 @@ export interface OfficeHost extends DcHost {
 }
 
 /** Tracks which node is the DC, as one controller sees it. Terms begin and end only here. */
-export class Office {
+export class Leadership {
   /** Id of the node that was elected last. */
   dcNode: number | undefined;
   /** That node has announced that it has no action in flight. */
@@ -27,7 +27,7 @@ export class Office {
 
   /** @param newTerm takes the nodes whose history is in the CIB from the previous term */
   constructor(
-    private readonly host: OfficeHost,
+    private readonly host: LeadershipHost,
     private readonly newTerm: (continuing: readonly number[]) => Dc,
   ) {}
 

@@ -11,19 +11,19 @@ const SYNC_TIMEOUT_MS = 5000;
  * When members join, each side sends its state as a contribution. Changes are held until all contributions have
  * arrived. Every member then merges them, at the same position in the message order.
  */
-export class Gathering {
+export class Synchronisation {
   /** All members of the group, and those that take part in this round. */
   private present: readonly GroupMember[] = [];
   private members: readonly GroupMember[] = [];
   /** The members whose state equals this one's. */
-  private together = new Set<MemberKey>();
-  private told: Map<MemberKey, Contribution> | undefined;
+  private inSyncKeys = new Set<MemberKey>();
+  private contributions: Map<MemberKey, Contribution> | undefined;
   private timeoutAt: number | undefined;
 
   constructor(private readonly self: MemberKey) {}
 
   get isUnderWay(): boolean {
-    return this.told !== undefined;
+    return this.contributions !== undefined;
   }
 
   get deadline(): number | undefined {
@@ -36,20 +36,20 @@ export class Gathering {
   }
 
   /** The members whose state equals this one's, including itself. */
-  get alike(): readonly GroupMember[] {
-    return this.members.filter((member) => this.together.has(memberKey(member)));
+  get inSync(): readonly GroupMember[] {
+    return this.members.filter((member) => this.inSyncKeys.has(memberKey(member)));
   }
 
   /** The group has changed. @returns whether this member must send a contribution */
   change(members: readonly GroupMember[], joined: readonly GroupMember[], now: number): boolean {
     this.present = members;
     const present = new Set(members.map(memberKey));
-    const anew = new Set(joined.map(memberKey));
-    this.together = new Set([...this.together].filter((key) => present.has(key) && !anew.has(key)));
-    this.together.add(this.self);
+    const joinedKeys = new Set(joined.map(memberKey));
+    this.inSyncKeys = new Set([...this.inSyncKeys].filter((key) => present.has(key) && !joinedKeys.has(key)));
+    this.inSyncKeys.add(this.self);
     // A member that is left alone finishes by itself: it may have no writer yet.
     const isLeftAlone = this.isUnderWay && members.length === 1;
-    if (joined.length > 0 || isLeftAlone || members.some((member) => !this.together.has(memberKey(member)))) {
+    if (joined.length > 0 || isLeftAlone || members.some((member) => !this.inSyncKeys.has(memberKey(member)))) {
       return this.begin(members, now);
     }
     this.members = members;
@@ -59,52 +59,52 @@ export class Gathering {
 
   private begin(members: readonly GroupMember[], now: number): boolean {
     this.members = members;
-    this.told = new Map();
+    this.contributions = new Map();
     this.timeoutAt = now + SYNC_TIMEOUT_MS;
-    const [speaker] = this.alike;
-    return speaker !== undefined && memberKey(speaker) === this.self;
+    const [sender] = this.inSync;
+    return sender !== undefined && memberKey(sender) === this.self;
   }
 
   /** @returns all contributions, once they cover every member */
-  hear(contribution: Contribution, from: GroupMember): readonly Contribution[] | undefined {
-    if (!this.told || contribution.members !== this.key) return undefined;
+  receive(contribution: Contribution, from: GroupMember): readonly Contribution[] | undefined {
+    if (!this.contributions || contribution.members !== this.key) return undefined;
     // A member that has not noticed a partition yet believes that it holds this side's values, too.
-    const isMistaken = !this.together.has(memberKey(from)) && contribution.covers.includes(this.self);
-    const covers = contribution.covers.filter((key) => !isMistaken || !this.together.has(key));
+    const isMistaken = !this.inSyncKeys.has(memberKey(from)) && contribution.covers.includes(this.self);
+    const covers = contribution.covers.filter((key) => !isMistaken || !this.inSyncKeys.has(key));
     const speaksFor = contribution.speaksFor.filter((_, at) => covers.includes(contribution.covers[at] as MemberKey));
-    this.told.set(memberKey(from), { ...contribution, covers, speaksFor });
+    this.contributions.set(memberKey(from), { ...contribution, covers, speaksFor });
     if (this.silent().length > 0) return undefined;
-    const told = [...this.told.values()];
+    const contributions = [...this.contributions.values()];
     this.stop();
     // Members that were dropped from the round receive the same contributions.
-    this.together = new Set(this.present.map(memberKey));
-    return told;
+    this.inSyncKeys = new Set(this.present.map(memberKey));
+    return contributions;
   }
 
   private silent(): readonly GroupMember[] {
-    const covered = new Set([...(this.told?.values() ?? [])].flatMap(({ covers }) => covers));
+    const covered = new Set([...(this.contributions?.values() ?? [])].flatMap(({ covers }) => covers));
     return this.members.filter((member) => !covered.has(memberKey(member)));
   }
 
   /** A member has timed out, so the round restarts without the members that stayed silent. */
-  goOn(members: string, now: number): boolean {
-    if (!this.told || members !== this.key) return false;
+  dropSilent(members: string, now: number): boolean {
+    if (!this.contributions || members !== this.key) return false;
     const silent = new Set(this.silent().map(memberKey));
     // Of members that are in sync, only their sender is known to be silent, so the next one sends instead.
-    const speakers = this.members.filter((member) => silent.has(memberKey(member))).slice(0, 1);
+    const senders = this.members.filter((member) => silent.has(memberKey(member))).slice(0, 1);
     return this.begin(
-      this.members.filter((member) => !speakers.includes(member)),
+      this.members.filter((member) => !senders.includes(member)),
       now,
     );
   }
 
   /** The timeout has been announced, and must not be announced again. */
-  calm(): void {
+  clearTimeout(): void {
     this.timeoutAt = undefined;
   }
 
   private stop(): void {
-    this.told = undefined;
+    this.contributions = undefined;
     this.timeoutAt = undefined;
   }
 }
