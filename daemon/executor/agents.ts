@@ -27,7 +27,7 @@ import type { ActionJournal } from './journal.js';
 import type { RemoteNodes } from './remote-nodes.js';
 import type { SystemdUnits } from './systemd.js';
 
-/** Agents that are no programs. */
+/** Resource classes that the executor implements itself. */
 export interface OtherAgents {
   readonly devices: FenceDevices;
   readonly units: SystemdUnits;
@@ -98,38 +98,38 @@ function startProgramAgent(
   };
 }
 
-/** Alert agents have no business with what only root may do. */
+/** Alert agents run unprivileged. */
 const ALERT_USER = 'hacluster';
 
 function runAlert({ path, timeout, variables }: AlertRun, sequence: number, env: Environment): Promise<ProgramEnd> {
   const user = process.getuid?.() === 0 ? systemAccounts().byName(ALERT_USER) : undefined;
-  const surroundings = { ...env, ...variables, CRM_alert_node_sequence: String(sequence) };
+  const alertEnv = { ...env, ...variables, CRM_alert_node_sequence: String(sequence) };
   return startProgram(path, [], {
-    env: surroundings,
+    env: alertEnv,
     timeout,
     limits: agentLimits(env),
     user: user && { uid: user.uid, gid: user.gid },
   }).ended;
 }
 
-const USUAL_PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
-const SYSTEM_TEMPORARY = '/run/resource-agents';
+const DEFAULT_PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
+const AGENT_STATE_DIRECTORY = '/run/resource-agents';
 
 /**
- * What agents find in their environment besides their parameters: above all where to write their log
- * (`ocf-shellfuncs` and `ocf-directories` of the resource-agents read it).
- * @param logFile of this daemon
+ * The environment of agents, apart from their parameters. `ocf-shellfuncs` and `ocf-directories` read the log and
+ * directory settings from it.
+ * @param logFile this daemon's log
  */
 export function agentEnvironment(env: Environment, logFile: string, daemon = 'pacemaker-execd'): Environment {
   const debug = env['PCMK_debug'] ?? '';
   const lab = env['METRONOME_DIR'];
   const commands = commandFolder();
   const facility = logFacility(env);
-  const temporary = lab === undefined ? SYSTEM_TEMPORARY : join(lab, 'run', 'resource-agents');
+  const stateDirectory = lab === undefined ? AGENT_STATE_DIRECTORY : join(lab, 'run', 'resource-agents');
   try {
-    mkdirSync(temporary, { recursive: true, mode: 0o755 });
+    mkdirSync(stateDirectory, { recursive: true, mode: 0o755 });
   } catch {
-    // Agents that need it say so.
+    // An agent that needs the directory reports the error.
   }
   return {
     ...daemonEnvironment(env, daemon),
@@ -138,13 +138,13 @@ export function agentEnvironment(env: Environment, logFile: string, daemon = 'pa
     HA_LOGFILE: logFile,
     HA_debug: isTrue(debug) || debug.split(',').includes(daemon) ? '1' : '0',
     ...(facility === undefined ? {} : { HA_LOGFACILITY: facility, HA_logfacility: facility }),
-    // They talk to the cluster by its commands, of which there may be others' on this host.
+    // Agents must call our tools, even if Pacemaker's are installed too.
     ...(commands === undefined
       ? {}
-      : { HA_SBIN_DIR: env['HA_SBIN_DIR'] ?? commands, PATH: `${commands}:${env['PATH'] ?? USUAL_PATH}` }),
-    // Nodes of a lab must not see each other's state, unless each has a /run of its own and says so.
+      : { HA_SBIN_DIR: env['HA_SBIN_DIR'] ?? commands, PATH: `${commands}:${env['PATH'] ?? DEFAULT_PATH}` }),
+    // Lab nodes must not share agent state. A node with a private /run sets these variables itself.
     ...(lab === undefined
       ? {}
-      : { HA_RSCTMP: env['HA_RSCTMP'] ?? temporary, HA_VARRUN: env['HA_VARRUN'] ?? join(lab, 'run') }),
+      : { HA_RSCTMP: env['HA_RSCTMP'] ?? stateDirectory, HA_VARRUN: env['HA_VARRUN'] ?? join(lab, 'run') }),
   };
 }

@@ -17,7 +17,7 @@ export function loadContainerSettings(env: NodeJS.ProcessEnv, file = SETTINGS_FI
   for (const [name, value] of Object.entries(settings)) env[name] ??= value;
 }
 
-/** Of a status from waitpid(2); 1 if a signal ended the process. */
+/** Decodes a waitpid(2) status. Termination by a signal gives 1. */
 const exitStatus = (status: number): number => ((status & 0x7f) === 0 ? status >> 8 : 1);
 
 /**

@@ -16,7 +16,7 @@ import { concerns, hasLastingEffect, reportsStopped, type Survivor, Survivors } 
 /** How one run of an agent ended. */
 export interface RunResult {
   readonly status: ExecutionStatus;
-  /** OCF's. */
+  /** An OCF exit code. */
   readonly exitStatus: number;
   readonly exitReason: string;
   readonly output: string;
@@ -27,13 +27,13 @@ export type CoreEvent =
   | { readonly kind: 'register'; readonly resource: string; readonly agent: AgentReference }
   | {
       readonly kind: 'execute';
-      /** A number that no other call has. */
+      /** The unique call id. */
       readonly call: number;
       readonly client: number;
       readonly action: ResourceAction;
       readonly options: ExecutionOptions;
     }
-  /** Answered with whether there was such an action. */
+  /** The reply says whether such an action existed. */
   | {
       readonly kind: 'cancel';
       readonly resource: string;
@@ -42,8 +42,8 @@ export type CoreEvent =
       readonly request: number;
     }
   | { readonly kind: 'forget'; readonly resource: string }
-  /** A client has disconnected. What recurs for it ends, unless another takes it over. */
-  | { readonly kind: 'gone'; readonly client: number; readonly heir?: number | undefined }
+  /** A client has disconnected. Its recurring actions pass to the successor, or else are cancelled. */
+  | { readonly kind: 'gone'; readonly client: number; readonly successor?: number | undefined }
   /** Times in seconds since 1970-01-01 UTC. */
   | {
       readonly kind: 'ended';
@@ -52,8 +52,8 @@ export type CoreEvent =
       readonly startedAt: number;
       readonly endedAt: number;
     }
-  /** What monitors of such agents found may no longer be so: look again, now. */
-  | { readonly kind: 'doubt'; readonly standards: readonly string[]; readonly type?: string | undefined };
+  /** The state of these agents' resources may have changed: run their monitors now. */
+  | { readonly kind: 'recheck'; readonly standards: readonly string[]; readonly type?: string | undefined };
 
 export type CoreEffect =
   /** Run the agent, and post `ended` when it is over. */
@@ -72,26 +72,26 @@ export type CoreEffect =
       readonly limit: number;
       readonly tookMs: number;
     }
-  /** To one client, or to all. */
-  | { readonly kind: 'tell'; readonly client: number | undefined; readonly result: ActionResult };
+  /** Reports a result to one client, or to all. */
+  | { readonly kind: 'report'; readonly client: number | undefined; readonly result: ActionResult };
 
-/** An accepted call, until its last result is told. */
+/** An accepted call, kept until its last result is reported. */
 interface Call {
   call: number;
   client: number;
   action: ResourceAction;
   options: ExecutionOptions;
-  /** Moments of the monotonic clock: when it was put in the queue, and before which it does not begin. */
+  /** Monotonic time, as are `notBefore` and `startedAt`. */
   queuedAt: number;
   notBefore: number;
   startedAt: number;
   cancelled: boolean;
-  /** Of the last run. Seconds since 1970-01-01 UTC. */
+  /** When the last run began, in seconds since 1970-01-01 UTC. */
   ranAt: number;
   changedAt: number;
   exitStatus: number;
-  /** What clients know of it; undefined if nothing. */
-  told: string | undefined;
+  /** The last reported status and exit code. */
+  lastReported: string | undefined;
   /** Consecutive runs that ended with a timeout or a generic error. */
   failures: number;
 }
@@ -99,12 +99,12 @@ interface Call {
 interface Resource {
   readonly id: string;
   agent: AgentReference;
-  /** In the order in which they are to run; one that is delayed holds up the others, unless it recurs. */
+  /** In execution order. A delayed call blocks the later ones, unless it is recurring. */
   queue: Call[];
   running: { readonly run: number; readonly call: Call } | undefined;
   /** Recurring calls between two runs; `notBefore` is when the next is due. */
-  resting: Call[];
-  /** It goes when nothing runs any more. */
+  scheduled: Call[];
+  /** The resource is removed once its running action has ended. */
   forgotten: boolean;
   /** Its entry in the timer heap; earlier entries are obsolete. */
   timer: Timer | undefined;
@@ -127,8 +127,8 @@ const sameAgent = (a: AgentReference, b: AgentReference) =>
   a.standard === b.standard && a.provider === b.provider && a.type === b.type;
 
 /**
- * What runs when: one action of a resource at a time, in the order asked for; recurring actions again
- * and again, each a while after it ended. Behaves as Pacemaker's executor (`execd_commands.c`).
+ * Schedules actions as Pacemaker's executor does (`execd_commands.c`): one at a time per resource, in request order.
+ * The interval of a recurring action counts from the end of its last run.
  */
 export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private readonly resources = new Map<string, Resource>();
@@ -169,7 +169,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
 
   step(event: CoreEvent | Tick, now: number): readonly CoreEffect[] {
     this.effects = [];
-    this.take(event, now);
+    this.handle(event, now);
     for (const resource of this.affectedBy(event)) if (resource) this.proceed(resource, now);
     if ((this.survivors.deadline ?? Infinity) <= now) {
       for (const survivor of this.survivors.expire(now)) this.effects.push({ kind: 'kill-survivor', survivor });
@@ -193,7 +193,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       case 'survivor-found':
       case 'survivor-exited':
       case 'gone':
-      case 'doubt':
+      case 'recheck':
         return this.resources.values();
       case 'ended':
         return [this.byRun.get(event.run)];
@@ -204,7 +204,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     }
   }
 
-  private take(event: CoreEvent | Tick, now: number): void {
+  private handle(event: CoreEvent | Tick, now: number): void {
     switch (event.kind) {
       case 'tick':
         return;
@@ -222,7 +222,14 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
         return;
       case 'execute': {
         const { call, client, action, options } = event;
-        const fresh = { cancelled: false, startedAt: 0, ranAt: 0, changedAt: 0, exitStatus: 0, told: undefined };
+        const fresh = {
+          cancelled: false,
+          startedAt: 0,
+          ranAt: 0,
+          changedAt: 0,
+          exitStatus: 0,
+          lastReported: undefined,
+        };
         const times = { queuedAt: now, notBefore: now + action.startDelay };
         const resource = this.register(action.resource, action.agent, now);
         this.accept(resource, { call, client, action, options, ...times, ...fresh, failures: 0 }, now);
@@ -243,10 +250,10 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       }
       case 'gone':
         for (const resource of this.resources.values()) {
-          if (event.heir !== undefined) {
-            const { queue, resting, running } = resource;
-            for (const call of [...queue, ...resting, ...(running ? [running.call] : [])])
-              if (call.client === event.client) call.client = event.heir;
+          if (event.successor !== undefined) {
+            const { queue, scheduled, running } = resource;
+            for (const call of [...queue, ...scheduled, ...(running ? [running.call] : [])])
+              if (call.client === event.client) call.client = event.successor;
             continue;
           }
           for (const { client, action } of unfinished(resource))
@@ -261,10 +268,10 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       case 'ended':
         this.ended(event, now);
         return;
-      case 'doubt':
-        for (const { agent, resting } of this.resources.values())
+      case 'recheck':
+        for (const { agent, scheduled } of this.resources.values())
           if (event.standards.includes(agent.standard) && (event.type ?? agent.type) === agent.type)
-            for (const call of resting) call.notBefore = now;
+            for (const call of scheduled) call.notBefore = now;
     }
   }
 
@@ -275,7 +282,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private register(id: string, agent: AgentReference, now: number): Resource {
     const known = this.resources.get(id);
     if (!known) {
-      const resource = { id, agent, queue: [], running: undefined, resting: [], forgotten: false, timer: undefined };
+      const resource = { id, agent, queue: [], running: undefined, scheduled: [], forgotten: false, timer: undefined };
       this.resources.set(id, resource);
       return resource;
     }
@@ -290,19 +297,19 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private accept(resource: Resource, call: Call, now: number): void {
     const { action } = call;
     if (action.interval > 0) {
-      const { queue, running, resting } = resource;
-      const same = [...queue, ...(running ? [running.call] : []), ...resting].find(
+      const { queue, running, scheduled } = resource;
+      const same = [...queue, ...(running ? [running.call] : []), ...scheduled].find(
         (other) => !other.cancelled && matches(other.action, action),
       );
       if (same) {
         // Its next result is a first one. With the earlier date, a failure would have expired when it is recorded.
-        const anew = { told: undefined, ranAt: 0 };
-        Object.assign(same, { call: call.call, client: call.client, action, options: call.options, ...anew });
-        if (resting.includes(same)) same.notBefore = now;
+        const reset = { lastReported: undefined, ranAt: 0 };
+        Object.assign(same, { call: call.call, client: call.client, action, options: call.options, ...reset });
+        if (scheduled.includes(same)) same.notBefore = now;
         return;
       }
     }
-    // The controller counts on it that nothing is monitored any more when it stops.
+    // The controller relies on a stop to cancel the resource's monitors.
     if (action.action === 'stop') this.cancelWhere(resource, now, (other) => other.action.interval > 0);
     const waitMs = this.longestWait(resource, action, now);
     if (waitMs > 0) this.effects.push({ kind: 'queued', userData: action.userData, waitMs });
@@ -315,12 +322,12 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     return earlier.reduce((sum, call) => sum + call.action.timeout, this.survivors.longestWait(action, now));
   }
 
-  /** @returns whether there was any that could be cancelled: what runs once and has begun cannot be */
+  /** @returns whether any call was cancelled. A non-recurring action cannot be cancelled once it runs. */
   private cancelWhere(resource: Resource, now: number, wanted: (call: Call) => boolean): boolean {
-    const dropped = [...resource.queue, ...resource.resting].filter(wanted);
+    const dropped = [...resource.queue, ...resource.scheduled].filter(wanted);
     resource.queue = resource.queue.filter((call) => !dropped.includes(call));
-    resource.resting = resource.resting.filter((call) => !dropped.includes(call));
-    for (const call of dropped) this.tell(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
+    resource.scheduled = resource.scheduled.filter((call) => !dropped.includes(call));
+    for (const call of dropped) this.report(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
     const { running } = resource;
     if (!running || running.call.cancelled || running.call.action.interval === 0 || !wanted(running.call))
       return dropped.length > 0;
@@ -336,7 +343,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     resource.running = undefined;
     const isOverlapped = this.overlapped.delete(event.run);
     if (call.cancelled) {
-      this.tell(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
+      this.report(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
       return;
     }
     // The survivor may have started the service after this agent had checked it. A failure would get the node fenced.
@@ -354,15 +361,15 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       else if (outcome.exitStatus !== call.exitStatus) call.changedAt = endedAt;
       call.ranAt = startedAt;
       call.exitStatus = outcome.exitStatus;
-      this.tell(call, outcome, now);
+      this.report(call, outcome, now);
     }
     if (call.action.interval === 0) return;
     call.notBefore = now + call.action.interval;
     invariant(
-      !resource.resting.some(({ action }) => matches(action, call.action)),
+      !resource.scheduled.some(({ action }) => matches(action, call.action)),
       'a recurring action is scheduled once',
     );
-    resource.resting.push(call);
+    resource.scheduled.push(call);
   }
 
   /** Applies `max-fail-ignore`. @returns undefined if the last reported result stands */
@@ -374,13 +381,13 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     const tookMs = Math.round(now - call.startedAt);
     this.effects.push({ kind: 'ignored', action, outcome, count: call.failures, limit, tookMs });
     // A transition waits for the first result. The start, promotion or probe before it has established the role.
-    return call.told === undefined ? expectedResult(action) : undefined;
+    return call.lastReported === undefined ? expectedResult(action) : undefined;
   }
 
-  private tell(call: Call, outcome: RunResult, now: number): void {
-    const gist = `${outcome.status} ${outcome.exitStatus}`;
-    if (call.told === gist && !call.options.everyRun) return;
-    call.told = gist;
+  private report(call: Call, outcome: RunResult, now: number): void {
+    const summary = `${outcome.status} ${outcome.exitStatus}`;
+    if (call.lastReported === summary && !call.options.everyRun) return;
+    call.lastReported = summary;
     const hasRun = outcome.status !== 'cancelled' || call.cancelled;
     const result: ActionResult = {
       request: call.action,
@@ -391,14 +398,14 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       executionTime: hasRun ? Math.round(now - call.startedAt) : 0,
       queueTime: Math.round((hasRun ? call.startedAt : now) - call.queuedAt),
     };
-    this.effects.push({ kind: 'tell', client: call.options.private ? call.client : undefined, result });
+    this.effects.push({ kind: 'report', client: call.options.private ? call.client : undefined, result });
   }
 
   private proceed(resource: Resource, now: number): void {
     this.beginDue(resource, now);
-    const { running, resting, queue } = resource;
+    const { running, scheduled, queue } = resource;
     let at = Infinity;
-    for (const { notBefore } of running ? resting : resting.concat(this.unblocked(queue)))
+    for (const { notBefore } of running ? scheduled : scheduled.concat(this.unblocked(queue)))
       if (notBefore < at) at = notBefore;
     invariant(at > now, 'no call that could begin is left waiting');
     if (at === resource.timer?.at) return;
@@ -407,14 +414,14 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   }
 
   private unblocked(queue: readonly Call[]): readonly Call[] {
-    return foremost(queue).filter(({ action }) => !this.survivors.blocks(action));
+    return headOfQueue(queue).filter(({ action }) => !this.survivors.blocks(action));
   }
 
-  /** Put what is due in the queue, and begin the next if nothing runs. */
+  /** Queues the recurring calls that are due, and starts the next call if the resource is idle. */
   private beginDue(resource: Resource, now: number): void {
-    const due = resource.resting.filter(({ notBefore }) => notBefore <= now);
+    const due = resource.scheduled.filter(({ notBefore }) => notBefore <= now);
     if (due.length > 0) {
-      resource.resting = resource.resting.filter((call) => !due.includes(call));
+      resource.scheduled = resource.scheduled.filter((call) => !due.includes(call));
       for (const call of due) call.queuedAt = now;
       resource.queue.push(...due);
     }
@@ -451,10 +458,10 @@ function expectedResult({ parameters }: ResourceAction): RunResult {
   return { status: 'done', exitStatus: /^stopped$/i.test(role) ? OCF.notRunning : running, exitReason: '', output: '' };
 }
 
-/** Calls that wait for no other. A monitor may be hours from its first run (`interval-origin`): it holds up nothing. */
-function foremost(queue: readonly Call[]): readonly Call[] {
-  const once = queue.findIndex(({ action }) => action.interval === 0);
-  return once < 0 ? queue : queue.slice(0, once + 1);
+/** The calls that no earlier one blocks. A monitor never blocks: `interval-origin` can delay it for hours. */
+function headOfQueue(queue: readonly Call[]): readonly Call[] {
+  const firstNonRecurring = queue.findIndex(({ action }) => action.interval === 0);
+  return firstNonRecurring < 0 ? queue : queue.slice(0, firstNonRecurring + 1);
 }
 
 const unfinished = (resource: Resource | undefined): readonly Call[] =>

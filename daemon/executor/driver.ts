@@ -19,14 +19,14 @@ export interface SurvivingAgent extends Survivor {
   release(): void;
 }
 
-/** What runs agents, and reads what they say of themselves. */
+/** Runs agents, and reads their metadata. */
 export interface Agents {
   start(action: ResourceAction): RunningOperation;
   /** Run an alert agent. @param sequence later ones have higher numbers */
   alert(alert: AlertRun, sequence: number): Promise<ProgramEnd>;
   /** @throws CibError */
   metadata(agent: AgentReference): Promise<string>;
-  /** Of a remote node. @throws CibError `ENOTCONN` */
+  /** The executor of a remote node. @throws CibError `ENOTCONN` */
   executorOf(node: string): Executor;
 }
 
@@ -36,7 +36,7 @@ export interface DriverOptions {
   readonly log: Log;
 }
 
-/** Characters of an agent's output that its result carries: the last. */
+/** A result carries at most the last so many characters of the agent's output. */
 const OUTPUT_LIMIT = 16 * 1024;
 
 /** An exit reason is stored in the CIB, which takes no control characters. */
@@ -47,7 +47,7 @@ const SURVIVOR_POLL_INTERVAL_MS = 100;
 
 const seconds = (milliseconds: number) => Math.floor(milliseconds / 1000);
 
-/** Carries out what the core decides, and serves clients. */
+/** Performs the core's effects, and serves clients. */
 export class ExecutorDriver implements Service {
   /** Wraps the start of every resource action. */
   track = (_action: ResourceAction, start: () => RunningOperation): RunningOperation => start();
@@ -110,9 +110,9 @@ export class ExecutorDriver implements Service {
   request(body: unknown, caller: Caller): unknown {
     if (!caller.privileged) throw new CibError('EACCES');
     const request = readRequest(body);
-    const client = this.numberOf(caller);
-    const elsewhere = this.passOn(request);
-    if (elsewhere) return elsewhere;
+    const client = this.clientIdOf(caller);
+    const forwarded = this.forward(request);
+    if (forwarded) return forwarded;
     switch (request.kind) {
       case 'listen':
         this.listeners.set(caller, client);
@@ -132,7 +132,7 @@ export class ExecutorDriver implements Service {
       case 'register':
         checkAgent(request.agent);
         this.machine.post(request);
-        this.tell({ kind: 'registered', resource: request.resource });
+        this.broadcast({ kind: 'registered', resource: request.resource });
         return undefined;
       case 'unreported':
         return this.core.unreported;
@@ -140,7 +140,7 @@ export class ExecutorDriver implements Service {
         return this.core.agentOf(request.resource);
       case 'forget':
         this.machine.post(request);
-        this.tell({ kind: 'forgotten', resource: request.resource });
+        this.broadcast({ kind: 'forgotten', resource: request.resource });
         return undefined;
       case 'alert':
         this.alert(request.alert).catch((error: Error) => this.options.log('error', `Alert failed: ${error.message}`));
@@ -150,16 +150,17 @@ export class ExecutorDriver implements Service {
     }
   }
 
-  /** @param heir who takes over what recurs for this client */
-  gone(caller: Caller, heir?: Caller): void {
+  /** @param successor takes over this client's recurring actions */
+  gone(caller: Caller, successor?: Caller): void {
     const client = this.clients.get(caller);
     this.clients.delete(caller);
     this.listeners.delete(caller);
-    if (client !== undefined) this.machine.post({ kind: 'gone', client, heir: heir && this.numberOf(heir) });
+    if (client !== undefined)
+      this.machine.post({ kind: 'gone', client, successor: successor && this.clientIdOf(successor) });
   }
 
-  /** What is for a remote node goes there; its results come back by `tell`. @returns undefined if it is not */
-  private passOn(request: ExecutorRequest): Promise<unknown> | undefined {
+  /** Forwards a request to its remote node, whose results arrive by `broadcast`. @returns undefined if it is local */
+  private forward(request: ExecutorRequest): Promise<unknown> | undefined {
     const node = request.kind === 'execute' ? request.action.node : 'node' in request ? request.node : undefined;
     if (node === undefined) return undefined;
     const executor = this.options.agents.executorOf(node);
@@ -179,23 +180,22 @@ export class ExecutorDriver implements Service {
     }
   }
 
-  /** Tell all who listen. */
-  tell(event: ExecutorEvent): void {
+  broadcast(event: ExecutorEvent): void {
     for (const caller of this.listeners.keys()) caller.send(event);
   }
 
   /** The connection may have no monitor, and the actions that it carried will have no results. */
   loseRemote(node: string): void {
-    this.doubt(['ocf'], 'remote');
-    this.tell({ kind: 'disconnected', node });
+    this.recheck(['ocf'], 'remote');
+    this.broadcast({ kind: 'disconnected', node });
   }
 
-  /** What monitors of such agents found may no longer be so. */
-  doubt(standards: readonly string[], type?: string): void {
-    this.machine.post({ kind: 'doubt', standards, type });
+  /** Runs the monitors of these agents now, because their resources' state may have changed. */
+  recheck(standards: readonly string[], type?: string): void {
+    this.machine.post({ kind: 'recheck', standards, type });
   }
 
-  /** Nothing begins any more, and monitors end; what is being started or stopped goes on by itself. */
+  /** No further action starts. Running agents are not killed. */
   stop(): void {
     this.machine.stop();
   }
@@ -215,7 +215,7 @@ export class ExecutorDriver implements Service {
     );
   }
 
-  private numberOf(caller: Caller): number {
+  private clientIdOf(caller: Caller): number {
     let number = this.clients.get(caller);
     if (number === undefined) this.clients.set(caller, (number = ++this.lastNumber));
     return number;
@@ -233,7 +233,7 @@ export class ExecutorDriver implements Service {
         this.killSurvivor(effect.survivor);
         return;
       case 'queued':
-        this.tell(effect);
+        this.broadcast(effect);
         return;
       case 'ignored':
         this.logIgnored(effect);
@@ -242,7 +242,7 @@ export class ExecutorDriver implements Service {
         this.requests.get(effect.request)?.(effect.found);
         this.requests.delete(effect.request);
         return;
-      case 'tell': {
+      case 'report': {
         const event: ExecutorEvent = { kind: 'result', result: effect.result };
         for (const [caller, number] of this.listeners)
           if (effect.client === undefined || effect.client === number) caller.send(event);
@@ -308,7 +308,7 @@ const KINDS: ReadonlySet<string> = new Set<ExecutorRequest['kind']>([
   'metadata',
 ]);
 
-/** @throws CibError `EINVAL` for what no client of ours sends */
+/** @throws CibError `EINVAL` for a malformed request */
 function readRequest(body: unknown): ExecutorRequest {
   const request = body as ExecutorRequest | null;
   if (typeof request !== 'object' || request === null || !KINDS.has(request.kind)) throw new CibError('EINVAL');

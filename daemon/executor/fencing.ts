@@ -17,26 +17,26 @@ const CONNECT_TIMEOUT_MS = 5000;
 const MAX_QUEUE_TIME_MS = 50_000;
 
 /**
- * Fence devices as resources. To start one is to make it known to the fencer and to see that it
- * answers; the fencer can use any device that is configured, be it started somewhere or not.
+ * Fence devices as resources. A start registers the device with the fencer and monitors it once. The fencer can use any
+ * configured device, whether or not it is started.
  */
 export class FenceDevices {
   private fencer: Promise<Fencer | undefined> | undefined;
-  /** Devices started here; `doubtful` once the fencer has been away. */
-  private readonly started = new Map<string, 'sure' | 'doubtful'>();
+  /** The devices started on this node. They become `unconfirmed` when the connection to the fencer is lost. */
+  private readonly started = new Map<string, 'confirmed' | 'unconfirmed'>();
 
   constructor(
     private readonly clock: Clock,
     /** @throws CibError */
     private readonly connect: () => Promise<Fencer>,
-    /** The fencer has ended: monitors should look again. */
+    /** Called when the connection to the fencer is lost, so that the monitors run at once. */
     private readonly lost: () => void,
   ) {}
 
   start(action: ResourceAction): RunningOperation {
     const { resource, interval, timeout } = action;
     const known = this.started.get(resource);
-    if (action.action === 'monitor' && interval === 0 && known !== 'doubtful')
+    if (action.action === 'monitor' && interval === 0 && known !== 'unconfirmed')
       return alreadyEnded(known ? OK : NOT_RUNNING);
     let kill = () => {};
     let cancel = () => {};
@@ -81,9 +81,9 @@ export class FenceDevices {
   private async perform({ resource: id, agent, action, parameters, timeout }: ResourceAction): Promise<Execution> {
     if (action === 'stop') return this.stop(id);
     const lastAttemptAt = this.clock.monotonic() + timeout + MAX_QUEUE_TIME_MS - 2 * CONNECT_TIMEOUT_MS;
-    let fencer = await this.reach();
+    let fencer = await this.connection();
     // A respawned fencer listens only once it has joined its peers, which a stall of the cluster layer delays.
-    while (!fencer && action === 'start' && this.clock.monotonic() < lastAttemptAt) fencer = await this.reach();
+    while (!fencer && action === 'start' && this.clock.monotonic() < lastAttemptAt) fencer = await this.connection();
     if (!fencer) return NO_FENCER;
     try {
       switch (action) {
@@ -91,7 +91,7 @@ export class FenceDevices {
         case 'monitor': {
           if (action === 'start') await fencer.register(deviceOf(id, agent.type, parameters));
           const execution = toExecution(await fencer.run(id, 'monitor', timeout), action);
-          if (execution.status === 'done' && execution.exit === 0) this.started.set(id, 'sure');
+          if (execution.status === 'done' && execution.exit === 0) this.started.set(id, 'confirmed');
           return execution;
         }
         default:
@@ -106,7 +106,7 @@ export class FenceDevices {
   /** A registration ends with its fencer, so a lost fencer is no reason for a failed stop, and so for fencing. */
   private async stop(id: string): Promise<Execution> {
     try {
-      await (await this.reach())?.deregister(id);
+      await (await this.connection())?.deregister(id);
     } catch (error) {
       if (!(error instanceof CibError && error.code === 'ENOTCONN')) throw error;
     }
@@ -114,8 +114,8 @@ export class FenceDevices {
     return OK;
   }
 
-  /** One connection for all, made when it is needed. */
-  private reach(): Promise<Fencer | undefined> {
+  /** All devices share one connection, which is opened on first use. */
+  private connection(): Promise<Fencer | undefined> {
     this.fencer ??= this.tryToConnect();
     return this.fencer;
   }
@@ -126,7 +126,7 @@ export class FenceDevices {
         const fencer = await this.connect();
         fencer.onClosed(() => {
           this.fencer = undefined;
-          for (const id of this.started.keys()) this.started.set(id, 'doubtful');
+          for (const id of this.started.keys()) this.started.set(id, 'unconfirmed');
           this.lost();
         });
         return fencer;
@@ -146,7 +146,7 @@ function deviceOf(id: string, agent: string, parameters: ResourceAction['paramet
   return { id, agent, parameters: Object.fromEntries(own) };
 }
 
-/** Some of what the fencer says means something else to those who manage resources. */
+/** Maps the fencer's result to an OCF result. */
 function toExecution({ status, exitStatus, reason, output }: DeviceResult, action: string): Execution {
   const rest = { ...(reason === '' ? {} : { reason }), ...(output === '' ? {} : { stdout: output }) };
   switch (status) {

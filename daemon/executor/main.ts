@@ -32,7 +32,7 @@ function readKey(): Buffer {
   }
 }
 
-/** `pacemaker-execd`: run agents on a cluster node until told to stop. @returns the exit status */
+/** `pacemaker-execd`: runs agents on a cluster node. @returns the exit status */
 export function runExecutor(args: readonly string[]): Promise<number> {
   return run('pacemaker-execd', args, async ({ log }, driver, directory) => {
     const close = await serve(driver, { path: `${directory}/executor`, mode: 0o600, accounts: systemAccounts, log });
@@ -78,7 +78,7 @@ export async function runRemoteExecutor(args: readonly string[]): Promise<number
   });
 }
 
-/** Serve, and return how to end that when the process is told to. */
+/** Starts to accept clients. @returns the shutdown function */
 type Serve = (settings: DaemonSettings, driver: ExecutorDriver, directory: string) => Promise<() => Promise<void>>;
 
 const run = (name: string, args: readonly string[], open: Serve): Promise<number> =>
@@ -87,13 +87,13 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     const devices = new FenceDevices(
       systemClock,
       () => connectFencer(process.env, name),
-      () => driver.doubt(['stonith']),
+      () => driver.recheck(['stonith']),
     );
     const units = new SystemdUnits({
       clock: systemClock,
       log,
       connect: () => connectSystemBus(process.env),
-      changed: (type) => driver.doubt(['systemd', 'service'], type),
+      changed: (type) => driver.recheck(['systemd', 'service'], type),
     });
     const nodes: RemoteNodes = new RemoteNodes({
       clock: systemClock,
@@ -101,7 +101,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
         const endpoint = standIns ? standIns.endpointOf(node) : { host, port };
         const remote = await connectRemoteExecutor({ name: node, ...endpoint, key: readKey() }, process.env, name);
         try {
-          // It brings the CIB client along, which most executors never need.
+          // Imported lazily: it loads the CIB client, which most executors never need.
           const { applyStartState, clearWatchdogPromise } = await import('./start-state.js');
           if (!remote.isResumed) await clearWatchdogPromise(node, process.env);
           if (remote.startState) await applyStartState(node, remote.startState, log);
@@ -112,9 +112,9 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
         return remote;
       },
       lost: (node) => driver.loseRemote(node),
-      ended: (result) => driver.tell({ kind: 'result', result }),
-      queued: (action) => driver.tell({ ...action, kind: 'queued' }),
-      leaving: (node) => driver.tell({ kind: 'leaving', node }),
+      ended: (result) => driver.broadcast({ kind: 'result', result }),
+      queued: (action) => driver.broadcast({ ...action, kind: 'queued' }),
+      leaving: (node) => driver.broadcast({ kind: 'leaving', node }),
     });
     const directory = runDirectories(process.env)[0] as string;
     const env = agentEnvironment(process.env, logFile, name);

@@ -5,17 +5,17 @@ import { ConnectionOutput, REMOTE_CONNECTION_LOST } from '../../lib/clients/exec
 import { REMOTE_PORT, type RemoteExecutor } from '../../lib/clients/executor/remote.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 
-/** Milliseconds between two tries to reach a node that may just be starting. */
-const RETRY = 1000;
+/** Between connection attempts: the node may still be booting. */
+const RETRY_INTERVAL_MS = 1000;
 const OK: Execution = { status: 'done', exit: 0 };
 const RESUMED: Execution = { ...OK, stdout: ConnectionOutput.resumed };
 const HANDED_OVER: Execution = { ...OK, stdout: ConnectionOutput.handedOver };
 
-/** An action on a connection, while it is tried. */
+/** A running action on a connection. */
 interface Attempt {
   isOver: boolean;
-  /** The reason to give if its time runs out. */
-  obstacle: string;
+  /** The exit reason if the action times out. */
+  timeoutReason: string;
 }
 
 export interface RemoteNodesOptions {
@@ -24,10 +24,10 @@ export interface RemoteNodesOptions {
   readonly connect: (host: string, port: number, name: string) => Promise<RemoteExecutor>;
   /** A connection has ended without a stop. */
   readonly lost: (node: string) => void;
-  /** What an action that was passed on has come to. */
+  /** Receives the result of a forwarded action. */
   readonly ended: (result: ActionResult) => void;
   readonly queued?: (action: QueuedAction) => void;
-  /** A node wants to stop. */
+  /** A remote node has requested its shutdown. */
   readonly leaving: (node: string) => void;
 }
 
@@ -50,17 +50,17 @@ export class RemoteNodes {
 
   start(action: ResourceAction): RunningOperation {
     const { resource: node, timeout } = action;
-    const attempt: Attempt = { isOver: false, obstacle: `Timed out waiting for remote node ${node}` };
+    const attempt: Attempt = { isOver: false, timeoutReason: `Timed out waiting for remote node ${node}` };
     let kill = () => {};
     const ended = new Promise<Execution>((resolve) => {
       const end = (execution: Execution) => {
         attempt.isOver = true;
-        late();
+        cancelTimeout();
         resolve(execution);
       };
-      const late = this.options.clock.after(timeout, () => {
-        this.giveUp(node);
-        end({ status: 'timeout', exit: 1, reason: attempt.obstacle });
+      const cancelTimeout = this.options.clock.after(timeout, () => {
+        this.abandon(node);
+        end({ status: 'timeout', exit: 1, reason: attempt.timeoutReason });
       });
       kill = () => end({ status: 'cancelled', exit: 0 });
       void this.perform(action, attempt).catch(failureOf).then(end);
@@ -108,23 +108,23 @@ export class RemoteNodes {
           return { status: 'error', exit: 1, reason: REMOTE_CONNECTION_LOST };
         }
       default:
-        // The other node connects by itself, and parameters count from the next start on.
+        // The migration target opens its own connection, and new parameters apply at the next start.
         return /^(?:migrate_to|reload|reload-agent)$/.test(action.action) ? OK : { status: 'error', exit: 3 };
     }
   }
 
-  /** Try until the time is over, also after a failed handshake: the port of a container is open before its daemon runs. */
+  /** Retries until the timeout, also after a failed handshake: a container's port is open before its daemon runs. */
   private async open({ resource: node, action, parameters }: ResourceAction, attempt: Attempt): Promise<Execution> {
     const { server, addr, port, CRM_meta_container: container } = parameters;
     while (!attempt.isOver && !this.connected.has(node)) {
       try {
         const executor = await this.options.connect(server ?? addr ?? node, Number(port ?? REMOTE_PORT), node);
         if (attempt.isOver) executor.close();
-        else this.admit(node, executor, container);
+        else this.register(node, executor, container);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
-        attempt.obstacle = error.message;
-        await new Promise<void>((resolve) => this.options.clock.after(RETRY, resolve));
+        attempt.timeoutReason = error.message;
+        await new Promise<void>((resolve) => this.options.clock.after(RETRY_INTERVAL_MS, resolve));
       }
     }
     const { isResumed, isHandover = isResumed } = this.connected.get(node) ?? {};
@@ -132,13 +132,13 @@ export class RemoteNodes {
     return isResumed ? RESUMED : OK;
   }
 
-  /** Nothing more is sent to a node that does not answer. */
-  private giveUp(node: string): void {
+  /** Closes the connection to an unresponsive node. */
+  private abandon(node: string): void {
     this.connected.get(node)?.close();
     if (this.connected.delete(node)) this.lost.add(node);
   }
 
-  private admit(node: string, executor: RemoteExecutor, container: string | undefined): void {
+  private register(node: string, executor: RemoteExecutor, container: string | undefined): void {
     const { ended, leaving, lost } = this.options;
     this.connected.set(node, executor);
     this.lost.delete(node);

@@ -12,7 +12,7 @@ import { nextSerial } from '../../lib/os/serial.js';
 import { type Clock, systemClock } from '../../lib/os/time/clock.js';
 import type { ExecutorDriver } from './driver.js';
 
-/** Daemons that agents and administrators talk to: on a remote node those of the cluster node answer. */
+/** On a remote node, clients of these daemons are proxied to the connected cluster node. */
 const PROXIED: readonly DaemonName[] = ['attributes', 'cib', 'controller', 'fencer'];
 
 /**
@@ -21,19 +21,19 @@ const PROXIED: readonly DaemonName[] = ['attributes', 'cib', 'controller', 'fenc
  */
 const SHUTDOWN_RETRY_INTERVAL_MS = 20_000;
 
-/** The executor of a remote node, to the cluster node that is connected: it also passes on what clients here say. */
+/** Serves a remote node's executor to cluster nodes, and proxies local clients to them. */
 export class RemoteService implements Service {
-  /** Connected cluster nodes, the newest last: it is the one that clients here talk to. */
+  /** The connected cluster nodes. Local clients are proxied to the last, which is the newest. */
   private readonly hosts: Caller[] = [];
   private readonly channels = new Map<number, { readonly connection: SocketConnection; readonly host: Caller }>();
   /** Cluster nodes that acknowledge shutdown requests, and those that have yet to. */
   private readonly greeted = new WeakSet<Caller>();
   private readonly silent = new WeakSet<Caller>();
-  /** Called when clients here reach another cluster node, or none. */
+  /** Called when local clients are proxied to another cluster node, or to none. */
   onHostChanged: (isConnected: boolean) => void = () => {};
   private hasServed = false;
   private lastChannel = 0;
-  private ending: (() => void) | undefined;
+  private onAllDisconnected: (() => void) | undefined;
 
   constructor(
     private readonly driver: ExecutorDriver,
@@ -74,7 +74,7 @@ export class RemoteService implements Service {
   gone(caller: Caller): void {
     const at = this.hosts.indexOf(caller);
     if (at >= 0) this.hosts.splice(at, 1);
-    // When a connection moves, the new one is there before the old one ends: resources are monitored on.
+    // When a connection moves, the new one opens before the old one closes, and takes over its monitors.
     this.driver.gone(caller, this.hosts.at(-1));
     for (const [channel, { connection, host }] of this.channels) {
       if (host !== caller) continue;
@@ -82,10 +82,10 @@ export class RemoteService implements Service {
       connection.destroy();
     }
     if (at === this.hosts.length) this.onHostChanged(at > 0);
-    if (this.hosts.length === 0) this.ending?.();
+    if (this.hosts.length === 0) this.onAllDisconnected?.();
   }
 
-  /** Take the place of a daemon for a client on this node. */
+  /** Proxies a local client to a daemon of the cluster node. */
   accept(connection: SocketConnection, daemon: DaemonName): void {
     const host = this.hosts.at(-1);
     if (!host) {
@@ -103,13 +103,13 @@ export class RemoteService implements Service {
     });
   }
 
-  /** Have the cluster move away what runs here. Settles when no cluster node is connected any more. */
+  /** Requests a shutdown from the cluster. Resolves when no cluster node is connected. */
   leave(): Promise<void> {
     if (this.hosts.length === 0) return Promise.resolve();
     this.log('info', 'Sending shutdown request to cluster');
     return new Promise((resolve) => {
       let cancel = () => {};
-      this.ending = () => {
+      this.onAllDisconnected = () => {
         cancel();
         resolve();
       };
@@ -135,34 +135,33 @@ export class RemoteService implements Service {
 
 export interface RemoteOptions extends Omit<ServiceOptions, 'path'> {
   readonly directory: string;
-  /** Content of the cluster's key file, which may come later than the daemon. @throws system errors */
+  /** Reads the authentication key, which may be installed after the daemon starts. @throws system errors */
   readonly key: () => Buffer;
-  /** 0: any that is free. */
+  /** 0 selects a free port. */
   readonly port: number;
   /** All addresses of this host if absent. */
   readonly address?: string | undefined;
 }
 
-/** Connections that have not proven that they have the key, at most. */
-const MOST_STRANGERS = 64;
-/** Milliseconds in which the log tells of one refusal: anybody can cause as many as they like. */
-const COMPLAINTS = 60_000;
+const MAX_PENDING_HANDSHAKES = 64;
+/** Refusals are logged at most once per interval, because unauthenticated peers could flood the log. */
+const REFUSAL_LOG_INTERVAL_MS = 60_000;
 
-/** Lets in who has the key. */
-class Door {
-  private readonly strangers = new Set<Socket>();
+/** Authenticates incoming connections with the shared key. */
+class Authenticator {
+  private readonly pending = new Set<Socket>();
   private quietUntil = -Infinity;
 
   constructor(private readonly options: Pick<RemoteOptions, 'key' | 'log'>) {}
 
-  /** @returns undefined for who has not got the key */
+  /** @returns undefined if authentication fails */
   async admit(socket: Socket): Promise<SocketConnection | undefined> {
-    const { strangers } = this;
-    strangers.add(socket);
-    // The oldest goes: who has the key needs a moment, and gets in however many others wait for nothing.
-    const [oldest] = strangers;
-    if (strangers.size > MOST_STRANGERS) oldest?.destroy();
-    socket.once('close', () => strangers.delete(socket));
+    const { pending } = this;
+    pending.add(socket);
+    // A real handshake is quick, so dropping the oldest keeps idle connections from locking out a cluster node.
+    const [oldest] = pending;
+    if (pending.size > MAX_PENDING_HANDSHAKES) oldest?.destroy();
+    socket.once('close', () => pending.delete(socket));
     const from = socket.remoteAddress;
     try {
       const connection = await secure(socket, this.options.key(), 'responder');
@@ -170,22 +169,22 @@ class Door {
       return connection;
     } catch (error) {
       socket.destroy();
-      this.complain(`Refused a connection from ${from}: ${(error as Error).message}`);
+      this.logRefusal(`Refused a connection from ${from}: ${(error as Error).message}`);
       return undefined;
     } finally {
-      strangers.delete(socket);
+      pending.delete(socket);
     }
   }
 
-  private complain(text: string): void {
+  private logRefusal(text: string): void {
     const now = systemClock.monotonic();
     if (now < this.quietUntil) return;
-    this.quietUntil = now + COMPLAINTS;
+    this.quietUntil = now + REFUSAL_LOG_INTERVAL_MS;
     this.options.log('warning', text);
   }
 }
 
-/** Listen for cluster nodes, and in the place of their daemons. @returns the port, and what closes it all */
+/** Listens for cluster nodes, and on the proxied daemons' sockets. */
 export async function serveRemote(
   service: RemoteService,
   options: RemoteOptions,
@@ -196,7 +195,7 @@ export async function serveRemote(
   for (const daemon of PROXIED) {
     const accept = (connection: SocketConnection) => {
       try {
-        // The daemon will take it for the cluster node's own root.
+        // The daemon will treat this client as root on the cluster node.
         if (!connection.credentials || !identify(connection.credentials, process.geteuid?.() ?? 0, accounts).privileged)
           connection.destroy();
         else service.accept(connection, daemon);
@@ -206,9 +205,9 @@ export async function serveRemote(
     };
     servers.push(await listen(`${directory}/${daemon}`, mode, accept, credentialsOf));
   }
-  const door = new Door({ key, log });
+  const authenticator = new Authenticator({ key, log });
   const server = createServer(async (socket) => {
-    const connection = await door.admit(socket);
+    const connection = await authenticator.admit(socket);
     if (connection) serveTrusted(service, connection, log);
   });
   servers.push(server);

@@ -71,7 +71,7 @@ export class StandInAgents implements Agents {
     const { store, node } = this;
     store.watch(({ serial }) => {
       this.others.nodes.disconnect((remote) => !store.reaches(node, remote));
-      driver.doubt([...this.standards]);
+      driver.recheck([...this.standards]);
       setImmediate(() => store.acknowledge(node, serial));
     });
   }

@@ -30,7 +30,7 @@ export interface SystemdLink {
 /** The calls of one action to systemd. They are repeated while systemd is unreachable, until the action is over. */
 export class SystemdSession {
   /** Why systemd is unreachable, while it is. */
-  obstacle: string | undefined;
+  unreachableReason: string | undefined;
   /** Results of the jobs that have finished, by path. */
   readonly jobs = new Map<string, string>();
   private isOver = false;
@@ -56,11 +56,11 @@ export class SystemdSession {
         const bus = await this.link.reach();
         if (this.isOver) break;
         const reply = await bus.call(object, method, ...texts);
-        this.obstacle = undefined;
+        this.unreachableReason = undefined;
         return reply;
       } catch (error) {
         if (!isUnreachable(error) || !this.link.isBooted()) throw error;
-        this.obstacle = (error as BusError).message;
+        this.unreachableReason = (error as BusError).message;
       }
       await new Promise<void>((resolve) => this.link.clock.after(RETRY_INTERVAL_MS, resolve));
     }

@@ -20,14 +20,11 @@ const UNKNOWN_UNIT = new Set([
   'org.freedesktop.DBus.Error.InvalidArgs',
 ]);
 
-/** Where drop-ins of units lie until the next boot. */
+/** Runtime drop-ins, which last until the next boot. */
 const DROP_INS = '/run/systemd/system';
 const DROP_IN = '50-pacemaker.conf';
 
-/**
- * While the cluster has a unit, systemd must neither restart it nor, on shutdown, stop it before the
- * cluster has.
- */
+/** systemd must not restart a unit that the cluster manages, nor stop it at shutdown before the cluster does. */
 const dropIn = (unit: string): string => `[Unit]
 Description=Cluster Controlled ${unit}
 Before=pacemaker.service pacemaker_remote.service
@@ -41,17 +38,17 @@ export interface UnitOptions {
   readonly log: Log;
   /** @throws BusError */
   readonly connect: () => Promise<Bus>;
-  /** The state of a unit, by the name of the agent, has changed: its monitors should look again. */
+  /** Called with the agent type when a unit's state changes, so that its monitors run at once. */
   readonly changed: (type: string) => void;
   /** Where the drop-ins are put. */
   readonly directory?: string;
 }
 
-/** Units of systemd as resources, by its interface on the system bus (org.freedesktop.systemd1(5)). */
+/** Runs systemd units as resources, through D-Bus (org.freedesktop.systemd1(5)). */
 export class SystemdUnits {
   private bus: Promise<Bus> | undefined;
   private readonly sessions = new Set<SystemdSession>();
-  /** Names of agents by the object paths of their units, once they are watched. */
+  /** The agent type of each watched unit, by object path. */
   private readonly watched = new Map<string, string>();
 
   constructor(private readonly options: UnitOptions) {}
@@ -62,7 +59,7 @@ export class SystemdUnits {
     this.sessions.add(session);
     let end: (execution: Execution) => void = () => {};
     const cancel = clock.after(action.timeout, () => {
-      const why = session.obstacle === undefined ? '' : ` (${session.obstacle})`;
+      const why = session.unreachableReason === undefined ? '' : ` (${session.unreachableReason})`;
       const reason = `${action.action} action for systemd unit ${action.agent.type} did not complete in time${why}`;
       end({ status: 'timeout', exit: 1, reason });
     });

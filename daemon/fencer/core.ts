@@ -73,7 +73,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   step(event: FencerEvent | Tick, now: number): readonly FencerEffect[] {
     this.effects = [];
     this.now = now;
-    this.take(event, now);
+    this.handle(event, now);
     this.readiness.release();
     this.announceSwitching(now);
     for (const operation of [...this.owned.values()]) operation.review(now);
@@ -87,14 +87,14 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     return this.effects;
   }
 
-  private take(event: FencerEvent | Tick, now: number): void {
+  private handle(event: FencerEvent | Tick, now: number): void {
     switch (event.kind) {
       case 'tick':
         if (now >= (this.heartbeatDeadline ?? Infinity)) this.heartbeat(now);
         this.local.tick(now);
         break;
       case 'fence':
-        this.ask(event);
+        this.requestFencing(event);
         break;
       case 'confirm':
         this.confirm(event);
@@ -205,7 +205,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     for (const level of configuration.levels) this.topology.add(level);
   }
 
-  private ask({ ticket, client, id, request }: FencerEvent & { kind: 'fence' }): void {
+  private requestFencing({ ticket, client, id, request }: FencerEvent & { kind: 'fence' }): void {
     const {
       target,
       action,
@@ -215,8 +215,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       boot = this.peers.bootOf(target) ?? UNSEEN_BOOT,
     } = request;
     const { node } = this.settings;
-    const wish = `Client ${client} wants to fence (${action}) ${target} using any device`;
-    this.log('notice', wish, { kind: 'fencing', target, action, client });
+    const requestText = `Client ${client} wants to fence (${action}) ${target} using any device`;
+    this.log('notice', requestText, { kind: 'fencing', target, action, client });
     const done = tolerance > 0 && this.history.findDone(target, action, this.settings.now() - tolerance);
     if (done) {
       const text = `Target ${target} was fenced (${action}) less than ${toSeconds(tolerance)}s ago by ${done.delegate}`;
@@ -411,8 +411,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private watchdogOf(target: string): number | undefined {
     const { watchdog } = this.configuration;
-    const isMeant = watchdog && includesName(watchdog.nodes, target);
-    return isMeant ? watchdog.timeout : undefined;
+    const selfFences = watchdog && includesName(watchdog.nodes, target);
+    return selfFences ? watchdog.timeout : undefined;
   }
 
   private perform(order: Order): void {

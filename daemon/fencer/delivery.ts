@@ -5,7 +5,8 @@ const MAX_ROUND_TRIP_MS = 500;
 
 /**
  * Detects stalls of the cluster layer by the round trip of this fencer's own heartbeats. After the loss of a node,
- * Corosync delivers nothing for `token` + `consensus`, and fencing a live node always causes such a loss.
+ * Corosync delivers nothing for `token` + `consensus`, and fencing a live node always causes such a loss. Unlike an
+ * echo of `DeliveryClock`, a heartbeat is also a barrier: an agent or a timeout waits for the latest one to return.
  */
 export class Delivery {
   private sentAt: number | undefined;

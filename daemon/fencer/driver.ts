@@ -150,7 +150,7 @@ export class FencerDriver implements Service {
   /** @returns the reply to the client, or its promise */
   ask(request: Exclude<FencerRequest, { kind: 'listen' }>, client: string): unknown {
     const { core } = this;
-    const answered = (event: (ticket: number) => FencerEvent): Promise<unknown> =>
+    const awaitReply = (event: (ticket: number) => FencerEvent): Promise<unknown> =>
       new Promise((resolve) => {
         const ticket = this.nextTicket++;
         this.tickets.set(ticket, resolve);
@@ -158,14 +158,14 @@ export class FencerDriver implements Service {
       });
     switch (request.kind) {
       case 'fence':
-        return answered((ticket) => ({ ...request, kind: 'fence', ticket, client, id: this.host.uuid() }));
+        return awaitReply((ticket) => ({ ...request, kind: 'fence', ticket, client, id: this.host.uuid() }));
       case 'confirm':
-        return answered((ticket) => ({ ...request, kind: 'confirm', ticket, client, id: this.host.uuid() }));
+        return awaitReply((ticket) => ({ ...request, kind: 'confirm', ticket, client, id: this.host.uuid() }));
       case 'run':
-        return answered((ticket) => ({ ...request, kind: 'use', ticket, client }));
+        return awaitReply((ticket) => ({ ...request, kind: 'use', ticket, client }));
       case 'devices':
         if (request.target === undefined) return [...core.local.devices.keys()];
-        return answered((ticket) => ({
+        return awaitReply((ticket) => ({
           kind: 'find',
           ticket,
           target: request.target ?? '',
@@ -174,12 +174,12 @@ export class FencerDriver implements Service {
       case 'history':
         return core.history.list(request.target);
       case 'pending':
-        return answered((ticket) => ({ kind: 'list-pending', ticket }));
+        return awaitReply((ticket) => ({ kind: 'list-pending', ticket }));
       case 'forget-history':
         this.running.post({ kind: 'forget-history', target: request.target });
         return undefined;
       case 'register':
-        return answered((ticket) => ({ ...request, ticket }));
+        return awaitReply((ticket) => ({ ...request, ticket }));
       case 'deregister':
         return this.running.post({ kind: 'deregister', device: request.device });
       case 'register-level':

@@ -34,8 +34,8 @@ export class FencingHistory {
   add(entry: Entry): void {
     this.entries.set(entry.operation.id, entry);
     if (this.entries.size <= MAX_ENTRIES) return;
-    const over = this.sorted().filter((one) => !isPending(one));
-    for (const { operation } of over.slice(MAX_ENTRIES / 2)) this.entries.delete(operation.id);
+    const finished = this.sorted().filter((one) => !isPending(one));
+    for (const { operation } of finished.slice(MAX_ENTRIES / 2)) this.entries.delete(operation.id);
   }
 
   get pending(): readonly Entry[] {
@@ -66,16 +66,16 @@ export class FencingHistory {
 
   /** A recent success of the same action. @param since milliseconds since 1970 */
   findDone(target: string, action: string, since: number): FencingAction | undefined {
-    const isIt = (one: FencingAction) =>
+    const matches = (one: FencingAction) =>
       one.state === 'success' && one.action === action && (one.completedAt ?? 0) >= since;
-    return this.list(target).find(isIt);
+    return this.list(target).find(matches);
   }
 
   /** Drop the finished operations. */
   forget(target?: string): void {
     for (const entry of this.entries.values()) {
-      const isMeant = target === undefined || isSameName(entry.operation.target, target);
-      if (isMeant && !isPending(entry)) this.entries.delete(entry.operation.id);
+      const isSelected = target === undefined || isSameName(entry.operation.target, target);
+      if (isSelected && !isPending(entry)) this.entries.delete(entry.operation.id);
     }
   }
 

@@ -72,7 +72,7 @@ export class OwnedOperation {
   /** The peers that were queried; later ones do not know of the query. */
   private queried: readonly string[] = [];
   /** The peer whose result is awaited. */
-  private asked: string | undefined;
+  private awaitedPeer: string | undefined;
   private delegate: string | undefined;
   private last: DeviceResult | undefined;
   /** Deadlines on the monotonic clock: of the query, the whole operation, the current peer and the watchdog. */
@@ -113,7 +113,7 @@ export class OwnedOperation {
     }
     const what = `Requesting peer fencing (${this.plan.action}) targeting ${target}`;
     this.log('notice', `${what} state=querying base_timeout=${timeout}s`);
-    if (this.answers.some((answer) => this.isPromising(answer))) this.request(now);
+    if (this.answers.some((answer) => this.isSufficient(answer))) this.request(now);
   }
 
   private nextLevel(): boolean {
@@ -150,12 +150,12 @@ export class OwnedOperation {
       for (const device of devices) if (device.unfences && device.actions.on) this.plan.require(device.id);
     }
     if (!this.needsPeer) return;
-    if (this.isPromising(answer)) this.request(now, answer);
+    if (this.isSufficient(answer)) this.request(now, answer);
     else if (!this.isWaiting()) this.request(now);
   }
 
   /** Whether this answer makes it needless to wait for the others. */
-  private isPromising(answer: Answer): boolean {
+  private isSufficient(answer: Answer): boolean {
     const { need } = this;
     return this.plan.hasLevels ? this.hasAllDevices() : !isTarget(answer, need) && countUsable(answer, need, true) > 0;
   }
@@ -167,16 +167,16 @@ export class OwnedOperation {
 
   /** Whether neither the configuration, a peer's result nor the watchdog is awaited. */
   private get needsPeer(): boolean {
-    return this.state !== 'unplanned' && this.asked === undefined && this.selfFencedAt === undefined;
+    return this.state !== 'unplanned' && this.awaitedPeer === undefined && this.selfFencedAt === undefined;
   }
 
   /** Fencers have left the group or stopped responding: another peer takes over their orders. */
   lost(nodes: readonly string[], now: number): void {
     this.answers = this.answers.filter(({ node }) => !nodes.includes(node));
-    const wasAsked = nodes.some((node) => node === this.asked) && this.selfFencedAt === undefined;
+    const wasAwaited = nodes.some((node) => node === this.awaitedPeer) && this.selfFencedAt === undefined;
     const watchdog = this.host.watchdog();
-    if (wasAsked && this.isSelfFencing && watchdog !== undefined) this.awaitSelfFencing(watchdog, now);
-    else if (wasAsked || (nodes.length > 0 && this.needsPeer && !this.isWaiting())) this.request(now);
+    if (wasAwaited && this.isSelfFencing && watchdog !== undefined) this.awaitSelfFencing(watchdog, now);
+    else if (wasAwaited || (nodes.length > 0 && this.needsPeer && !this.isWaiting())) this.request(now);
   }
 
   /** Called after every event. Until the target left, it may have been feeding its watchdog. */
@@ -196,7 +196,7 @@ export class OwnedOperation {
 
   private request(now: number, preferred?: Answer): void {
     const { target, action, client } = this.operation;
-    this.asked = undefined;
+    this.awaitedPeer = undefined;
     if (this.hasLostQuorum && this.plan.phase !== 'on') {
       this.fail('error', 'Quorum was lost');
       return;
@@ -225,10 +225,10 @@ export class OwnedOperation {
   /** Whether a device skips the `on` of a remapped reboot. */
   private staysOff(id: string): boolean {
     const reports = [this.host.device(id), ...this.answers.map(({ devices }) => devices.get(id))];
-    const isMeant = reports.some((device) => device?.staysOff);
+    const isConfiguredOff = reports.some((device) => device?.staysOff);
     // An older build does not report whether the target is to stay off.
-    if (!isMeant && reports.some((device) => device?.supportsOn && device.staysOff === false)) return false;
-    const why = isMeant
+    if (!isConfiguredOff && reports.some((device) => device?.supportsOn && device.staysOff === false)) return false;
+    const why = isConfiguredOff
       ? "the device is configured to stay off (pcmk_reboot_action='off')"
       : "the agent doesn't support 'on'";
     this.log('info', `Not turning ${this.operation.target} back on using ${id} because ${why}`);
@@ -296,7 +296,7 @@ export class OwnedOperation {
     // The requested delay is for the first attempt only.
     this.delay = Math.min(0, delay);
     answer.isTried = true;
-    this.asked = answer.node;
+    this.awaitedPeer = answer.node;
     const watchdog = device === undefined || device === WATCHDOG_ID ? this.host.watchdog() : undefined;
     const usesWatchdog = watchdog !== undefined && action !== 'on';
     this.isSelfFencing = usesWatchdog && isTarget(answer, need);
@@ -359,7 +359,7 @@ export class OwnedOperation {
       return;
     }
     // That peer had timed out, and another is at work.
-    if (node !== this.asked && !succeeded(result)) return;
+    if (node !== this.awaitedPeer && !succeeded(result)) return;
     this.last = result;
     this.delegate = node;
     const how = `${statusText(result.status)}${result.reason === '' ? '' : ` (${result.reason})`}`;

@@ -5,8 +5,8 @@ import { checkRequest } from '../../lib/ipc/shape.js';
 import { FENCER_REQUESTS } from './request.js';
 
 /**
- * What a request to the fencer would be to the CIB, for users whom ACLs bind: who may write the state of a
- * node may fence it, or vouch that it is down, and who may read states may hear of what was done.
+ * Maps a fencer request to CIB requests for the ACL check. Fencing a node or confirming that it is down needs write
+ * access to its state; reading the history needs read access to node states.
  */
 export function equivalentRequests(body: unknown): readonly Request[] {
   const request = checkRequest<FencerRequest>(body, FENCER_REQUESTS);

@@ -23,11 +23,11 @@ export class Plan {
   required: readonly string[] = [];
 
   constructor(
-    private readonly asked: PlannedOperation,
+    private readonly operation: PlannedOperation,
     private readonly levels: () => Levels | undefined,
     private readonly log: (text: string) => void,
   ) {
-    this.action = asked.action;
+    this.action = operation.action;
   }
 
   /** The next device; undefined without a topology, where any capable device may be used. */
@@ -45,7 +45,7 @@ export class Plan {
     if (!levels) return false;
     this.hasLevels = true;
     this.undoRemap();
-    const { target, client, origin } = this.asked;
+    const { target, client, origin } = this.operation;
     const next = [...levels].find(([index]) => index > this.level);
     if (!next) {
       this.log(`All ${what} options targeting ${target} for client ${client}@${origin} failed`);
@@ -74,7 +74,7 @@ export class Plan {
   }
 
   private turnOn(): void {
-    const { target, client } = this.asked;
+    const { target, client } = this.operation;
     this.log(`Remapped 'off' targeting ${target} complete, remapping to 'on' for ${client}`);
     this.phase = 'on';
     this.action = 'on';
@@ -84,7 +84,7 @@ export class Plan {
 
   undoRemap(): void {
     if (this.phase === 'requested') return;
-    this.log(`Undoing remap of reboot targeting ${this.asked.target} for ${this.asked.client}`);
+    this.log(`Undoing remap of reboot targeting ${this.operation.target} for ${this.operation.client}`);
     this.phase = 'requested';
     this.action = 'reboot';
   }

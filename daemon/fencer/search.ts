@@ -25,7 +25,7 @@ export interface DeviceQuery {
 /** Whether a device can fence a target, or the agent action that decides it. */
 type Eligibility =
   | { readonly kind: 'known'; readonly can: boolean; readonly why: string }
-  | { readonly kind: 'question'; readonly action: 'list' | 'status'; readonly target?: string };
+  | { readonly kind: 'query'; readonly action: 'list' | 'status'; readonly target?: string };
 
 /**
  * Find the local devices that can fence a target. That may take a `list` or `status`, so the result is asynchronous.
@@ -41,12 +41,12 @@ export function findDevices(
 ): void {
   const { target, action, timeout } = query;
   const devices = [...local.devices.values()];
-  const able = new Set<string>();
+  const capable = new Set<string>();
   let missing = devices.length;
   const record = (id: string, can: boolean, why: string) => {
     log('info', `${id} is${can ? '' : ' not'} eligible to fence (${action}) ${target}: ${why}`);
-    if (can) able.add(id);
-    if (--missing === 0) found([...local.devices.keys()].filter((one) => able.has(one)));
+    if (can) capable.add(id);
+    if (--missing === 0) found([...local.devices.keys()].filter((one) => capable.has(one)));
   };
   if (devices.length === 0) found([]);
   const check = (device: Device, now: number): void => {
@@ -55,23 +55,23 @@ export function findDevices(
       record(device.id, eligibility.can, eligibility.why);
       return;
     }
-    const question = {
+    const request = {
       action: eligibility.action,
       target: eligibility.target,
       timeout,
       delay: 0,
       client: 'pacemaker-fenced',
     };
-    const answered = (exit: number, output: string) =>
+    const onResult = (exit: number, output: string) =>
       record(
         device.id,
         eligibility.action === 'status' ? KNOWN_TARGET.has(exit) : takeTargetList(device, query, exit, output, now),
         hostCheck(device),
       );
     local.start(
-      question,
+      request,
       [device.id],
-      ({ status, exitStatus, output }) => answered(status === 'done' ? exitStatus : -1, output),
+      ({ status, exitStatus, output }) => onResult(status === 'done' ? exitStatus : -1, output),
       now,
     );
   };
@@ -108,10 +108,10 @@ function checkEligibility(device: Device, node: string, { target, action }: Devi
     case 'static-list':
       return known(listsStatically(device, target), check);
     case 'status':
-      return { kind: 'question', action: 'status', target };
+      return { kind: 'query', action: 'status', target };
     case 'dynamic-list':
       if (device.listed && now < device.listed.at + TARGET_LIST_LIFETIME_MS) return known(lists(device, target), check);
-      return { kind: 'question', action: 'list' };
+      return { kind: 'query', action: 'list' };
     default:
       return known(false, `Invalid pcmk_host_check: ${check}`);
   }
@@ -121,6 +121,6 @@ function checkEligibility(device: Device, node: string, { target, action }: Devi
 function takeTargetList(device: Device, { target }: DeviceQuery, exit: number, output: string, now: number): boolean {
   if (exit === 0) device.listed = { targets: readTargets(output), at: now };
   // A device that cannot list its targets may still support `status`.
-  else if (!device.listed && device.parameters['pcmk_host_check'] === undefined) device.asksStatus = true;
+  else if (!device.listed && device.parameters['pcmk_host_check'] === undefined) device.hasListFailed = true;
   return lists(device, target);
 }

@@ -12,7 +12,7 @@ import { runDirectories } from '../../lib/ipc/location.js';
 import { type Caller, serve } from '../../lib/ipc/service.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
 import { type Log, openLog } from '../../lib/os/logging/log.js';
-import { lockCode, runFirst } from '../../lib/os/processes/priority.js';
+import { lockCode, raisePriority } from '../../lib/os/processes/priority.js';
 import { onSignals } from '../../lib/os/processes/process.js';
 import { detach } from '../../lib/os/processes/subdaemon.js';
 import { writeAll } from '../../lib/os/stdio.js';
@@ -112,7 +112,7 @@ function logOf(document: Section): Log {
 async function run(first: Settings, file: string): Promise<number> {
   const { log, known, authkey } = first;
   let settings = first;
-  if (!(await runFirst(settings.realTime)))
+  if (!(await raisePriority(settings.realTime)))
     log('info', '[MAIN  ] could not set real-time priority: a busy host may delay the token');
   if (!(await lockCode())) log('info', '[MAIN  ] could not lock memory: paging may delay the token');
   const stopped = onSignals(['SIGTERM', 'SIGINT']);

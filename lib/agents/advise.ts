@@ -1,16 +1,16 @@
 import { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised, currentRole } from './metadata.js';
 
-/** Operations whose times agents advise, and which of their attributes are taken over. */
+/** The operations that get their defaults from the agent's metadata. */
 const OPERATIONS = ['monitor', 'start', 'stop', 'promote', 'demote'];
 const MONITOR_ATTRIBUTES = ['timeout', 'interval', 'role'];
-/** How often to monitor if the agent does not say. */
-const INTERVAL = '20s';
+/** For a monitor whose agent advises no interval. */
+const DEFAULT_INTERVAL = '20s';
 
-/** A time with its unit: seconds if it has none. */
+/** Appends `s` to a duration without a unit. */
 export const withUnit = (time: string): string => (/^\d+[a-z]+$/.test(time) ? time : `${time}s`);
 
-/** Give a primitive the operations that its agent advises, and their times where none are given. */
+/** Adds the operations that the agent advises, and fills in missing intervals and timeouts. */
 export function adviseOperations(primitive: Element, metadata: AgentMetadata): void {
   const existing = primitive.child('operations');
   const operations = existing ?? primitive.append(new Element('operations'));
@@ -21,7 +21,7 @@ export function adviseOperations(primitive: Element, metadata: AgentMetadata): v
     if (!OPERATIONS.includes(name)) continue;
     const role = op.get('role');
     const advice = (attribute: string) => advised(metadata, name, attribute, { role });
-    if (!op.has('interval')) op.set('interval', withUnit(advice('interval') ?? INTERVAL));
+    if (!op.has('interval')) op.set('interval', withUnit(advice('interval') ?? DEFAULT_INTERVAL));
     const timeout = advice('timeout');
     if (!op.has('timeout') && timeout) op.set('timeout', withUnit(timeout));
   }
@@ -36,19 +36,19 @@ export function adviseOperations(primitive: Element, metadata: AgentMetadata): v
     }
     if (!op.has('interval')) op.set('interval', '0s');
   }
-  // Where they stand among the parts of a primitive: last, as those that were just given.
+  // `operations` becomes the primitive's last child, as if it had just been created.
   if (existing) {
     existing.remove();
     primitive.append(existing);
   }
 }
 
-/** Operations without an interval get the one that the agent advises, if it is known, or a usual one. */
+/** Gives operations without an interval the advised one, or else the default. */
 export function completeIntervals(resource: Element, metadata?: AgentMetadata): void {
   for (const op of resource.child('operations')?.elements('op') ?? []) {
     if (op.has('interval') || op.has('id-ref')) continue;
     const advice = metadata && advised(metadata, op.get('name') ?? '', 'interval', { role: op.get('role') });
-    op.set('interval', withUnit(advice ?? INTERVAL));
+    op.set('interval', withUnit(advice ?? DEFAULT_INTERVAL));
   }
 }
 

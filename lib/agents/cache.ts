@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import type { Environment } from '../os/environment.js';
 
 /**
- * What agents have said, kept on disk: asking one means starting a shell script, which takes longer
- * than everything else a command does. An answer is good while the agent's file is as it was.
+ * A disk cache of agent metadata, because running an agent takes longer than the rest of a command. An entry is valid
+ * while the agent's file is unchanged.
  */
 
-interface Kept {
+interface CacheEntry {
   readonly file: string;
   /** Milliseconds. */
   readonly modified: number;
@@ -20,30 +20,30 @@ function pathFor(agent: string, env: Environment): string | undefined {
   return base === undefined ? undefined : join(base, 'metronome', 'agents', agent.replaceAll('/', '_'));
 }
 
-/** The kept answer of an agent, if its file has not changed since. */
-export function recall(agent: string, file: string, env: Environment): string | undefined {
+/** The cached metadata, unless the agent's file has changed. */
+export function readCached(agent: string, file: string, env: Environment): string | undefined {
   const path = pathFor(agent, env);
   if (path === undefined) return undefined;
   try {
-    const kept = JSON.parse(readFileSync(path, 'utf8')) as Kept;
+    const entry = JSON.parse(readFileSync(path, 'utf8')) as CacheEntry;
     const { mtimeMs, size } = statSync(file);
-    return kept.file === file && kept.modified === mtimeMs && kept.size === size ? kept.metadata : undefined;
+    return entry.file === file && entry.modified === mtimeMs && entry.size === size ? entry.metadata : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Keep an answer; a cache that cannot be written is no hindrance. */
-export function keep(agent: string, file: string, metadata: string, env: Environment): void {
+/** Write errors are ignored. */
+export function writeCached(agent: string, file: string, metadata: string, env: Environment): void {
   const path = pathFor(agent, env);
   if (path === undefined) return;
   try {
     const { mtimeMs, size } = statSync(file);
     mkdirSync(join(path, '..'), { recursive: true });
-    const kept: Kept = { file, modified: mtimeMs, size, metadata };
-    writeFileSync(`${path}.${process.pid}`, JSON.stringify(kept), { mode: 0o600 });
+    const entry: CacheEntry = { file, modified: mtimeMs, size, metadata };
+    writeFileSync(`${path}.${process.pid}`, JSON.stringify(entry), { mode: 0o600 });
     renameSync(`${path}.${process.pid}`, path);
   } catch {
-    // The next one asks again.
+    // The next command runs the agent again.
   }
 }

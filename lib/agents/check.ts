@@ -4,10 +4,10 @@ import { parseInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised } from './metadata.js';
 
-/** What an agent would say to how a resource uses it. */
+/** A mismatch between a resource and its agent's metadata. */
 export interface AgentFinding {
   readonly level: 'error' | 'warning';
-  /** Whole line, in the form of crmsh. */
+  /** The whole message, in crmsh's format. */
   readonly text: string;
   /** A required parameter is missing. */
   readonly isIncomplete?: boolean;
@@ -17,12 +17,12 @@ export interface AgentFinding {
 
 const finding = (level: AgentFinding['level'], text: string): AgentFinding => ({ level, text });
 
-/** Parameters that the cluster gives to fence agents by itself. */
-const FENCE_GIVEN = ['action', 'port'];
+/** Parameters that the fencer supplies. */
+const SUPPLIED_BY_FENCER = ['action', 'port'];
 
 /**
- * Are the parameters of a resource known to its agent, and are those there that it needs?
- * @param common parameters that every agent of the class has besides its own
+ * Reports unknown parameters and missing required ones.
+ * @param common parameters that all agents of the class accept
  */
 export function checkParameters(
   resource: Element,
@@ -34,7 +34,7 @@ export function checkParameters(
   const pairs = sets.flatMap((set) => [...set.elements('nvpair')]);
   const names = new Set(pairs.flatMap((pair) => pair.get('name') ?? []));
   const known = new Set([...metadata.parameters, ...common].map(({ name }) => name));
-  // A set or a value that stands elsewhere may hold what is needed.
+  // A referenced set or pair may supply a required parameter.
   const complete = ![...sets, ...pairs].some((element) => element.has('id-ref'));
   const fencing = resource.get('class') === 'stonith';
   // Fence agents name a parameter's predecessor, OCF agents its successors. Iteration includes the added names.
@@ -46,7 +46,7 @@ export function checkParameters(
     }
   }
   const needed = metadata.parameters.filter(
-    ({ name, required }) => required && !given.has(name) && !(fencing && FENCE_GIVEN.includes(name)),
+    ({ name, required }) => required && !given.has(name) && !(fencing && SUPPLIED_BY_FENCER.includes(name)),
   );
   return [
     ...(complete ? needed : []).map(({ name }) => ({
@@ -59,24 +59,24 @@ export function checkParameters(
   ];
 }
 
-const ONCE = new Set(['start', 'stop', 'promote', 'demote']);
-const NEEDED = ['start', 'stop'];
+const NON_RECURRING = new Set(['start', 'stop', 'promote', 'demote']);
+const MANDATORY_ACTIONS = ['start', 'stop'];
 
 /**
- * Does the agent know the operations of a resource, and do they have the time that it advises?
- * @param timeout of operations that name none, if one is configured
+ * Reports unsupported operations, invalid intervals, and timeouts below the advised ones.
+ * @param timeout the configured default timeout, if any
  */
 export function checkOperations(resource: Element, metadata: AgentMetadata, timeout?: string): AgentFinding[] {
   const operations = [...(resource.child('operations')?.elements('op') ?? [])];
   const fencing = resource.get('class') === 'stonith';
   const names = new Set(operations.map((op) => op.get('name') ?? ''));
-  const missing = NEEDED.filter((name) => !names.has(name) && !fencing);
+  const missing = MANDATORY_ACTIONS.filter((name) => !names.has(name) && !fencing);
   const known = new Set(metadata.actions.map(({ name }) => name)).add('monitor');
   const context: Context = { id: resource.id ?? '', metadata, timeout, intervals: new Set() };
   return [
     ...operations.flatMap((op) => {
       const name = op.get('name') ?? '';
-      if (fencing && NEEDED.includes(name)) return [];
+      if (fencing && MANDATORY_ACTIONS.includes(name)) return [];
       if (!known.has(name)) {
         const text = `${context.id}: Action '${name}' not found in Resource Agent meta-data`;
         return [{ ...finding('error', text), unknown: { name, known } }];
@@ -91,16 +91,16 @@ interface Context {
   readonly id: string;
   readonly metadata: AgentMetadata;
   readonly timeout: string | undefined;
-  /** Of the monitors so far, in milliseconds. */
+  /** The monitor intervals seen so far, in milliseconds. */
   readonly intervals: Set<number>;
 }
 
-const whichOf = (op: Element | undefined) => ({ role: op?.get('role'), depth: op?.get('depth') });
+const selectorOf = (op: Element | undefined) => ({ role: op?.get('role'), depth: op?.get('depth') });
 
 function checkTimeout({ id, metadata, timeout }: Context, name: string, op: Element | undefined): AgentFinding[] {
   const own = op?.get('timeout');
   const given = own ?? timeout;
-  const advice = advised(metadata, name, 'timeout', name === 'monitor' ? whichOf(op) : {});
+  const advice = advised(metadata, name, 'timeout', name === 'monitor' ? selectorOf(op) : {});
   if (given === undefined || advice === undefined) return [];
   const [has, wants] = [milliseconds(given), milliseconds(advice)];
   if (has === undefined || wants === undefined || has >= wants) return [];
@@ -110,14 +110,14 @@ function checkTimeout({ id, metadata, timeout }: Context, name: string, op: Elem
 
 function checkInterval({ id, metadata, intervals }: Context, name: string, op: Element): AgentFinding[] {
   const given = op.get('interval');
-  const every = milliseconds(given ?? '0');
+  const intervalMs = milliseconds(given ?? '0');
   if (name !== 'monitor') {
-    if (!ONCE.has(name) || every === 0 || every === undefined) return [];
+    if (!NON_RECURRING.has(name) || intervalMs === 0 || intervalMs === undefined) return [];
     return [finding('warning', `${id}: Specified interval for ${name} is ${given}, it must be 0`)];
   }
-  const advice = advised(metadata, name, 'interval', whichOf(op));
-  const problem = every === 0 ? 'should be larger than 0' : intervals.has(every ?? -1) ? 'must be unique' : undefined;
-  intervals.add(every ?? -1);
+  const advice = advised(metadata, name, 'interval', selectorOf(op));
+  const problem = intervalMs === 0 ? 'should be larger than 0' : intervals.has(intervalMs ?? -1) ? 'must be unique' : undefined;
+  intervals.add(intervalMs ?? -1);
   return problem === undefined
     ? []
     : [
@@ -128,17 +128,17 @@ function checkInterval({ id, metadata, intervals }: Context, name: string, op: E
       ];
 }
 
-/** Times that were read: there are few different ones. */
-const READ = new Map<string, number | undefined>();
+/** Cached, because a configuration has few distinct durations. */
+const parsedDurations = new Map<string, number | undefined>();
 
 function milliseconds(text: string): number | undefined {
-  if (READ.has(text)) return READ.get(text);
+  if (parsedDurations.has(text)) return parsedDurations.get(text);
   let value: number | undefined;
   try {
     value = parseInterval(text);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
   }
-  READ.set(text, value);
+  parsedDurations.set(text, value);
   return value;
 }

@@ -4,8 +4,8 @@ import type { ProgramOptions } from '../os/processes/program.js';
 const DEFAULT_OPEN_FILES = 1024;
 
 /**
- * What agents inherit from Pacemaker's daemons. Our runtime raises its own limit of open files at start-up, which
- * breaks services that use select(2) or close every possible descriptor.
+ * The limits that agents get under Pacemaker. Our runtime raises its own limit of open files at start-up, which breaks
+ * services that use select(2) or close every possible descriptor.
  */
 export function agentLimits(env: Environment): ProgramOptions['limits'] {
   const given = Number(env['METRONOME_AGENT_NOFILE']);

@@ -9,10 +9,10 @@ import { agentLimits } from './environment.js';
 import { agentFile, ocfDirectory, unitFile } from './list.js';
 import { CopyStore } from './stand-ins/store.js';
 
-/** What came of an operation of an agent. */
+/** The result of an agent's operation. */
 export interface Execution {
   readonly status: ExecutionStatus;
-  /** As OCF counts. */
+  /** An OCF exit code. */
   readonly exit: number;
   readonly reason?: string | undefined;
   readonly stdout?: string;
@@ -21,20 +21,18 @@ export interface Execution {
 
 export interface Operation {
   readonly action: string;
-  /** Of agents that take parameters. */
+  /** Only OCF agents get these. */
   readonly parameters: Iterable<readonly [name: string, value: string]>;
   readonly instance: string;
   readonly timeoutMs: number;
-  /** If it takes too long, kill the agent itself, but not what it has started. */
+  /** At a timeout, kill only the agent, not its process group. */
   readonly spareGroup?: boolean | undefined;
   readonly onSpawn?: ((pid: number) => void) | undefined;
 }
 
-/** An operation that is under way. */
 export interface RunningOperation {
   readonly pid?: number | undefined;
   readonly ended: Promise<Execution>;
-  /** End it early. */
   kill(): void;
 }
 
@@ -42,15 +40,15 @@ const ERROR = 1;
 const UNIMPLEMENTED = 3;
 const DENIED = 4;
 const NOT_INSTALLED = 5;
-const REASON = 'ocf-exit-reason:';
+const EXIT_REASON_PREFIX = 'ocf-exit-reason:';
 
-/** What is over before it began. */
+/** An operation whose result is known without running an agent. */
 export const alreadyEnded = (execution: Execution): RunningOperation => ({
   ended: Promise.resolve(execution),
   kill: () => {},
 });
 
-/** An operation whose execution threw. It fails alone: the daemon goes on. */
+/** The result of an operation that threw, which must not crash the daemon. */
 export const failureOf = (error: unknown): Execution => ({
   status: 'error',
   exit: ERROR,
@@ -61,7 +59,7 @@ export const failureOf = (error: unknown): Execution => ({
 export const execute = (agent: AgentReference, operation: Operation, env: Environment): Promise<Execution> =>
   startOperation(agent, operation, env).ended;
 
-/** Begin an operation of an agent that is a program: of an OCF agent, or an init script. */
+/** Starts an operation of an OCF agent or an init script. */
 export function startOperation(agent: AgentReference, operation: Operation, env: Environment): RunningOperation {
   const store = CopyStore.of(env);
   if (store) {
@@ -78,12 +76,12 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
   }
   const action = kind === 'lsb' && operation.action === 'monitor' ? 'status' : operation.action;
   const { file, problem } = locate(kind, agent, env);
-  if (problem !== undefined) return alreadyEnded(refused(file, problem));
+  if (problem !== undefined) return alreadyEnded(spawnFailure(file, problem));
   const program = startProgram(file, [action], {
     env: kind === 'ocf' ? { ...env, ...ocfVariables(agent, operation, env) } : env,
     timeout: operation.timeoutMs,
     limits: agentLimits(env),
-    alone: operation.spareGroup,
+    spareGroup: operation.spareGroup,
     onSpawn: operation.onSpawn,
   });
   const ended = program.ended.then((end) => {
@@ -104,7 +102,7 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
 /** The result of every operation of an OCF agent or init script that is not installed; otherwise undefined. */
 export function missingAgentResult(agent: AgentReference, env: Environment): Execution | undefined {
   const { file, problem } = locate(standardOf(agent, env).toLowerCase(), agent, env);
-  return problem !== undefined && MISSING.has(problem) ? refused(file, problem) : undefined;
+  return problem !== undefined && MISSING.has(problem) ? spawnFailure(file, problem) : undefined;
 }
 
 function locate(kind: string, agent: AgentReference, env: Environment): { file: string; problem?: string | undefined } {
@@ -117,7 +115,7 @@ function locate(kind: string, agent: AgentReference, env: Environment): { file: 
 const standardOf = ({ standard, type }: AgentReference, env: Environment): string =>
   standard.toLowerCase() === 'service' ? serviceClass(type, env) : standard;
 
-/** What a `service` is on this host. One that is missing is a missing init script: not installed. */
+/** Resolves the `service` class on this host. A missing service counts as a missing init script. */
 export const serviceClass = (type: string, env: Environment): 'lsb' | 'systemd' =>
   agentFile({ standard: 'lsb', type }, env) === undefined && unitFile(type) !== undefined ? 'systemd' : 'lsb';
 
@@ -139,7 +137,7 @@ function ocfProblemOf({ provider = '', type }: AgentReference, env: Environment)
 /** Only these mean that the agent is missing, which bans the resource from the node and passes a probe as stopped. */
 const MISSING: ReadonlySet<string> = new Set(['ENOENT', 'EISDIR', 'ENOTDIR', 'EINVAL', 'ENOEXEC', 'ENAMETOOLONG']);
 
-function refused(file: string, code: string): Execution {
+function spawnFailure(file: string, code: string): Execution {
   const text = fromSystemError({ code }).rc.description;
   const reason = `${file}: ${text}`;
   if (code === 'EACCES' || code === 'EPERM') return { status: 'error', exit: DENIED, reason };
@@ -159,7 +157,7 @@ function ocfVariables(
     OCF_RA_VERSION_MAJOR: '1',
     OCF_RA_VERSION_MINOR: '1',
     OCF_ROOT: dirname(ocfDirectory(env)),
-    OCF_EXIT_REASON_PREFIX: REASON,
+    OCF_EXIT_REASON_PREFIX: EXIT_REASON_PREFIX,
     OCF_RESOURCE_INSTANCE: instance,
     OCF_RESOURCE_TYPE: agent.type,
     OCF_RESOURCE_PROVIDER: agent.provider ?? '',
@@ -167,18 +165,18 @@ function ocfVariables(
 }
 
 function executionOf(file: string, { stdout, stderr, ...end }: ProgramEnd): Execution {
-  const said = { ...(stdout === '' ? {} : { stdout }), ...(stderr === '' ? {} : { stderr }) };
-  if (end.kind === 'exited') return { status: 'done', exit: end.status, ...said };
-  if (end.kind === 'refused') return refused(file, end.code);
+  const output = { ...(stdout === '' ? {} : { stdout }), ...(stderr === '' ? {} : { stderr }) };
+  if (end.kind === 'exited') return { status: 'done', exit: end.status, ...output };
+  if (end.kind === 'refused') return spawnFailure(file, end.code);
   if (end.kind === 'timeout') {
     const reason = 'Resource agent did not exit within specified timeout';
-    return { status: 'timeout', exit: ERROR, reason, ...said };
+    return { status: 'timeout', exit: ERROR, reason, ...output };
   }
   const name = SIGNALS[end.signal] ?? `signal ${constants.signals[end.signal] ?? end.signal}`;
-  return { status: 'error', exit: ERROR, reason: `Resource agent interrupted by ${name} signal`, ...said };
+  return { status: 'error', exit: ERROR, reason: `Resource agent interrupted by ${name} signal`, ...output };
 }
 
-/** Signals by the C library's words for them. */
+/** The descriptions of strsignal(3). */
 const SIGNALS: Readonly<Partial<Record<NodeJS.Signals, string>>> = {
   SIGHUP: 'Hangup',
   SIGINT: 'Interrupt',
@@ -194,16 +192,16 @@ const SIGNALS: Readonly<Partial<Record<NodeJS.Signals, string>>> = {
   SIGTERM: 'Terminated',
 };
 
-/** The reason that an OCF agent gave last. */
+/** The last exit reason in an OCF agent's stderr. */
 function reasonIn(stderr = ''): string | undefined {
-  const at = stderr.lastIndexOf(REASON);
-  const reason = at < 0 ? '' : (stderr.slice(at + REASON.length).split('\n')[0] ?? '');
+  const at = stderr.lastIndexOf(EXIT_REASON_PREFIX);
+  const reason = at < 0 ? '' : (stderr.slice(at + EXIT_REASON_PREFIX.length).split('\n')[0] ?? '');
   return reason === '' ? undefined : reason;
 }
 
 const ocfExit = (exit: number): number => (exit <= 9 || exit === 190 || exit === 191 ? exit : ERROR);
 
-/** What LSB says of the status of a service has codes of its own. */
+/** OCF codes, indexed by the exit status of an LSB `status`. */
 const LSB_STATUS: readonly number[] = [0, 7, 7, 7];
 
 function lsbExit(action: string, exit: number): number {

@@ -2,17 +2,16 @@ import { endText, startProgram } from '../os/processes/program.js';
 
 /** How an action of a fence agent ended. */
 export interface FenceRun {
-  /** Exit status of the agent; undefined if it took too long or was killed. */
+  /** Undefined if the agent timed out or was killed. */
   readonly exit: number | undefined;
   readonly stdout: string;
   readonly stderr: string;
 }
 
 /**
- * Run an action of a fence agent on this host. A fence agent reads its parameters from standard
- * input, a line each: secrets stay out of process lists.
- * @param file of the agent
- * @param parameters of the device, without those that only Pacemaker heeds
+ * Runs an action of a fence agent on this host. Parameters go to standard input, so that `ps` shows no secrets.
+ * @param file the agent's path
+ * @param parameters the device's, without those that only the fencer uses
  */
 export async function runFenceAgent(
   file: string,
@@ -26,6 +25,6 @@ export async function runFenceAgent(
   return { exit: end.kind === 'exited' ? end.status : undefined, stdout: end.stdout, stderr: end.stderr };
 }
 
-/** A line for each parameter: a value cannot smuggle in another. */
+/** One line per parameter. Line breaks are replaced, so that a value cannot inject another parameter. */
 export const fenceInput = (parameters: Iterable<readonly [name: string, value: string]>): string =>
   [...parameters].map(([name, value]) => `${name}=${value.replaceAll('\n', ' ')}\n`).join('');

@@ -21,8 +21,8 @@ const UNIT_DIRECTORIES = [
   '/lib/systemd/system',
   '/run/systemd/generator.late',
 ];
-/** Is there only where systemd was booted, and so can start units. */
-const SYSTEMD_RUNS = '/run/systemd/system';
+/** Exists only if the host was booted with systemd. */
+const SYSTEMD_RUNTIME_DIRECTORY = '/run/systemd/system';
 const UNIT = /^(.+)\.(service|socket|target|timer|mount|path)$/;
 
 /** Classes of agents on this host, in Pacemaker's order. */
@@ -83,8 +83,8 @@ export function types(standard: string, provider: string | undefined, env: Envir
   }
 }
 
-/** Where agents of a standard are, best first. A lab has fence agents of its own. */
-function foldersOf({ standard, provider }: AgentName, env: Environment): string[] {
+/** The directories to search for an agent, in order. A lab has its own fence agents. */
+function directoriesOf({ standard, provider }: AgentName, env: Environment): string[] {
   if (standard === 'ocf') return [join(ocfDirectory(env), provider ?? '')];
   if (standard === 'lsb' || standard === 'service') return [INIT_DIRECTORY];
   return standard === 'stonith' ? fenceDirectories(env) : [];
@@ -95,21 +95,21 @@ function fenceDirectories(env: Environment): string[] {
   return [...(own ? [own] : []), FENCE_DIRECTORY];
 }
 
-/** The file that is an agent, if it is there. Units of systemd are none. */
+/** The path of an installed agent. Always undefined for a systemd unit. */
 export function agentFile(agent: AgentName, env: Environment): string | undefined {
   if (snapshotAgents(env)) return undefined;
   const { standard, provider, type } = agent;
   if ((standard === 'lsb' || standard === 'service') && type.startsWith('/')) return [type].find(isProgram);
   const path = standard === 'stonith' ? type.replace(/^external\//, '') : type;
   if (path === '' || path.startsWith('.') || /[\0/]/.test(path + (provider ?? ''))) return undefined;
-  // Beside the fence agents are programs that must not be run to ask what they are
+  // Other programs in /usr/sbin must never be run for their metadata.
   if (standard === 'stonith' && !type.startsWith('fence_')) return pluginFile(type, env);
-  return foldersOf(agent, env)
-    .map((folder) => join(folder, type))
+  return directoriesOf(agent, env)
+    .map((directory) => join(directory, type))
     .find(isFile);
 }
 
-/** A systemd unit as systemd names it: a service if the name says no other kind. */
+/** The full unit name. The default suffix is `.service`. */
 export const unitName = (name: string): string => (UNIT.test(name) ? name : `${name}.service`);
 
 /** The file of a systemd unit; for an instance without one of its own, that of its template. */
@@ -126,9 +126,9 @@ function fenceAgents(env: Environment): string[] {
   return [...new Set(fenceDirectories(env).flatMap(agentsIn))];
 }
 
-/** Units that can be resources: services by their bare name, others with their kind. Templates are none. */
+/** The units that can be resources, except templates. Services are listed without their suffix. */
 function units(): string[] {
-  if (!isDirectory(SYSTEMD_RUNS)) return [];
+  if (!isDirectory(SYSTEMD_RUNTIME_DIRECTORY)) return [];
   const found = new Set<string>();
   for (const name of UNIT_DIRECTORIES.flatMap(entries)) {
     const [, base = '', kind] = UNIT.exec(name) ?? [];
@@ -153,7 +153,7 @@ function mode(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
   } catch {
-    // A name that no file can have, a place one may not look at: nothing is there, as far as we know.
+    // An invalid or inaccessible path counts as absent.
     return undefined;
   }
 }

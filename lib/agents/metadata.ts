@@ -1,7 +1,7 @@
-/** What an agent says of itself. */
+/** An agent's parsed metadata. */
 export interface AgentMetadata {
   readonly name: string;
-  /** Of the OCF resource agent API that it implements: `1.0`, `1.1`. */
+  /** The OCF API version that it implements: `1.0` or `1.1`. */
   readonly version: string;
   readonly short: string;
   readonly long: string;
@@ -17,28 +17,28 @@ export interface Parameter {
   /** Parameters of the same group are unique together. */
   readonly uniqueGroup?: string;
   readonly deprecated: boolean;
-  /** Names of the parameters to use in its place. */
+  /** The parameters that replace this deprecated one. */
   readonly replacedWith: readonly string[];
-  /** Name of the parameter that this one is the newer form of. */
+  /** The deprecated parameter that this one replaces. */
   readonly obsoletes?: string;
   readonly advanced: boolean;
   readonly generated: boolean;
   readonly type?: string;
   readonly default?: string;
-  /** Values it may take, if they are listed. */
+  /** The allowed values, if the agent lists them. */
   readonly values: readonly string[];
   readonly short: string;
   readonly long: string;
 }
 
-/** An operation the agent knows, with what it advises: `timeout`, `interval`, `depth`, `role`. */
+/** A supported action, with its advised `timeout`, `interval`, `depth` and `role`. */
 export interface Action {
   readonly name: string;
-  /** In the agent's order, without the name; none is empty. */
+  /** The non-empty attributes other than `name`, in the agent's order. */
   readonly advice: readonly (readonly [name: string, value: string])[];
 }
 
-/** What is advised for an operation; of several monitors, that of the role or depth, else the first. */
+/** The advised value of an attribute, from the first action that matches the name, role and depth. */
 export function advised(
   metadata: AgentMetadata,
   operation: string,

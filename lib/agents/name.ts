@@ -1,7 +1,7 @@
-/** Which agent: `ocf:heartbeat:IPaddr2`, `systemd:nginx`, `stonith:fence_ipmilan`. */
+/** An agent's name, such as `ocf:heartbeat:IPaddr2` or `systemd:nginx`. */
 export interface AgentName {
   readonly standard: string;
-  /** OCF agents have one. */
+  /** Only for OCF agents. */
   readonly provider?: string;
   readonly type: string;
 }

@@ -3,7 +3,7 @@ import type { Element } from '../../cib/xml/element.js';
 import type { Action, AgentMetadata, Parameter } from './metadata.js';
 import { parseAgentXml } from './metadata-xml.js';
 
-/** Read a metadata document. @throws CibError `bad_xml` if it is none */
+/** @throws CibError `bad_xml` if the text is not agent metadata */
 export function parseMetadata(text: string): AgentMetadata {
   const root = parseAgentXml(text);
   if (root.name !== 'resource-agent') throw new CibError('bad_xml', 'meta-data contains no resource-agent element');

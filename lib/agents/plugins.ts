@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import type { Environment } from '../os/environment.js';
 
 /**
- * Fence devices by the plugins of cluster-glue, which were there before fence agents: programs of
- * their own (`external/ipmi`), and libraries (`null`, `meatware`) that only its program `stonith` can ask.
+ * cluster-glue's legacy STONITH plugins: programs (`external/ipmi`), and libraries (`null`, `meatware`) that only its
+ * `stonith` command can load.
  */
 
 const DIRECTORIES = ['/usr/lib/stonith/plugins', '/usr/lib64/stonith/plugins'];
 const PROGRAMS = 'external';
 const LIBRARIES = 'stonith2';
-/** They stand for whole families of plugins. */
-const FAMILIES = new Set(['external', 'rhcs']);
+/** Libraries that only load other plugins. */
+const LOADERS = new Set(['external', 'rhcs']);
 
 /** Where the plugins are. A lab has its own. */
 const directories = (env: Environment): readonly string[] => {
@@ -28,7 +28,7 @@ export function pluginNames(env: Environment): string[] {
     }
     for (const file of entries(join(directory, LIBRARIES))) {
       const name = file.endsWith('.so') ? file.slice(0, -'.so'.length) : '';
-      if (name !== '' && !FAMILIES.has(name)) found.add(name);
+      if (name !== '' && !LOADERS.has(name)) found.add(name);
     }
   }
   return [...found];
@@ -38,21 +38,21 @@ export function pluginNames(env: Environment): string[] {
 export function pluginFile(name: string, env: Environment): string | undefined {
   const [, program] = /^external\/([^/.][^/]*)$/.exec(name) ?? [];
   const path = program === undefined ? join(LIBRARIES, `${name}.so`) : join(PROGRAMS, program);
-  if ((program === undefined && (name.includes('/') || FAMILIES.has(name))) || name.includes('\0')) return undefined;
+  if ((program === undefined && (name.includes('/') || LOADERS.has(name))) || name.includes('\0')) return undefined;
   return directories(env)
     .map((directory) => join(directory, path))
     .find((file) => statSync(file, { throwIfNoEntry: false })?.isFile() === true);
 }
 
-/** Runs a program and gives what it prints. @throws CibError if it fails */
-type Ask = (file: string, args: readonly string[], env: Environment) => Promise<string>;
+/** Runs a program, and returns its output. @throws CibError if it fails */
+type Run = (file: string, args: readonly string[], env: Environment) => Promise<string>;
 
-/** What a plugin says of itself, in the form in which agents do. @throws CibError those of `ask` */
-export async function pluginMetadata(name: string, file: string, env: Environment, ask: Ask): Promise<string> {
-  if (!name.startsWith(`${PROGRAMS}/`)) return ask('stonith', ['-t', name, '-m'], env);
-  const parameters = (await ask(file, ['getinfo-xml'], env)).trim();
-  const told = async (what: string) => (await ask(file, [what], env).catch(() => '')).trim();
-  const [short, long] = [await told('getinfo-devid'), await told('getinfo-devdescr')];
+/** A plugin's metadata, in the format of agents. @throws CibError from `run` */
+export async function pluginMetadata(name: string, file: string, env: Environment, run: Run): Promise<string> {
+  if (!name.startsWith(`${PROGRAMS}/`)) return run('stonith', ['-t', name, '-m'], env);
+  const parameters = (await run(file, ['getinfo-xml'], env)).trim();
+  const info = async (query: string) => (await run(file, [query], env).catch(() => '')).trim();
+  const [short, long] = [await info('getinfo-devid'), await info('getinfo-devdescr')];
   return `<?xml version="1.0"?>
 <resource-agent name="${escaped(name)}">
 <version>1.0</version>
@@ -66,7 +66,7 @@ ${ACTIONS.map(([action, times]) => `<action name="${action}" ${times}/>`).join('
 `;
 }
 
-/** What cluster-glue advises for each of its plugins. */
+/** The actions that cluster-glue advises for every plugin. */
 const ACTIONS: readonly (readonly [string, string])[] = [
   ['start', 'timeout="20"'],
   ['stop', 'timeout="15"'],

@@ -38,7 +38,7 @@ export async function runAgent(
   }
   const file = agentFile(agent, env);
   if (file === undefined) throw new CibError('ENOENT', `${name}: no such agent`);
-  const surroundings: Record<string, string | undefined> = {
+  const agentEnv: Record<string, string | undefined> = {
     ...env,
     OCF_ROOT: dirname(ocfDirectory(env)),
     OCF_RA_VERSION_MAJOR: '1',
@@ -47,8 +47,8 @@ export async function runAgent(
     OCF_RESOURCE_TYPE: agent.type,
     OCF_RESOURCE_PROVIDER: agent.provider,
   };
-  for (const [key, value] of parameters) surroundings[`OCF_RESKEY_${key}`] = value;
-  const end = await startProgram(file, [action], { env: surroundings, timeout: timeoutMs, mergesOutput: true }).ended;
+  for (const [key, value] of parameters) agentEnv[`OCF_RESKEY_${key}`] = value;
+  const end = await startProgram(file, [action], { env: agentEnv, timeout: timeoutMs, mergesOutput: true }).ended;
   if (end.kind !== 'exited')
     throw new CibError(end.kind === 'timeout' ? 'ETIME' : 'EIO', `${name}: ${action} ${endText(end)}`);
   return { status: end.status, lines: end.stdout.split('\n').filter(Boolean) };

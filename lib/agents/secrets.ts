@@ -8,14 +8,14 @@ import type { Execution } from './execute.js';
 
 const DIRECTORY = '/var/lib/pacemaker/lrm/secrets';
 
-/** What the CIB holds in place of a secret. */
+/** The placeholder for a secret in the CIB. */
 export const SECRET = 'lrm://';
 
-/** Secrets kept in files of this node: a directory a resource, a file a parameter, beside it its MD5 sum. */
+/** This node's secrets: a directory per resource, with a file and an MD5 checksum file per parameter. */
 export class SecretStore {
   constructor(readonly directory: string) {}
 
-  /** Where Pacemaker keeps them, unless `PCMK_secrets_dir` says otherwise. */
+  /** Uses Pacemaker's directory, unless `PCMK_secrets_dir` is set. */
   static of(env: Environment): SecretStore {
     return new SecretStore(env['PCMK_secrets_dir'] || nodeFile(env, DIRECTORY));
   }
@@ -28,7 +28,7 @@ export class SecretStore {
     return read(this.fileOf(resource, parameter));
   }
 
-  /** Is there a sum, and is it that of the value? */
+  /** Verifies a secret against its checksum. */
   check(resource: string, parameter: string): 'good' | 'bad' | 'missing' {
     const file = this.fileOf(resource, parameter);
     const sum = read(signOf(file));
@@ -65,8 +65,8 @@ export class SecretStore {
 const INVALID_PARAMETER = 2;
 
 /**
- * Put the values of secrets in the place of the hints that the configuration has for them.
- * @returns what to report in place of running anything, if one cannot be read
+ * Replaces the placeholders in `values` with their secrets.
+ * @returns the result to report instead of running the agent, if a secret cannot be read
  */
 export function revealSecrets(
   values: Map<string, string>,
@@ -80,7 +80,7 @@ export function revealSecrets(
   for (const name of names) {
     const value = store.check(resource, name) === 'good' ? store.get(resource, name) : undefined;
     if (value !== undefined) values.set(name, value);
-    // What cannot be configured can be stopped all the same.
+    // A stop is attempted even without its secrets.
     else if (action !== 'stop')
       return { status: 'done', exit: INVALID_PARAMETER, reason: 'Unable to load CIB secrets' };
   }
@@ -91,7 +91,7 @@ export const signOf = (file: string): string => `${file}.sign`;
 
 const sumOf = (value: string): string => md5().update(value).digest('hex');
 
-/** Content without white space at its end; undefined if it cannot be read. */
+/** The content without trailing white space; undefined if it cannot be read. */
 function read(file: string): string | undefined {
   try {
     return readFileSync(file, 'utf8').trimEnd();
@@ -100,7 +100,7 @@ function read(file: string): string | undefined {
   }
 }
 
-/** At no moment is there a partial file, or one that others can read. */
+/** Writes atomically, and readable only by the owner. */
 function write(file: string, text: string): void {
   const temporary = `${file}.${process.pid}.new`;
   writeFileSync(temporary, text, { mode: 0o600 });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { escapeText } from '../../cib/xml/serialize.js';
 import { unitFile } from './list.js';
 
-/** Metadata that nobody but us can write: of systemd units and init scripts, in Pacemaker's form. */
+/** Generates metadata for systemd units and init scripts, in Pacemaker's format. */
 
 export function unitMetadata(name: string): string | undefined {
   const file = unitFile(name);
@@ -52,21 +52,21 @@ export function scriptMetadata(name: string, file: string): string {
     ],
     special: `  <special tag="LSB">\n${special}  </special>\n`,
   });
-  // Scripts look for names in the quotes that Pacemaker puts around them here.
+  // Pacemaker uses single quotes here, and scripts match them.
   return text.replace(/<[^>]*>/g, (tag) => tag.replaceAll("'", '&apos;').replaceAll('"', "'"));
 }
 
-interface Made {
+interface MetadataParts {
   readonly long: string;
   readonly short: string;
   readonly actions: readonly (readonly [name: string, timeout: string, interval?: string])[];
   readonly special: string;
 }
 
-function document(name: string, { long, short, actions, special }: Made): string {
+function document(name: string, { long, short, actions, special }: MetadataParts): string {
   const lines = actions.map(([action, timeout, interval]) => {
-    const every = interval === undefined ? '' : ` interval="${interval}"`;
-    return `    <action name="${action}" timeout="${timeout}"${every} />\n`;
+    const intervalAttribute = interval === undefined ? '' : ` interval="${interval}"`;
+    return `    <action name="${action}" timeout="${timeout}"${intervalAttribute} />\n`;
   });
   return `<?xml version="1.0"?>
 <resource-agent name="${escapeText(name).replaceAll('"', '&quot;')}" version="0.1">

@@ -40,7 +40,7 @@ function contentOf(file: string): Buffer | undefined {
   }
 }
 
-/** What follows a prefix in the agents' names, sorted. */
+/** The saved agents' names that have this prefix, without it and sorted. */
 export function snapshotNames(env: Environment, prefix: string): string[] | undefined {
   const agents = snapshotAgents(env);
   return (

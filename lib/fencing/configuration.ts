@@ -24,7 +24,7 @@ export interface Configuration {
   readonly levels: readonly FencingLevel[];
   /** Nodes that self-fence within so many milliseconds. */
   readonly watchdog: { readonly timeout: number; readonly nodes: readonly string[] } | undefined;
-  /** Has a node this permanent attribute? */
+  /** Whether a node has this permanent attribute. */
   hasAttribute(node: string, name: string, value: string): boolean;
 }
 

@@ -37,14 +37,14 @@ export function traitsOf(metadata: Element): AgentTraits {
 /** A device that is registered here, by a client or by the CIB, or both. */
 export interface Device extends FencingDevice {
   traits: AgentTraits;
-  /** Ports by names of nodes, lower case. */
+  /** `pcmk_host_map`: the port of each node, by its name in lower case. */
   readonly aliases: ReadonlyMap<string, string>;
   /** A monitor, list or status has succeeded on this node. */
   isVerified: boolean;
   /** The cached output of `list`, and its time (monotonic milliseconds). */
   listed: { readonly targets: readonly string[]; readonly at: number } | undefined;
   /** `list` has failed: run `status` for each target instead. */
-  asksStatus: boolean;
+  hasListFailed: boolean;
   inCib: boolean;
   byClient: boolean;
 }
@@ -54,7 +54,7 @@ export function makeDevice(registered: FencingDevice, traits: AgentTraits): Devi
     ...registered,
     traits,
     aliases: readAliases(registered.parameters['pcmk_host_map']),
-    ...{ isVerified: false, listed: undefined, asksStatus: false, inCib: false, byClient: false },
+    ...{ isVerified: false, listed: undefined, hasListFailed: false, inCib: false, byClient: false },
   };
 }
 
@@ -100,22 +100,22 @@ export const unfences = ({ traits, parameters }: Device): boolean =>
 
 /** How to find out whether a device can fence a target. */
 export function hostCheck(device: Device): string {
-  const { parameters, traits, asksStatus } = device;
+  const { parameters, traits, hasListFailed } = device;
   const configured = parameters['pcmk_host_check'];
   if (configured !== undefined) return configured.toLowerCase();
   if (parameters['pcmk_host_list'] !== undefined || parameters['pcmk_host_map'] !== undefined) return 'static-list';
-  if (traits.actions.includes('list') && !asksStatus) return 'dynamic-list';
-  return traits.actions.includes('status') || asksStatus ? 'status' : 'none';
+  if (traits.actions.includes('list') && !hasListFailed) return 'dynamic-list';
+  return traits.actions.includes('status') || hasListFailed ? 'status' : 'none';
 }
 
-/** Can it, by its configuration alone? */
+/** Whether `pcmk_host_list` or `pcmk_host_map` names the target. */
 export const listsStatically = ({ parameters, aliases }: Device, target: string): boolean =>
   includesName(readTargets(parameters['pcmk_host_list'] ?? ''), target) ||
   aliases.has(target.toLowerCase()) ||
   includesName([...aliases.values()], target);
 
-/** Seconds, of a text with or without a unit; undefined if it is none. */
-function seconds(text: string | undefined): number | undefined {
+/** Parses a duration. @returns undefined if it is absent or invalid */
+function milliseconds(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   try {
     return parseInterval(text);
@@ -125,16 +125,16 @@ function seconds(text: string | undefined): number | undefined {
   }
 }
 
-/** Seconds that an action may take if the device has its own idea of it. */
+/** The device's `pcmk_ACTION_timeout` in seconds, if it is set. */
 export function ownTimeout(device: Device, action: string): number | undefined {
-  const meant = action === 'reboot' && lacksReboot(device) ? 'off' : action;
-  const own = seconds(device.parameters[`pcmk_${meant}_timeout`]);
+  const effective = action === 'reboot' && lacksReboot(device) ? 'off' : action;
+  const own = milliseconds(device.parameters[`pcmk_${effective}_timeout`]);
   return toSeconds(own ?? 0) || undefined;
 }
 
 export const isFencing = (action: string): boolean => action === 'off' || action === 'reboot';
 
-/** Seconds to wait before a target is fenced: at least, and at most. */
+/** The minimum and maximum delay before fencing, in seconds. */
 export interface Delays {
   readonly base: number;
   readonly max: number;
@@ -145,8 +145,8 @@ export function delaysOf({ parameters }: Device, action: string, target: string 
   const text = parameters['pcmk_delay_base']?.trim();
   const own = text?.includes(':') ? new Map(text.split(/[;\s]+/).map((one) => splitAtColon(one))) : undefined;
   const base = own ? own.get(target?.toLowerCase() ?? '') : text;
-  const whole = (value: string | undefined) => Math.floor((seconds(value) ?? 0) / 1000);
-  return { base: whole(base), max: whole(parameters['pcmk_delay_max']) };
+  const wholeSeconds = (value: string | undefined) => Math.floor((milliseconds(value) ?? 0) / 1000);
+  return { base: wholeSeconds(base), max: wholeSeconds(parameters['pcmk_delay_max']) };
 }
 
 function splitAtColon(text: string): [string, string] {
@@ -154,7 +154,7 @@ function splitAtColon(text: string): [string, string] {
   return [text.slice(0, at).toLowerCase(), text.slice(at + 1)];
 }
 
-/** Actions that may run at the same time; none: as many as are wanted. */
+/** The maximum number of concurrent actions. A negative `pcmk_action_limit` means no limit. */
 export function actionLimit({ parameters }: Device): number {
   const limit = Number.parseInt(parameters['pcmk_action_limit'] ?? '', 10);
   if (!Number.isFinite(limit) || limit === 0) return 1;
@@ -167,7 +167,7 @@ export function attempts({ parameters }: Device, action: string): number {
   return Number.isFinite(given) ? given : 2;
 }
 
-/** Parameters that only the fencer heeds, beside those that begin with `pcmk_`. */
+/** Parameters that are not passed to the agent, like those that begin with `pcmk_`. */
 const OWN_PARAMETERS: ReadonlySet<string> = new Set(['action', 'provides', 'stonith-timeout', 'crm_feature_set']);
 
 /** The agent's arguments, in order. */
@@ -201,7 +201,7 @@ export interface CapableDevice {
   readonly actions: Readonly<Partial<Record<FencingActionName, ActionTerms>>>;
 }
 
-/** The terms on which a node runs an action of a device. Times are in seconds. */
+/** A node's timeout, delays and permission for one action of a device. Times are in seconds. */
 export interface ActionTerms extends Delays {
   readonly timeout?: number | undefined;
   /** This node may not run it. */
@@ -225,6 +225,6 @@ export interface AgentRun {
 export const succeeded = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
 
 export const limited = ({ base, max }: { base: number; max: number }): { base: number; max: number } => {
-  const most = max === 0 ? base : max;
-  return { base: Math.min(base, most), max: most };
+  const limit = max === 0 ? base : max;
+  return { base: Math.min(base, limit), max: limit };
 };

@@ -8,7 +8,7 @@ import { Recent } from '../history/incidents/recent.js';
 import { openReport } from '../history/timeline/report.js';
 import { nodeError, onEach } from '../hosts/fanout.js';
 import type { Runner } from '../hosts/runner.js';
-import { readText, unpackedText } from '../os/fs/text.js';
+import { decodeContent, readText } from '../os/fs/text.js';
 import { memberNames } from '../setup/migration/stack.js';
 import { type Finding, hostFindings, unchecked } from './findings.js';
 
@@ -71,7 +71,7 @@ async function inputsOn(runner: Runner, node: string): Promise<SavedInput[]> {
       const first = at - (at % FILES_PER_FETCH);
       const content = (await fetched.get(first, () => fetchFrom(first))).get(file);
       if (!content) throw new CibError('EIO', 'the file is empty or cannot be read');
-      return unpackedText(Buffer.from(content, 'base64'), file);
+      return decodeContent(Buffer.from(content, 'base64'), file);
     },
   }));
 }

@@ -82,15 +82,14 @@ export function systemAccounts(): Accounts {
 export const daemonAccount = (): Account | undefined => systemAccounts().byName('hacluster');
 
 /**
- * The account that this process runs as; undefined if the host knows none. Not `userInfo`,
- * which on Bun believes the environment: in a shell of `su`, USER may be whoever typed it.
+ * The account that this process runs as, if it has one. Bun's `userInfo` trusts USER, which can be wrong after `su`.
  */
 export function ownAccount(): Account | undefined {
   const uid = process.geteuid?.();
   return uid === undefined ? undefined : systemAccounts().byUid(uid);
 }
 
-/** Name of the user that this process runs as; the number where there is none. */
+/** The name of this process's user, or else the uid. */
 export const ownName = (): string => ownAccount()?.name ?? String(process.geteuid?.() ?? '');
 
 const rows = (text: string, fields: number): string[][] =>

@@ -3,12 +3,12 @@ import { CIB_DIRECTORY } from '../../cib/store/disk.js';
 import type { Environment } from './environment.js';
 import { nodeDirectories } from './fs/directories.js';
 
-/** Nodes of a lab are processes of one host. What the host has is not theirs: they neither change it nor control it. */
+/** Lab nodes are processes on one host. They must not change its files or control its services. */
 
-/** Whether daemons are run by hand, each node in a directory of its own: no service and no setting of the host is theirs. */
+/** Whether this process belongs to a lab, where each node has its own directory. */
 export const isLab = ({ METRONOME_DIR: own }: Environment): boolean => Boolean(own);
 
-/** In the environment of all daemons of a lab's node, and of what they start: these end with the node. */
+/** An environment variable that marks all processes of a lab node, so that they can be killed with it. */
 export const NODE_MARK = 'METRONOME_MACHINE';
 
 /** In a lab that is a copy of a cluster: the directory of the stand-ins' files. */
@@ -28,25 +28,25 @@ export const copyOf = ({ METRONOME_DIR: own }: Environment): string | undefined 
 export const isCopy = (env: Environment): boolean => copyOf(env) !== undefined;
 
 const COROSYNC_CONF = '/etc/corosync/corosync.conf';
-const OWN = /^\/(?:etc|var\/lib)\//;
+const PER_NODE_PATH = /^\/(?:etc|var\/lib)\//;
 
-/** Where a node has a file that hosts have at this path: one of a lab has it below its own directory. */
+/** Maps a host path to this node's file, which in a lab is below the node's directory. */
 export function nodeFile(env: Environment, path: string): string {
   const [directory] = env['METRONOME_DIR']?.split(':') ?? [];
-  if (!directory || !OWN.test(path) || path.startsWith(`${dirname(directory)}/`)) return path;
+  if (!directory || !PER_NODE_PATH.test(path) || path.startsWith(`${dirname(directory)}/`)) return path;
   if (path === COROSYNC_CONF) return env['COROSYNC_MAIN_CONFIG_FILE'] || join(directory, 'corosync.conf');
   if (path.startsWith(CIB_DIRECTORY)) return join(nodeDirectories(env).cib, path.slice(CIB_DIRECTORY.length));
   return join(directory, path);
 }
 
 /** Programs that work on the host itself: its services and processes, its certificates, its watchdog. */
-const OF_HOST = new Set([
+const HOST_PROGRAMS = new Set([
   ...['corosync-qdevice-net-certutil', 'corosync-qdevice-tool', 'corosync-qnetd-certutil', 'corosync-qnetd-tool'],
   ...['booth', 'certutil', 'iptables', 'killall', 'sbd', 'service', 'systemctl'],
 ]);
 
-/** Why a program is not run; undefined if it may be. */
+/** @returns why a program must not run in this lab; undefined if it may */
 export const withheld = (env: Environment, program: string): string | undefined =>
-  isLab(env) && OF_HOST.has(program)
+  isLab(env) && HOST_PROGRAMS.has(program)
     ? `${program} is not available in this lab: use 'crm lab up --netns' to run the host's programs`
     : undefined;

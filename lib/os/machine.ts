@@ -1,34 +1,31 @@
 import type { Cancel, Clock } from './time/clock.js';
 
-/** What every machine is told when its deadline has come. */
+/** The event that a machine gets at its deadline. */
 export interface Tick {
   readonly kind: 'tick';
 }
 
-/**
- * The logic of a daemon, or a part of it, as a state machine. It touches nothing itself: the same
- * events at the same times give the same effects, so that it can be simulated and replayed.
- */
+/** A daemon's logic as a deterministic state machine without I/O, so that it can be simulated and replayed. */
 export interface Machine<Event, Effect> {
   /**
-   * Take an event and say what is to be done, in order.
-   * @param now milliseconds of the monotonic clock
+   * Handles an event, and returns the effects to perform, in order.
+   * @param now monotonic milliseconds
    */
   step(event: Event | Tick, now: number): readonly Effect[];
-  /** When, on the monotonic clock, it wants a tick; undefined if it waits for events only. */
+  /** The monotonic time of its next tick, if it needs one. */
   readonly deadline: number | undefined;
 }
 
-/** A machine that runs: events go in here. */
+/** The handle of a running machine. */
 export interface Running<Event> {
   post(event: Event): void;
-  /** It gets no more events; what it asked for is no longer waited for. */
+  /** Cancels its timer, and drops all further events. */
   stop(): void;
 }
 
 /**
- * Feed a machine with events and ticks, and carry out its effects. An event that an effect gives
- * rise to has its turn after the other effects of its step.
+ * Feeds a machine with events and ticks, and performs its effects. An event that an effect posts is queued until the
+ * other effects of that step are done.
  */
 export function runMachine<Event, Effect>(
   machine: Machine<Event, Effect>,

@@ -14,27 +14,26 @@ import { openSyslog } from './logging/syslog.js';
 import { handOver } from './processes/privileges.js';
 import type { Clock } from './time/clock.js';
 
-/** Where a daemon of a node tells what it does. */
+/** A daemon's logs. */
 export interface NodeLog {
   readonly log: Log;
   readonly logFile: string;
-  /** Where events are written. */
+  /** The path of the event log. */
   readonly events: string;
 }
 
-/** What every daemon is told by its command line, and by the environment (`/etc/default/pacemaker`). */
+/** The settings of every daemon, from its command line and environment (`/etc/default/pacemaker`). */
 export interface DaemonSettings extends NodeLog {
-  /** No cluster is there: it works by itself. */
+  /** Run without a cluster. */
   readonly standAlone: boolean;
-  /** TCP port to listen on, of daemons that do. */
+  /** The TCP port, for daemons that listen on one. */
   readonly port: number | undefined;
 }
 
-/** Milliseconds between two looks at the sizes of the logs. */
-const ROTATION = 600_000;
-/** Bytes at which a new file begins. Where logrotate looks after the detail log, it comes first. */
-const LARGE_EVENTS = 32 * 1024 * 1024;
-const LARGE_LOG = 256 * 1024 * 1024;
+const ROTATION_INTERVAL_MS = 600_000;
+/** The sizes at which logs are rotated. If logrotate manages the detail log, it rotates earlier. */
+const MAX_EVENT_LOG_BYTES = 32 * 1024 * 1024;
+const MAX_DETAIL_LOG_BYTES = 256 * 1024 * 1024;
 
 export const OPTIONS = {
   'stand-alone': flag('run in standalone mode, without a cluster', { short: 's' }),
@@ -43,7 +42,7 @@ export const OPTIONS = {
   verbose: count('increase log verbosity; may be repeated', { short: 'V' }),
 } as const;
 
-/** @returns a text to be shown if the command line asks for help, or makes no sense */
+/** @returns the text to print for `--help` or a usage error */
 export function readDaemonSettings(
   name: string,
   args: readonly string[],
@@ -61,24 +60,24 @@ export function readDaemonSettings(
   };
 }
 
-/** The detail log, the events and the system's log, as `PCMK_log…` and `PCMK_debug` say, unless the command line does. */
+/** Opens the detail log, event log and syslog. The command line overrides `PCMK_log…` and `PCMK_debug`. */
 export function openNodeLog(
   name: string,
   env: Environment,
   now: () => number,
   { file, isVerbose }: { readonly file?: string | undefined; readonly isVerbose?: boolean } = {},
 ): NodeLog {
-  const folder = dirname(file ?? defaultLog(env));
+  const directory = dirname(file ?? defaultLog(env));
   try {
     // On a frozen file system, mkdir blocks even if the directory exists.
-    const isNew = !existsSync(folder) && mkdirSync(folder, { recursive: true, mode: 0o750 }) !== undefined;
+    const isNew = !existsSync(directory) && mkdirSync(directory, { recursive: true, mode: 0o750 }) !== undefined;
     const account = isNew && !isLab(env) ? daemonAccount() : undefined;
-    if (account) handOver(folder, account);
+    if (account) handOver(directory, account);
   } catch {
-    // No log is no reason not to serve.
+    // The daemon also runs without a log.
   }
   const logFile = file ?? (isLogUnwanted(env) ? '/dev/null' : defaultLog(env));
-  const events = join(folder, EVENTS_FILE);
+  const events = join(directory, EVENTS_FILE);
   const level: LogLevel = isVerbose || isEnabled(env['PCMK_debug'], name) ? 'debug' : 'info';
   const toFile = openLog(name, level, now, logFile, events);
   const detail = isEnabled(env['PCMK_stderr'], name) ? tee(toFile, openLog(name, level, now)) : toFile;
@@ -87,19 +86,19 @@ export function openNodeLog(
   return { log, logFile, events };
 }
 
-/** Of the system's log; undefined if nothing is to go there. That of a lab's host is not its nodes'. */
+/** The syslog facility; undefined if syslog is disabled, which is the default in a lab. */
 export function logFacility(env: Environment): string | undefined {
   const facility = env['PCMK_logfacility'] || (isLab(env) || env['METRONOME_LAB'] ? 'none' : 'daemon');
   return facility === 'none' ? undefined : facility;
 }
 
-/** Keep the logs of a node from filling its disk, from now on. One of its daemons does that. */
+/** Rotates the node's logs periodically. Only one daemon per node calls this. */
 export function rotateLogs(logs: NodeLog, clock: Clock): void {
-  rotate(logs.events, LARGE_EVENTS);
-  rotate(logs.logFile, LARGE_LOG);
-  clock.after(ROTATION, () => rotateLogs(logs, clock));
+  rotate(logs.events, MAX_EVENT_LOG_BYTES);
+  rotate(logs.logFile, MAX_DETAIL_LOG_BYTES);
+  clock.after(ROTATION_INTERVAL_MS, () => rotateLogs(logs, clock));
 }
 
-/** For all daemons, or for those that are listed. */
+/** The value is a boolean, or a list of daemon names. */
 const isEnabled = (value: string | undefined, name: string): boolean =>
   value !== undefined && (isTrue(value) || value.split(',').includes(name));

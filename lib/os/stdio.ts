@@ -9,8 +9,8 @@ import { harmless } from './logging/printable.js';
 const MEMORY_DEVICES = 1;
 
 /**
- * Write it all, now: the process may exit right after, and a pipe may be full or closed. Text for a terminal loses
- * its control sequences, whatever is in the names of a CIB; a program gets it unchanged.
+ * Writes all data synchronously, since the process may exit right after. A full or closed pipe is not an error. Control
+ * sequences, which names in a CIB may contain, are replaced only on a terminal.
  */
 export function writeAll(fd: number, data: string | Uint8Array): void {
   const bytes = typeof data === 'string' ? Buffer.from(mayBeTerminal(fd) ? harmless(data) : data) : data;

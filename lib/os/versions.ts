@@ -10,13 +10,13 @@ export interface VersionRange {
 declare const COMPILED_PROTOCOL: VersionRange | undefined;
 
 /**
- * One version covers the messages between nodes, to remote nodes and between tools and daemons, and what a CIB
- * request does. "Versions" in ARCHITECTURE.md says when to raise it.
+ * One version covers the messages between nodes, to remote nodes and between tools and daemons, and what a CIB request
+ * does. docs/design/versions.md says when to raise it.
  */
 export const PROTOCOL_VERSIONS: VersionRange =
   typeof COMPILED_PROTOCOL === 'undefined' ? { min: 1, max: 2 } : COMPILED_PROTOCOL;
 
-/** What release 0.1.0 speaks between nodes. */
+/** The protocol between nodes of release 0.1.0. */
 export const UNVERSIONED: VersionRange = { min: 0, max: 0 };
 
 /** Raised when an older build would misread the CIB directory, drafts or labs. Files without one have 1 or 2. */

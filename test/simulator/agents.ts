@@ -292,9 +292,9 @@ export function executorDriver(
       clock: host.clock,
       connect,
       lost: (node) => driver.loseRemote(node),
-      ended: (result) => driver.tell({ kind: 'result', result }),
-      queued: (action) => driver.tell({ ...action, kind: 'queued' }),
-      leaving: (node) => driver.tell({ kind: 'leaving', node }),
+      ended: (result) => driver.broadcast({ kind: 'result', result }),
+      queued: (action) => driver.broadcast({ ...action, kind: 'queued' }),
+      leaving: (node) => driver.broadcast({ kind: 'leaving', node }),
     });
   const agents = new SimulatedAgents(node, host, world.random, world.reality, (...run) => world.fault(...run), nodes);
   const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log: () => {} });

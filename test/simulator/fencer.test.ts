@@ -93,7 +93,7 @@ class Story {
   }
 }
 
-t.test(`a node counts as fenced only if it was, and all know the same (${SEEDS} seeds)`, async (t) => {
+t.test(`a node counts as fenced only if it was, and all histories agree (${SEEDS} seeds)`, async (t) => {
   for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
     const story = new Story(seed);
     for (const name of NAMES) await story.boot(name);

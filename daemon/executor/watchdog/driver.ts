@@ -96,7 +96,7 @@ export class RemoteWatchdog {
     return running;
   }
 
-  /** Another cluster node, or none, is now the one that clients here reach. */
+  /** Local clients are now proxied to another cluster node, or to none. */
   hostChanged(isConnected: boolean): void {
     this.disconnect();
     this.generation++;

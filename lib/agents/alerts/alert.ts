@@ -7,12 +7,12 @@ import type { ActionResult, AlertRun } from '../../clients/executor/executor.js'
 import type { FencingAction } from '../../clients/fencer/fencer.js';
 import type { AlertKind, Recipient } from './recipients.js';
 
-/** Something that people may want to be told. */
+/** An event that can trigger alerts. */
 export type AlertEvent =
   /** State: `member` or `lost`. */
   | { readonly kind: 'node'; readonly node: string; readonly nodeId: number; readonly state: string }
   | { readonly kind: 'fencing'; readonly action: FencingAction }
-  /** The exit status that was hoped for. */
+  /** `expected` is the exit status that the transition expected. */
   | { readonly kind: 'resource'; readonly node: string; readonly result: ActionResult; readonly expected: number }
   | {
       readonly kind: 'attribute';
@@ -22,9 +22,9 @@ export type AlertEvent =
       readonly value: string;
     };
 
-/** What to run for an event: one agent for each recipient who wants to hear of it. */
+/** One agent run for each recipient that has selected the event. */
 export function alertsFor(event: AlertEvent, recipients: readonly Recipient[], now: Date): AlertRun[] {
-  // A probe that finds what was expected is no news.
+  // A probe with the expected result triggers no alert.
   if (event.kind === 'resource') {
     const { request, exitStatus } = event.result;
     if (request.interval === 0 && request.action === 'monitor' && exitStatus === event.expected) return [];

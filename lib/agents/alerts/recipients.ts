@@ -5,16 +5,15 @@ import { parseInterval } from '../../../cib/time/interval.js';
 import { localTime } from '../../../cib/time/local.js';
 import type { Element } from '../../../cib/xml/element.js';
 
-/** What alerts can be about. */
 export type AlertKind = 'node' | 'fencing' | 'resource' | 'attribute';
 
-/** One alert agent and whom it is to tell, as the CIB's `alerts` section has it. */
+/** An alert agent with one of its recipients, from the CIB's `alerts` section. */
 export interface Recipient {
-  /** Of the alert. */
+  /** The alert's id. */
   readonly id: string;
-  /** The program. */
+  /** The agent's path. */
   readonly path: string;
-  /** Whatever the agent makes of it: an address, a file; empty if there is none. */
+  /** An agent-specific value, such as an address or a file; empty without a recipient. */
   readonly recipient: string;
   readonly kinds: ReadonlySet<AlertKind>;
   /** Names of the attributes of interest; all if absent. */
@@ -23,13 +22,13 @@ export interface Recipient {
   readonly timeout: number;
   /** As for strftime(3). */
   readonly timestampFormat: string;
-  /** Environment variables of the user's own. */
+  /** Instance attributes, passed as environment variables. */
   readonly variables: ReadonlyMap<string, string>;
 }
 
 const DEFAULTS = {
   recipient: '',
-  // Attributes change often: who wants to hear of them says so.
+  // Attribute alerts are frequent, so they must be selected explicitly.
   kinds: new Set<AlertKind>(['node', 'fencing', 'resource']),
   timeout: 30_000,
   timestampFormat: '%H:%M:%S.%06N',
@@ -43,22 +42,22 @@ const SELECTIONS: Readonly<Record<string, AlertKind>> = {
   select_attributes: 'attribute',
 };
 
-/** Everyone who is to be told, in the order of the `alerts` element. */
+/** The enabled recipients, in configuration order. */
 export function readRecipients(alerts: Element | undefined, now: Date): Recipient[] {
   return [...(alerts?.elements('alert') ?? [])].flatMap((alert) => {
     const path = alert.get('path');
-    const common = path === undefined ? undefined : refine({ ...DEFAULTS, id: alert.id ?? '', path }, alert, now);
+    const common = path === undefined ? undefined : applySettings({ ...DEFAULTS, id: alert.id ?? '', path }, alert, now);
     if (!common) return [];
     const recipients = [...alert.elements('recipient')];
     if (recipients.length === 0) return [common];
     return recipients.flatMap(
-      (recipient) => refine({ ...common, recipient: recipient.get('value') ?? '' }, recipient, now) ?? [],
+      (recipient) => applySettings({ ...common, recipient: recipient.get('value') ?? '' }, recipient, now) ?? [],
     );
   });
 }
 
-/** With what an alert, or one of its recipients, has of its own. @returns undefined if it is disabled */
-function refine(base: Recipient, xml: Element, now: Date): Recipient | undefined {
+/** Applies the settings of an alert or recipient element. @returns undefined if it is disabled */
+function applySettings(base: Recipient, xml: Element, now: Date): Recipient | undefined {
   const meta = unpackNvpairs(xml, 'meta_attributes', { now: localTime(now) }).values;
   const enabled = meta.get('enabled');
   if (enabled !== undefined && !isTrue(enabled)) return undefined;

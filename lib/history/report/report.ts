@@ -162,10 +162,10 @@ async function hideSecrets(context: ReportContext, files: Files, { hidden }: Rep
 
 /** Saved inputs are compressed. @throws CibError `EIO` if one cannot be read: it must not go out as it is */
 async function maskedInput(path: string, content: Buffer, hide: (text: string) => Promise<string>) {
-  const { pack, unpack } = await import('../../os/fs/packing.js');
-  const text = Buffer.from(unpack('bzip2', content, path)).toString('utf8');
+  const { compress, decompress } = await import('../../os/fs/compression.js');
+  const text = Buffer.from(decompress('bzip2', content, path)).toString('utf8');
   const masked = await hide(text);
-  return masked === text ? content : Buffer.from(pack('bzip2', Buffer.from(masked), path));
+  return masked === text ? content : Buffer.from(compress('bzip2', Buffer.from(masked), path));
 }
 
 function describe(

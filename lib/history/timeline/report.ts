@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
-import { lookBeforeWriting } from '../../os/fs/link.js';
+import { statUnlessPlanted } from '../../os/fs/link.js';
 import { EVENTS_FILE, type EventRecord } from '../../os/logging/events.js';
 import { readEvents } from './timeline.js';
 
@@ -87,7 +87,7 @@ const UNTRUSTED = ['--no-same-owner', '--no-same-permissions', '--no-overwrite-d
 function unpacked(archive: string): string {
   if (!ARCHIVE.test(archive)) throw new CibError('EINVAL', `${archive}: this doesn't look like a report tarball`);
   const directory = archive.replace(ARCHIVE, '');
-  const old = lookBeforeWriting(directory);
+  const old = statUnlessPlanted(directory);
   if (old && statSync(archive).mtimeMs - old.mtimeMs < 60_000) return directory;
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(directory, { mode: 0o700 });

@@ -8,7 +8,7 @@ import type { CopyStore } from '../../agents/stand-ins/store.js';
 import { openLive } from '../../clients/cib/live.js';
 import { connectLauncher } from '../../clients/launcher/launcher.js';
 import { copyNodeDirectory, copyOf } from '../../os/lab.js';
-import { LONGEST_PATH } from '../../os/net/sockets.js';
+import { MAX_SOCKET_PATH_BYTES } from '../../os/net/sockets.js';
 import { systemClock } from '../../os/time/clock.js';
 import { schedule } from '../../scheduler/schedule.js';
 import type { Lab } from '../lab.js';
@@ -34,7 +34,7 @@ export interface StartedCopy {
 export async function startCopy(lab: Lab, plan: CopyPlan, conditions: Partial<Conditions> = {}): Promise<StartedCopy> {
   const { directory, exists } = lab.layout;
   if (exists) throw new CibError('EEXIST', `there is already a lab in ${directory}: run 'crm lab down --delete' first`);
-  if (Buffer.byteLength(`${copyNodeDirectory(directory, 'n', MAX_NODES)}/run/membership`) > LONGEST_PATH)
+  if (Buffer.byteLength(`${copyNodeDirectory(directory, 'n', MAX_NODES)}/run/membership`) > MAX_SOCKET_PATH_BYTES)
     throw new CibError('EINVAL', `the path ${directory} is too long for the sockets of a lab`);
   if (copyOf({ METRONOME_DIR: copyNodeDirectory(directory, 'n', 1) }) !== directory)
     throw new CibError('EINVAL', `invalid lab directory ${directory}: expected a path below / without ':'`);

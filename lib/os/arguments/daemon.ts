@@ -2,30 +2,30 @@ import { optionLine } from './help.js';
 import { flag, type OptionTable } from './option.js';
 import { type Args, parseArgs, UsageError } from './parse.js';
 
-/** A text to be shown in the place of running, and the exit status. */
+/** Help or a usage error to print instead of running, and the exit status. */
 export interface Shown {
   readonly text: string;
   readonly status: number;
 }
 
-const MISUSE = 64;
+const EX_USAGE = 64;
 
-/** Read a daemon's command line by its table. */
+/** Parses a daemon's command line. */
 export function readDaemonOptions<const Options extends OptionTable>(
   name: string,
   options: Options,
   words: readonly string[],
 ): Args<keyof Options & string> | Shown {
   const all = { ...options, help: flag('show this help and exit', { short: '?', aliases: ['h'] }) };
-  const misused = (problem: string): Shown => ({ text: `${name}: ${problem}\n`, status: MISUSE });
+  const usageError = (problem: string): Shown => ({ text: `${name}: ${problem}\n`, status: EX_USAGE });
   try {
     const args = parseArgs<OptionTable>(all, words);
     if (args.has('help')) return { text: helpText(name, all), status: 0 };
     const [extra] = args.positional;
-    return extra === undefined ? (args as Args<keyof Options & string>) : misused(`Unexpected argument ${extra}`);
+    return extra === undefined ? (args as Args<keyof Options & string>) : usageError(`Unexpected argument ${extra}`);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return misused(error.message);
+    return usageError(error.message);
   }
 }
 

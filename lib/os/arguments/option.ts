@@ -1,9 +1,6 @@
-/**
- * The option table of a program, be it a tool, a daemon or `crm` itself: the one place where its options
- * are written down. Parser, help, shell completion and man page are all made from it.
- */
+/** A program's option table, from which its parser, help, completions and man page are generated. */
 
-/** What a value stands for; shell completion and the `crm` shell offer candidates by it. */
+/** The type of a value, which selects its completions. */
 export type ValueKind =
   | 'file'
   | 'directory'
@@ -23,22 +20,22 @@ export type ValueKind =
 
 export interface OptionSpec {
   /**
-   * flag: no value; count: may be repeated; value: one value; optional: perhaps a value, as
-   * `--name=value` or as a following word that is no option.
+   * flag: no value; count: may be repeated; value: one value; optional: a value may be given as `--name=value`, or as
+   * the next word unless that is an option.
    */
   readonly kind: 'flag' | 'count' | 'value' | 'optional';
   readonly short?: string;
   /** Other spellings that are accepted: `--long` names, or one letter for a short one. */
   readonly aliases?: readonly string[];
-  /** Title of the value in help, e.g. FILE. */
+  /** The value's placeholder in help, e.g. FILE. */
   readonly arg?: string;
   readonly help: string;
   /** Id of the help group it is listed in; the main group if absent. */
   readonly group?: string;
-  /** The allowed values, or what kind of thing the value is. */
+  /** The allowed values. */
   readonly values?: readonly string[];
   readonly complete?: ValueKind;
-  /** What is wrong with a value, if anything: `option` is the word that it was given with. */
+  /** Returns an error message for an invalid value. `option` is the option as it was typed. */
   readonly check?: (text: string, option: string) => string | undefined;
   /** Accepted, but listed in no help. */
   readonly hidden?: boolean;
@@ -53,7 +50,7 @@ export interface HelpGroup {
   readonly id: string;
   /** Heading, e.g. "Commands:". */
   readonly title: string;
-  /** What `--help-ID` is described as, e.g. "Show command help". */
+  /** The description of `--help-ID`, e.g. "Show command help". */
   readonly help: string;
 }
 

@@ -30,7 +30,7 @@ export interface Occurrence<Name extends string = string> {
 /** The options of one command line, by the long names of its table. */
 export class Args<Name extends string = string> {
   constructor(
-    /** In the order given; what comes later wins where options exclude each other. */
+    /** In command-line order. Of mutually exclusive options, the last wins. */
     readonly given: readonly Occurrence<Name>[],
     readonly positional: readonly string[],
   ) {}
@@ -75,16 +75,15 @@ function lookup(table: OptionTable): Lookup {
 }
 
 export interface ParseOptions {
-  /** Told of each value that follows the letter of its option in the same word. */
+  /** Called for a value that is attached to a short option, as in `-nVALUE`. */
   readonly attached?: (option: string, value: string) => void;
-  /** Options stand before all other words: from the first of these on, nothing is an option. */
+  /** Stop parsing options at the first positional argument. */
   readonly leading?: boolean;
 }
 
 /**
- * Parse a command line as GLib's option parser and Pacemaker's front of it do: long options with
- * `=VALUE` or a following word, bundled short options, a value that looks like a negative number
- * or `-INFINITY` taken as a value, `--` ending the options.
+ * Parses a command line as Pacemaker does with GLib: long options with `=VALUE` or a following word, bundled short
+ * options, and `--`. A negative number or `-INFINITY` is not an option.
  * @throws UsageError
  */
 export function parseArgs<T extends OptionTable>(

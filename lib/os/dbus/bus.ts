@@ -2,7 +2,7 @@ import { connect, type Socket } from 'node:net';
 import { nextSerial } from '../serial.js';
 import { type BusMessage, type BusValue, readMessage, writeMessage } from './message.js';
 
-/** An error that the other end answered with. */
+/** A D-Bus error reply. */
 export class BusError extends Error {
   constructor(
     /** `org.freedesktop.systemd1.NoSuchUnit` … */
@@ -13,7 +13,7 @@ export class BusError extends Error {
   }
 }
 
-/** An object of a service, and the interface by which it is spoken to. */
+/** An object of a service, and the interface to call. */
 export interface BusObject {
   readonly destination: string;
   readonly path: string;
@@ -22,9 +22,9 @@ export interface BusObject {
 
 /** A connection to a message bus. */
 export interface Bus {
-  /** Call a method, whose arguments are texts. @throws BusError */
+  /** Calls a method with string arguments. @throws BusError */
   call(object: BusObject, method: string, ...texts: readonly string[]): Promise<readonly BusValue[]>;
-  /** Signals that were asked for with `AddMatch`. */
+  /** Receives the signals that match an `AddMatch` rule. */
   onSignal(listener: (signal: BusMessage) => void): void;
   onClosed(listener: () => void): void;
   close(): void;
@@ -48,7 +48,7 @@ export async function connectSystemBus(env: Readonly<Record<string, string | und
   return bus;
 }
 
-/** The kernel tells the bus who we are; it wants to hear it from us all the same. */
+/** EXTERNAL authentication: the bus checks the claimed uid against the socket's credentials. */
 function authenticate(socket: Socket): Promise<void> {
   return new Promise((resolve, reject) => {
     const failed = (why: string) => reject(new BusError('org.freedesktop.DBus.Error.NoServer', why));
@@ -71,12 +71,12 @@ function authenticate(socket: Socket): Promise<void> {
 class SocketBus implements Bus {
   private readonly waiting = new Map<number, (reply: BusMessage) => void>();
   private readonly listeners: ((signal: BusMessage) => void)[] = [];
-  private readonly ends: (() => void)[] = [];
+  private readonly closeListeners: (() => void)[] = [];
   private serial = 0;
   private pending: Buffer = Buffer.alloc(0);
 
   constructor(private readonly socket: Socket) {
-    socket.on('data', (chunk: Buffer) => this.take(chunk));
+    socket.on('data', (chunk: Buffer) => this.receive(chunk));
     socket.on('close', () => this.closed());
   }
 
@@ -98,22 +98,22 @@ class SocketBus implements Bus {
   }
 
   onClosed(listener: () => void): void {
-    this.ends.push(listener);
+    this.closeListeners.push(listener);
   }
 
   close(): void {
     this.socket.destroy();
   }
 
-  private take(chunk: Buffer): void {
+  private receive(chunk: Buffer): void {
     this.pending = this.pending.length === 0 ? chunk : Buffer.concat([this.pending, chunk]);
     for (let next = readMessage(this.pending); next; next = readMessage(this.pending)) {
       this.pending = this.pending.subarray(next.size);
       const { message } = next;
       if (message.kind === 'signal') for (const listener of this.listeners) listener(message);
-      const answered = message.replyTo === undefined ? undefined : this.waiting.get(message.replyTo);
+      const resolve = message.replyTo === undefined ? undefined : this.waiting.get(message.replyTo);
       if (message.replyTo !== undefined) this.waiting.delete(message.replyTo);
-      answered?.(message);
+      resolve?.(message);
     }
   }
 
@@ -121,6 +121,6 @@ class SocketBus implements Bus {
     const error = { kind: 'error', serial: 0, errorName: 'org.freedesktop.DBus.Error.Disconnected' } as const;
     for (const resolve of this.waiting.values()) resolve({ ...error, body: ['D-Bus connection lost'] });
     this.waiting.clear();
-    for (const listener of this.ends.splice(0)) listener();
+    for (const listener of this.closeListeners.splice(0)) listener();
   }
 }

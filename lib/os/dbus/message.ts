@@ -1,9 +1,9 @@
 /**
- * Messages of D-Bus and their values ("D-Bus Specification", Message Protocol and Type System): as
- * much of it as a client of system services needs.
+ * The subset of the D-Bus wire format that a client of system services needs ("D-Bus Specification", Message Protocol
+ * and Type System).
  */
 
-/** Numbers, texts, lists and structures as arrays, dictionaries as maps; variants as what is in them. */
+/** Arrays and structures are arrays, dictionaries are maps, and variants are unwrapped. */
 export type BusValue = number | bigint | boolean | string | readonly BusValue[] | ReadonlyMap<BusValue, BusValue>;
 
 export type MessageKind = 'call' | 'reply' | 'error' | 'signal';
@@ -26,7 +26,7 @@ export interface BusMessage {
 
 const KINDS: readonly (MessageKind | undefined)[] = [undefined, 'call', 'reply', 'error', 'signal'];
 
-/** Header fields by their numbers, and of what type they are. */
+/** The names and types of the header fields, indexed by code. */
 const FIELDS = [
   undefined,
   ['path', 'o'],
@@ -64,7 +64,7 @@ function typesOf(signature: string): string[] {
   return types;
 }
 
-/** Writes what clients send: numbers, texts, and lists and structures of them. */
+/** Marshals the types that our calls use. */
 class Writer {
   private buffer = Buffer.alloc(256);
   size = 0;

@@ -4,7 +4,7 @@ import type { Native } from './native.js';
 
 /** Of poll(2). */
 const POLLIN = 1;
-/** POLLERR, POLLHUP and POLLNVAL: there will never be anything to read again. */
+/** POLLERR, POLLHUP and POLLNVAL. */
 const CLOSED = 0x38;
 
 interface Polled {
@@ -13,7 +13,7 @@ interface Polled {
   readonly revents: number;
 }
 
-/** The calls of the C library by which descriptors are watched. */
+/** Declares poll(2) and eventfd(2). */
 export function declarePolling(native: Native) {
   const system = native.load('libc.so.6');
   const polled = native.struct({ fd: 'int', events: 'short', revents: 'short' });
@@ -25,7 +25,7 @@ export function declarePolling(native: Native) {
 
 type Polling = ReturnType<typeof declarePolling>;
 
-/** Settles when a descriptor has something to read, however long that takes. */
+/** Resolves when a descriptor is readable. It has no timeout. */
 export const readable = ({ poll }: Polling, fd: number): Promise<void> =>
   new Promise((resolve, reject) => {
     poll.async([{ fd, events: POLLIN, revents: 0 }], 1, -1, (error: Error | null) =>
@@ -33,13 +33,12 @@ export const readable = ({ poll }: Polling, fd: number): Promise<void> =>
     );
   });
 
-/** What is added to a counter of eventfd(2) to wake who waits for it. */
+/** Written to an eventfd to wake its reader. */
 const ONE = Buffer.from(new BigUint64Array([1n]).buffer);
 
 /**
- * Calls back whenever a native library's descriptor has something to read. Node can only watch
- * descriptors of its own, so poll(2) waits in a thread, one for all descriptors. Another descriptor
- * wakes it when it is to wait for others, or the process ends, which waits for its threads.
+ * Calls back when a native library's descriptor is readable. Node cannot watch foreign descriptors, so one thread polls
+ * them all. An eventfd wakes that thread when the set changes, and at exit, which waits for threads.
  */
 export class DescriptorWatch {
   private readonly dispatchers = new Map<number, (events: number) => unknown>();
@@ -61,8 +60,8 @@ export class DescriptorWatch {
   }
 
   /**
-   * Watch a connection whose end is that of all.
-   * @param dispatch takes what is there; throws if it is broken. Nothing else is dispatched until its promise settles.
+   * Watches a connection whose loss ends the whole watch.
+   * @param dispatch reads the pending data, and throws if the connection is broken. Other dispatches wait for it.
    */
   add(descriptor: number, dispatch: () => void | Promise<void>): void {
     this.addRaw(descriptor, async (events) => {
@@ -77,13 +76,13 @@ export class DescriptorWatch {
     this.wake();
   }
 
-  /** To be called before the descriptor is closed: its number may soon be that of another. */
+  /** Call this before closing the descriptor, because its number can be reused. */
   remove(descriptor: number): void {
     this.dispatchers.delete(descriptor);
     this.wake();
   }
 
-  /** Settles when nothing is looked at any more. */
+  /** Resolves when polling has ended. */
   stop(): Promise<void> {
     this.stopped = true;
     this.wake();

@@ -1,6 +1,6 @@
 import { loadNative } from './native.js';
 
-/** Calls of the C library that Node does not have, each as its man page tells. */
+/** C library functions that Node lacks. */
 export interface Libc {
   fcntl(fd: number, command: number, value: number): number;
   mlock(address: bigint, length: bigint): number;
@@ -19,10 +19,7 @@ export interface Libc {
   waitpid(pid: number, status: Int32Array, options: number): number;
 }
 
-/**
- * The executable is built with `build/bun/libc.js` in the place of this file: nearly every daemon needs these calls,
- * and most need nothing else that `koffi` is for.
- */
+/** The executable uses `build/bun/libc.js` instead of this file, so that most daemons need not load `koffi`. */
 export async function loadLibc(): Promise<Libc> {
   const libc = (await loadNative()).load('libc.so.6');
   return {

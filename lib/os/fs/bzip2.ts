@@ -14,9 +14,9 @@ function deprioritise(pid: number): void {
   }
 }
 
-/** Write a text to a file, compressed, while others go on. @throws CibError `compression`, and system errors */
+/** Compresses a text into a file, asynchronously. @throws CibError `compression`, and system errors */
 export async function bzip2To(path: string, text: string): Promise<void> {
-  // What is there may be a link to another's file.
+  // The existing file may be a link to another user's.
   await rm(path, { force: true });
   const file = await open(path, 'wx', 0o640);
   await compress(text, file.fd, path).finally(() => file.close());

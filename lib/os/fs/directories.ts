@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import type { Environment } from '../environment.js';
 
-/** Where the daemons of a node keep their files, and who looks for them finds them. */
+/** The directories of a node's daemons. */
 export interface NodeDirectories {
   readonly cib: string;
   /** Saved inputs of transitions. */
   readonly inputs: string;
   readonly logs: string;
-  /** What can be had again at any time. */
+  /** Files that can be regenerated. */
   readonly cache: string;
 }
 
@@ -19,7 +19,7 @@ const SYSTEM: NodeDirectories = {
   cache: '/var/cache/crm',
 };
 
-/** Pacemaker's directories, or those of a lab's node; to a client of several nodes, those of the first. */
+/** Pacemaker's directories, or those of a lab node. A client of several lab nodes gets the first node's. */
 export function nodeDirectories({ METRONOME_DIR: own }: Environment): NodeDirectories {
   const [directory] = own?.split(':') ?? [];
   if (!directory) return SYSTEM;

@@ -6,8 +6,8 @@ const LOCK_EX = 2;
 const LOCK_NB = 4;
 
 /**
- * Take a directory for this process, until it ends, however it ends: the kernel keeps the lock.
- * @throws an error `EADDRINUSE` if another process has it
+ * Locks a directory until this process exits. The kernel releases the lock even after a crash.
+ * @throws an error `EADDRINUSE` if another process holds the lock
  */
 export async function lockDirectory(path: string): Promise<void> {
   const { flock } = await loadLibc();
@@ -17,7 +17,7 @@ export async function lockDirectory(path: string): Promise<void> {
   throw Object.assign(new Error(`${path} is in use by another daemon`), { code: 'EADDRINUSE' });
 }
 
-/** Run a task once no other process has the directory. The wait blocks this process. */
+/** Runs a task with the directory locked. Waiting for the lock blocks this process. */
 export async function withDirectoryLock(path: string, task: () => void): Promise<void> {
   const { flock } = await loadLibc();
   const fd = openSync(path, 'r');

@@ -2,18 +2,18 @@ import { close, constants, fchown, fdatasync, ftruncate, open, write, writev } f
 import { lchown, link, lstat, mkdir, open as openHandle, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-/** The disk as a daemon sees it. Every failure is an error with Node's `code` (`ENOSPC`, `EIO` …). */
+/** A daemon's file system interface. Every error has Node's `code` (`ENOSPC`, `EIO` …). */
 export interface Files {
-  /** Names in a directory, in no order; empty if there is none. */
+  /** A directory's entries, unsorted; empty if it does not exist. */
   list(directory: string): Promise<string[]>;
   read(path: string): Promise<Buffer>;
   /** In bytes. */
   size(path: string): Promise<number>;
-  /** A file to append to: made anew, empty, or an existing one from `from` on. */
+  /** Creates an empty file to append to or, with `from`, truncates an existing one to that length. */
   append(path: string, from?: number): Promise<AppendFile>;
   rename(from: string, to: string): Promise<void>;
   link(existing: string, path: string): Promise<void>;
-  /** Also a directory with all that is in it; what is not there is no error. */
+  /** Removes recursively. A missing path is not an error. */
   remove(path: string): Promise<void>;
   makeDirectory(path: string): Promise<void>;
   /** Make renames and new names in a directory durable. */
@@ -36,8 +36,8 @@ export interface Owner {
 const { O_RDONLY, O_RDWR, O_WRONLY, O_CREAT, O_EXCL, O_NOFOLLOW, O_NONBLOCK } = constants;
 
 /**
- * The disk itself. Files are readable by their owner alone; `owner` gets them, if this is root. As
- * `owner` may then put anything into the directory, no link is followed there, and nothing waited for.
+ * The real file system. New files are private, and root gives them to `owner`. Since `owner` can then create anything
+ * in the directory, files are opened without following links and without blocking.
  */
 export function systemFiles(owner?: Owner): Files {
   return {
@@ -54,14 +54,14 @@ export function systemFiles(owner?: Owner): Files {
     async append(path, from) {
       if (from !== undefined) {
         const fd = await openFile(path, O_RDWR | O_NOFOLLOW | O_NONBLOCK);
-        await new Promise<void>((resolve, reject) => ftruncate(fd, from, settle(resolve, reject)));
+        await new Promise<void>((resolve, reject) => ftruncate(fd, from, callbackFor(resolve, reject)));
         return new SystemAppendFile(fd, from);
       }
-      // What is there may be open elsewhere, or a link to another's file: it gives way to a new one.
+      // The existing file may be open elsewhere, or be a link to another user's.
       await rm(path, { force: true });
       const fd = await openFile(path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW);
       if (owner)
-        await new Promise<void>((resolve, reject) => fchown(fd, owner.uid, owner.gid, settle(resolve, reject)));
+        await new Promise<void>((resolve, reject) => fchown(fd, owner.uid, owner.gid, callbackFor(resolve, reject)));
       return new SystemAppendFile(fd, 0);
     },
     rename,
@@ -88,14 +88,14 @@ export function systemFiles(owner?: Owner): Files {
 const openFile = (path: string, flags: number): Promise<number> =>
   new Promise((resolve, reject) => open(path, flags, 0o600, (error, fd) => (error ? reject(error) : resolve(fd))));
 
-const settle =
+const callbackFor =
   (resolve: () => void, reject: (error: Error) => void) =>
   (error: Error | null): void => {
     if (error) reject(error);
     else resolve();
   };
 
-/** On callbacks, not promises of file handles: it is what every acknowledged change waits for. */
+/** Uses callbacks instead of the slower file handles, because every acknowledged change waits for it. */
 class SystemAppendFile implements AppendFile {
   constructor(
     private readonly fd: number,
@@ -107,7 +107,7 @@ class SystemAppendFile implements AppendFile {
   }
 
   async writeAll(data: readonly Buffer[]): Promise<void> {
-    // Many small pieces by one call; a short write is completed piece by piece.
+    // Writes in batches, and completes any short write.
     for (let from = 0; from < data.length; from += 512) {
       const batch = data.slice(from, from + 512);
       const wanted = batch.reduce((size, { length }) => size + length, 0);
@@ -120,11 +120,11 @@ class SystemAppendFile implements AppendFile {
   }
 
   sync(): Promise<void> {
-    return new Promise((resolve, reject) => fdatasync(this.fd, settle(resolve, reject)));
+    return new Promise((resolve, reject) => fdatasync(this.fd, callbackFor(resolve, reject)));
   }
 
   close(): Promise<void> {
-    return new Promise((resolve, reject) => close(this.fd, settle(resolve, reject)));
+    return new Promise((resolve, reject) => close(this.fd, callbackFor(resolve, reject)));
   }
 
   private writeRest(data: Buffer, resolve: () => void, reject: (error: Error) => void): void {
@@ -140,7 +140,7 @@ class SystemAppendFile implements AppendFile {
   }
 }
 
-/** Write a whole file so that after a crash there is the old one or the new one, never a part. */
+/** Replaces a file atomically, also across a crash. */
 export async function replaceFile(files: Files, path: string, parts: readonly Buffer[]): Promise<void> {
   const temporary = `${path}.new`;
   const file = await files.append(temporary);
@@ -153,7 +153,7 @@ export async function replaceFile(files: Files, path: string, parts: readonly Bu
     }
     await files.rename(temporary, path);
   } catch (error) {
-    // On a full disk it would take what is left.
+    // On a full disk, the partial file would use up the remaining space.
     await files.remove(temporary).catch(() => {});
     throw error;
   }

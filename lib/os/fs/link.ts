@@ -1,27 +1,27 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, type Stats, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** Of a directory in which anybody may make files, as `/tmp`: sticky, and writable by others. */
+/** The mode bits of a directory like `/tmp`: sticky and world-writable. */
 const PUBLIC = 0o1002;
 
 /**
- * What is at a path that is to be written to, unless another user has put it in the way: a link decides which file
- * is overwritten, and who has made a file or a pipe in `/tmp` reads what goes into it.
- * @returns undefined if nothing is there
+ * Checks that no other user has planted something at a path that will be written. A link would redirect the write, and
+ * the owner of a file or pipe in `/tmp` could read the data.
+ * @returns undefined if the path does not exist
  * @throws an error `EACCES`
  */
-export function lookBeforeWriting(path: string): Stats | undefined {
+export function statUnlessPlanted(path: string): Stats | undefined {
   const found = lstatSync(path, { throwIfNoEntry: false });
   if (found) refusePlanted(path, found);
   return found;
 }
 
 /**
- * Open a file to write to it, unless another user has put something in the way, be it in the last moment.
- * @throws system errors; `EACCES` or `ELOOP` for that
+ * Opens a file for writing with the same check, free of races.
+ * @throws system errors; `EACCES` or `ELOOP` for a planted file
  */
 export function openUnlessPlanted(path: string, flags: number, mode?: number): number {
-  if (lookBeforeWriting(path)?.isSymbolicLink()) return openSync(path, flags, mode);
+  if (statUnlessPlanted(path)?.isSymbolicLink()) return openSync(path, flags, mode);
   const fd = openSync(path, flags | constants.O_NOFOLLOW, mode);
   try {
     refusePlanted(path, fstatSync(fd));
@@ -34,7 +34,7 @@ export function openUnlessPlanted(path: string, flags: number, mode?: number): n
 
 const isOurs = ({ uid }: Stats): boolean => uid === 0 || uid === process.geteuid?.();
 
-/** Is a file neither ours, nor root's, nor of whom its directory is? */
+/** Whether a file's owner is neither this user, root, nor the owner of its directory. */
 export const isForeign = (path: string, file: Stats): boolean =>
   !isOurs(file) && file.uid !== statSync(dirname(path)).uid;
 

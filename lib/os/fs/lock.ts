@@ -9,15 +9,14 @@ const RETRY_MS = 10;
 const LOCK_TIMEOUT_MS = 30_000;
 
 /**
- * Run something while no other of our processes runs such a thing for the same file. The lock is a
- * symbolic link beside the file that names its holder instead of a target: it is there with its
- * content or not at all, however full the disk is, and one left by a crash is noticed.
- * @throws CibError `EBUSY` if the file stays locked for half a minute; system errors if none can be made
+ * Runs a task under an advisory lock on a file. The lock is a symbolic link beside the file, whose target names the
+ * holder. So it is created atomically even on a full disk, and a stale one can be detected.
+ * @throws CibError `EBUSY` after 30 s; system errors if the lock cannot be created
  */
 export async function withLock<T>(path: string, run: () => Promise<T>): Promise<T> {
   const target = realpathSync(path);
   const own = holder();
-  const locks = placesFor(target);
+  const locks = lockPaths(target);
   let lock: string | undefined;
   for (let waited = 0; (lock = acquire(locks, own)) === undefined; waited += RETRY_MS) {
     if (waited >= LOCK_TIMEOUT_MS)
@@ -31,16 +30,16 @@ export async function withLock<T>(path: string, run: () => Promise<T>): Promise<
   }
 }
 
-/** Beside the file; where nothing can be made there, as for who may only write the file itself, among temporary files. */
-function placesFor(target: string): readonly [string, string] {
+/** The lock's path beside the file, and a fallback for users who cannot write to that directory. */
+function lockPaths(target: string): readonly [string, string] {
   const { dev, ino } = lstatSync(target);
   return [join(dirname(target), `.${basename(target)}.lock`), join(tmpdir(), `.metronome.${dev}.${ino}.lock`)];
 }
 
-/** Process, when it was started and the kernel's space of process ids: an id alone may be another's later. */
-const holder = (): string => [process.pid, startOf('self'), processSpace()].join(' ');
+/** The pid, start time and PID namespace. A pid alone can be reused. */
+const holder = (): string => [process.pid, startOf('self'), pidNamespace()].join(' ');
 
-function processSpace(): string {
+function pidNamespace(): string {
   try {
     return readlinkSync('/proc/self/ns/pid');
   } catch {
@@ -48,18 +47,18 @@ function processSpace(): string {
   }
 }
 
-/** @returns the lock that was made; undefined if somebody else has it */
+/** @returns the lock's path; undefined if another process holds it */
 function acquire([beside, elsewhere]: readonly [string, string], own: string): string | undefined {
   try {
-    return make(beside, own);
+    return tryCreate(beside, own);
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     if (!['EACCES', 'EPERM', 'EROFS'].includes(code)) throw error;
-    return make(elsewhere, own);
+    return tryCreate(elsewhere, own);
   }
 }
 
-function make(lock: string, own: string): string | undefined {
+function tryCreate(lock: string, own: string): string | undefined {
   try {
     symlinkSync(own, lock);
     return lock;
@@ -71,7 +70,7 @@ function make(lock: string, own: string): string | undefined {
   return undefined;
 }
 
-/** Undefined if it has gone; empty for what is no lock of this kind. */
+/** @returns undefined if the lock has gone; empty if it is not a symbolic link */
 function readHolder(lock: string): string | undefined {
   try {
     return readlinkSync(lock);
@@ -81,10 +80,10 @@ function readHolder(lock: string): string | undefined {
 }
 
 function isStale(lock: string, other: string): boolean {
-  const [pid = '', start, space] = other.split(' ');
+  const [pid = '', start, namespace] = other.split(' ');
   if (!(Number(pid) > 0)) return true;
-  // Of processes in other containers only the age of their lock can be told: no change takes that long.
-  if (space !== processSpace())
+  // A process in another PID namespace cannot be checked, so its lock expires by age.
+  if (namespace !== pidNamespace())
     return Date.now() - (lstatSync(lock, { throwIfNoEntry: false })?.mtimeMs ?? 0) > LOCK_TIMEOUT_MS;
   if (start !== '') return startOf(pid) !== start;
   try {
@@ -95,7 +94,7 @@ function isStale(lock: string, other: string): boolean {
   }
 }
 
-/** Several may find it stale at once: only who moves the very lock it saw removes it, others' are put back. */
+/** Several processes may find the lock stale at once. Each renames it first, and restores it if it is a newer one. */
 function remove(lock: string, stale: string): void {
   const aside = `${lock}.${process.pid}`;
   try {
@@ -103,6 +102,6 @@ function remove(lock: string, stale: string): void {
     if (readHolder(aside) === stale) unlinkSync(aside);
     else renameSync(aside, lock);
   } catch {
-    // Whoever was faster has it now.
+    // Another process has removed it first.
   }
 }

@@ -2,15 +2,15 @@ import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
 import { CibError } from '../../../cib/result/error.js';
 
 export const MIB = 1024 * 1024;
-/** The CIB daemon takes no larger message; some devices have no end. */
+/** The CIB daemon's message limit. It also bounds reads from endless devices. */
 export const MAX_INPUT_BYTES = 256 * MIB;
 
 export const tooLarge = (source: string, limit = MAX_INPUT_BYTES): CibError =>
   new CibError('EFBIG', `${source}: input exceeds the limit of ${Math.floor(limit / MIB)} MiB`);
 
 /**
- * All that a file holds, be it a file or a stream.
- * @param file its path, or a descriptor
+ * Reads a file or a stream to its end.
+ * @param file a path or a descriptor
  * @throws system errors, CibError `EFBIG`
  */
 export function readWhole(file: string | number): Buffer {

@@ -17,23 +17,21 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { lookBeforeWriting, openUnlessPlanted } from './link.js';
+import { statUnlessPlanted, openUnlessPlanted } from './link.js';
 
 /**
- * Write a file so that at every moment, power cuts included, it has either the old content or the
- * new: a temporary file beside it is written, synced and renamed. A file that is there keeps its
- * mode and, as far as the system permits, its owner; a symbolic link stays one. A file that can be
- * written but not replaced is written over. What is no file, such as a pipe, gets the data.
- * What a stranger has put in the way is refused.
- * @param mode of a new file, before the umask: what is saved from a CIB is not for everybody. One for the
- * owner alone is that of a secret, and holds also for a file that is there
+ * Writes a file atomically and durably, by syncing and renaming a temporary file. An existing file keeps its mode and,
+ * if permitted, its owner; a symbolic link is followed. A file that cannot be replaced is overwritten in place, and a
+ * pipe or device is written directly. A file that another user has planted is refused.
+ * @param mode for a new file, before the umask. The default is not world-readable, since a CIB can hold passwords. An
+ * owner-only mode marks a secret, and also applies to an existing file.
  * @throws the system error, with the old file untouched
  */
 export function writeDurably(path: string, data: string | Uint8Array, mode = 0o640): void {
   const descriptor = descriptorOf(path);
-  const found = descriptor === undefined ? lookBeforeWriting(path) : undefined;
+  const found = descriptor === undefined ? statUnlessPlanted(path) : undefined;
   const isLink = found?.isSymbolicLink();
-  // Asked by the name given: what a shell's `>(…)` passes resolves to no path.
+  // Uses the given name, because a shell's `>(…)` has no real path.
   const old = isLink ? statSync(path, { throwIfNoEntry: false }) : found;
   if (descriptor !== undefined) writeAll(descriptor, data);
   else if (old && !old.isFile()) writeInto(path, data);
@@ -43,17 +41,17 @@ export function writeDurably(path: string, data: string | Uint8Array, mode = 0o6
       replaceFile(target, data, old, mode);
     } catch (error) {
       if (!old || !IRREPLACEABLE.has((error as NodeJS.ErrnoException).code ?? '')) throw error;
-      writeOver(target, data, mode);
+      overwrite(target, data, mode);
     }
   }
 }
 
 const isSecret = (mode: number): boolean => (mode & 0o077) === 0;
 
-/** Why a file that is there may not be replaced: a mount of its own, or a directory that is not ours to write to. */
+/** Errors of a file that is a mount point, or whose directory is not writable. */
 const IRREPLACEABLE = new Set(['EBUSY', 'EXDEV', 'EACCES', 'EPERM', 'EROFS']);
 
-/** What this process has open already goes on from where it is: opened anew, it would begin at its start. */
+/** A path such as /dev/stdout uses the open descriptor, because reopening would lose its offset. */
 function descriptorOf(path: string): number | undefined {
   const [, name] = /^\/(?:dev|proc\/self)\/(?:fd\/)?(stdout|stderr|\d+)$/.exec(path) ?? [];
   if (name === undefined) return undefined;
@@ -61,7 +59,7 @@ function descriptorOf(path: string): number | undefined {
 }
 
 /** The old content is put back if there is no room for the new. */
-function writeOver(path: string, data: string | Uint8Array, mode: number): void {
+function overwrite(path: string, data: string | Uint8Array, mode: number): void {
   const fd = openUnlessPlanted(path, constants.O_RDWR);
   const write = (content: string | Uint8Array): void => {
     writeAll(fd, content, 0);
@@ -86,20 +84,20 @@ function replaceFile(target: string, data: string | Uint8Array, old: Stats | und
   const directory = dirname(target);
   const temporary = join(directory, `.${basename(target)}.${process.pid}.new`);
   const former = join(directory, `.${basename(target)}.${process.pid}.old`);
-  // They may be left of a process that had the same id and did not live to rename them.
+  // A crashed process with the same pid may have left these behind.
   for (const path of [temporary, former]) rmSync(path, { force: true });
   const fd = openSync(temporary, 'wx', old ? 0o600 : mode);
   try {
     try {
       writeAll(fd, data);
-      if (old) keepIdentity(fd, old, isSecret(mode) ? mode : old.mode);
+      if (old) copyOwnerAndMode(fd, old, isSecret(mode) ? mode : old.mode);
       fsyncSync(fd);
     } finally {
       closeSync(fd);
     }
     const isKept = old?.nlink === 1 && !isSecret(mode) && link(target, former);
     renameSync(temporary, target);
-    if (isKept) bringBack(former, target, data, old);
+    if (isKept) restoreInode(former, target, data, old);
   } catch (error) {
     for (const path of [temporary, former]) rmSync(path, { force: true });
     throw error;
@@ -108,11 +106,10 @@ function replaceFile(target: string, data: string | Uint8Array, old: Stats | und
 }
 
 /**
- * Scripts keep a CIB file open while tools that write in place change it, and read it then. So that they see the
- * new content, too, the file that was there gets it once the new one is in its place, and takes that again. One
- * that has another name is left alone: under that it is a backup.
+ * Writes the new content to the old inode too, and renames that back. Scripts keep a CIB file open and read it after a
+ * change, because Pacemaker's tools write in place. Callers skip a file with other hard links, which may be backups.
  */
-function bringBack(former: string, target: string, data: string | Uint8Array, old: Stats): void {
+function restoreInode(former: string, target: string, data: string | Uint8Array, old: Stats): void {
   try {
     const fd = openSync(former, constants.O_RDWR | constants.O_NOFOLLOW | constants.O_NONBLOCK);
     try {
@@ -125,12 +122,12 @@ function bringBack(former: string, target: string, data: string | Uint8Array, ol
     }
     renameSync(former, target);
   } catch {
-    // The new one is in place, which is what matters.
+    // The new content is already in place.
     rmSync(former, { force: true });
   }
 }
 
-/** @returns false where files cannot have two names */
+/** @returns false if the hard link cannot be created */
 function link(path: string, other: string): boolean {
   try {
     linkSync(path, other);
@@ -158,7 +155,7 @@ function writeInto(path: string, data: string | Uint8Array): void {
   }
 }
 
-/** @param from where in the file; where it stands, unless given */
+/** @param from the file offset; by default the current one */
 function writeAll(fd: number, data: string | Uint8Array, from?: number): void {
   const bytes = typeof data === 'string' ? Buffer.from(data) : data;
   for (let at = 0; at < bytes.length; ) {
@@ -166,14 +163,14 @@ function writeAll(fd: number, data: string | Uint8Array, from?: number): void {
       at += writeSync(fd, bytes, at, bytes.length - at, from === undefined ? null : from + at);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      // Who read a pipe has gone, or is slow.
+      // The pipe's reader has exited (EPIPE) or is slow (EAGAIN).
       if (code === 'EPIPE') return;
       if (code !== 'EAGAIN') throw error;
     }
   }
 }
 
-function keepIdentity(fd: number, { uid, gid }: Stats, mode: number): void {
+function copyOwnerAndMode(fd: number, { uid, gid }: Stats, mode: number): void {
   try {
     fchownSync(fd, uid, gid);
   } catch (error) {
@@ -182,7 +179,7 @@ function keepIdentity(fd: number, { uid, gid }: Stats, mode: number): void {
   fchmodSync(fd, mode & 0o7777);
 }
 
-/** Make a rename last. Some file systems cannot sync directories, and need not. */
+/** Makes a rename durable. Some file systems neither support nor need this. */
 export function syncDirectory(directory: string): void {
   const fd = openSync(directory, 'r');
   try {

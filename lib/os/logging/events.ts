@@ -3,29 +3,29 @@ import { LogFile } from './log-file.js';
 import { LogOutput } from './output.js';
 
 /**
- * What people ask about after an incident, as data. Each node writes what its own daemons do and see;
- * what all see alike (`member`, `lost`, `quorum`, `fenced`) stands in the log of each.
+ * A structured event, for incident analysis. Each node logs the events of its own daemons, so cluster-wide ones
+ * (`member`, `lost`, `quorum`, `fenced`) are in every node's log.
  */
 export type ClusterEvent =
-  /** One that left had been told to stop, or was fenced already. */
+  /** `left` means that the node was shutting down, or had been fenced. */
   | { readonly kind: 'member' | 'lost' | 'left'; readonly target: string }
   | { readonly kind: 'quorum'; readonly quorate: boolean }
-  /** This node coordinates the cluster from now on. */
+  /** This node has become DC. */
   | { readonly kind: 'coordinator'; readonly target: string }
   | (TransitionOf & {
       readonly kind: 'transition';
       /** File name of the scheduler's input, which `crm_simulate` replays. */
       readonly input: string;
-      /** What had happened since the last one. */
+      /** The changes that triggered it. */
       readonly reasons: readonly string[];
     })
   | (TransitionOf & {
       readonly kind: 'transition-end';
       readonly outcome: 'complete' | 'stopped' | 'terminated';
-      /** Why it was not carried out whole. */
+      /** Why it did not complete. */
       readonly reason?: string | undefined;
     })
-  /** An action of a resource has ended on a node; of a recurring one, the first result and those that differ. */
+  /** The result of a resource action. A recurring action logs only its first result and changes. */
   | {
       readonly kind: 'action';
       /** Absent if no transition asked for it. */
@@ -35,15 +35,15 @@ export type ClusterEvent =
       readonly action: string;
       /** Milliseconds; 0: once. */
       readonly interval: number;
-      /** Where the agent ran: this node, or a remote one behind it. */
+      /** Where the agent ran: this node, or a remote node that it connects to. */
       readonly target: string;
       /** `ok`, `not running`, `Timed out after 20s` … */
       readonly result: string;
-      /** It is not what the transition expected. */
+      /** The result differs from the expected one. */
       readonly failed: boolean;
-      /** What the agent, or the executor, gave for a reason. */
+      /** The exit reason. */
       readonly reason?: string | undefined;
-      /** What the agent printed, if it failed. */
+      /** The agent's output, if it failed. */
       readonly output?: string | undefined;
       /** Milliseconds. */
       readonly took: number;
@@ -53,7 +53,7 @@ export type ClusterEvent =
       readonly kind: 'fencing';
       readonly target: string;
       readonly action: string;
-      /** Program that asked, on this node. */
+      /** The local client that requested it. */
       readonly client: string;
     }
   | {
@@ -61,38 +61,38 @@ export type ClusterEvent =
       readonly target: string;
       readonly action: string;
       readonly succeeded: boolean;
-      /** Who carried it out, if anybody did. */
+      /** The node that executed it, if any. */
       readonly delegate?: string | undefined;
       readonly client: string;
       readonly origin: string;
       readonly reason?: string | undefined;
-      /** Of the operation, in the fencing history. */
+      /** The operation's id in the fencing history. */
       readonly id: string;
       /** Only in the delegate's log: the milliseconds that its device took, delays included. */
       readonly took?: number | undefined;
     }
   /** The interlock has refused a start or promotion. */
   | (Refusal & { readonly kind: 'refusal' })
-  /** A transient attribute of a node was changed from this node; fail counts are such. */
+  /** This node has changed a transient attribute, such as a fail count. */
   | { readonly kind: 'attribute'; readonly name: string; readonly target: string; readonly value: string | undefined }
-  /** Somebody has changed the configuration. */
+  /** A configuration change. */
   | {
       readonly kind: 'configuration';
-      /** `admin_epoch.epoch.num_updates`, by which `crm cib` knows the change. */
+      /** `admin_epoch.epoch.num_updates`, which identifies the change in `crm cib`. */
       readonly version: string;
       readonly user: string;
       readonly client: string;
-      /** Its first words. */
+      /** The start of the client's command line. */
       readonly command?: string | undefined;
       readonly comment?: string | undefined;
       /** The ids of the changed elements. Absent for a large change, and in the logs of older builds. */
       readonly changed?: readonly string[] | undefined;
     }
-  /** The cluster on this node. */
+  /** The state of the cluster services on this node. */
   | { readonly kind: 'started' | 'stopping' | 'stopped' }
-  /** A daemon of this node has ended when it should not. */
+  /** A local daemon has exited unexpectedly. */
   | { readonly kind: 'daemon'; readonly daemon: string; readonly end: string }
-  /** What is no other event, and was logged as a warning or worse. */
+  /** Any other message that was logged as a warning or worse. */
   | { readonly kind: 'problem'; readonly level: string; readonly text: string };
 
 /** A monitor on this node has failed for the `count`-th time in a row, within its `max-fail-ignore`. */
@@ -112,31 +112,31 @@ export const describeIgnored = ({ resource, result, count, limit }: IgnoredFailu
 
 interface TransitionOf {
   readonly transition: number;
-  /** How many there are in it. */
+  /** The number of actions. */
   readonly actions: number;
-  /** Numbers begin anew with each coordinator: the UUID by which actions know theirs. */
+  /** The DC's transition UUID. Each DC numbers its transitions from the start. */
   readonly coordinator: string;
 }
 
-/** A line of the log of events. */
+/** A line of the event log. */
 export type EventRecord = ClusterEvent & {
   /** ISO 8601, UTC, with milliseconds. */
   readonly time: string;
-  /** Who wrote it. */
+  /** The node that logged it. */
   readonly node: string;
   readonly program: string;
 };
 
-/** Beside the log for people. */
+/** In the directory of the detail log. */
 export const EVENTS_FILE = 'events.jsonl';
 
-/** It tells more than some users may read in the CIB: nobody but the file's owner sees it. */
+/** Private, because events can reveal what ACLs hide. */
 const MODE = 0o600;
 
 export type RecordEvent = (event: ClusterEvent) => void;
 
 /**
- * Appends lines of JSON to a file that all daemons of a node share. Losing events is no reason to fail.
+ * Appends JSON lines to a file that all daemons of a node share. Write errors are ignored.
  * @param now milliseconds since 1970
  */
 export function openEvents(file: string, node: string, program: string, now: () => number): RecordEvent {

@@ -6,23 +6,23 @@ import { isForeign, openUnlessPlanted } from '../fs/link.js';
 import { handOver } from '../processes/privileges.js';
 import { enqueue } from './output.js';
 
-/** Waits for no reader, should the file be a pipe. */
+/** Non-blocking, in case the file is a FIFO without a reader. */
 const APPEND = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK;
 
 /** How long lines may still go to a file that has been rotated. */
 const ROTATION_CHECK_MS = 1000;
 
-/** Put a file aside that has so many bytes, in the place of the one before. Who writes to it notices. */
-export function rotate(file: string, large: number): void {
+/** Renames a file to FILE.1 once it has reached this size. Its writers then reopen it. */
+export function rotate(file: string, maxBytes: number): void {
   enqueue(async () => {
-    if ((await stat(file)).size >= large) await rename(file, `${file}.1`);
+    if ((await stat(file)).size >= maxBytes) await rename(file, `${file}.1`);
   });
 }
 
-/** Open from the first line on, so that a process without free descriptors can still say so. */
+/** Kept open, so that a process that runs out of descriptors can still log that. */
 export class LogFile {
   private fd: number | undefined;
-  /** Of the open file, once it is known. */
+  /** The cached fstat of `fd`. */
   private status: Stats | undefined;
   private checkedAt = Number.NEGATIVE_INFINITY;
 
@@ -30,11 +30,11 @@ export class LogFile {
     private readonly path: string,
     private readonly mode = 0o640,
   ) {
-    // It would end the process; a file that was rotated is noticed without it.
+    // SIGHUP would terminate the process. Rotation is detected without it.
     if (process.listenerCount('SIGHUP') === 0) process.on('SIGHUP', () => {});
   }
 
-  /** Of the file that has the name now; the old one as long as there is no new one. */
+  /** Reopens the file after a rotation. If that fails, the old descriptor stays in use. */
   async descriptor(now: number): Promise<number | undefined> {
     if (Math.abs(now - this.checkedAt) < ROTATION_CHECK_MS) return this.fd;
     this.checkedAt = now;
@@ -85,7 +85,7 @@ export class LogFile {
       const fd = openUnlessPlanted(this.path, APPEND, this.mode);
       const status = fstatSync(fd);
       if ((this.mode & 0o077) !== 0 || !isForeign(this.path, status) || status.uid === daemonAccount()?.uid) return fd;
-      // All of haclient may make files among Pacemaker's logs: what is for the owner alone goes into none of theirs.
+      // Any member of haclient can create files in the log directory. A private log must not use such a file.
       closeSync(fd);
       unlinkSync(this.path);
       return openUnlessPlanted(this.path, APPEND | constants.O_EXCL, this.mode);

@@ -8,10 +8,10 @@ import { SEVERITIES, type Syslog } from './syslog.js';
 export const LOG_LEVELS = ['crit', 'error', 'warning', 'notice', 'info', 'debug'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
-/** @param event the same as data, if people may ask for it later: it goes to the log of events, whatever the level */
+/** @param event the message as data, which goes to the event log at any level */
 export type Log = (level: LogLevel, text: string, event?: ClusterEvent | undefined) => void;
 
-/** What state machines have to say: their drivers hand it to a `Log`. */
+/** A state machine's log message, which its driver passes to a `Log`. */
 export interface LogEffect {
   readonly kind: 'log';
   readonly level: LogLevel;
@@ -19,13 +19,14 @@ export interface LogEffect {
   readonly event?: ClusterEvent | undefined;
 }
 
-/** What is logged so is an event in any case. */
+/** Messages at these levels always go to the event log too. */
 const PROBLEMS: ReadonlySet<LogLevel> = new Set(['crit', 'error', 'warning']);
 
 /**
- * Lines `TIME NODE NAME [PID] (main) LEVEL: TEXT` in the columns of Pacemaker's detail log, to a file or to standard error, down to and with a level.
+ * Writes `TIME NODE NAME [PID] (main) LEVEL: TEXT`, as in Pacemaker's detail log, to a file or to standard error.
  * Logging never blocks or fails: a line that cannot be written is dropped.
- * @param events file of events; nowhere if absent
+ * @param lowest the least severe level to write
+ * @param events the path of the event log, if any
  */
 export function openLog(name: string, lowest: LogLevel, now: () => number, file?: string, events?: string): Log {
   const depth = LOG_LEVELS.indexOf(lowest);
@@ -49,8 +50,8 @@ export const tee =
   };
 
 /**
- * A log whose lines go to the system's, too.
- * @param lowest severity that does; `notice` if there is no such
+ * Also sends a log's messages to syslog.
+ * @param lowest the least severe level to send; `notice` if it is invalid
  */
 export function withSyslog(log: Log, syslog: Syslog, lowest = ''): Log {
   const depth = SEVERITIES.indexOf(SEVERITIES.includes(lowest) ? lowest : 'notice');
@@ -60,7 +61,7 @@ export function withSyslog(log: Log, syslog: Syslog, lowest = ''): Log {
   };
 }
 
-/** Names that clients choose are in a text: only we begin a line, and no terminal obeys one. */
+/** Messages contain text from clients, which must not forge a log line or control a terminal. */
 const loggable = (text: string, lineBreak: string): string =>
   harmless(text.replaceAll('\x1b', '?')).replaceAll('\n', lineBreak);
 

@@ -1,6 +1,6 @@
 /**
- * Log text on its way out of the process. A disk or a pipe can block a write for any time, so a thread of the runtime
- * does the writing. All outputs share one, which leaves the runtime's few others to the daemon.
+ * Buffered log output. A disk or a pipe can block a write indefinitely, so writes run in the runtime's thread pool.
+ * They run one at a time, which leaves the pool's other threads to the daemon.
  */
 import { write, writeSync } from 'node:fs';
 import type { LogFile } from './log-file.js';
@@ -19,7 +19,7 @@ export interface OutputOptions {
   /** The descriptor to use while there is no file. Lines are discarded without one. */
   readonly fallback?: number;
   now(): number;
-  /** The line that stands for dropped ones. */
+  /** Formats the line that reports dropped lines. */
   lossLine(text: string): string;
 }
 
@@ -34,7 +34,7 @@ export function enqueue(task: () => Promise<void>): void {
 /** Settles when everything that has been logged is written. */
 export const logsWritten = (): Promise<void> => queue;
 
-/** For a process that is about to end. It blocks if the disk hangs and has not been seen to. */
+/** Writes the backlog at exit. This blocks if the disk hangs and no stall has been detected yet. */
 export function flushLogs(): void {
   if ([...outputs].some((output) => output.isStalled)) return;
   for (const output of outputs) output.flush();

@@ -1,20 +1,20 @@
 /**
- * Text of others, made fit to be shown: names in a CIB, in requests and in logs are chosen by people who
- * may do less than those who read them, and a terminal obeys what it is shown.
+ * Sanitises untrusted text for display. Names in a CIB, a request or a log may come from a less privileged user, and
+ * could contain terminal control sequences.
  */
 
-/** Control, format and private characters, and halves of characters. */
+/** Control, format and private-use characters, and lone surrogates. */
 const HIDDEN = /\p{C}/gu;
 
-/** As one line of so many characters that show. */
-export function printable(text: string, longest = Infinity): string {
-  return text.slice(0, longest).replace(/\s+/g, ' ').replace(HIDDEN, '?');
+/** Reduces a text to one line of printable characters. */
+export function printable(text: string, maxLength = Infinity): string {
+  return text.slice(0, maxLength).replace(/\s+/g, ' ').replace(HIDDEN, '?');
 }
 
-/** All controls but tabs and line breaks, of 7 and of 8 bits, and those that turn the direction of writing. */
-const STEERING = /(\x1b\[[\d;]*m)|[\0-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g;
+/** Colour sequences, C0 and C1 controls except tab and newline, and bidirectional overrides. */
+const CONTROL_SEQUENCE = /(\x1b\[[\d;]*m)|[\0-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g;
 
-/** Of several lines, and with colours, which are our own. */
+/** Replaces control characters, but keeps line breaks and the colour sequences that our output uses. */
 export function harmless(text: string): string {
-  return text.replace(STEERING, (_, color: string | undefined) => color ?? '?');
+  return text.replace(CONTROL_SEQUENCE, (_, color: string | undefined) => color ?? '?');
 }

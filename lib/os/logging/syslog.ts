@@ -1,6 +1,6 @@
 import { loadLibc } from '../ffi/libc.js';
 
-/** By their numbers (RFC 5424, 6.2.1). */
+/** Indexed by code (RFC 5424, 6.2.1). */
 export const SEVERITIES: readonly string[] = 'emerg alert crit error warning notice info debug'.split(' ');
 const DAEMON = 3;
 const FACILITIES: ReadonlyMap<string, number> = new Map([
@@ -20,9 +20,9 @@ const SOCK_CLOEXEC = 0o2000000;
 export type Syslog = (severity: string, text: string) => void;
 
 /**
- * Lines for the system's log, or its journal. Unlike syslog(3) this never waits: a line that is not taken is
- * lost, as a daemon that stands still with its logger would have its node fenced.
- * @param facility by name; `daemon` if there is no such
+ * Logs to syslog or the journal. Unlike syslog(3), it drops a line instead of blocking, because a blocked daemon would
+ * get its node fenced.
+ * @param facility a name; `daemon` is used if it is unknown
  */
 export function openSyslog(program: string, facility: string, socket = '/dev/log'): Syslog {
   const address = Buffer.concat([new Uint8Array(Uint16Array.of(AF_UNIX).buffer), Buffer.from(`${socket}\0`)]);

@@ -14,15 +14,12 @@ export type ReadCredentials = (socket: Socket) => Credentials | undefined;
 const SOL_SOCKET = 1;
 const SO_PEERCRED = 17;
 
-/** Node and Bun have no call for it, but keep the descriptor here. */
+/** Node and Bun have no public API for a socket's descriptor. */
 interface WithDescriptor {
   readonly _handle?: { readonly fd?: number } | null;
 }
 
-/**
- * Who is at the other end of a Unix socket: the process that connected it, or that listens on it,
- * with the identity it had then. Nobody can forge or relay it.
- */
+/** Reads the credentials that a Unix socket's peer had when it connected or began to listen. They cannot be forged. */
 export async function loadCredentials(): Promise<ReadCredentials> {
   const libc = await loadLibc();
   return (socket) => {
@@ -31,7 +28,7 @@ export async function loadCredentials(): Promise<ReadCredentials> {
   };
 }
 
-/** The same of a descriptor; of a socket that listens, it is the process that does. */
+/** The same for a descriptor. A listening socket yields its own process. */
 export function peerOf({ getsockopt }: Libc, fd: number): Credentials | undefined {
   const value = new Uint32Array(3);
   if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, value, Uint32Array.of(value.byteLength)) !== 0) return undefined;

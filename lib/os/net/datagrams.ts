@@ -6,15 +6,15 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** Datagrams that are sent and received at one address. */
+/** A bound UDP socket. */
 export interface Datagrams {
-  /** What cannot be sent is lost, as on any network. */
+  /** Drops a datagram that cannot be sent. */
   send(to: Endpoint, data: Buffer): void;
   close(): void;
 }
 
-/** Bytes that may wait to be read: bursts of a whole ring. */
-const RECEIVE_BUFFER = 4 * 1024 * 1024;
+/** Large enough for a burst from the whole ring. */
+const RECEIVE_BUFFER_BYTES = 4 * 1024 * 1024;
 
 /** Each stopped node can make one attempt fail. */
 const MAX_ATTEMPTS = 64;
@@ -27,18 +27,18 @@ export async function openDatagrams(at: Endpoint, receive: (from: Endpoint, data
     socket.bind(at.port, at.address, resolve);
   });
   socket.removeAllListeners('error');
-  // A port where nobody listens is reported; the protocol finds out by itself.
+  // Ignores "port unreachable": the protocol detects lost peers itself.
   socket.on('error', () => {});
   socket.on('message', (data, from) => receive(from, data));
   try {
-    socket.setRecvBufferSize(RECEIVE_BUFFER);
+    socket.setRecvBufferSize(RECEIVE_BUFFER_BYTES);
   } catch {
     // A smaller one only costs retransmissions.
   }
   let isClosed = false;
   const send = ({ port, address }: Endpoint, data: Buffer, attempt: number): void =>
     socket.send(data, port, address, (error) => {
-      // Bun says here that an earlier datagram found nobody, and does not send this one.
+      // Bun reports an earlier datagram's "port unreachable" here, and does not send this one.
       if (error && !isClosed && attempt < MAX_ATTEMPTS) send({ port, address }, data, attempt + 1);
     });
   return {

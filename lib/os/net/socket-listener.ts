@@ -3,15 +3,14 @@ import type { Credentials, ReadCredentials } from './credentials.js';
 
 /** A connected client, as a stream of bytes. */
 export interface SocketConnection {
-  /** The process at the other end, if the listener was told how to ask. */
+  /** The peer's credentials, if the listener reads them. */
   readonly credentials: Credentials | undefined;
-  /** Bytes that were sent but that the client has not taken yet. */
+  /** Bytes in the send buffer. */
   readonly backlog: number;
   send(data: Buffer): void;
-  /** Send what is waiting, then close. */
+  /** Flushes the send buffer, then closes. */
   end(): void;
   destroy(): void;
-  /** Take no more data, or go on. */
   pause(): void;
   resume(): void;
   onData(listener: (chunk: Buffer) => void): void;
@@ -20,13 +19,13 @@ export interface SocketConnection {
 }
 
 export interface Listener {
-  /** Take no more clients. */
+  /** Stops accepting connections. */
   close(): void;
 }
 
 /**
- * Take clients at a path where no file is. The executable is built with `build/bun/socket-listener.js` in the place
- * of this file, which does the same at less cost.
+ * Listens on a path that does not exist yet. The executable uses the cheaper `build/bun/socket-listener.js` instead of
+ * this file.
  * @throws the system's error
  */
 export async function acceptAt(
@@ -42,7 +41,7 @@ export async function acceptAt(
   return server;
 }
 
-/** Does anybody take clients there? */
+/** Whether a process listens on this socket. */
 export function answers(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(path);

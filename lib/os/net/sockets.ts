@@ -4,8 +4,8 @@ import { daemonAccount } from '../accounts.js';
 import type { ReadCredentials } from './credentials.js';
 import { acceptAt, answers, type Listener, type SocketConnection } from './socket-listener.js';
 
-/** Bytes that `sockaddr_un` has for a path. */
-export const LONGEST_PATH = 107;
+/** The limit of `sockaddr_un`. */
+export const MAX_SOCKET_PATH_BYTES = 107;
 
 /** Accept clients on a Unix socket; see `bindSocket`. */
 export const listen = (
@@ -16,13 +16,12 @@ export const listen = (
 ): Promise<Listener> => bindSocket(path, mode, () => acceptAt(path, accept, credentialsOf));
 
 /**
- * Listen on a Unix socket that has this mode from its first moment. A socket that was left behind
- * is replaced; one that somebody answers on is an error `EADDRINUSE`,
- * a path that is too long `ENAMETOOLONG`.
+ * Creates a Unix socket with this mode from the start, and replaces a stale one.
+ * @throws an error `EADDRINUSE` if a process listens on it, or `ENAMETOOLONG`
  */
 export async function bindSocket(path: string, mode: number, bind: () => Promise<Listener>): Promise<Listener> {
-  if (Buffer.byteLength(path) > LONGEST_PATH) {
-    // The system would cut it off, silently.
+  if (Buffer.byteLength(path) > MAX_SOCKET_PATH_BYTES) {
+    // The path would be truncated silently.
     throw Object.assign(new Error(`socket path ${path} is too long`), { code: 'ENAMETOOLONG' });
   }
   mkdirSync(dirname(path), { recursive: true, mode: 0o755 });

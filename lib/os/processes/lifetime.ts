@@ -6,16 +6,16 @@ import { systemClock } from '../time/clock.js';
 import { panicIfOrphaned } from './panic.js';
 import { onStopSignal } from './process.js';
 
-/** Exit status of a daemon that has lost what it can't do without: the launcher starts it again. */
+/** The exit status after the loss of an essential connection. The launcher respawns the daemon. */
 const DISCONNECTED = 102;
 
-/** How long a daemon goes on: until it is told to stop, or loses what it can't do without. */
+/** A daemon runs until it gets a stop signal, or loses an essential connection. */
 export class Lifetime {
-  /** Settles when the process is to end, with its exit status. */
+  /** Resolves with the exit status when the process should exit. */
   readonly ended: Promise<number>;
-  /** There is nothing left to do. */
+  /** Resolves `ended`. */
   end = (_status: number): void => {};
-  /** Does what is to be done when the daemon is told to stop; who needs time for that calls `end` afterwards. */
+  /** Handles a stop signal. A daemon that needs time to shut down replaces this, and calls `end` afterwards. */
   stop = (): void => this.end(0);
   private isOver = false;
 
@@ -29,7 +29,7 @@ export class Lifetime {
     void onStopSignal().then(() => this.stop());
   }
 
-  /** Something has been lost that the daemon can't do without. */
+  /** Shuts down after the loss of an essential connection. */
   lose(what: string, status = DISCONNECTED): void {
     if (this.isOver) return;
     this.log('error', `Lost connection to ${what}, shutting down`);
@@ -37,12 +37,12 @@ export class Lifetime {
   }
 }
 
-/** Begins to serve. @returns what is to be done at the end */
+/** Starts the daemon. @returns its cleanup function */
 export type Start = (settings: DaemonSettings, lifetime: Lifetime) => Promise<() => void | Promise<void>>;
 
 /**
- * Run a daemon: command line, log and end are the same for all.
- * @returns the exit status; the process is to end then, as connections that are still open would keep it alive
+ * Runs a daemon with the common command line, logging and shutdown.
+ * @returns the exit status. The caller must exit, because open connections would keep the process alive.
  */
 export async function runDaemon(name: string, args: readonly string[], start: Start): Promise<number> {
   const settings = readDaemonSettings(name, args, process.env, systemClock.now);

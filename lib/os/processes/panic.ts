@@ -7,13 +7,13 @@ import { powerOffSelf } from './lab-power.js';
 import { startOf } from './process.js';
 import { hostKernel, resetHost } from './reset.js';
 
-/** A daemon asks with this exit status that nothing be started again. */
+/** The exit status by which a daemon prevents any respawn. */
 export const FATAL = 100;
-/** The same, and that the host be ended at once: what runs here may run elsewhere already. */
+/** Also resets the host at once, because its resources may already run elsewhere. */
 export const PANIC = 101;
 
 /** A file of proc(5) about a process; empty if that has ended. */
-function aboutProcess(pid: number, file: 'cmdline' | 'comm' | 'status'): string {
+function readProcFile(pid: number, file: 'cmdline' | 'comm' | 'status'): string {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'utf8');
   } catch {
@@ -21,9 +21,9 @@ function aboutProcess(pid: number, file: 'cmdline' | 'comm' | 'status'): string 
   }
 }
 
-/** Whether a process is one of sbd's. Anybody can take that name: only root's count. */
+/** Whether a process belongs to sbd. Any user can choose that name, so it must also run as root. */
 const isSbd = (pid: number): boolean =>
-  aboutProcess(pid, 'comm') === 'sbd\n' && /^Uid:\s+0\s/m.test(aboutProcess(pid, 'status'));
+  readProcFile(pid, 'comm') === 'sbd\n' && /^Uid:\s+0\s/m.test(readProcFile(pid, 'status'));
 
 /** Pacemaker's tools are kept out, too: they would take sbd's CIB for the cluster's. */
 export const isSbdWatcher = ({ uid, pid }: Credentials): boolean => uid === 0 && isSbd(pid);
@@ -47,28 +47,28 @@ export function findSbd(
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
-    .find((pid) => isSbd(pid) && aboutProcess(pid, 'cmdline').startsWith(`sbd: ${role}`));
+    .find((pid) => isSbd(pid) && readProcFile(pid, 'cmdline').startsWith(`sbd: ${role}`));
 }
 
-/** The processes of the host itself, on any Linux (`PROC_PID_INIT_INO`). Among others the first one is a guest, too. */
-const HOST_PROCESSES = 'pid:[4026531836]';
+/** The initial PID namespace (`PROC_PID_INIT_INO`). Comparing with PID 1 would also match in a container. */
+const INITIAL_PID_NAMESPACE = 'pid:[4026531836]';
 
-/** Whether this process is among the host's own, and on its network: a node in a namespace is a guest here. */
+/** Whether this process is in the host's PID and network namespaces. Otherwise it must not reset the host. */
 function isHostItself(): boolean {
   try {
-    if (readlinkSync('/proc/self/ns/pid') !== HOST_PROCESSES) return false;
+    if (readlinkSync('/proc/self/ns/pid') !== INITIAL_PID_NAMESPACE) return false;
     return readlinkSync('/proc/self/ns/net') === readlinkSync('/proc/1/ns/net');
   } catch {
-    // Who may not even look at it has no business to end it.
+    // A process without access to these links must not reset the host.
     return false;
   }
 }
 
-/** End this host, without a word to anybody. @returns only if nothing could */
+/** Resets this host without a clean shutdown. It returns if sbd does the reset, or if none is possible. */
 export function panic(env: Environment, log: Log, { viaSbd = true } = {}): void {
   const copy = copyOf(env);
   if (copy !== undefined) powerOffSelf(copy, env['METRONOME_NODE'] ?? '');
-  // A cluster in a directory of its own is a guest here: it ends itself, and nothing else.
+  // A lab node must never reset its host.
   if (env['METRONOME_DIR'] !== undefined) return;
   const sbd = viaSbd ? findSbd(env) : undefined;
   if (sbd !== undefined) {
@@ -87,7 +87,7 @@ export function panic(env: Environment, log: Log, { viaSbd = true } = {}): void 
 /** Only root can reset the host: an orphan that runs as hacluster leaves this file for the next launcher. */
 export const panicRequest = (pid: number): string => `/run/metronome/panic-${pid}`;
 
-/** Only a parent learns an exit status: a daemon that has outlived its launcher sees to its `PANIC` itself. */
+/** Only a parent gets an exit status, so a daemon that has outlived its launcher handles `PANIC` itself. */
 export function panicIfOrphaned(env: Environment, log: Log): void {
   if (env['METRONOME_RUN'] === undefined) return;
   const launcher = process.ppid;

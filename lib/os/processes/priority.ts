@@ -2,18 +2,18 @@ import { readFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { loadLibc } from '../ffi/libc.js';
 
-/** Of sched(7): a turn for each process of the same priority, before all ordinary ones; not for children. */
+/** From sched(7): round-robin real-time scheduling, which children do not inherit. */
 const SCHED_RR = 2;
 const SCHED_RESET_ON_FORK = 0x4000_0000;
-/** The lowest that is real time: threads of the kernel, which send and receive for us, have higher ones. */
+/** The lowest real-time priority, so that the kernel's network threads run first. */
 const PRIORITY = 1;
 
 /**
- * Run this process before others: in real time, or else at least with the highest ordinary priority. On a
- * busy host it would wait its turn otherwise, and be taken for dead.
- * @returns whether it runs in real time; without root's privileges it is one of many
+ * Switches to real-time scheduling, or else to the highest normal priority, so that a busy node is not declared lost.
+ * Both need root.
+ * @returns whether real-time scheduling is in effect
  */
-export async function runFirst(realTime: boolean): Promise<boolean> {
+export async function raisePriority(realTime: boolean): Promise<boolean> {
   if (realTime) {
     const libc = await loadLibc();
     if (libc.sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, Int32Array.of(PRIORITY)) === 0) return true;

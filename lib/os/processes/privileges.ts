@@ -72,7 +72,7 @@ export function isReadableBy(path: string, { uid }: Account): boolean {
   return isReadable;
 }
 
-/** Irreversibly makes this process one of an account. */
+/** Switches this process to an account, irreversibly. */
 export function dropPrivileges({ name, uid, gid, home }: Account): void {
   process.chdir('/');
   process.setgroups?.([gid]);

@@ -1,25 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { NODE_MARK } from '../lab.js';
 
-/** Names the host's current boot; the same text until it restarts. */
+/** Identifies the host's current boot. */
 export function bootId(): string {
   return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
 }
 
-/** Names what the state of a node belongs to: this start of its cluster, or this boot if nobody says more. */
+/** Identifies this start of the node's cluster services; without a launcher, this boot. */
 export const runId = (env: Readonly<Record<string, string | undefined>>): string => env['METRONOME_RUN'] ?? bootId();
 
 /** Identifies this boot of the node. A lab's nodes share the host's kernel, so each run of their daemons is a boot. */
 export const nodeBootId = (env: Readonly<Record<string, string | undefined>>): string =>
   env[NODE_MARK] === undefined ? bootId() : runId(env);
 
-/** When a process was started, in ticks since the boot: with its id, that names it. Undefined if it has ended. */
+/** A process's start time in ticks since boot, which detects a reused pid. Undefined if it has exited. */
 export function startOf(pid: number | string): string | undefined {
   try {
-    // The name of the program is in brackets and may hold anything: what counts is behind it (proc(5)).
+    // The command name is in parentheses and can contain any character, so the fields after it are parsed (proc(5)).
     const [, rest = ''] = /.*\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];
     const { 0: state, 17: threads, 19: start } = rest.split(' ');
-    // The first thread may be over while others still have all files open.
+    // The main thread can be a zombie while other threads still hold the files open.
     return (state === 'Z' || state === 'X') && Number(threads) <= 1 ? undefined : start;
   } catch {
     return undefined;
@@ -32,7 +32,7 @@ export function descriptorLimit(): number {
   return soft === undefined ? 1024 : Number(soft);
 }
 
-/** Let what has arrived meanwhile be read first. */
+/** Yields to the event loop, so that pending input is read first. */
 export function afterReading(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

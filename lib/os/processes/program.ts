@@ -9,9 +9,9 @@ export type ProgramEnd = { readonly stdout: string; readonly stderr: string } & 
 type Outcome =
   | { readonly kind: 'exited'; readonly status: number }
   | { readonly kind: 'signalled'; readonly signal: NodeJS.Signals }
-  /** Its time was over, and it was killed. */
+  /** It was killed at its timeout. */
   | { readonly kind: 'timeout' }
-  /** The system did not start it: `ENOENT`, `EACCES` … */
+  /** It could not be spawned: `ENOENT`, `EACCES` … */
   | { readonly kind: 'refused'; readonly code: string };
 
 export function endText(end: Outcome): string {
@@ -22,18 +22,17 @@ export function endText(end: Outcome): string {
 
 export interface ProgramOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Milliseconds it may take. */
+  /** Milliseconds. */
   readonly timeout: number;
   /** For its standard input, which is empty otherwise. */
   readonly input?: string | Uint8Array | undefined;
   /** Standard error goes to standard output, in the order of writing. */
   readonly mergesOutput?: boolean | undefined;
-  /** Kill only the program itself, not what it has started. */
-  readonly alone?: boolean | undefined;
+  /** Kill only the program, not its process group. */
+  readonly spareGroup?: boolean | undefined;
   /** Instead of this process's umask and soft limit of open files. */
   readonly limits?: { readonly umask: number; readonly openFiles: number } | undefined;
   readonly onSpawn?: ((pid: number) => void) | undefined;
-  /** Whom it runs as. */
   readonly user?: { readonly uid: number; readonly gid: number } | undefined;
 }
 
@@ -41,22 +40,22 @@ export interface Program {
   /** Undefined until it has been started. */
   readonly pid: number | undefined;
   readonly ended: Promise<ProgramEnd>;
-  /** End it, and what it has started. */
+  /** Terminates it, with its process group unless `spareGroup` is set. */
   kill(): void;
 }
 
 // These times concern local processes only, so they need not follow the cluster's timing.
 
-/** Milliseconds between asking a program to end, so that it can put back what it holds, and killing it. */
-const GRACE = 1000;
-/** Milliseconds until a program that cannot be killed, as it waits for a dead disk, is given up. */
-const LAST_WAIT = 5000;
-/** Milliseconds in which the last output arrives. What a program leaves running may keep its pipes open for ever. */
-const DRAIN = 20;
+/** Between SIGTERM, which lets a program clean up, and SIGKILL. */
+const KILL_DELAY_MS = 1000;
+/** After SIGKILL, until a program in uninterruptible sleep is abandoned. */
+const EXIT_TIMEOUT_MS = 5000;
+/** The wait for output after the exit. Background children may keep the pipes open indefinitely. */
+const DRAIN_TIMEOUT_MS = 20;
 /** Pipes are polled at the shortest interval while data flows, and ever less often while none does. */
 const POLL_MS = { shortest: 1, first: 50, longest: 250 } as const;
 const RETRY_INTERVAL_MS = 100;
-/** Shortages that pass, and an executable that is being written. */
+/** Temporary resource shortages, and an executable that is being written. */
 const TRANSIENT_ERRORS: ReadonlySet<string> = new Set(['EAGAIN', 'EMFILE', 'ENFILE', 'ENOMEM', 'ETXTBSY']);
 const RLIMIT_NOFILE = 7;
 const F_DUPFD_CLOEXEC = 1030;
@@ -66,8 +65,8 @@ const SPARE_DESCRIPTORS = 16;
 let loading: Promise<Libc> | undefined;
 
 /**
- * Start a program in a process group of its own. Never throws: a transient failure to start it is retried until its
- * timeout, and any other is its end.
+ * Starts a program in its own process group. It never throws: a transient spawn error is retried until the timeout, and
+ * any other becomes the result.
  */
 export const startProgram = (file: string, args: readonly string[], options: ProgramOptions): Program =>
   new RunningProgram(file, args, options);
@@ -80,7 +79,7 @@ class RunningProgram implements Program {
   private pipes: Pipe[] = [];
   private readonly timers = new Set<NodeJS.Timeout>();
   private state: 'running' | 'killed' | 'timeout' | 'ended' = 'running';
-  private obstacle = 'ETIME';
+  private spawnErrorCode = 'ETIME';
 
   constructor(
     file: string,
@@ -111,7 +110,7 @@ class RunningProgram implements Program {
       const { code = 'EIO' } = error as NodeJS.ErrnoException;
       for (const pipe of this.pipes) pipe.close();
       if (this.state !== 'running') return;
-      this.obstacle = code;
+      this.spawnErrorCode = code;
       // As execvp(3) does for a script without #!
       if (code === 'ENOEXEC' && file !== '/bin/sh') this.attempt(libc, '/bin/sh', [file, ...args]);
       else if (TRANSIENT_ERRORS.has(code)) this.later(RETRY_INTERVAL_MS, () => this.attempt(libc, file, args));
@@ -164,17 +163,17 @@ class RunningProgram implements Program {
     if (this.state !== 'running') return;
     this.state = why;
     if (this.pid === undefined) {
-      this.finish({ kind: 'refused', code: why === 'killed' ? 'ECANCELED' : this.obstacle });
+      this.finish({ kind: 'refused', code: why === 'killed' ? 'ECANCELED' : this.spawnErrorCode });
       return;
     }
     this.signal('SIGTERM');
-    this.later(GRACE, () => this.signal('SIGKILL'));
-    this.later(GRACE + LAST_WAIT, () => this.exited(null, 'SIGKILL'));
+    this.later(KILL_DELAY_MS, () => this.signal('SIGKILL'));
+    this.later(KILL_DELAY_MS + EXIT_TIMEOUT_MS, () => this.exited(null, 'SIGKILL'));
   }
 
   private signal(name: NodeJS.Signals): void {
     try {
-      if (this.pid !== undefined) process.kill(this.options.alone ? this.pid : -this.pid, name);
+      if (this.pid !== undefined) process.kill(this.options.spareGroup ? this.pid : -this.pid, name);
     } catch {
       // It has ended.
     }
@@ -184,12 +183,12 @@ class RunningProgram implements Program {
     const { state } = this;
     if (state === 'ended') return;
     this.state = 'ended';
-    // What it left in its group would go on with what was given up.
-    if (state !== 'running' && !this.options.alone) this.signal('SIGKILL');
+    // Its children must not continue the aborted action.
+    if (state !== 'running' && !this.options.spareGroup) this.signal('SIGKILL');
     const own: Outcome = signal === null ? { kind: 'exited', status: status ?? 1 } : { kind: 'signalled', signal };
     const outcome: Outcome = state === 'timeout' ? { kind: 'timeout' } : own;
     this.transfer();
-    if (this.pipes.some(({ isOpen }) => isOpen)) this.later(DRAIN, () => this.finish(outcome));
+    if (this.pipes.some(({ isOpen }) => isOpen)) this.later(DRAIN_TIMEOUT_MS, () => this.finish(outcome));
     else this.finish(outcome);
   };
 

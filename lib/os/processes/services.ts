@@ -6,18 +6,17 @@ import { commandFor } from './subdaemon.js';
 /** A host by its name; undefined is this one. */
 export type ServiceHost = string | undefined;
 
-interface Ran {
+interface RunResult {
   readonly status: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** Runs a program on a host, with these words; no shell reads them. */
+/** Runs a program on a host, without shell expansion. */
 export interface ProgramRunner {
-  run(host: ServiceHost, argv: readonly string[]): Promise<Ran>;
+  run(host: ServiceHost, argv: readonly string[]): Promise<RunResult>;
 }
 
-/** What a node says of one of its services. */
 export interface ServiceState {
   /** `active`, `inactive`, `failed` …; `unknown` if there is no such service. */
   readonly active: string;
@@ -28,8 +27,8 @@ export interface ServiceState {
 }
 
 /**
- * The services of nodes. Every method throws CibError: `ENOTCONN` if a node cannot be reached, `EIO`
- * if it cannot do what is asked, with the name of the node and of the service.
+ * Controls the services of nodes. Every method throws a CibError that names the node and service: `ENOTCONN` if the
+ * node is unreachable, `EIO` if the operation fails.
  */
 export interface Services {
   state(host: ServiceHost, service: string): Promise<ServiceState>;
@@ -45,14 +44,14 @@ export const isActive = async (services: Services, host: ServiceHost, service: s
 /** A service that is starting or stopping is neither active nor stopped. */
 export const isStopped = ({ active }: ServiceState): boolean => ['inactive', 'failed', 'unknown'].includes(active);
 
-/** Tells the directory of a lab's node, and fails elsewhere: the services of its host are others. */
-const LAB = ['printenv', 'METRONOME_DIR'];
+/** Prints a lab node's directory, and fails on a real host. */
+const PRINT_LAB_DIRECTORY = ['printenv', 'METRONOME_DIR'];
 
 const ABSENT: ServiceState = { active: 'unknown', sub: '', enabled: '' };
 
 /**
- * Services by systemd; by scripts in /etc/init.d where that does not run; and where there are none, as in most
- * containers and on the nodes of a lab, daemons as they are.
+ * Uses systemd if it runs, or else an init script. Without either, as in most containers, and on lab nodes, it runs the
+ * daemons directly.
  */
 export function servicesBy(runner: ProgramRunner): Services {
   const [units, scripts, own] = [systemd(runner), initScripts(runner), daemons(runner)];
@@ -71,7 +70,7 @@ export function servicesBy(runner: ProgramRunner): Services {
     let lab = inLab.get(host);
     if (!lab) {
       lab = runner
-        .run(host, LAB)
+        .run(host, PRINT_LAB_DIRECTORY)
         .then(({ status, stdout }) => (status === 0 ? daemonsOfNode(runner, stdout.trim()) : undefined));
       inLab.set(host, lab);
     }
@@ -107,7 +106,7 @@ function systemd(runner: ProgramRunner): Services {
   const act = (verb: string) => async (host: ServiceHost, service: string) => {
     const done = await runner.run(host, ['systemctl', verb, unit(service)]);
     if (done.status === 0) return;
-    const error = refused(host, verb, service, { ...done, stderr: done.stderr.replace(/\nSee "systemctl.*/, '') });
+    const error = serviceError(host, verb, service, { ...done, stderr: done.stderr.replace(/\nSee "systemctl.*/, '') });
     if (verb !== 'start') throw error;
     // systemctl only refers to the journal, which has the daemon's own error.
     const journal = ['journalctl', '--quiet', '--output=cat', '--since=-2min', '--lines=8', '--unit'];
@@ -122,7 +121,7 @@ function systemd(runner: ProgramRunner): Services {
     async state(host, service) {
       const what = ['ActiveState', 'SubState', 'UnitFileState', 'LoadState'].flatMap((name) => ['-p', name]);
       const done = await runner.run(host, ['systemctl', 'show', ...what, unit(service)]);
-      if (done.status !== 0) throw refused(host, 'query', service, done);
+      if (done.status !== 0) throw serviceError(host, 'query', service, done);
       const value = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(done.stdout)?.[1] ?? '';
       if (['', 'not-found'].includes(value('LoadState'))) return ABSENT;
       return { active: value('ActiveState'), sub: value('SubState'), enabled: value('UnitFileState') };
@@ -134,30 +133,30 @@ function systemd(runner: ProgramRunner): Services {
       if (done.status === 0) return;
       // Debian's booth@.service has an alias that systemd refuses; it enables the unit, and fails all the same.
       const { stdout } = await runner.run(host, ['systemctl', 'is-enabled', unit(service)]);
-      if (stdout.trim() !== 'enabled') throw refused(host, 'enable', service, done);
+      if (stdout.trim() !== 'enabled') throw serviceError(host, 'enable', service, done);
     },
     disable: act('disable'),
   };
 }
 
-/** What can be said without systemd: whether a service runs, and whether its script is linked to start. */
+/** With init scripts, the state is only whether a service runs and whether it is enabled. */
 function initScripts(runner: ProgramRunner): Services {
   const act = (verb: 'start' | 'stop') => async (host: ServiceHost, service: string) => {
     const done = await runner.run(host, ['service', service, verb]);
-    if (done.status !== 0) throw refused(host, verb, service, done);
+    if (done.status !== 0) throw serviceError(host, verb, service, done);
   };
   const link = (verb: 'enable' | 'disable') => async (host: ServiceHost, service: string) => {
     const done = await runner.run(host, ['update-rc.d', service, verb]);
     const other = done.status === 127 ? ['chkconfig', service, verb === 'enable' ? 'on' : 'off'] : undefined;
     const last = other ? await runner.run(host, other) : done;
-    if (last.status !== 0) throw refused(host, verb, service, last);
+    if (last.status !== 0) throw serviceError(host, verb, service, last);
   };
   return {
     async state(host, service) {
-      const told = await runner.run(host, ['service', service, 'status']);
-      // Its script does not know of a daemon that something else has started
-      const daemon = told.status === 0 ? undefined : DAEMONS[service];
-      const { status } = daemon ? await runner.run(host, daemon.isThere) : told;
+      const reported = await runner.run(host, ['service', service, 'status']);
+      // The script does not detect a daemon that was started directly.
+      const daemon = reported.status === 0 ? undefined : DAEMONS[service];
+      const { status } = daemon ? await runner.run(host, daemon.statusCommand) : reported;
       const linked = await runner.run(host, ['sh', '-c', `ls /etc/rc[2-5].d/S??${service} >/dev/null 2>&1`]);
       const [active, sub] = status === 0 ? ['active', 'running'] : ['inactive', 'dead'];
       return { active, sub, enabled: linked.status === 0 ? 'enabled' : 'disabled' };
@@ -169,16 +168,16 @@ function initScripts(runner: ProgramRunner): Services {
   };
 }
 
-/** Runs a command if there is a program, which is named first. */
 const NOT_INSTALLED = 127;
+/** A shell script that runs the remaining arguments if the program in the first is installed. */
 export const IF_INSTALLED = `command -v "$1" >/dev/null || exit ${NOT_INSTALLED}; shift; exec "$@"`;
 
-/** How a daemon is started, found out about and stopped by what it brings along itself. */
+/** The commands that start, query and stop a daemon without a service manager. */
 interface Daemon {
   readonly program: string;
   /** @param command runs the program */
   start(command: readonly string[]): readonly string[];
-  readonly isThere: readonly string[];
+  readonly statusCommand: readonly string[];
   readonly stop: readonly string[];
 }
 
@@ -191,20 +190,20 @@ const DAEMONS: Readonly<Record<string, Daemon>> = {
   corosync: {
     program: 'corosync',
     start: (command) => command,
-    isThere: ['corosync-cfgtool', '-s'],
+    statusCommand: ['corosync-cfgtool', '-s'],
     stop: ['corosync-cfgtool', '-H', '--force'],
   },
   pacemaker: {
     program: 'pacemakerd',
     start: inBackground,
-    isThere: ['crmadmin', '--pacemakerd', '--timeout=5s'],
+    statusCommand: ['crmadmin', '--pacemakerd', '--timeout=5s'],
     stop: ['pacemakerd', '--shutdown'],
   },
 };
 
 /**
- * Daemons of the cluster where nothing else looks after services. They do not start with the host.
- * @param commandOf how a program is run: by its name, if nothing else is said
+ * Runs the cluster's daemons without a service manager. They cannot be enabled at boot.
+ * @param commandOf the command for a program; by default its name
  */
 export function daemons(
   runner: ProgramRunner,
@@ -216,18 +215,25 @@ export function daemons(
       const daemon = DAEMONS[service];
       const argv = verb === 'start' ? daemon?.start(commandOf(daemon.program)) : daemon?.stop;
       const done = argv && (await runner.run(host, argv));
-      if (done?.status !== 0) throw refused(host, verb, service, done ?? NONE);
+      if (done?.status !== 0) throw serviceError(host, verb, service, done ?? NO_MANAGER);
     };
   const link =
     (verb: 'enable' | 'disable'): Services['enable'] =>
     async (host, service) => {
-      if (verb === 'enable') throw refused(host, verb, service, NONE);
+      if (verb === 'enable') throw serviceError(host, verb, service, NO_MANAGER);
     };
   return {
     async state(host, service) {
       const daemon = DAEMONS[service];
       if (!daemon) return ABSENT;
-      const { status } = await runner.run(host, ['sh', '-c', IF_INSTALLED, 'sh', daemon.program, ...daemon.isThere]);
+      const { status } = await runner.run(host, [
+        'sh',
+        '-c',
+        IF_INSTALLED,
+        'sh',
+        daemon.program,
+        ...daemon.statusCommand,
+      ]);
       if (status === NOT_INSTALLED) return ABSENT;
       const [active, sub] = status === 0 ? ['active', 'running'] : ['inactive', 'dead'];
       return { active, sub, enabled: 'disabled' };
@@ -239,15 +245,15 @@ export function daemons(
   };
 }
 
-/** Daemons of a lab's node. They start with the lab, and have to be known as the node's when it is to end. */
+/** The daemons of a lab node. They start with the lab, and carry `NODE_MARK` so that they are killed with the node. */
 export function daemonsOfNode(runner: ProgramRunner, directory: string): Services {
   const own = daemons(runner);
   const mark = ['env', `${NODE_MARK}=${directory}`];
   // All nodes have to run the same build.
   const marked = daemons({ run: (host, argv) => runner.run(host, [...mark, ...argv]) }, commandFor);
   const refuse = (host: ServiceHost, verb: string, service: string, stderr: string): CibError =>
-    refused(host, verb, service, { ...NONE, stderr });
-  // Its first node would be meant by accident.
+    serviceError(host, verb, service, { ...NO_MANAGER, stderr });
+  // A client of several nodes would otherwise act on the first.
   const isClient = directory.includes(':');
   const checkNode = (host: ServiceHost, verb: string, service: string): void => {
     if (isClient) throw refuse(host, verb, service, 'running as a lab client, not on a node: specify a node');
@@ -277,11 +283,16 @@ export function daemonsOfNode(runner: ProgramRunner, directory: string): Service
   };
 }
 
-const NONE = { status: 1, stdout: '', stderr: 'no service manager found (systemd or /etc/init.d)' };
+const NO_MANAGER = { status: 1, stdout: '', stderr: 'no service manager found (systemd or /etc/init.d)' };
 
 const unit = (service: string): string => (/\.(service|socket)$/.test(service) ? service : `${service}.service`);
 
-const refused = (host: ServiceHost, verb: string, service: string, { status, stderr, stdout }: Ran): HostError => {
-  const said = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
-  return new HostError('EIO', host, `cannot ${verb} ${service}: ${said}`);
+const serviceError = (
+  host: ServiceHost,
+  verb: string,
+  service: string,
+  { status, stderr, stdout }: RunResult,
+): HostError => {
+  const reason = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
+  return new HostError('EIO', host, `cannot ${verb} ${service}: ${reason}`);
 };

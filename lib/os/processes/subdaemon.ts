@@ -10,7 +10,7 @@ export type ProcessEnd =
   | { readonly kind: 'exited'; readonly status: number }
   | { readonly kind: 'signalled'; readonly signal: number; readonly name: string };
 
-/** A command, and what comes before its own arguments. */
+/** An executable and its leading arguments. */
 type Command = readonly [file: string, ...args: string[]];
 
 /** Whether this runs as JavaScript instead of as the executable. */
@@ -54,20 +54,20 @@ export const commandFolder = (): string | undefined =>
 
 export interface DaemonProcess {
   readonly args?: readonly string[];
-  /** That of this process if absent. */
+  /** By default, this process's environment. */
   readonly environment?: Readonly<Record<string, string | undefined>>;
-  /** Takes what it writes besides its log: a descriptor; its errors go where this process's do if absent. */
+  /** A descriptor for its stdout and stderr. By default stdout is discarded and stderr is inherited. */
   readonly output?: number;
 }
 
-/** Start a daemon in a session of its own: what ends a terminal does not end it. */
+/** Starts a daemon in its own session, so that the terminal's signals do not reach it. */
 export function startDaemon(
   name: string,
   ended: (end: ProcessEnd) => void,
   { args = [], environment = process.env, output }: DaemonProcess = {},
 ): ChildProcess {
   const [file, ...first] = commandFor(name);
-  // The name that this process goes by is not the daemon's
+  // The daemon must not inherit this process's program name.
   const { METRONOME_ARGV0: _, ...env } = environment;
   // Daemons start together, and each would otherwise take all that the kernel can commit until it restarts itself.
   const bounds = !isScript() && isOvercommitStrict() && { ...SMALL_RESERVATIONS, ...HEAP_CAP };
@@ -84,7 +84,7 @@ export function startDaemon(
   return child;
 }
 
-/** Run a program of this project in the background, for good. */
+/** Runs one of our programs in the background, independent of this process. */
 export function detach(name: string, args: readonly string[]): void {
   const [file, ...first] = commandFor(name);
   const { METRONOME_ARGV0: _, ...env } = process.env;

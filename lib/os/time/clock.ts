@@ -1,18 +1,18 @@
-/** Takes back what was to happen later. */
+/** Cancels a timer. */
 export type Cancel = () => void;
 
-/** Time as daemons see it: the system's, or that of a simulation. */
+/** The system's clock, or a simulated one. */
 export interface Clock {
   /** Milliseconds since 1970-01-01 UTC; may be set forward and back. */
   now(): number;
-  /** Milliseconds since some moment; never goes back. Periods are measured by this one. */
+  /** Monotonic milliseconds, for measuring durations. */
   monotonic(): number;
   /** Call once after this many milliseconds. */
   after(delay: number, callback: () => void): Cancel;
 }
 
-/** `setTimeout` takes no more, and fires at once instead. */
-const LONGEST_DELAY = 0x7fff_ffff;
+/** With a longer delay, `setTimeout` fires at once. */
+const MAX_TIMER_MS = 0x7fff_ffff;
 
 export const systemClock: Clock = {
   now: Date.now,
@@ -20,7 +20,7 @@ export const systemClock: Clock = {
   after(delay, callback) {
     let timer: ReturnType<typeof setTimeout>;
     const wait = (left: number): void => {
-      if (left > LONGEST_DELAY) timer = setTimeout(() => wait(left - LONGEST_DELAY), LONGEST_DELAY);
+      if (left > MAX_TIMER_MS) timer = setTimeout(() => wait(left - MAX_TIMER_MS), MAX_TIMER_MS);
       else timer = setTimeout(callback, Math.max(left, 0));
     };
     wait(delay);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setLocalZone } from '../../../cib/time/local.js';
 import { parsePosixZone, parseZoneFile, type Zone } from '../../../cib/time/zone.js';
 
-/** Have local times of this process be those of the system: every program calls it as it starts. */
+/** Makes local times use the system's time zone. Every program calls this at start-up. */
 export const useSystemZone = (): void => setLocalZone(() => readLocalZone(process.env));
 
 /**

@@ -34,7 +34,7 @@ class Story {
 
   private readonly machine = runMachine(new ExecutorCore(), this.host.clock, (effect) => {
     if (effect.kind === 'answer') this.found.push(effect.found);
-    else if (effect.kind === 'tell') this.tell(effect.result);
+    else if (effect.kind === 'report') this.tell(effect.result);
     else if (effect.kind === 'kill') this.end(effect.run, 1);
     else if (effect.kind === 'ignored') this.diary.push(`${this.timeline.now} ignored ${effect.count}`);
     else if (effect.kind === 'run') {
@@ -71,7 +71,7 @@ class Story {
   }
 }
 
-t.test('a monitor recurs until the resource stops, and tells what is new', async (t) => {
+t.test('a monitor recurs until the resource stops, and reports only changes', async (t) => {
   const story = new Story();
   story.execute(action('start'));
   story.execute(action('monitor', { interval: 100 }));
@@ -109,7 +109,7 @@ t.test('max-fail-ignore', async (t) => {
   t.same(reported([0, 1], {}, { agent }), [0, 1], 'a remote connection counts');
 });
 
-t.test('what is delayed holds up what comes after it, and can be taken back', async (t) => {
+t.test('a delayed action blocks later ones, and can be cancelled', async (t) => {
   const story = new Story();
   story.execute(action('start', { startDelay: 100 }));
   story.execute(action('monitor'));
@@ -129,7 +129,7 @@ t.test('a monitor that waits for its first run holds up nothing', async (t) => {
   t.same(story.diary, ['20 notify', '30 notify: done 0', '500 monitor', '510 monitor: done 0']);
 });
 
-t.test('the same monitor twice is one, under the new number, and runs at once', async (t) => {
+t.test('a duplicate monitor is merged, takes the new call id and runs at once', async (t) => {
   const story = new Story();
   story.execute(action('monitor', { interval: 1000 }));
   story.timeline.run(100);
@@ -139,7 +139,7 @@ t.test('the same monitor twice is one, under the new number, and runs at once', 
   t.match(story.told.at(-1), { call: 2, request: { userData: 'new' } });
 });
 
-t.test('what recurs ends with its client, unless it is to last', async (t) => {
+t.test('a recurring action ends with its client, unless it is marked as lasting', async (t) => {
   const story = new Story();
   story.execute(action('monitor', { interval: 1000 }));
   story.execute(action('monitor', { interval: 2000 }), { lasting: true });
@@ -151,11 +151,11 @@ t.test('what recurs ends with its client, unless it is to last', async (t) => {
   );
 });
 
-t.test('what recurs for a client that disconnects goes on for its heir', async (t) => {
+t.test('the recurring actions of a disconnected client pass to its successor', async (t) => {
   const story = new Story();
   story.execute(action('monitor', { interval: 1000 }));
   story.timeline.run(100);
-  story.post({ kind: 'gone', client: CLIENT, heir: CLIENT + 1 });
+  story.post({ kind: 'gone', client: CLIENT, successor: CLIENT + 1 });
   story.timeline.run(5000);
   t.notOk(story.told.some(({ status }) => status === 'cancelled'));
   story.post({ kind: 'gone', client: CLIENT + 1 });
@@ -205,7 +205,7 @@ function check(seed: number): string | undefined {
   return story.began.length > before || story.running.size > 0 ? 'something goes on for ever' : undefined;
 }
 
-t.test('whatever is asked, each call ends once, one at a time and in order', async (t) => {
+t.test('with random requests, each call ends once, one at a time and in order', async (t) => {
   const fixed = process.env['SEED'];
   const seeds = fixed ? [Number(fixed)] : Array.from({ length: 200 }, (_, seed) => seed);
   for (const seed of seeds) {
@@ -252,7 +252,7 @@ t.test('after a lost start, a probe fails until the resource has been stopped or
       core.step({ kind: 'execute', call: ++call, client: CLIENT, action: action(name), options: {} }, 0);
       const outcome = { status: 'done', exitStatus, exitReason: '', output: '' } as const;
       const [effect] = core.step({ kind: 'ended', run: call, outcome, startedAt: 1, endedAt: 1 }, 0);
-      return effect?.kind === 'tell' && effect.result.exitStatus;
+      return effect?.kind === 'report' && effect.result.exitStatus;
     };
     core.step({ kind: 'survivor-found', survivor }, 0);
     core.step({ kind: 'survivor-exited', survivor }, 0);

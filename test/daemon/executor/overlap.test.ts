@@ -24,8 +24,8 @@ for (const [resource, action, exitStatus, isRepeated] of [
     core.step({ kind: 'tick' }, 5000);
     core.step({ kind: 'execute', client: 1, call: 1, options: {}, action: actionOf(resource, action) }, 6000);
     core.step({ kind: 'survivor-exited', survivor }, 7000);
-    t.same(end(1), [isRepeated ? 'run' : 'tell']);
-    if (isRepeated) t.same(end(2), ['tell']);
+    t.same(end(1), [isRepeated ? 'run' : 'report']);
+    if (isRepeated) t.same(end(2), ['report']);
   });
 
 for (const [name, event] of [
@@ -44,6 +44,6 @@ for (const [name, event] of [
     core.step(event, 6500);
     core.step({ kind: 'survivor-exited', survivor }, 7000);
     t.same(end(1), [{ kind: 'run', run: 2, call: 1, action }]);
-    t.match(end(2), [{ kind: 'tell', result: outcome }]);
+    t.match(end(2), [{ kind: 'report', result: outcome }]);
     t.same(core.agentOf('fs'), event.kind === 'register' ? event.agent : undefined);
   });

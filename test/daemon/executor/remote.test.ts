@@ -36,7 +36,7 @@ const agents: Agents = {
   },
 };
 
-t.test('a cluster node has agents run on a remote one, whose clients reach its daemons', async (t) => {
+t.test('a remote node runs agents for a cluster node, and proxies its clients', async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'remote-'));
   const [here, there] = [{ METRONOME_DIR: join(directory, 'c') }, { METRONOME_DIR: join(directory, 'r') }];
   for (const { METRONOME_DIR } of [here, there]) mkdirSync(join(METRONOME_DIR, 'run'), { recursive: true });

@@ -10,7 +10,7 @@ import { serve } from '../../../lib/ipc/service.js';
 import { systemAccounts } from '../../../lib/os/accounts.js';
 import { systemClock as clock } from '../../../lib/os/time/clock.js';
 
-t.test('who listens hears of all fencing, though it has never asked for any', async (t) => {
+t.test('a listener is notified of fencing that it did not request', async (t) => {
   // A socket's path must be short.
   const directory = mkdtempSync(join(tmpdir(), 'fencer-'));
   t.teardown(() => rmSync(directory, { recursive: true }));

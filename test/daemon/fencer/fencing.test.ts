@@ -30,7 +30,7 @@ const CASES: readonly Case[] = [
     ends: 'success',
   },
   {
-    name: 'how often is configured',
+    name: 'the number of attempts is configurable',
     devices: { bad: { pcmk_reboot_retries: '3' } },
     runs: ['0 bad reboot', '1 bad reboot', '2 bad reboot'],
     ends: 'failed error',
@@ -50,28 +50,28 @@ const CASES: readonly Case[] = [
     ends: 'success',
   },
   {
-    name: 'what fails to turn on again is fenced all the same',
+    name: 'a failed on after a successful off still counts as fenced',
     devices: { a: {}, b: { pcmk_reboot_action: 'off' } },
     levels: [['a', 'b']],
     runs: ['0 a off', '0 b off', '0 a on'],
     ends: 'success',
   },
   {
-    name: 'delays add up: asked for, and configured',
+    name: 'requested and configured delays add up',
     devices: { a: { pcmk_delay_base: '3' } },
     request: { delay: 2000 },
     runs: ['5 a reboot'],
     ends: 'success',
   },
   {
-    name: 'no delay at all, if so asked',
+    name: 'a request can disable all delays',
     devices: { a: { pcmk_delay_base: '3' } },
     request: { delay: -1 },
     runs: ['0 a reboot'],
     ends: 'success',
   },
   { name: 'an agent that hangs', devices: { slow: {} }, runs: ['0 slow reboot'], ends: 'failed timeout' },
-  { name: 'nobody can', devices: { a: { pcmk_host_list: 'other' } }, runs: [], ends: 'failed noFenceDevice' },
+  { name: 'no capable device', devices: { a: { pcmk_host_list: 'other' } }, runs: [], ends: 'failed noFenceDevice' },
 ];
 
 for (const { name, devices, levels = [], request = {}, runs, ends } of CASES) {

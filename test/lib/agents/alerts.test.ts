@@ -37,7 +37,7 @@ const result = (action: string, exitStatus: number, more: Partial<ActionResult> 
   return { request, call: 3, status: 'done', exitStatus, ...rest, ...more };
 };
 
-t.test('who hears of what, and how it is told', async (t) => {
+t.test('alerts select their recipients, and pass the event as variables', async (t) => {
   const recipients = readRecipients(ALERTS, NOW);
   const told = (event: AlertEvent) =>
     alertsFor(event, recipients, NOW).map(({ path, timeout, variables }) => ({ path, timeout, ...variables }));
@@ -103,7 +103,7 @@ t.test('who hears of what, and how it is told', async (t) => {
   ]);
 });
 
-t.test('times by a format', async (t) => {
+t.test('timestamp formats', async (t) => {
   const date = fromEpoch(Date.UTC(2026, 0, 4, 13, 5, 6) / 1000, -5400);
   for (const [format, text] of [
     ['%F %T %z', '2026-01-04 11:35:06 -0130'],

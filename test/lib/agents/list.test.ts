@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import t from 'tap';
 import { agentFile, unitFile } from '../../../lib/agents/list.js';
 
-t.test('programs beside the fence agents are none, and are never run as such', async (t) => {
+t.test('other programs in /usr/sbin are not fence agents', async (t) => {
   const others = readdirSync('/usr/sbin').filter((name) => !name.startsWith('fence_'));
   t.same(
     others.filter((type) => agentFile({ standard: 'stonith', type }, {})),

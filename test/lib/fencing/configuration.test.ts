@@ -41,7 +41,7 @@ t.test('devices that a node may use', async (t) => {
   t.match(read('n1').devices[0], { agent: 'fence_x', parameters: { ip: 'plain.example' } });
 });
 
-t.test('levels, and whom they are for', async (t) => {
+t.test('levels and their targets', async (t) => {
   const { levels, hasAttribute } = read('n1');
   t.same(levels, [
     { target: { kind: 'name', name: 'n1' }, index: 1, devices: ['plain', 'cloned'] },
@@ -51,7 +51,7 @@ t.test('levels, and whom they are for', async (t) => {
   t.same([hasAttribute('n1', 'rack', 'b'), hasAttribute('n2', 'rack', 'b')], [true, false]);
 });
 
-t.test('nodes that end themselves', async (t) => {
+t.test('nodes that self-fence', async (t) => {
   const option = (value: string) => `<nvpair id="w" name="stonith-watchdog-timeout" value="${value}"/>`;
   t.equal(read('n1').watchdog, undefined);
   t.same(read('n1', option('10s')).watchdog, { timeout: 10_000, nodes: ['n1', 'n2'] });
@@ -79,5 +79,5 @@ t.test('a change of an option is read if it makes a difference', async (t) => {
     }
   }
   t.same([differences.get('symmetric-cluster'), differences.get('maintenance-mode')], [true, false]);
-  t.ok(concerns(writePatchset(diff(cib(option('any', '1')), cib())), FENCING), 'which one is gone, nobody says');
+  t.ok(concerns(writePatchset(diff(cib(option('any', '1')), cib())), FENCING), 'a deletion does not name the option');
 });

@@ -14,7 +14,7 @@ const TRAITS = { ...UNKNOWN_AGENT, actions: ['on', 'off', 'list', 'status'], tar
 const device = (parameters: Record<string, string>, traits = TRAITS) =>
   makeDevice({ id: 'd', agent: 'fence_x', parameters }, traits);
 
-t.test('what a device can fence, and how that is found out', async (t) => {
+t.test('host checks and static host lists', async (t) => {
   const rows: [parameters: Record<string, string>, check: string, node2: boolean][] = [
     [{ pcmk_host_list: 'node1, node2' }, 'static-list', true],
     [{ pcmk_host_list: 'node1;NODE2' }, 'static-list', true],
@@ -31,7 +31,7 @@ t.test('what a device can fence, and how that is found out', async (t) => {
   t.same(readTargets('node1,on\nnode2,off\\nport 3;\nparameter x is invalid\n'), ['node1', 'node2', 'port', '3']);
 });
 
-t.test('what an agent is told', async (t) => {
+t.test('the parameters passed to an agent', async (t) => {
   const rows: [parameters: Record<string, string>, told: Record<string, string>][] = [
     [
       { ip: '::1', pcmk_host_list: 'n1', action: 'off' },
@@ -62,7 +62,7 @@ t.test('what an agent is told', async (t) => {
   for (const [parameters, told] of rows) t.same(agentParameters(device(parameters), 'reboot', 'n1'), told);
 });
 
-t.test('times of its own', async (t) => {
+t.test('per-device delays and timeouts', async (t) => {
   const delays = device({ pcmk_delay_base: 'n1:10s;n2:5', pcmk_delay_max: '2min' });
   t.same(delaysOf(delays, 'off', 'n1'), { base: 10, max: 120 });
   t.same(delaysOf(delays, 'reboot', 'n2'), { base: 5, max: 120 });

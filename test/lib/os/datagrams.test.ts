@@ -4,7 +4,7 @@ import { openDatagrams } from '../../../lib/os/net/datagrams.js';
 const ADDRESS = '127.0.0.1';
 const [FIRST, SECOND, NOBODY] = [25_701, 25_702, 25_703];
 
-t.test('datagrams arrive though others found nobody', async (t) => {
+t.test('datagrams arrive after others were sent to a closed port', async (t) => {
   const heard: string[] = [];
   const wanted = ['0', '1', '2', '3', '4'];
   await new Promise<void>((resolve, reject) => {

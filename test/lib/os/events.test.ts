@@ -4,7 +4,7 @@ import { openLog } from '../../../lib/os/logging/log.js';
 import { rotate } from '../../../lib/os/logging/log-file.js';
 import { logsWritten } from '../../../lib/os/logging/output.js';
 
-t.test('events, and problems that are none, are lines of JSON that only their owner reads', async (t) => {
+t.test('events and warnings are JSON lines in a private file', async (t) => {
   const folder = t.testdir();
   let now = 0;
   const log = openLog('a-daemon', 'info', () => now, `${folder}/log`, `${folder}/events`);

@@ -34,7 +34,7 @@ t.test('scripts of /etc/init.d', async (t) => {
   await t.rejects(services.disable(undefined, 'corosync'), { message: 'cannot disable corosync: exit status 127' });
 });
 
-t.test('systemd is asked about itself once', async (t) => {
+t.test('systemd is detected only once', async (t) => {
   const { services, log } = scripts({
     'test -d': {},
     'systemctl show': { stdout: 'LoadState=loaded\nActiveState=active\nSubState=running\nUnitFileState=static\n' },
@@ -45,7 +45,7 @@ t.test('systemd is asked about itself once', async (t) => {
   t.match(log.at(-1), / b\.socket$/);
 });
 
-t.test('where nothing looks after services, daemons are started as they are', async (t) => {
+t.test('without a service manager, daemons are started directly', async (t) => {
   const { services, log } = scripts({
     'test -': { status: 1 },
     [`sh -c ${IF_INSTALLED} sh corosync`]: { status: 1 },
@@ -60,7 +60,7 @@ t.test('where nothing looks after services, daemons are started as they are', as
   await t.rejects(services.start(undefined, 'other'), { message: /cannot start other/ });
 });
 
-t.test('a node of a lab starts with it; a client of several is none', async (t) => {
+t.test('services are enabled on a lab node, and refused on a lab client', async (t) => {
   const node = scripts({
     'printenv METRONOME_DIR': { stdout: '/lab/n1\n' },
     'sh -c': {},
@@ -73,7 +73,7 @@ t.test('a node of a lab starts with it; a client of several is none', async (t) 
   await t.rejects(client.services.stop(undefined, 'pacemaker'), { message: /specify a node/ });
 });
 
-t.test('a unit that systemd enables while it complains is enabled', async (t) => {
+t.test('enabling succeeds if systemctl fails but the unit is enabled', async (t) => {
   const enable = (stdout: string) =>
     scripts({
       'test -d': {},

@@ -11,7 +11,7 @@ const FACILITIES = [
   [{ METRONOME_DIR: '/lab/node1' }, undefined],
 ] as const;
 
-t.test("real nodes write to the system's log, unless they are told not to", async (t) => {
+t.test('real nodes log to syslog by default', async (t) => {
   for (const [env, facility] of FACILITIES) t.equal(logFacility(env), facility, JSON.stringify(env));
 });
 
@@ -21,7 +21,7 @@ const PRIORITIES = [
   ['emerg', []],
 ] as const;
 
-t.test('it gets what is severe enough, each on one line', async (t) => {
+t.test('syslog gets messages above its threshold, one line each', async (t) => {
   for (const [priority, levels] of PRIORITIES) {
     const lines: string[] = [];
     const log = withSyslog(

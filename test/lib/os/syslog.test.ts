@@ -13,7 +13,7 @@ async function listenAt(path: string): Promise<number> {
   return fd;
 }
 
-t.test('lines reach the logger, and one that does not read holds nobody up', async (t) => {
+t.test('lines reach syslog, and a stalled reader does not block', async (t) => {
   // A name without a file
   const path = `\0metronome-syslog-${process.pid}`;
   const fd = await listenAt(`${path}\0`);

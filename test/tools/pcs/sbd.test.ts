@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { tar } from '../../../lib/history/report/files.js';
-import { pack } from '../../../lib/os/fs/packing.js';
+import { compress } from '../../../lib/os/fs/compression.js';
 import { NEEDS_BZIP2 } from '../../harness/bzip2.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
@@ -70,7 +70,7 @@ t.test('a saved configuration goes to the nodes that it tells of, when none of t
   const path = join(directory, 'backup.tar.bz2');
   const texts = { 'version.txt': '1', 'cib.xml': '<cib/>', 'corosync.conf': COROSYNC };
   const files = new Map(Object.entries(texts).map(([name, text]) => [name, Buffer.from(text)]));
-  writeFileSync(path, pack('bzip2', await tar(files, NOW), path));
+  writeFileSync(path, compress('bzip2', await tar(files, NOW), path));
   const restored = () => hosts.map(({ ran }) => ran.filter((line) => line.startsWith('pcs')));
 
   hosts[1]?.running.add('corosync');

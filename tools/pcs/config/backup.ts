@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { tar } from '../../../lib/history/report/files.js';
-import { pack } from '../../../lib/os/fs/packing.js';
+import { compress } from '../../../lib/os/fs/compression.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { writeAll } from '../../../lib/os/stdio.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
@@ -83,7 +83,11 @@ export async function backup([name, ...others]: readonly string[], context: PcsC
   if (path !== undefined && existsSync(path) && !context.has('force')) {
     throw new Refused(`'${path}' already exists, use --force to overwrite`);
   }
-  const archive = pack('bzip2', await tar(await filesOf(context), context.world.now().getTime()), path ?? 'the backup');
+  const archive = compress(
+    'bzip2',
+    await tar(await filesOf(context), context.world.now().getTime()),
+    path ?? 'the backup',
+  );
   if (path === undefined) {
     writeAll(1, archive);
     return;

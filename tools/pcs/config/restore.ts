@@ -4,7 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../lib/corosync/document.js';
 import { type Files, untar } from '../../../lib/history/report/files.js';
 import { systemAccounts } from '../../../lib/os/accounts.js';
-import { unpack } from '../../../lib/os/fs/packing.js';
+import { decompress } from '../../../lib/os/fs/compression.js';
 import { readWhole } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { isLab } from '../../../lib/os/lab.js';
@@ -36,7 +36,7 @@ async function archiveOf(path: string | undefined): Promise<Buffer> {
 async function filesIn(context: PcsContext, archive: Buffer): Promise<Files> {
   let files: Files;
   try {
-    files = await untar(Buffer.from(unpack(archive[0] === 0x1f ? 'gzip' : 'bzip2', archive, 'the tarball')));
+    files = await untar(Buffer.from(decompress(archive[0] === 0x1f ? 'gzip' : 'bzip2', archive, 'the tarball')));
   } catch (error) {
     throw new Refused(`unable to read the tarball: ${(error as Error).message}`);
   }

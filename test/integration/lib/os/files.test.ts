@@ -21,7 +21,7 @@ t.test('no link leads out of a directory that others may write to', async (t) =>
   t.equal(readFileSync(`${folder}/victim`, 'utf8'), 'secret');
 });
 
-t.test('a pipe in the place of a file holds up nobody', async (t) => {
+t.test('a FIFO instead of a file does not block', async (t) => {
   const folder = t.testdir();
   if (spawnSync('mkfifo', [`${folder}/cib.xml`]).status !== 0) return;
   t.equal((await systemFiles().read(`${folder}/cib.xml`)).length, 0);
@@ -29,7 +29,7 @@ t.test('a pipe in the place of a file holds up nobody', async (t) => {
   t.equal(await withLock(`${folder}/cib.xml`, async () => 'done'), 'done', 'nor in that of a lock');
 });
 
-t.test('what is saved from a CIB is not for everybody', async (t) => {
+t.test('a saved CIB is not world-readable', async (t) => {
   const folder = t.testdir();
   writeDurably(`${folder}/shadow.x`, '<cib/>');
   t.equal(statSync(`${folder}/shadow.x`).mode & 0o007, 0);
@@ -48,16 +48,20 @@ t.test(
   },
 );
 
-t.test('nor into what a stranger has put in its way', { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
-  const folder = t.testdir({ 'cib.xml': '', logs: { events: '' } });
-  chmodSync(folder, 0o1777);
-  symlinkSync('/dev/null', `${folder}/device`);
-  for (const name of ['cib.xml', 'device', 'logs/events']) await lchown(`${folder}/${name}`, 65534, 65534);
-  for (const name of ['cib.xml', 'device'])
-    t.throws(() => writeDurably(`${folder}/${name}`, 'x'), { code: 'EACCES' }, name);
-  writeFileSync(new LogFile(`${folder}/logs/events`, 0o600).descriptorNow() as number, 'secret');
-  t.match(statSync(`${folder}/logs/events`), { uid: 0, size: 6 });
-});
+t.test(
+  'a file that another user has planted is refused',
+  { skip: process.getuid?.() !== 0 && 'needs root' },
+  async (t) => {
+    const folder = t.testdir({ 'cib.xml': '', logs: { events: '' } });
+    chmodSync(folder, 0o1777);
+    symlinkSync('/dev/null', `${folder}/device`);
+    for (const name of ['cib.xml', 'device', 'logs/events']) await lchown(`${folder}/${name}`, 65534, 65534);
+    for (const name of ['cib.xml', 'device'])
+      t.throws(() => writeDurably(`${folder}/${name}`, 'x'), { code: 'EACCES' }, name);
+    writeFileSync(new LogFile(`${folder}/logs/events`, 0o600).descriptorNow() as number, 'secret');
+    t.match(statSync(`${folder}/logs/events`), { uid: 0, size: 6 });
+  },
+);
 
 t.test('a secret does not take the mode of the file that was there', async (t) => {
   const file = `${t.testdir()}/key`;
@@ -66,7 +70,7 @@ t.test('a secret does not take the mode of the file that was there', async (t) =
   t.equal(statSync(file).mode & 0o777, 0o600);
 });
 
-t.test('a directory is for one process', async (t) => {
+t.test('a directory lock is exclusive', async (t) => {
   const folder = t.testdir();
   await lockDirectory(folder);
   await t.rejects(lockDirectory(folder), { code: 'EADDRINUSE' });

@@ -20,7 +20,7 @@ function logTo(file: string): (level: LogLevel, text: string) => Promise<void> {
 }
 const BEGIN = `Jan 07 09:05:03.042 ${hostname()} a-daemon            [${process.pid}] (main) \t`;
 
-t.test('no line passes for another, and none steers a terminal', async (t) => {
+t.test('a message cannot forge a line or control a terminal', async (t) => {
   const folder = t.testdir();
   await logTo(`${folder}/log`)(
     'notice',
@@ -44,7 +44,7 @@ t.test('a file that was rotated is followed by a new one', async (t) => {
   t.equal(readFileSync(`${folder}/log`, 'utf8'), `${BEGIN}info: two\n`);
 });
 
-t.test('where no new file can be opened, be it for want of descriptors, the old one goes on', async (t) => {
+t.test('the old file stays in use if no new one can be opened', async (t) => {
   const folder = t.testdir({ logs: {} });
   const log = logTo(`${folder}/logs/log`);
   await log('info', 'one');

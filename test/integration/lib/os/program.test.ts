@@ -16,7 +16,7 @@ t.test('the standard streams can be opened by name, and carry more than a pipe h
   t.match(await sh('exit 3', { input }), { kind: 'exited', status: 3 }, 'input need not be read');
 });
 
-t.test('of a flood of output the end is kept', async (t) => {
+t.test('only the end of very long output is kept', async (t) => {
   const { stdout } = await sh('head -c 12000000 /dev/zero; echo end');
   t.same([stdout.length, stdout.slice(-4)], [1024 * 1024, 'end\n']);
 });
@@ -55,7 +55,7 @@ t.test('a shortage of descriptors is waited out', async (t) => {
   t.equal(execFileSync('sh', ['-c', line, process.execPath, script], { encoding: 'utf8' }), 'EMFILE exited\n');
 });
 
-t.test('no end leaks a descriptor', async (t) => {
+t.test('no outcome leaks a descriptor', async (t) => {
   const before = readdirSync('/proc/self/fd').length;
   t.match(await startProgram('/no/such/program', [], { ...OPTIONS, input: 'x' }).ended, { code: 'ENOENT' });
   t.match(await sh('x'.repeat(3_000_000)), { code: 'E2BIG' });

@@ -81,12 +81,12 @@ const EXPECTED = [
   '4 closed, closed: false',
 ];
 
-t.test('clients are taken, heard, answered and seen to go', async (t) => {
+t.test('the listener accepts, reads, writes and detects a disconnect', async (t) => {
   t.same(await exercise(listener, join(shortDirectory(t), 's')), EXPECTED);
 });
 
 const bun = join(root, 'node_modules', 'bun', 'bin', 'bun.exe');
-t.test('that of the executable does the same', { skip: !existsSync(bun) && 'needs Bun' }, async (t) => {
+t.test('the listener for Bun behaves the same', { skip: !existsSync(bun) && 'needs Bun' }, async (t) => {
   const directory = shortDirectory(t);
   const module = pathToFileURL(join(root, 'build', 'bun', 'socket-listener.js')).href;
   const script = `import * as listener from '${module}';\n${exercise}

@@ -18,7 +18,7 @@ const START: ResourceAction = {
   userData: '1:2:0:key',
 };
 
-t.test('what is asked arrives as it is, and results come back', async (t) => {
+t.test('requests arrive unchanged, and results come back', async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'executor-'));
   t.teardown(() => rmSync(directory, { recursive: true }));
   const asked: unknown[] = [];

@@ -2,21 +2,21 @@ import { spawnSync } from 'node:child_process';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { CibError } from '../../../cib/result/error.js';
 import { MAX_INPUT_BYTES, MIB, tooLarge } from './read.js';
-import type { Packing } from './text.js';
+import type { CompressionFormat } from './text.js';
 
 /** A small file may expand to this much, and a larger one by this factor. Decompressing more would take seconds. */
 const MIN_OUTPUT_BYTES = 32 * MIB;
 const MAX_RATIO = 1000;
 
 /** @param path for messages @throws CibError `compression`, `EFBIG` */
-export function unpack(packing: Packing, input: Uint8Array, path: string): Uint8Array {
+export function decompress(format: CompressionFormat, input: Uint8Array, path: string): Uint8Array {
   const limit = Math.min(MAX_INPUT_BYTES, Math.max(MIN_OUTPUT_BYTES, input.length * MAX_RATIO));
-  return packing === 'gzip' ? unzip(input, path, limit) : run(packing, '-dc', input, path, limit);
+  return format === 'gzip' ? unzip(input, path, limit) : run(format, '-dc', input, path, limit);
 }
 
 /** @param path for messages @throws CibError `compression` */
-export const pack = (packing: Packing, input: Uint8Array, path: string): Uint8Array =>
-  packing === 'gzip' ? gzipSync(input) : run(packing, '-c', input, path, MAX_INPUT_BYTES);
+export const compress = (format: CompressionFormat, input: Uint8Array, path: string): Uint8Array =>
+  format === 'gzip' ? gzipSync(input) : run(format, '-c', input, path, MAX_INPUT_BYTES);
 
 const codeOf = (error: unknown): string | undefined => (error as NodeJS.ErrnoException | undefined)?.code;
 
