@@ -34,6 +34,9 @@ export const fenceLegacy = fenceAgent({
     const ended = await startProgram(program, ['-t', plugin, '-E', ...(queryArgs ?? ['-T', legacyAction, node])], {
       env: { ...env, ...parameters },
       timeout: PLUGIN_TIMEOUT_MS,
+      // The fencer kills this process group at a timeout. A surviving plugin could fence a node that has rejoined.
+      sharesGroup: true,
+      spareGroup: true,
     }).ended;
     if (ended.kind === 'refused') throw new CibError('ENOENT', `${program} cannot be run: ${ended.code}`);
     const succeeded = ended.kind === 'exited' && ended.status === 0;

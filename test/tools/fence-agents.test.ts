@@ -1,4 +1,4 @@
-import { chmodSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../cib/xml/parse.js';
@@ -41,4 +41,12 @@ t.test("cluster-glue's stonith gets the plugin's parameters by its environment",
     [['action=off', 'nodename=n1'], 1, ''],
   ];
   for (const [lines, code, stdout] of rows) t.match(await run(...lines), { code, stdout }, lines.join(' '));
+});
+
+t.test('a plugin stays in the process group of fence_legacy, which the fencer kills at a timeout', async (t) => {
+  const stonith = join(t.testdir(), 'stonith');
+  writeFileSync(stonith, '#!/bin/sh\nread -r stat </proc/$$/stat\necho "$stat"\n', { mode: 0o755 });
+  const groupOf = (stat: string) => stat.replace(/.*\) /, '').split(' ')[2];
+  const { stdout } = await invoke(fenceLegacy, [], { stdin: `stonith=${stonith}\nplugin=x\nnodename=n1\n` });
+  t.equal(groupOf(stdout), groupOf(readFileSync('/proc/self/stat', 'utf8')));
 });

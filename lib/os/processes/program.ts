@@ -30,6 +30,8 @@ export interface ProgramOptions {
   readonly mergesOutput?: boolean | undefined;
   /** Kill only the program, not its process group. */
   readonly spareGroup?: boolean | undefined;
+  /** Keep it in this process's group, so that it is killed with that group. Needs `spareGroup`. */
+  readonly sharesGroup?: boolean | undefined;
   /** Instead of this process's umask and soft limit of open files. */
   readonly limits?: { readonly umask: number; readonly openFiles: number } | undefined;
   readonly onSpawn?: ((pid: number) => void) | undefined;
@@ -65,8 +67,8 @@ const SPARE_DESCRIPTORS = 16;
 let loading: Promise<Libc> | undefined;
 
 /**
- * Starts a program in its own process group. It never throws: a transient spawn error is retried until the timeout, and
- * any other becomes the result.
+ * Starts a program, by default in its own process group. It never throws: a transient spawn error is retried until the
+ * timeout, and any other becomes the result.
  */
 export const startProgram = (file: string, args: readonly string[], options: ProgramOptions): Program =>
   new RunningProgram(file, args, options);
@@ -124,7 +126,7 @@ class RunningProgram implements Program {
   }
 
   private spawn(libc: Libc, file: string, args: readonly string[], failed: (error: unknown) => void): void {
-    const { env, input, user, limits } = this.options;
+    const { env, input, user, limits, sharesGroup } = this.options;
     this.pipes = [];
     try {
       const open = (data?: Uint8Array) => {
@@ -141,7 +143,8 @@ class RunningProgram implements Program {
       const spare = libc.fcntl(stdout, F_DUPFD_CLOEXEC, 0);
       if (spare < 0) throw Object.assign(new Error('no free descriptor'), { code: 'EMFILE' });
       closeSync(spare);
-      const start = () => spawnProcess(file, args, { env, stdio, user, exited: this.exited, failed });
+      const start = () =>
+        spawnProcess(file, args, { env, stdio, user, detached: !sharesGroup, exited: this.exited, failed });
       this.pid = limits ? withLimits(libc, limits, stderr, start) : start();
     } finally {
       for (const { childEnd } of this.pipes) closeSync(childEnd);
