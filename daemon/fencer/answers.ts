@@ -49,6 +49,8 @@ export function usable(
 
 export const use = (answer: Answer, id: string, { phase }: Need): void => void answer.used.add(`${phase} ${id}`);
 
+export const release = (answer: Answer, id: string, { phase }: Need): void => void answer.used.delete(`${phase} ${id}`);
+
 /** Devices that a node has not used yet. */
 export const countUsable = (answer: Answer, need: Need, verifiedOnly: boolean): number =>
   [...answer.devices.values()].filter(

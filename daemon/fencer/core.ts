@@ -201,8 +201,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const known = new Set(configuration.devices.map(({ id }) => id));
     for (const { id, inCib } of this.local.devices.values())
       if (inCib && !known.has(id)) this.local.deregister(id, 'cib', this.now);
-    this.topology.clear();
-    for (const level of configuration.levels) this.topology.add(level);
+    this.topology.configure(configuration.levels);
   }
 
   private requestFencing({ ticket, client, id, request }: FencerEvent & { kind: 'fence' }): void {

@@ -16,6 +16,7 @@ import {
   isTarget,
   type Need,
   nodeTimeout,
+  release,
   usable,
   use,
 } from './answers.js';
@@ -362,6 +363,9 @@ export class OwnedOperation {
     if (node !== this.awaitedPeer && !succeeded(result)) return;
     this.last = result;
     this.delegate = node;
+    // A later level may list the same device.
+    const answer = this.answers.find((one) => one.node === node);
+    if (answer && expected !== undefined && succeeded(result)) release(answer, expected, this.need);
     const how = `${statusText(result.status)}${result.reason === '' ? '' : ` (${result.reason})`}`;
     if (!this.plan.hasLevels) {
       if (succeeded(result)) this.finish();

@@ -181,8 +181,10 @@ export function agentParameters(device: Device, action: string, target?: string)
     const isNamed = name !== undefined && name.toLowerCase() !== 'none' && agent !== 'fence_legacy';
     if (isNamed && isUnset(name)) values[name] = aliases.get(target.toLowerCase()) ?? target;
   }
+  const hostArguments = ['nodename', 'plug', 'port', parameters['pcmk_host_argument']];
   for (const [name, value] of Object.entries(parameters)) {
-    if (/^(?:pcmk_|CRM_meta_)/.test(name) || OWN_PARAMETERS.has(name) || /^dynamic$/i.test(value)) continue;
+    const isPlaceholder = hostArguments.includes(name) && /^dynamic$/i.test(value);
+    if (/^(?:pcmk_|CRM_meta_)/.test(name) || OWN_PARAMETERS.has(name) || isPlaceholder) continue;
     values[name] ??= value;
   }
   return values;

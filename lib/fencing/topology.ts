@@ -27,6 +27,8 @@ export class Topology {
     string,
     { readonly target: LevelTarget; readonly levels: Map<number, string[]> }
   >();
+  /** The CIB's levels, as JSON. */
+  private configured = '[]';
 
   /** An existing level is extended. @returns the target's number of levels */
   add({ target, index, devices }: FencingLevel): number {
@@ -44,8 +46,13 @@ export class Topology {
     else this.entries.get(key)?.levels.delete(index);
   }
 
-  clear(): void {
+  /** Applies the CIB's levels. Those that clients have registered last until these change. */
+  configure(levels: readonly FencingLevel[]): void {
+    const configured = JSON.stringify(levels);
+    if (configured === this.configured) return;
+    this.configured = configured;
     this.entries.clear();
+    for (const level of levels) this.add(level);
   }
 
   /**

@@ -147,6 +147,28 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
       '<fencing-level id="l" target="N3" index="1" devices="a"/><fencing-level id="m" target="n3" index="2" devices="b"/>',
     events: AT_ONCE,
   },
+  'a device that has worked in a failed level is used again in the next': {
+    devices: { a: {}, b: { fails: 'off', pcmk_off_retries: '1' }, c: {} },
+    levels: ['a,b', 'a,c'],
+    events: '0 n1 a off n3, 0 n1 b off n3, 0 n1 a off n3, 0 n1 c off n3, 0 n1 a on n3, 0 n1 c on n3, 0 success',
+  },
+  'a level that a client has registered outlasts an unrelated change of the CIB': {
+    devices: { a: {}, b: {} },
+    act(fencers) {
+      fencers.ask({
+        kind: 'register-level',
+        level: { target: { kind: 'name', name: 'n3' }, index: 1, devices: ['a', 'b'] },
+      });
+      fencers.configure({ devices: { a: {}, b: {} }, defaults: { priority: '1' } });
+    },
+    events: bothSupplies(0),
+  },
+  'a level that is deleted from the CIB is no longer used': {
+    devices: { a: {}, b: {} },
+    levels: ['b'],
+    act: (fencers) => fencers.configure({ devices: { a: {}, b: {} } }),
+    events: AT_ONCE,
+  },
   'metadata that fails once does not turn a reboot into an off': {
     devices: { a: {} },
     act(fencers) {

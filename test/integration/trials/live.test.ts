@@ -23,6 +23,7 @@ t.test('lab commands, and fencing a running node', async (t) => {
   const [link = ''] = /http:\S+/.exec(await crm('lab page')) ?? [];
   t.ok((await fetch(link, { redirect: 'manual' })).status < 400, 'lab page');
   await run(['crm lab logs node2', /node2/], 'pcs stonith create power fence_lab --wait');
+  await run(['fence_lab --action status --plug node2', /^Status: ON/]);
   await crm('lab add');
   const joined: Trial[] = [['crm_mon -1', 'crm_mon -1', /Online: \[ node1 node2 node3 \]/], 'crm_resource --wait'];
   await run('pcs stonith delete mock', ...joined);

@@ -53,6 +53,10 @@ t.test('the parameters passed to an agent', async (t) => {
       { pcmk_host_argument: 'id', id: 'dynamic' },
       { action: 'reboot', nodename: 'n1', id: 'n1' },
     ],
+    [
+      { mode: 'dynamic', plug: 'dynamic' },
+      { action: 'reboot', nodename: 'n1', port: 'n1', mode: 'dynamic' },
+    ],
     [{ pcmk_host_argument: 'none' }, { action: 'reboot', nodename: 'n1' }],
     [
       { pcmk_reboot_action: 'cycle', provides: 'unfencing' },
