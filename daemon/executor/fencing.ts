@@ -46,7 +46,13 @@ export class FenceDevices {
       kill = () => resolve(KILLED);
       void this.perform(action).catch(failureOf).then(resolve);
     });
-    void ended.then(cancel);
+    void ended.then(({ status, exit }) => {
+      cancel();
+      // Only the reported result counts: the agent of a cancelled monitor may succeed after the stop.
+      if (status !== 'done' || exit !== 0) return;
+      if (action.action === 'stop') this.started.delete(resource);
+      else this.started.set(resource, 'confirmed');
+    });
     return { ended, kill };
   }
 
@@ -88,12 +94,9 @@ export class FenceDevices {
     try {
       switch (action) {
         case 'start':
-        case 'monitor': {
+        case 'monitor':
           if (action === 'start') await fencer.register(deviceOf(id, agent.type, parameters));
-          const execution = toExecution(await fencer.run(id, 'monitor', timeout), action);
-          if (execution.status === 'done' && execution.exit === 0) this.started.set(id, 'confirmed');
-          return execution;
-        }
+          return toExecution(await fencer.run(id, 'monitor', timeout), action);
         default:
           return { status: 'error', exit: 3, reason: `Action '${action}' is not supported for fencing devices` };
       }
@@ -110,7 +113,6 @@ export class FenceDevices {
     } catch (error) {
       if (!(error instanceof CibError && error.code === 'ENOTCONN')) throw error;
     }
-    this.started.delete(id);
     return OK;
   }
 

@@ -41,7 +41,7 @@ export class Lease {
   }
 
   ended({ resource, action, interval }: Action, { status, exit }: Execution): void {
-    if (status !== 'done') return;
+    if (status === 'cancelled') return;
     if (action === 'stop' && exit === Exit.ok) this.active.delete(resource);
     if (action !== 'monitor') return;
     if (!INACTIVE.includes(exit)) this.active.add(resource);

@@ -3,6 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { FenceDevices } from '../../../daemon/executor/fencing.js';
 import type { FencerDriver } from '../../../daemon/fencer/driver.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
+import type { DeviceResult, Fencer } from '../../../lib/clients/fencer/fencer.js';
 import { fencerOver } from '../../../lib/clients/fencer/live.js';
 import { Random } from '../../simulator/random.js';
 import { connect, Process } from '../../simulator/stack/process.js';
@@ -59,3 +60,26 @@ for (const [name, { parameters = {}, listensAfterMs = 0, act, results }] of Obje
     await timeline.play(300_000);
     t.equal(fencers.events.filter((event) => event.includes(':')).join(', '), results);
   });
+
+t.test('a monitor that completes after the stop does not make the device count as started', async (t) => {
+  const { host } = new Fencers();
+  const success: DeviceResult = { status: 'done', exitStatus: 0, reason: '', output: '' };
+  const fencer: Partial<Fencer> = {
+    run: () => new Promise((resolve) => host.after(3000, () => resolve(success))),
+    deregister: async () => {},
+    onClosed() {},
+  };
+  const devices = new FenceDevices(
+    host.clock,
+    async () => fencer as Fencer,
+    () => {},
+  );
+  const start = (action: string, interval = 0) =>
+    devices.start({ resource: 'a', action, interval, timeout: 8000 } as ResourceAction);
+  const monitor = start('monitor', 2000);
+  await host.timeline.play(1000);
+  monitor.kill();
+  await start('stop').ended;
+  await host.timeline.play(5000);
+  t.same(await start('monitor').ended, { status: 'done', exit: 7 });
+});

@@ -1,6 +1,7 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { RemoteWatchdog } from '../../../daemon/executor/watchdog/driver.js';
+import { Lease } from '../../../daemon/executor/watchdog/lease.js';
 import { disklessSbd } from '../../../daemon/executor/watchdog/settings.js';
 import { alreadyEnded } from '../../../lib/agents/execute.js';
 import { setStandby } from '../../../lib/clients/cib/start-state.js';
@@ -169,4 +170,19 @@ t.test("sbd's settings", async (t) => {
   t.same(read({ SBD_OPTS: '-n far-d -1 60' }), { seconds: 60, node: 'far-d' });
   for (const env of [{ SBD_DEVICE: '/dev/sdb' }, { SBD_OPTS: '-d /dev/sdb' }, { SBD_WATCHDOG_TIMEOUT: '0' }])
     t.equal(read(env), undefined);
+});
+
+t.test('a resource needs the lease unless its probe shows that it is stopped', async (t) => {
+  for (const [status, exit, isNeeded] of [
+    ['done', 0, true],
+    ['timeout', 1, true],
+    ['noSecrets', 1, true],
+    ['done', 7, false],
+    ['notInstalled', 5, false],
+  ] as const) {
+    const lease = new Lease(5000);
+    lease.isPromised = true;
+    lease.ended({ resource: 'a', action: 'monitor', interval: 0 }, { status, exit });
+    t.equal(lease.isNeeded, isNeeded, `${status} ${exit}`);
+  }
 });
