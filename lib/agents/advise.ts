@@ -1,5 +1,5 @@
 import { Element } from '../../cib/xml/element.js';
-import { type AgentMetadata, advised, currentRole } from './metadata.js';
+import { type Action, type AgentMetadata, advised, currentRole } from './metadata.js';
 
 /** The operations that get their defaults from the agent's metadata. */
 const OPERATIONS = ['monitor', 'start', 'stop', 'promote', 'demote'];
@@ -8,7 +8,7 @@ const MONITOR_ATTRIBUTES = ['timeout', 'interval', 'role'];
 const DEFAULT_INTERVAL = '20s';
 
 /** Appends `s` to a duration without a unit. */
-export const withUnit = (time: string): string => (/^\d+[a-z]+$/.test(time) ? time : `${time}s`);
+export const withUnit = (time: string): string => (/^[\d.]+$/.test(time) ? `${time}s` : time);
 
 /** Adds the operations that the agent advises, and fills in missing intervals and timeouts. */
 export function adviseOperations(primitive: Element, metadata: AgentMetadata): void {
@@ -27,20 +27,28 @@ export function adviseOperations(primitive: Element, metadata: AgentMetadata): v
   }
   // Monitors come first, as there may be several.
   const actions = [...metadata.actions].sort((a, b) => Number(b.name === 'monitor') - Number(a.name === 'monitor'));
-  for (const { name, advice } of actions) {
-    if (!OPERATIONS.includes(name) || given.has(name)) continue;
-    const op = operations.append(new Element('op', { name }));
-    for (const [attribute, value] of advice) {
-      if (name === 'monitor' && !MONITOR_ATTRIBUTES.includes(attribute)) continue;
-      op.set(attribute, attribute === 'role' ? currentRole(value) : attribute === 'depth' ? value : withUnit(value));
-    }
-    if (!op.has('interval')) op.set('interval', '0s');
+  for (const action of actions) {
+    if (!OPERATIONS.includes(action.name) || given.has(action.name)) continue;
+    const op = advisedOperation(action);
+    // Monitors of different depths may have one interval, which the scheduler rejects.
+    const isDuplicate = (other: Element) => ['name', 'interval', 'role'].every((key) => other.get(key) === op.get(key));
+    if (!operations.elements('op').some(isDuplicate)) operations.append(op);
   }
   // `operations` becomes the primitive's last child, as if it had just been created.
   if (existing) {
     existing.remove();
     primitive.append(existing);
   }
+}
+
+function advisedOperation({ name, advice }: Action): Element {
+  const op = new Element('op', { name });
+  for (const [attribute, value] of advice) {
+    const isWanted = name === 'monitor' ? MONITOR_ATTRIBUTES.includes(attribute) : attribute !== 'depth';
+    if (isWanted) op.set(attribute, attribute === 'role' ? currentRole(value) : withUnit(value));
+  }
+  if (name !== 'monitor' || !op.has('interval')) op.set('interval', '0s');
+  return op;
 }
 
 /** Gives operations without an interval the advised one, or else the default. */

@@ -1,0 +1,32 @@
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import t from 'tap';
+
+const AGENT = fileURLToPath(new URL('../../../../../agents/pacemaker/ping', import.meta.url));
+
+t.test('ping gets its timeout in seconds', async (t) => {
+  const directory = t.testdir();
+  for (const name of ['ping', 'attrd_updater'])
+    writeFileSync(join(directory, name), '#!/bin/sh\necho "$@" >&2\n', { mode: 0o755 });
+  const common = {
+    PATH: `${directory}:${process.env['PATH']}`,
+    HA_VARRUN: directory,
+    OCF_RESKEY_host_list: '127.0.0.1',
+  };
+  for (const [timeout, seconds] of [
+    ['', 2],
+    ['0', 2],
+    ['0.5', 0.5],
+    ['5s', 5],
+    ['2500ms', 3],
+    ['1min', 60],
+  ] as const) {
+    const { stderr } = spawnSync(AGENT, ['start'], {
+      env: { ...common, OCF_RESKEY_timeout: timeout },
+      encoding: 'utf8',
+    });
+    t.match(stderr, `-W ${seconds} `, timeout);
+  }
+});
