@@ -1,10 +1,11 @@
+import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
 import { isCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
-import { writeCached, readCached } from './cache.js';
-import { agentFile, ocfDirectory } from './list.js';
+import { readCached, writeCached } from './cache.js';
+import { agentFile, ocfDirectory, unitFile } from './list.js';
 import type { AgentMetadata } from './metadata.js';
 import { type AgentName, agentText } from './name.js';
 import { parseMetadata } from './parse-metadata.js';
@@ -25,7 +26,7 @@ const parsed = new Map<string, Promise<AgentMetadata>>();
  * @throws CibError `ENOENT` if there is no such agent, `EIO` if it fails, `bad_xml` if its output is invalid
  */
 export async function readAgent(agent: AgentName, env: Environment): Promise<AgentMetadata> {
-  const key = `${snapshotAgents(env) ? env['CIB_file'] : ocfDirectory(env)} ${agentText(agent)}`;
+  const key = `${snapshotAgents(env) ? env['CIB_file'] : revisionOf(agent, env)} ${agentText(agent)}`;
   let known = parsed.get(key);
   if (!known) {
     known = readMetadata(agent, env).then(parseMetadata);
@@ -33,6 +34,15 @@ export async function readAgent(agent: AgentName, env: Environment): Promise<Age
   }
   return known;
 }
+
+/** Changes when the agent is installed, upgraded or removed, which pcsd and an interactive shell must notice. */
+function revisionOf(agent: AgentName, env: Environment): string {
+  const file = agentFile(agent, env) ?? (mayBeUnit(agent) ? unitFile(agent.type) : undefined);
+  const stat = file === undefined ? undefined : statSync(file, { throwIfNoEntry: false });
+  return stat ? `${file} ${stat.ctimeMs} ${stat.size}` : 'missing';
+}
+
+const mayBeUnit = ({ standard }: AgentName): boolean => standard === 'systemd' || standard === 'service';
 
 /** The same as text, as the agent printed it. @throws as `readAgent`, apart from `bad_xml` */
 export async function readMetadata(agent: AgentName, env: Environment): Promise<string> {
@@ -46,7 +56,7 @@ export async function readMetadata(agent: AgentName, env: Environment): Promise<
   }
   const file = agentFile(agent, env);
   if (file === undefined) {
-    const unit = ['systemd', 'service'].includes(agent.standard) ? unitMetadata(agent.type) : undefined;
+    const unit = mayBeUnit(agent) ? unitMetadata(agent.type) : undefined;
     if (unit === undefined) throw new CibError('ENOENT', `${name}: no such agent`);
     return unit;
   }

@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { md5 } from '../../cib/digest/md5.js';
-import { fromSystemError } from '../../cib/result/error.js';
+import { CibError, fromSystemError } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
 import { nodeFile } from '../os/lab.js';
 import type { Execution } from './execute.js';
@@ -37,8 +37,14 @@ export class SecretStore {
     return value !== undefined && sumOf(value) === sum ? 'good' : 'bad';
   }
 
-  /** @throws CibError of the file system */
+  /** @throws CibError `EINVAL`, or one of the file system */
   set(resource: string, parameter: string, value: string): void {
+    // It would be trimmed when it is read, as in Pacemaker, and then fail its checksum.
+    if (value !== value.trimEnd())
+      throw new CibError(
+        'EINVAL',
+        `Invalid secret for ${resource} parameter ${parameter}: it must not end in white space`,
+      );
     const file = this.fileOf(resource, parameter);
     try {
       mkdirSync(dirname(file), { recursive: true, mode: 0o700 });

@@ -57,7 +57,7 @@ async function get(job: Job, resource: string, parameter: string): Promise<strin
 async function set(job: Job, resource: string, parameter: string, value?: string): Promise<undefined> {
   const { client, store, peers } = job;
   // Standard input keeps the secret off the command line, which every user can see.
-  const secret = value ?? (await job.context.stdin()).replace(/\n$/, '');
+  const secret = value ?? (await job.context.stdin()).replace(/\r?\n$/, '');
   const current = client && (await getParameter(client, resource, parameter));
   if (current !== undefined && current !== SECRET && current !== secret) {
     const where = `CIB value <${current}> different for ${resource} rsc parameter ${parameter}`;

@@ -9,6 +9,7 @@ import {
   linkSync,
   openSync,
   readFileSync,
+  readlinkSync,
   realpathSync,
   renameSync,
   rmSync,
@@ -16,8 +17,8 @@ import {
   statSync,
   writeSync,
 } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { statUnlessPlanted, openUnlessPlanted } from './link.js';
+import { basename, dirname, join, resolve } from 'node:path';
+import { openUnlessPlanted, statUnlessPlanted } from './link.js';
 
 /**
  * Writes a file atomically and durably, by syncing and renaming a temporary file. An existing file keeps its mode and,
@@ -36,7 +37,7 @@ export function writeDurably(path: string, data: string | Uint8Array, mode = 0o6
   if (descriptor !== undefined) writeAll(descriptor, data);
   else if (old && !old.isFile()) writeInto(path, data);
   else {
-    const target = isLink ? resolve(path) : path;
+    const target = isLink ? linkTarget(path) : path;
     try {
       replaceFile(target, data, old, mode);
     } catch (error) {
@@ -137,11 +138,12 @@ function link(path: string, other: string): boolean {
   }
 }
 
-function resolve(path: string): string {
+function linkTarget(path: string): string {
   try {
     return realpathSync(path);
   } catch {
-    return path;
+    // The target does not exist yet.
+    return resolve(realpathSync(dirname(path)), readlinkSync(path));
   }
 }
 

@@ -73,3 +73,10 @@ t.test('a directory that cannot be written to', { skip: !isRoot && 'only root ca
   t.equal(existsSync(`${directory}/.cib.xml.lock`), false);
   writeFileSync(file, CIB);
 });
+
+t.test('a symbolic link to a missing file stays a link', async (t) => {
+  t.match(
+    bash(t, 'ln -s target link; tool crm configure save link; readlink link; cat target').stdout,
+    /^target\nnode 1: n/,
+  );
+});
