@@ -116,7 +116,8 @@ function checkInterval({ id, metadata, intervals }: Context, name: string, op: E
     return [finding('warning', `${id}: Specified interval for ${name} is ${given}, it must be 0`)];
   }
   const advice = advised(metadata, name, 'interval', selectorOf(op));
-  const problem = intervalMs === 0 ? 'should be larger than 0' : intervals.has(intervalMs ?? -1) ? 'must be unique' : undefined;
+  const problem =
+    intervalMs === 0 ? 'should be larger than 0' : intervals.has(intervalMs ?? -1) ? 'must be unique' : undefined;
   intervals.add(intervalMs ?? -1);
   return problem === undefined
     ? []

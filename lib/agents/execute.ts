@@ -145,7 +145,7 @@ function spawnFailure(file: string, code: string): Execution {
   return { status: 'notInstalled', exit: NOT_INSTALLED, reason };
 }
 
-function ocfVariables(
+export function ocfVariables(
   agent: AgentReference,
   { parameters, instance }: Operation,
   env: Environment,

@@ -1,6 +1,6 @@
-import { readdirSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Environment } from '../os/environment.js';
+import { entries, isDirectory, isFile, isProgram } from './files.js';
 import { type AgentName, agentName } from './name.js';
 import { pluginFile, pluginNames } from './plugins.js';
 import { snapshotAgents, snapshotNames } from './snapshot.js';
@@ -138,30 +138,3 @@ function units(): string[] {
 }
 
 const programs = (directory: string): string[] => entries(directory).filter((name) => isProgram(join(directory, name)));
-
-function entries(directory: string): string[] {
-  try {
-    return readdirSync(directory)
-      .filter((name) => !name.startsWith('.'))
-      .sort();
-  } catch {
-    return [];
-  }
-}
-
-function mode(path: string): Stats | undefined {
-  try {
-    return statSync(path, { throwIfNoEntry: false });
-  } catch {
-    // An invalid or inaccessible path counts as absent.
-    return undefined;
-  }
-}
-
-const isDirectory = (path: string): boolean => mode(path)?.isDirectory() === true;
-const isFile = (path: string): boolean => mode(path)?.isFile() === true;
-
-function isProgram(path: string): boolean {
-  const stat = mode(path);
-  return stat?.isFile() === true && (stat.mode & 0o111) !== 0;
-}

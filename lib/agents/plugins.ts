@@ -1,6 +1,7 @@
-import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { escapeText } from '../../cib/xml/serialize.js';
 import type { Environment } from '../os/environment.js';
+import { entries, isFile, isProgram } from './files.js';
 
 /**
  * cluster-glue's legacy STONITH plugins: programs (`external/ipmi`), and libraries (`null`, `meatware`) that only its
@@ -41,7 +42,7 @@ export function pluginFile(name: string, env: Environment): string | undefined {
   if ((program === undefined && (name.includes('/') || LOADERS.has(name))) || name.includes('\0')) return undefined;
   return directories(env)
     .map((directory) => join(directory, path))
-    .find((file) => statSync(file, { throwIfNoEntry: false })?.isFile() === true);
+    .find(isFile);
 }
 
 /** Runs a program, and returns its output. @throws CibError if it fails */
@@ -54,10 +55,10 @@ export async function pluginMetadata(name: string, file: string, env: Environmen
   const info = async (query: string) => (await run(file, [query], env).catch(() => '')).trim();
   const [short, long] = [await info('getinfo-devid'), await info('getinfo-devdescr')];
   return `<?xml version="1.0"?>
-<resource-agent name="${escaped(name)}">
+<resource-agent name="${escapeText(name)}">
 <version>1.0</version>
-<longdesc lang="en">${escaped(long)}</longdesc>
-<shortdesc lang="en">${escaped(short)}</shortdesc>
+<longdesc lang="en">${escapeText(long)}</longdesc>
+<shortdesc lang="en">${escapeText(short)}</shortdesc>
 ${parameters}
 <actions>
 ${ACTIONS.map(([action, times]) => `<action name="${action}" ${times}/>`).join('\n')}
@@ -74,19 +75,3 @@ const ACTIONS: readonly (readonly [string, string])[] = [
   ['monitor', 'timeout="20" interval="3600"'],
   ['meta-data', 'timeout="15"'],
 ];
-
-const ENTITY: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
-const escaped = (text: string): string => text.replace(/[&<>]/g, (char) => ENTITY[char] as string);
-
-function entries(directory: string): string[] {
-  try {
-    return readdirSync(directory).filter((name) => !name.startsWith('.'));
-  } catch {
-    return [];
-  }
-}
-
-function isProgram(path: string): boolean {
-  const stat = statSync(path, { throwIfNoEntry: false });
-  return stat?.isFile() === true && (stat.mode & 0o111) !== 0;
-}

@@ -1,10 +1,9 @@
-import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
 import { isCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
-import { execute } from './execute.js';
-import { agentFile, ocfDirectory } from './list.js';
+import { execute, ocfVariables } from './execute.js';
+import { agentFile } from './list.js';
 import { type AgentName, agentText } from './name.js';
 
 export interface AgentRun {
@@ -32,22 +31,14 @@ export async function runAgent(
   if (agent.standard !== 'ocf' && agent.standard !== 'lsb') {
     throw new CibError('ENOTSUP', `${name}: agents of this class cannot be executed directly`);
   }
+  const operation = { action, parameters, instance, timeoutMs };
   if (isCopy(env)) {
-    const { exit, reason } = await execute(agent, { action, parameters, instance, timeoutMs }, env);
+    const { exit, reason } = await execute(agent, operation, env);
     return { status: exit, lines: reason === undefined ? [] : [reason] };
   }
   const file = agentFile(agent, env);
   if (file === undefined) throw new CibError('ENOENT', `${name}: no such agent`);
-  const agentEnv: Record<string, string | undefined> = {
-    ...env,
-    OCF_ROOT: dirname(ocfDirectory(env)),
-    OCF_RA_VERSION_MAJOR: '1',
-    OCF_RA_VERSION_MINOR: '1',
-    OCF_RESOURCE_INSTANCE: instance,
-    OCF_RESOURCE_TYPE: agent.type,
-    OCF_RESOURCE_PROVIDER: agent.provider,
-  };
-  for (const [key, value] of parameters) agentEnv[`OCF_RESKEY_${key}`] = value;
+  const agentEnv = { ...env, ...ocfVariables(agent, operation, env) };
   const end = await startProgram(file, [action], { env: agentEnv, timeout: timeoutMs, mergesOutput: true }).ended;
   if (end.kind !== 'exited')
     throw new CibError(end.kind === 'timeout' ? 'ETIME' : 'EIO', `${name}: ${action} ${endText(end)}`);

@@ -1,5 +1,4 @@
 /** One node's part of the cluster lock, as commands that run through SSH or pcsd. */
-import { readFileSync } from 'node:fs';
 
 /** Release 0.4.0 locks this file for a patch run or an upgrade. */
 export const LOCK_FILE = '/run/cluster-upgrade';
@@ -43,7 +42,3 @@ export const processCommand = (pid: string, startTime: string): string[] => [
 
 /** @param status of `processCommand`, of which only 1 and 2 mean that the process has ended */
 export const mayBeRunning = (status: number): boolean => status !== 1 && status !== 2;
-
-/** Field 22 of proc_pid_stat(5). */
-export const ownStartTime = (): string =>
-  readFileSync('/proc/self/stat', 'utf8').replace(/.*\) /s, '').split(' ')[19] ?? '';

@@ -46,7 +46,8 @@ const SELECTIONS: Readonly<Record<string, AlertKind>> = {
 export function readRecipients(alerts: Element | undefined, now: Date): Recipient[] {
   return [...(alerts?.elements('alert') ?? [])].flatMap((alert) => {
     const path = alert.get('path');
-    const common = path === undefined ? undefined : applySettings({ ...DEFAULTS, id: alert.id ?? '', path }, alert, now);
+    const common =
+      path === undefined ? undefined : applySettings({ ...DEFAULTS, id: alert.id ?? '', path }, alert, now);
     if (!common) return [];
     const recipients = [...alert.elements('recipient')];
     if (recipients.length === 0) return [common];
