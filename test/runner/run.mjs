@@ -82,9 +82,12 @@ class FileResult {
     else this.failed++;
   }
 
-  /** @param problem why the file fails even if none of its assertions did */
-  finish(problem) {
-    this.seconds = (performance.now() - this.#started) / 1000;
+  /**
+   * @param problem why the file fails even if none of its assertions did
+   * @param ms tap's own timing. The output of a shared process can lag several files behind.
+   */
+  finish(problem, ms) {
+    this.seconds = (ms ?? performance.now() - this.#started) / 1000;
     this.problem = problem;
     if (problem) this.failed ||= 1;
     return this;
@@ -107,10 +110,10 @@ async function runBatch(files, env, report) {
   parser.on('line', record);
   parser.on('result', (result) => current.count(result));
   // In a shared process each top-level test is a file. The last one ends with the process.
-  parser.on('assert', ({ ok, name }) => {
+  parser.on('assert', ({ ok, name, time }) => {
     if (waiting.length === 0 || !name.endsWith('.test.js')) return;
     earlierFileFailed ||= !ok;
-    report.add(current.finish(ok ? undefined : `not ok: ${name}`));
+    report.add(current.finish(ok ? undefined : `not ok: ${name}`, time));
     current = new FileResult(waiting.shift());
   });
 

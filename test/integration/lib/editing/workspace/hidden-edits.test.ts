@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { bench } from '../../../shell/harness.js';
-import { Random } from '../../../simulator/random.js';
-import { seedsOr } from '../../../simulator/seeds.js';
+import { bench } from '../../../../shell/harness.js';
+import { Random } from '../../../../simulator/random.js';
+import { seedsOr } from '../../../../simulator/seeds.js';
 
 const STARS = '******';
 const PRIMITIVE = 'primitive d Dummy';

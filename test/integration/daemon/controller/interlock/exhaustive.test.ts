@@ -5,12 +5,12 @@
 import assert from 'node:assert/strict';
 import { inspect } from 'node:util';
 import t from 'tap';
-import { Element } from '../../../../cib/xml/element.js';
-import { NodeOperations } from '../../../../daemon/controller/operations/operations.js';
-import { type GraphAction, readGraph } from '../../../../daemon/controller/transition/graph.js';
-import { Interlock } from '../../../../daemon/controller/transition/interlock.js';
-import type { ActionResult, ResourceAction } from '../../../../lib/clients/executor/executor.js';
-import { holdingsXml } from '../../../../lib/scheduler/graph/holdings.js';
+import { Element } from '../../../../../cib/xml/element.js';
+import { NodeOperations } from '../../../../../daemon/controller/operations/operations.js';
+import { type GraphAction, readGraph } from '../../../../../daemon/controller/transition/graph.js';
+import { Interlock } from '../../../../../daemon/controller/transition/interlock.js';
+import type { ActionResult, ResourceAction } from '../../../../../lib/clients/executor/executor.js';
+import { holdingsXml } from '../../../../../lib/scheduler/graph/holdings.js';
 
 const NODES = ['1', '2', '3'];
 const MAX_FAULTS = 2;

@@ -1,18 +1,18 @@
 import t from 'tap';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { type Daemon, type Limits, Session } from '../../../daemon/cib/session.js';
-import { LIMITS } from '../../../daemon/cib/settings.js';
-import { Admission, admissionLimits } from '../../../lib/ipc/admission.js';
-import { encodeFrame, FRAME, FrameReader } from '../../../lib/ipc/frame.js';
-import { actingAs } from '../../../lib/ipc/identity.js';
-import { readError } from '../../../lib/ipc/message.js';
-import { readAccounts } from '../../../lib/os/accounts.js';
-import type { Credentials } from '../../../lib/os/net/credentials.js';
-import type { SocketConnection } from '../../../lib/os/net/socket-listener.js';
-import type { Clock } from '../../../lib/os/time/clock.js';
-import { scaled } from '../../harness/scale.js';
-import { FIRST_SEED } from '../../simulator/seeds.js';
-import { begin, documentOf, freshDisk, type Life, randomFrom } from './simulation.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { type Daemon, type Limits, Session } from '../../../../daemon/cib/session.js';
+import { LIMITS } from '../../../../daemon/cib/settings.js';
+import { Admission, admissionLimits } from '../../../../lib/ipc/admission.js';
+import { encodeFrame, FRAME, FrameReader } from '../../../../lib/ipc/frame.js';
+import { actingAs } from '../../../../lib/ipc/identity.js';
+import { readError } from '../../../../lib/ipc/message.js';
+import { readAccounts } from '../../../../lib/os/accounts.js';
+import type { Credentials } from '../../../../lib/os/net/credentials.js';
+import type { SocketConnection } from '../../../../lib/os/net/socket-listener.js';
+import type { Clock } from '../../../../lib/os/time/clock.js';
+import { begin, documentOf, freshDisk, type Life, randomFrom } from '../../../daemon/cib/simulation.js';
+import { scaled } from '../../../harness/scale.js';
+import { FIRST_SEED } from '../../../simulator/seeds.js';
 
 /** A client's end of a connection, with everything it was sent. */
 class Wire implements SocketConnection {

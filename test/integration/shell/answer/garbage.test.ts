@@ -1,11 +1,11 @@
 /** Whatever is typed, what comes of it is one document. */
 import t from 'tap';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { isLevel, type Level } from '../../../shell/level.js';
-import { ROOT } from '../../../shell/levels/root/root.js';
-import { fc } from '../../harness/property.js';
-import { clusterBench, installAgent } from '../levels/cluster.js';
-import { commandOf, type Document, problemsOf } from './validate.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { isLevel, type Level } from '../../../../shell/level.js';
+import { ROOT } from '../../../../shell/levels/root/root.js';
+import { fc } from '../../../harness/property.js';
+import { commandOf, type Document, problemsOf } from '../../../shell/answer/validate.js';
+import { clusterBench, installAgent } from '../../../shell/levels/cluster.js';
 
 /** Commands that run programs, reach for other nodes, or write where they are told to. */
 const ELSEWHERE =

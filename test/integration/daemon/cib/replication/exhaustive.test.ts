@@ -1,5 +1,5 @@
 import t from 'tap';
-import { exploreReplication, QUICK_STRIDE } from './exhaustive.js';
+import { exploreReplication, QUICK_STRIDE } from '../../../../daemon/cib/replication/exhaustive.js';
 
 t.test('three replicas survive two faults, each right after an event or once they have settled', async (t) => {
   const runs = exploreReplication(QUICK_STRIDE);

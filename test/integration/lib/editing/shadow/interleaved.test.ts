@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { parseXml } from '../../../../cib/xml/parse.js';
-import { fc } from '../../../harness/property.js';
-import { bench } from '../../../shell/harness.js';
+import { parseXml } from '../../../../../cib/xml/parse.js';
+import { fc } from '../../../../harness/property.js';
+import { bench } from '../../../../shell/harness.js';
 
 const resource = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f');
 const edit = fc

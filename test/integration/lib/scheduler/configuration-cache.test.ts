@@ -1,17 +1,17 @@
 import t from 'tap';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { ConfigurationCache } from '../../../cib/cluster/model/configuration-cache.js';
-import { Cib } from '../../../cib/document/cib.js';
-import { Editor } from '../../../cib/document/editor.js';
-import { Element } from '../../../cib/xml/element.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { serializePretty } from '../../../cib/xml/serialize.js';
-import { graphXml } from '../../../lib/scheduler/graph/graph-xml.js';
-import { schedule } from '../../../lib/scheduler/schedule.js';
-import { SimulatedCluster } from '../../../lib/simulation/simulated-cluster.js';
-import { simulateTransition } from '../../../lib/simulation/transition.js';
-import { nvpairs } from '../../harness/cib.js';
-import { fc } from '../../harness/property.js';
+import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
+import { ConfigurationCache } from '../../../../cib/cluster/model/configuration-cache.js';
+import { Cib } from '../../../../cib/document/cib.js';
+import { Editor } from '../../../../cib/document/editor.js';
+import { Element } from '../../../../cib/xml/element.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { serializePretty } from '../../../../cib/xml/serialize.js';
+import { graphXml } from '../../../../lib/scheduler/graph/graph-xml.js';
+import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { SimulatedCluster } from '../../../../lib/simulation/simulated-cluster.js';
+import { simulateTransition } from '../../../../lib/simulation/transition.js';
+import { nvpairs } from '../../../harness/cib.js';
+import { fc } from '../../../harness/property.js';
 
 const START = Date.UTC(2026, 0, 1);
 

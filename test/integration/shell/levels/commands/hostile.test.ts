@@ -2,12 +2,12 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { fc } from '../../../harness/property.js';
-import type { Bench } from '../../harness.js';
-import { clusterBench, installAgent } from '../cluster.js';
-import { changesBetween } from './changes.js';
-import { LEVELS } from './levels.js';
-import type { LevelRows, Row } from './row.js';
+import { fc } from '../../../../harness/property.js';
+import type { Bench } from '../../../../shell/harness.js';
+import { clusterBench, installAgent } from '../../../../shell/levels/cluster.js';
+import { changesBetween } from '../../../../shell/levels/commands/changes.js';
+import { LEVELS } from '../../../../shell/levels/commands/levels.js';
+import type { LevelRows, Row } from '../../../../shell/levels/commands/row.js';
 
 /** What no command has a use for. */
 const HOSTILE: readonly string[] = [

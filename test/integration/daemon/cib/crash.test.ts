@@ -1,8 +1,16 @@
 import t from 'tap';
-import { scaled } from '../../harness/scale.js';
-import { FIRST_SEED } from '../../simulator/seeds.js';
-import type { Disk } from './disk.js';
-import { begin, Counter, documentOf, freshDisk, type Life, randomFrom, valuesIn } from './simulation.js';
+import type { Disk } from '../../../daemon/cib/disk.js';
+import {
+  begin,
+  Counter,
+  documentOf,
+  freshDisk,
+  type Life,
+  randomFrom,
+  valuesIn,
+} from '../../../daemon/cib/simulation.js';
+import { scaled } from '../../../harness/scale.js';
+import { FIRST_SEED } from '../../../simulator/seeds.js';
 
 /** SEED=n runs that one alone; SEEDS=n runs so many. */
 const FIRST = FIRST_SEED;
