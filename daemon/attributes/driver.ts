@@ -119,6 +119,12 @@ export class AttributesDriver implements Service {
     return this.manager.query(name)?.map(({ node }) => node) ?? [];
   }
 
+  /** Undefined if there is no such attribute. */
+  setOf(name: string): AttributeUpdate['set'] {
+    const attribute = this.manager.table.get(name);
+    return attribute && { type: attribute.setType, id: attribute.setId };
+  }
+
   ask(request: AttributesRequest, client: string, isPrivileged = true): unknown {
     if (request.kind === 'query') {
       const values = this.manager.query(request.name, request.node);

@@ -67,6 +67,7 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
         body,
         (node) => driver.idOf(node),
         (name) => driver.nodesWith(name),
+        (name) => driver.setOf(name),
       );
     const close = await serve(guarded(driver, equivalent, env, NAME), {
       path,

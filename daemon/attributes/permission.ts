@@ -1,5 +1,6 @@
 import type { Request } from '../../cib/operations/request.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
+import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js';
 import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
 import { WRITING_STATUS } from '../../lib/clients/cib/guard.js';
 import { checkRequest } from '../../lib/ipc/shape.js';
@@ -16,18 +17,16 @@ const ANY = 'any';
  * the ACLs allow that in the CIB.
  * @param idOf id of a node by its name, `localhost` for this one; undefined if it is not known
  * @param nodesWith the nodes that have a value of an attribute
+ * @param setOf the set of an existing attribute, where it stays whichever set an update names
  */
 export function equivalentRequests(
   body: unknown,
   idOf: (node: string) => string | undefined,
   nodesWith: (name: string) => readonly string[],
+  setOf: (name: string) => AttributeUpdate['set'],
 ): readonly Request[] {
   const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
-  const write = (
-    node: string | undefined,
-    name: string,
-    set: { type?: 'instance_attributes' | 'utilization' | undefined; id?: string | undefined } = {},
-  ) => {
+  const write = (node: string | undefined, name: string, set: AttributeUpdate['set'] = {}) => {
     const host = node ?? 'localhost';
     const { type = 'instance_attributes', id } = set;
     const value = { nodeId: idOf(host) ?? host, setType: type, setId: id, name, value: OTHER_VALUE };
@@ -46,7 +45,7 @@ export function equivalentRequests(
     case 'update':
       // A pattern may match any attribute.
       return request.updates.flatMap(({ node, name, set, pattern }) =>
-        pattern ? WRITING_STATUS : write(node, name, set),
+        pattern ? WRITING_STATUS : write(node, name, setOf(name) ?? set),
       );
     case 'clear-failures': {
       const { node, resource = ANY } = request.filter;

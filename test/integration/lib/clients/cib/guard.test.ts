@@ -22,6 +22,7 @@ const CIB = cibWith({
   acls: [
     grant('reader', 'read', '/cib'),
     grant('node1-admin', 'write', "//node_state[@uname='node1']"),
+    grant('planner', 'write', '//utilization').replace('<role ', '<role id="reader-role"/><role '),
     grant('admin', 'write', '/cib'),
     grant('only-2', 'write', "//node_state[@id='2']"),
     grant('not-2', 'deny', "//*[@id='2']").replace('<role ', '<role id="admin-role"/><role '),
@@ -39,6 +40,7 @@ const ATTRIBUTES: Equivalent = (body) =>
     body,
     (node) => (node === 'localhost' ? '1' : node.slice(-1)),
     (name) => (name === 'load' ? ['node1', 'node2'] : ['node1']),
+    (name) => (name === 'ping' ? { type: 'instance_attributes' } : undefined),
   );
 const update = (name: string, node?: string) => ({ kind: 'update', wait: 'no', updates: [{ name, value: '1', node }] });
 const fence = (target: string) => ({ kind: 'fence', request: { target, action: 'off', timeout: 1000 } });
@@ -102,6 +104,12 @@ t.test('other daemons enforce the ACLs', { timeout: 60_000 }, async (t) => {
     await t.rejects(fenceInWebUi(denied), { code: 'EACCES' });
     await client.close();
   }
+  const utilization = (name: string) => ({
+    ...update(name),
+    updates: [{ name, value: '1', set: { type: 'utilization' } }],
+  });
+  t.ok(await may(ATTRIBUTES, utilization('cpu'), 'planner'));
+  t.notOk(await may(ATTRIBUTES, utilization('ping'), 'planner'), 'an existing attribute is checked in its own set');
   await t.rejects(ask(controller, { kind: 'shutdown' }, 'admin'), { code: 'EACCES' });
   await t.rejects(ask(fencer, { kind: 'nonsense' }, 'admin'), { code: 'EPROTO' });
   const unwritable = { kind: 'update', wait: 'no', updates: [{ name: 'ping', value: '\u0001' }] };
