@@ -180,7 +180,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   private launch(child: Child, isRespawn = true): void {
     invariant(!child.isAlive, `${child.name} runs at most once`);
-    invariant(!this.isEnding, 'no daemon is launched during shutdown');
+    invariant(this.needsDaemons, 'no daemon is launched once the controller has shut down');
     child.isAlive = true;
     child.awaitsCluster = false;
     this.effects.push({ kind: 'launch', name: child.name, isRespawn });
@@ -233,10 +233,10 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     if (name === CONTROLLER) this.isAbandoned = end ? status !== 0 : this.stopping !== child;
     if (status === FATAL) this.isFatal = true;
     if (status === PANIC) this.panic();
-    else if (this.state === 'shutting_down') this.stopNext(now);
+    else if (this.state === 'shutting_down' && !this.needsDaemons) this.stopNext(now);
     else if (this.isFatal) this.shutDown(now);
     else if (status === UNAVAILABLE) this.log('error', `Not respawning subdaemon ${name}: fatal error`);
-    else if (this.failsFast) this.panic();
+    else if (this.failsFast && !this.isEnding) this.panic();
     else if (child.exits > IMMEDIATE_RESPAWNS) child.respawnAt = now + RESPAWN_INTERVAL_MS;
     else this.respawn(child);
   }
@@ -244,7 +244,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   private respawn(child: Child): void {
     const { name } = child;
     child.respawnAt = undefined;
-    if (this.isEnding) return;
+    if (!this.needsDaemons) return;
     if (child.needsCluster && !this.hasCluster) {
       child.awaitsCluster = true;
       this.log('notice', `Not respawning subdaemon ${name} until cluster returns`);
@@ -283,12 +283,17 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       return;
     }
     this.log('notice', 'Reconnected to cluster layer');
-    if (this.isEnding) return;
+    if (!this.needsDaemons) return;
     for (const child of this.children) if (child.awaitsCluster) this.launch(child);
   }
 
   private get isEnding(): boolean {
     return this.state === 'shutting_down' || this.state === 'shutdown_complete';
+  }
+
+  /** During a shutdown, the controller needs the other daemons until it has stopped the node's resources. */
+  private get needsDaemons(): boolean {
+    return !this.isEnding || (this.stopping?.name === CONTROLLER && this.stopping.isAlive);
   }
 
   private shutDown(now: number): void {

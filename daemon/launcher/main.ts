@@ -30,7 +30,6 @@ export async function runLauncher(version: string): Promise<number> {
   ignoreDebugSignals();
   await prepareReset();
   rotateLogs(settings, clock);
-  log('notice', `Starting Pacemaker ${version}`, { kind: 'started' });
   const launcher = new Launcher(isTrue(env['PCMK_fail_fast']));
   const cluster = new ClusterLayer(() => openMembership(env, clock), clock, log);
   let processes: DaemonProcesses | undefined;
@@ -69,6 +68,7 @@ export async function runLauncher(version: string): Promise<number> {
     const machine = runMachine(launcher, clock, execute);
     const begin = async () => {
       await listen(machine, () => ({ state: launcher.state, updatedAt: clock.now(), ...sbd?.status }), log);
+      log('notice', `Starting Pacemaker ${version}`, { kind: 'started' });
       const node = await cluster.connect((isConnected) => {
         machine.post({ kind: 'cluster', isConnected });
         sbd?.changed();

@@ -1,8 +1,8 @@
 import t from 'tap';
 import { Launcher, type LauncherEvent, SUBDAEMONS } from '../../../daemon/launcher/core.js';
 
-/** Feeds events, and tells what is done: log lines are left out. */
-class Story {
+/** Feeds events to a launcher, and returns its effects without the log. */
+class LauncherRun {
   /** Daemons that do not answer. */
   readonly hung = new Set<string>();
   private pid = 100;
@@ -24,7 +24,7 @@ class Story {
     return done;
   }
 
-  /** Let time pass. @returns what is done, and when */
+  /** Let time pass. @returns the effects, with their times */
   until(end: number): string[] {
     const done: string[] = [];
     for (let at = this.launcher.deadline; at !== undefined && at <= end; at = this.launcher.deadline)
@@ -40,95 +40,95 @@ class Story {
 const names = SUBDAEMONS.map(({ name }) => name);
 
 t.test('daemons start together, and stop one at a time', async (t) => {
-  const story = new Story();
+  const run = new LauncherRun();
   t.same(
-    story.step({ kind: 'start' }),
+    run.step({ kind: 'start' }),
     names.map((name) => `launch ${name}`),
   );
-  t.equal(story.launcher.state, 'running');
-  t.same(story.step({ kind: 'shutdown' }), ['SIGTERM pacemaker-controld']);
-  t.same(story.step({ kind: 'shutdown' }), []);
+  t.equal(run.launcher.state, 'running');
+  t.same(run.step({ kind: 'shutdown' }), ['SIGTERM pacemaker-controld']);
+  t.same(run.step({ kind: 'shutdown' }), []);
   for (const [at, name] of [...names].reverse().entries()) {
     const next = [...names].reverse()[at + 1];
-    t.same(story.ended(name), [next === undefined ? 'exit 0' : `SIGTERM ${next}`]);
+    t.same(run.ended(name), [next === undefined ? 'exit 0' : `SIGTERM ${next}`]);
   }
 });
 
 t.test('a crashed daemon is respawned, and a fatal exit stops all', async (t) => {
-  const story = new Story();
-  story.step({ kind: 'start' });
-  t.same(story.ended('pacemaker-execd', 1), ['launch pacemaker-execd']);
-  t.same(story.ended('pacemaker-controld', 100), ['SIGTERM pacemaker-schedulerd']);
-  for (const name of names.slice(0, 5).reverse()) story.ended(name);
-  t.equal(story.launcher.state, 'shutdown_complete');
+  const run = new LauncherRun();
+  run.step({ kind: 'start' });
+  t.same(run.ended('pacemaker-execd', 1), ['launch pacemaker-execd']);
+  t.same(run.ended('pacemaker-controld', 100), ['SIGTERM pacemaker-schedulerd']);
+  for (const name of names.slice(0, 5).reverse()) run.ended(name);
+  t.equal(run.launcher.state, 'shutdown_complete');
 });
 
 t.test('a daemon that needs the cluster layer is not respawned without it', async (t) => {
-  const story = new Story();
-  story.step({ kind: 'start' });
-  story.step({ kind: 'cluster', isConnected: false });
-  t.same(story.ended('pacemaker-controld', 1), []);
-  t.same(story.ended('pacemaker-execd', 1), ['launch pacemaker-execd']);
-  t.same(story.step({ kind: 'cluster', isConnected: true }), ['launch pacemaker-controld']);
+  const run = new LauncherRun();
+  run.step({ kind: 'start' });
+  run.step({ kind: 'cluster', isConnected: false });
+  t.same(run.ended('pacemaker-controld', 1), []);
+  t.same(run.ended('pacemaker-execd', 1), ['launch pacemaker-execd']);
+  t.same(run.step({ kind: 'cluster', isConnected: true }), ['launch pacemaker-controld']);
 });
 
 t.test('a daemon that does not stop is killed; the controller has the time it needs', async (t) => {
-  const story = new Story();
-  story.step({ kind: 'start' });
-  story.step({ kind: 'shutdown' }, 0);
-  t.same(story.until(1_000_000), []);
-  story.ended('pacemaker-controld', 0, 1_000_000);
-  story.ended('pacemaker-attrd', 1, 1_001_000);
-  t.same(story.until(2_000_000), ['1180000 SIGKILL pacemaker-schedulerd'], 'whoever else ends meanwhile');
+  const run = new LauncherRun();
+  run.step({ kind: 'start' });
+  run.step({ kind: 'shutdown' }, 0);
+  t.same(run.until(1_000_000), []);
+  run.ended('pacemaker-controld', 0, 1_000_000);
+  run.ended('pacemaker-attrd', 1, 1_001_000);
+  t.same(run.until(2_000_000), ['1180000 SIGKILL pacemaker-schedulerd'], 'whoever else ends meanwhile');
 });
 
 t.test('a hung daemon is killed and respawned', async (t) => {
-  const story = new Story();
-  story.step({ kind: 'start' });
-  story.hung.add('pacemaker-based').add('pacemaker-attrd');
-  t.same(story.until(30_000), []);
-  story.step({ kind: 'answered', name: 'pacemaker-attrd' });
-  story.hung.clear();
-  t.same(story.until(36_000), ['36000 SIGKILL pacemaker-based']);
-  t.same(story.ended('pacemaker-based', 1, 36_000), ['launch pacemaker-based']);
-  t.same(story.until(100_000), []);
+  const run = new LauncherRun();
+  run.step({ kind: 'start' });
+  run.hung.add('pacemaker-based').add('pacemaker-attrd');
+  t.same(run.until(30_000), []);
+  run.step({ kind: 'answered', name: 'pacemaker-attrd' });
+  run.hung.clear();
+  t.same(run.until(36_000), ['36000 SIGKILL pacemaker-based']);
+  t.same(run.ended('pacemaker-based', 1, 36_000), ['launch pacemaker-based']);
+  t.same(run.until(100_000), []);
 });
 
 t.test('no daemon is killed after the whole host was paused', async (t) => {
-  const story = new Story();
-  story.step({ kind: 'start' });
-  story.hung.add('pacemaker-based');
-  story.until(6000);
-  t.same(story.step({ kind: 'tick' }, 600_000), []);
+  const run = new LauncherRun();
+  run.step({ kind: 'start' });
+  run.hung.add('pacemaker-based');
+  run.until(6000);
+  t.same(run.step({ kind: 'tick' }, 600_000), []);
 });
 
 t.test('the next launcher adopts surviving daemons', async (t) => {
-  const story = new Story();
+  const run = new LauncherRun();
   const survivors = new Map(names.slice(1).map((name, at) => [name, at + 2]));
-  t.same(story.step({ kind: 'start', survivors }), ['launch pacemaker-based']);
-  t.equal(story.launcher.state, 'running');
-  t.same(story.step({ kind: 'ended', name: 'pacemaker-attrd', end: undefined }), ['launch pacemaker-attrd']);
-  t.same(story.step({ kind: 'shutdown' }), ['SIGTERM pacemaker-controld']);
+  t.same(run.step({ kind: 'start', survivors }), ['launch pacemaker-based']);
+  t.equal(run.launcher.state, 'running');
+  t.same(run.step({ kind: 'ended', name: 'pacemaker-attrd', end: undefined }), ['launch pacemaker-attrd']);
+  t.same(run.step({ kind: 'shutdown' }), ['SIGTERM pacemaker-controld']);
 });
 
 t.test('with PCMK_fail_fast, a failure resets the host, but a shutdown does not', async (t) => {
-  const [failing, stopping] = [new Story(new Launcher(true)), new Story(new Launcher(true))];
-  for (const story of [failing, stopping]) story.step({ kind: 'start' });
+  const [failing, stopping] = [new LauncherRun(new Launcher(true)), new LauncherRun(new Launcher(true))];
+  for (const run of [failing, stopping]) run.step({ kind: 'start' });
   t.equal(failing.ended('pacemaker-execd', 1)[0], 'panic');
   stopping.step({ kind: 'shutdown' });
   t.same(stopping.ended('pacemaker-controld'), ['SIGTERM pacemaker-schedulerd']);
 });
 
 t.test('a panic resets the host and kills the remaining daemons', async (t) => {
-  const story = new Story();
-  story.step({ kind: 'start' });
+  const run = new LauncherRun();
+  run.step({ kind: 'start' });
   const others = names.filter((name) => name !== 'pacemaker-fenced');
   const done = ['panic', ...others.map((name) => `SIGKILL ${name}`), 'exit 100'];
-  t.same(story.ended('pacemaker-fenced', 101), done);
+  t.same(run.ended('pacemaker-fenced', 101), done);
 });
 
 t.test('daemons start after the first ping of sbd, unless some are running', async (t) => {
-  const [late, early, again] = [new Story(), new Story(), new Story()];
+  const [late, early, again] = [new LauncherRun(), new LauncherRun(), new LauncherRun()];
   t.same(late.step({ kind: 'start', awaitsSbd: true }), []);
   t.equal(late.launcher.state, 'wait_for_ping');
   t.equal(late.step({ kind: 'sbd-asked' }).length, names.length);
@@ -141,28 +141,34 @@ t.test('daemons start after the first ping of sbd, unless some are running', asy
 
 t.test('sbd is notified of a stop only if the controller has exited cleanly', async (t) => {
   const stopped = (status: number) => {
-    const story = new Story();
-    for (const kind of ['start', 'sbd-asked', 'shutdown'] as const) story.step({ kind });
-    const done = [...names].reverse().map((name, at) => story.ended(name, at === 0 ? status : 0));
-    return { story, last: done.at(-1) };
+    const run = new LauncherRun();
+    for (const kind of ['start', 'sbd-asked', 'shutdown'] as const) run.step({ kind });
+    const done = [...names].reverse().map((name, at) => run.ended(name, at === 0 ? status : 0));
+    return { run, last: done.at(-1) };
   };
-  const { story, last } = stopped(0);
-  t.same([last, story.launcher.state], [[], 'shutdown_complete']);
-  t.same(story.step({ kind: 'sbd-left' }), ['exit 0']);
-  t.same(stopped(0).story.until(60_000), ['30000 exit 0'], 'it is not waited for without end');
+  const { run, last } = stopped(0);
+  t.same([last, run.launcher.state], [[], 'shutdown_complete']);
+  t.same(run.step({ kind: 'sbd-left' }), ['exit 0']);
+  t.same(stopped(0).run.until(60_000), ['30000 exit 0'], 'it is not waited for without end');
   t.same(stopped(1).last, ['exit 0']);
   t.same(stopped(100).last, ['exit 100']);
 });
 
 t.test('a daemon that keeps exiting is respawned at intervals, and never given up', async (t) => {
-  const story = new Story();
-  story.step({ kind: 'start' });
-  const exit = (now: number) => story.ended('pacemaker-execd', 127, now);
+  const run = new LauncherRun();
+  run.step({ kind: 'start' });
+  const exit = (now: number) => run.ended('pacemaker-execd', 127, now);
   t.equal(Array.from({ length: 10 }, () => exit(0)).flat().length, 10);
-  const delayed = Array.from({ length: 200 }, (_, round) => [
-    ...exit(2000 * round),
-    ...story.until(2000 * (round + 1)),
-  ]);
+  const delayed = Array.from({ length: 200 }, (_, round) => [...exit(2000 * round), ...run.until(2000 * (round + 1))]);
   t.same(delayed.at(-1), ['400000 launch pacemaker-execd']);
   t.same(exit(500_000), ['launch pacemaker-execd'], 'at once after a stable run');
+});
+
+t.test('during a shutdown, daemons are respawned until the controller has exited', async (t) => {
+  const run = new LauncherRun();
+  run.step({ kind: 'start' });
+  run.step({ kind: 'shutdown' });
+  t.same(run.ended('pacemaker-attrd', 1), ['launch pacemaker-attrd']);
+  t.same(run.ended('pacemaker-controld'), ['SIGTERM pacemaker-schedulerd']);
+  t.same(run.ended('pacemaker-attrd', 1), []);
 });

@@ -50,6 +50,25 @@ t.test('a node of which some daemons are left comes back with the lab', async (t
   t.match(await lab('status'), 'node1: running (S_IDLE)');
 });
 
+t.test('a second launcher is refused, and records no start', async (t) => {
+  const starts = () => readFileSync(join(node, 'log', 'events.jsonl'), 'utf8').split('"started"').length;
+  const before = starts();
+  await lab('sh node1 pacemakerd').catch(() => {});
+  t.match(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), 'Pacemaker is already active');
+  t.equal(starts(), before);
+});
+
+t.test('pacemakerd --standby puts an online node in standby', async (t) => {
+  await lab('sh node1 crm node online node1');
+  await lab('sh node1 pacemakerd --shutdown');
+  const exited = lab('sh node1 pacemakerd --standby');
+  while (!(await lab('status').catch(() => '')).includes('S_IDLE'));
+  t.match(await lab('sh node1 crm_mon -1'), 'Node node1: standby');
+  await lab('sh node1 pacemakerd --shutdown');
+  await exited;
+  await lab('up');
+});
+
 t.test('a node that the watchdog device leaves out needs no SBD', async (t) => {
   await lab('sh node1 crm -F configure primitive watchdog stonith:fence_watchdog params pcmk_host_list=other');
   await lab('sh node1 crm_attribute -n stonith-watchdog-timeout -v 30');
