@@ -32,25 +32,30 @@ export class SchedulerService implements Service {
     const root = await upgraded(parsePlain(cib, MAX_DEPTH) ?? parseXml(cib));
     const cluster = schedule(root, { now, noCounts: true, safeguards: true });
     const graph = serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }, transition));
-    return { graph, inputFile: await this.logAndSave(cluster, cib, transition) };
+    return { graph, inputFile: await this.logAndSave(cluster, body as SchedulingRequest) };
   }
 
   /** @returns the file of the saved input */
-  private async logAndSave(cluster: Cluster, text: string, transition: number): Promise<string | undefined> {
+  private async logAndSave(cluster: Cluster, { cib, now, transition }: SchedulingRequest): Promise<string | undefined> {
     const deprecations = new Set<string>();
     for (const { level, text: line, legacy, finding } of cluster.log) {
       if (!this.deprecations.has(line) && !deprecations.has(line)) this.log(level, line);
       if (legacy || finding?.isDeprecation) deprecations.add(line);
     }
     this.deprecations = deprecations;
-    for (const line of changeLog(cluster.changes)) this.log('notice', `Actions: ${line}`);
+    const actions = [...changeLog(cluster.changes)];
+    for (const line of actions) this.log('notice', `Actions: ${line}`);
     const has = (level: 'error' | 'warning'): boolean => cluster.findings.some((finding) => finding.level === level);
     const series: Series = has('error') ? 'pe-error' : has('warning') ? 'pe-warn' : 'pe-input';
-    const digest = md5().update(text).digest('hex');
+    // With a time-based rule, the same CIB can lead to other actions later.
+    const digest = md5().update(cib).update(actions.join()).digest('hex');
     if (this.last?.digest !== digest) {
       const failed = ({ message }: Error) =>
         this.log('warning', `Could not save the input of the scheduler: ${message}`);
-      this.last = { digest, file: await this.inputs.save(series, text, cluster.options.text, failed) };
+      this.last = {
+        digest,
+        file: await this.inputs.save(series, withExecutionDate(cib, now), cluster.options.text, failed),
+      };
     }
     const { file } = this.last;
     const kind = { 'pe-error': ' (with errors)', 'pe-warn': ' (with warnings)', 'pe-input': '' }[series];
@@ -60,6 +65,13 @@ export class SchedulerService implements Service {
     return file;
   }
 }
+
+/** `crm_simulate` evaluates a saved input's rules and timeouts at this time. */
+const withExecutionDate = (cib: string, now: number): string =>
+  cib.replace(
+    /(?<=<cib)\s[^>]*/,
+    (attributes) => ` execution-date="${Math.floor(now / 1000)}"${attributes.replace(/\sexecution-date="[^"]*"/, '')}`,
+  );
 
 /** The scheduler reads the newest schema only. */
 async function upgraded(root: Element): Promise<Element> {

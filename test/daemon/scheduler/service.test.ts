@@ -1,4 +1,5 @@
 import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
 import { SavedInputs } from '../../../daemon/scheduler/inputs.js';
 import { SchedulerService } from '../../../daemon/scheduler/service.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
@@ -22,4 +23,23 @@ t.test('deprecations and legacy names are logged once, other findings with every
     t.notMatch(second, once);
   }
   for (const each of [first, second]) t.match(each, /bogus/);
+});
+
+t.test('a saved input has its time, and is saved again if time changes the actions', async (t) => {
+  const cib = cibWith({
+    crm_config: pairs('cluster_property_set', 'o', { 'fencing-enabled': 'false', 'no-quorum-policy': 'ignore' }),
+    nodes: '<node id="1" uname="node1"/>',
+    resources: primitive('a'),
+    constraints: `<rsc_location id="l" rsc="a"><rule id="r" score="-INFINITY">
+      <date_expression id="d" operation="lt" end="2000-01-01"/></rule></rsc_location>`,
+    status: '<node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member"/>',
+  });
+  for (const text of [cib, cib.replace('<cib ', '<cib execution-date="7" ')]) {
+    const dates: (string | undefined)[] = [];
+    const inputs = new SavedInputs('');
+    inputs.save = async (_series, saved) => void dates.push(parseXml(saved).get('execution-date'));
+    const service = new SchedulerService(inputs, () => {});
+    for (const now of [1500, 9000, 1e12]) await service.request({ cib: text, now, transition: 1 });
+    t.same(dates, ['1', '1000000000']);
+  }
 });
