@@ -67,7 +67,7 @@ export async function readSbd(
   return { text, headers, configured, running: running ? (saved ?? setupIn(former, headers)) : undefined };
 }
 
-export const startDelayIn = (text: string): number => Number(settingOf({ text }, 'SBD_DELAY_START')) || 0;
+export const startDelayIn = (text: string): number => watchdogSeconds(settingOf({ text }, 'SBD_DELAY_START')) ?? 0;
 
 export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
   const { running: setup } = await readSbd(host);

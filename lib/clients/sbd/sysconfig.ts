@@ -20,7 +20,7 @@ export async function readSettings(
   return { path: files[0] as string, text: '', exists: false };
 }
 
-const LINE = /^\s*([A-Z_]+)=(.*)$/;
+const LINE = /^\s*([A-Z_]+)\s*=(.*)\r?$/;
 
 /** The value of a setting, quotes removed; undefined if it has none. */
 export function settingOf({ text }: Pick<Settings, 'text'>, name: string): string | undefined {

@@ -1,4 +1,5 @@
 import t from 'tap';
+import { startDelayIn } from '../../../../lib/clients/sbd/node.js';
 import { devicesOf, effectiveLines, settingOf, withSettings } from '../../../../lib/clients/sbd/sysconfig.js';
 
 const TEXT = `# Devices
@@ -26,4 +27,13 @@ t.test('settings are changed in place', (t) => {
   );
   t.equal(withSettings('', { A: '1' }), 'A=1\n');
   t.end();
+});
+
+t.test('settings are read with CRLF, spaces and units', async (t) => {
+  for (const text of ['SBD_DEVICE="/dev/a"\r\n', 'SBD_DEVICE = /dev/a\n']) {
+    t.same(devicesOf({ text }), ['/dev/a']);
+    t.equal(withSettings(text, { SBD_DEVICE: '/dev/b' }), 'SBD_DEVICE=/dev/b\n');
+  }
+  const delays = ['120', '120s', '2m', 'no'].map((value) => startDelayIn(`SBD_DELAY_START=${value}`));
+  t.same(delays, [120, 120, 120, 0]);
 });
