@@ -32,8 +32,8 @@ interface RemoteConnection {
    * left or was lost in maintenance mode, which is no failure.
    */
   state: 'probing' | 'opening' | 'up' | 'failed' | 'handed over' | 'detached';
-  /** The last result of its monitor, if that was a success. */
-  health?: ActionResult | undefined;
+  /** By interval, the last result of each running monitor, unless one has failed. */
+  readonly monitors: Map<number, ActionResult>;
   /** The task of the last order for it. */
   lastOrder?: string;
   /** It was migrated here without a break, so the earlier history is only in the CIB. */
@@ -126,10 +126,11 @@ export class RemoteNodes {
     const node = action.resource?.id ?? '';
     const connection = this.connections.get(node);
     if (connection) connection.lastOrder = action.task;
+    if (action.task === 'cancel') connection?.monitors.delete(action.interval);
     if (!connection && isProbe(action.task, action.interval))
-      this.connections.set(node, { start: action, state: 'probing' });
+      this.connections.set(node, { start: action, state: 'probing', monitors: new Map() });
     if (!isOpening(action.task)) return;
-    this.connections.set(node, { start: action, state: 'opening' });
+    this.connections.set(node, { start: action, state: 'opening', monitors: new Map() });
     this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: 'connecting' } });
   }
 
@@ -142,8 +143,10 @@ export class RemoteNodes {
       return;
     }
     if (interval > 0) {
-      if (connection) connection.health = succeeded ? result : undefined;
-      if (!succeeded && result.status !== 'cancelled') {
+      if (succeeded) connection?.monitors.set(interval, result);
+      else if (result.status === 'cancelled') connection?.monitors.delete(interval);
+      else {
+        connection?.monitors.clear();
         markFailed(connection);
         this.step(node, { kind: 'disconnected' });
       }
@@ -204,12 +207,13 @@ export class RemoteNodes {
   /** Fail the actions that a lost connection carried, unless a recurring monitor is about to. */
   lose(node: string): void {
     const connection = this.connections.get(node);
-    // The DC cancels the monitor for maintenance mode, which may have begun before this controller could hear of that.
-    if (connection?.state === 'up' && (this.inMaintenance.has(node) || connection.lastOrder === 'cancel')) {
+    // The DC cancels all monitors for maintenance mode, which may have begun before this controller started.
+    const isUnmonitored = connection?.lastOrder === 'cancel' && connection.monitors.size === 0;
+    if (connection?.state === 'up' && (this.inMaintenance.has(node) || isUnmonitored)) {
       this.step(node, { kind: 'disconnected' });
       this.detach(connection);
     }
-    if (connection?.health) return;
+    if (connection?.monitors.size) return;
     this.step(node, { kind: 'disconnected' });
     // Its first monitor may be ordered after actions that now fail, so nothing else would report the loss.
     const resource = connection?.start.resource;
@@ -230,7 +234,7 @@ export class RemoteNodes {
   fenced(node: string): void {
     const connection = this.connections.get(node);
     if (!connection) return;
-    const { health } = connection;
+    const [health] = connection.monitors.values();
     markFailed(connection);
     if (!health) return;
     const failure = { exitStatus: Exit.error, exitReason: 'Remote node was fenced', changedAt: this.time() };

@@ -48,3 +48,16 @@ t.test('a remote node that is left without connection and history is fenced', as
   t.match(scene.fenced, [{ node: 'far' }]);
   t.equal(scene.reality.places('a').length, 1);
 });
+
+t.test('a lost connection is a failure while one of its monitors remains', async (t) => {
+  const monitors = monitor('far').replace('</', '<op id="slow" name="monitor" interval="30s"/></');
+  const scene = await Scene.of({
+    resources: device() + service('a') + remote(monitors),
+    constraints: prefers('a', 'far'),
+  });
+  await scene.modify('<op id="slow" enabled="false"/>');
+  await scene.pass();
+  scene.reality.disconnections.get('far')?.();
+  await scene.pass();
+  t.match(scene.fenced, [{ node: 'far' }]);
+});
