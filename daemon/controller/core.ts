@@ -69,14 +69,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   private readonly departure = new Departure(this);
 
   constructor(private readonly setup: ControllerSetup) {
-    const { self, time, loads, configured } = setup;
+    const { self, time, configured } = setup;
     this.time = time;
     this.boot = setup.boot;
     this.properties = setup.properties ?? {};
     this.hasServed = setup.isRespawned ?? false;
     this.isFenced = setup.isFenced ?? false;
-    this.options = new ControllerOptions(loads);
-    this.inbox = new Inbox(this, loads);
+    this.options = new ControllerOptions();
+    this.inbox = new Inbox(this);
     this.nodes = new ClusterNodes(configured, time);
     this.ledger = new FencingLedger(this.nodes);
     this.standing = new Standing(this.ledger);
@@ -226,7 +226,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.takeLegacyAgents(event.areConfigured);
         return;
       case 'options':
-        this.options.update(event.options);
+        this.takeOptions(event.options);
         return;
       case 'cib':
         this.dc?.observe(event.patch);
@@ -273,6 +273,16 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     }
   }
 
+  private get hasWatchdog(): boolean {
+    return this.properties['have-watchdog'] === 'true';
+  }
+
+  private takeOptions(options: ReadonlyMap<string, string>): void {
+    this.options.update(options);
+    // The DC rewrites its properties. Without this one, the scheduler would not know that diskless SBD can fence.
+    if (this.hasWatchdog && !this.options.haveWatchdog) this.dc?.nodesChanged([this.self]);
+  }
+
   private takeLegacyAgents(areConfigured: boolean): void {
     if (areConfigured === this.options.hasLegacyAgents) return;
     this.options.hasLegacyAgents = areConfigured;
@@ -292,8 +302,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.dc?.quorumChanged(this.now);
     if (view.quorate) return;
     this.standing.enteredMinority();
-    if (this.properties['have-watchdog'] === 'true' && this.options.fencesWithoutQuorum)
-      this.emit({ kind: 'exit', status: PANIC });
+    if (this.hasWatchdog && this.options.fencesWithoutQuorum) this.emit({ kind: 'exit', status: PANIC });
   }
 
   private takeGroup(members: readonly GroupMember[], leavers: readonly GroupMember[]): void {
@@ -308,6 +317,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     for (const node of left) {
       this.log('info', `Node ${node.name} is no longer a peer`);
       this.requests.lose(node);
+      this.options.loads.remove(node.name);
     }
     this.dc?.controllersChanged(joined, left);
     if (left.length > 0) this.resources.withdrawHeld();

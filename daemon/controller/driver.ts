@@ -30,7 +30,7 @@ import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from 
 import { FencerLink } from './fencing/link.js';
 import type { FencedMark } from './fencing/mark.js';
 import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
-import { loadOf, type NodeLoad, NodeLoads } from './nodes/load.js';
+import { loadOf, type NodeLoad } from './nodes/load.js';
 import { CONTROLLER_OPTIONS } from './options.js';
 import { CONTROLLER_PROTOCOL, isAskForOther } from './protocol/wire.js';
 import { readGraph } from './transition/graph.js';
@@ -61,6 +61,8 @@ export interface ControllerHost {
   readonly isRespawned?: boolean;
   exit(status: number): void;
 }
+
+const LOAD_INTERVAL_MS = 30_000;
 
 const toError = (error: unknown): CibError => {
   if (error instanceof CibError) return error;
@@ -116,7 +118,6 @@ export class ControllerDriver implements Service {
       'have-watchdog': String(host.watchdog !== undefined),
       'dc-version': `${PACEMAKER_VERSION}-${PRODUCT_BUILD}`,
     };
-    const loads = new NodeLoads();
     const controller = new Controller({
       self: membership.self,
       boot,
@@ -124,7 +125,6 @@ export class ControllerDriver implements Service {
       time,
       uuid,
       properties,
-      loads,
       isRespawned,
       isFenced: host.fencedMark?.isSet(),
     });
@@ -479,5 +479,3 @@ export class ControllerDriver implements Service {
     this.host.exit(status);
   }
 }
-
-const LOAD_INTERVAL_MS = 30_000;

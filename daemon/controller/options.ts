@@ -25,7 +25,6 @@ export interface ControllerSetup {
   readonly isRespawned?: boolean | undefined;
   /** An earlier controller of this boot was told that it was fenced. */
   readonly isFenced?: boolean | undefined;
-  readonly loads?: NodeLoads;
   /** Options that describe the cluster, by name: the DC writes them to the CIB. */
   readonly properties?: Readonly<Record<string, string>>;
 }
@@ -36,10 +35,10 @@ export const CONTROLLER_OPTIONS = [
   'dc-deadtime',
   'election-timeout',
   'fence-reaction',
-  'fencing-action',
   'fencing-max-attempts',
   'fencing-reaction',
   'fencing-watchdog-timeout',
+  'have-watchdog',
   'join-finalization-timeout',
   'join-integration-timeout',
   'load-threshold',
@@ -48,7 +47,6 @@ export const CONTROLLER_OPTIONS = [
   'node-pending-timeout',
   'shutdown-escalation',
   'shutdown-lock',
-  'stonith-action',
   'stonith-max-attempts',
   'stonith-watchdog-timeout',
   'transition-delay',
@@ -62,9 +60,8 @@ export class ControllerOptions {
   hasLegacyAgents = false;
   /** Corosync's token timeout in milliseconds; 0 if it is unknown. */
   token = 0;
+  readonly loads = new NodeLoads();
   private values: ReadonlyMap<string, string> = new Map();
-
-  constructor(private readonly loads = new NodeLoads()) {}
 
   update(values: ReadonlyMap<string, string>): void {
     this.values = values;
@@ -113,7 +110,7 @@ export class ControllerOptions {
 
   /** Milliseconds that a node may take to stop its resources at shutdown. */
   get shutdownEscalation(): number {
-    return this.duration('shutdown-escalation', 20 * 60_000);
+    return this.duration('shutdown-escalation', 0) || 20 * 60_000;
   }
 
   /** Milliseconds that a member may be without its controller; 0 for no limit. */
@@ -124,6 +121,10 @@ export class ControllerOptions {
   /** Milliseconds to wait for further changes before calculating a transition. */
   get transitionDelay(): number {
     return this.duration('transition-delay', 0);
+  }
+
+  get haveWatchdog(): boolean {
+    return isTrue(this.get('have-watchdog'));
   }
 
   /** Resources stay locked to a node that has shut down cleanly. */
@@ -141,7 +142,7 @@ export class ControllerOptions {
   /** The exit status of a controller that learns of its own fencing. */
   get statusOfFenced(): number {
     const reaction = this.get('fencing-reaction') ?? this.get('fence-reaction');
-    return reaction === 'panic' ? PANIC : FATAL;
+    return reaction?.toLowerCase() === 'panic' ? PANIC : FATAL;
   }
 
   /** A node that loses quorum must be fenced, if necessary by its own watchdog. */

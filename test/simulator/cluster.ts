@@ -29,6 +29,8 @@ export interface ClusterOptions {
   readonly nodes: number;
   readonly cib: string;
   readonly fails?: Fault;
+  /** The timeout of every node's watchdog, in seconds. */
+  readonly watchdog?: number;
   /** Whether an attempt to fence a node works. */
   readonly fences?: (target: string) => boolean;
 }
@@ -96,6 +98,7 @@ export class SimulatedCluster {
       scheduler: async () => scheduler,
       fencer: async () => fencer,
       attributes: async () => attributes,
+      watchdog: this.options.watchdog,
       exit: (status) => this.ended(id, host, status),
     });
     void starting.then((driver) => {

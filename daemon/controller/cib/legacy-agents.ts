@@ -9,10 +9,10 @@ import { findElements } from '../../../lib/clients/cib/find.js';
 const LEGACY_AGENTS: readonly string[] = ['drbd', 'rabbitmq-cluster'];
 
 export const mentionsLegacyAgent = (patch: Element): boolean =>
-  patch.some((element) => element.name === 'primitive' && LEGACY_AGENTS.includes(element.get('type') ?? ''));
+  patch.some((element) => LEGACY_AGENTS.includes(element.get('type') ?? ''));
 
-/** @throws CibError */
+/** Searches primitives and templates. @throws CibError */
 export async function usesLegacyAgent(cib: LiveClient): Promise<boolean> {
   const isLegacy = LEGACY_AGENTS.map((type) => `@type='${type}'`).join(' or ');
-  return (await findElements(cib, `/cib/configuration/resources//primitive[${isLegacy}]`, true)).length > 0;
+  return (await findElements(cib, `/cib/configuration/resources//*[${isLegacy}]`, true)).length > 0;
 }

@@ -38,6 +38,10 @@ export class NodeLoads {
     this.byName.set(node, load);
   }
 
+  remove(node: string): void {
+    this.byName.delete(node);
+  }
+
   /** @param limit `node-action-limit`; 0 to use each node's capacity */
   limits(limit: number): LoadLimits {
     return {

@@ -2,7 +2,6 @@ import type { ClientRequests } from '../clients/requests.js';
 import type { Dc } from '../dc/dc.js';
 import type { Leadership, LeadershipHost } from '../election/leadership.js';
 import { type ResultHost, takeRepeatedResult } from '../fencing/results.js';
-import type { NodeLoads } from '../nodes/load.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { MigrationAnnouncements } from '../operations/announcements.js';
 import type { ControllerMessage, DcOrder, Hello } from './messages.js';
@@ -18,10 +17,7 @@ interface InboxHost extends LeadershipHost, ResultHost {
 
 /** Handles the group's messages, including this controller's own. Orders of a former term never get here. */
 export class Inbox {
-  constructor(
-    private readonly host: InboxHost,
-    private readonly loads: NodeLoads | undefined,
-  ) {}
+  constructor(private readonly host: InboxHost) {}
 
   receive(message: ControllerMessage, from: number): void {
     const { host } = this;
@@ -70,7 +66,7 @@ export class Inbox {
         if (message.to === self.id) requests.responded(message.id, message.outcome);
         return;
       case 'load':
-        this.loads?.update(sender.name, message.load);
+        host.options.loads.update(sender.name, message.load);
         return;
       default:
         this.executeOrder(message, message.term, from);

@@ -73,3 +73,26 @@ t.test('nodes publish their feature set', async (t) => {
   const scene = await Scene.of();
   t.equal(scene.text.match(/name="#feature-set"/g)?.length, 3);
 });
+
+t.test('shutdown-escalation=0 means the default, so a shutdown is clean', async (t) => {
+  const scene = await Scene.of({ options: { 'shutdown-escalation': 0 } });
+  scene.shutDown(1);
+  t.match(await scene.pass(), 'node1 exits with 0');
+  t.same(scene.fenced, []);
+});
+
+t.test('the DC restores a deleted have-watchdog', async (t) => {
+  const scene = await Scene.of({ watchdog: 5, options: { 'stonith-watchdog-timeout': 10 }, resources: service('a') });
+  await scene.cib.perform({ operation: 'delete', xpath: "//nvpair[@name='have-watchdog']" }, 'cibadmin');
+  t.notMatch(await scene.pass(), 'stop operation');
+  scene.reality.clear('node1');
+  await scene.pass();
+  t.same(scene.reality.places('a'), ['node1'], 'a failed resource is recovered');
+  t.ok(scene.text.includes('name="have-watchdog" value="true"'));
+});
+
+t.test('an agent that cannot read timestamps is also found in a template', async (t) => {
+  const template = '<template id="t" class="ocf" provider="linbit" type="drbd"/><primitive id="a" template="t"/>';
+  const scene = await Scene.of({ resources: device() + template });
+  t.ok(scene.text.includes('crmd="online"'));
+});

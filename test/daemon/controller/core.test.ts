@@ -208,6 +208,7 @@ t.test('a node that must not keep running exits with the configured reaction', a
   };
   t.same(statusAfter({}, fenced), [100]);
   t.same(statusAfter({ 'fencing-reaction': 'panic' }, fenced), [101]);
+  t.same(statusAfter({ 'fence-reaction': 'Panic' }, fenced), [101]);
   const alone: ControllerEvent = { kind: 'view', view: { sequence: 2, members: MEMBERS.slice(0, 1), quorate: false } };
   t.same(statusAfter({}, alone), []);
   t.same(statusAfter({ 'no-quorum-policy': 'suicide' }, alone), [101]);
@@ -329,4 +330,14 @@ t.test('a fencing result counts for the boot that it names, or for any if it nam
       `${boot} boot of this node`,
     );
   }
+});
+
+t.test('an overloaded node no longer throttles the cluster once it is lost', async (t) => {
+  const node = new Bench();
+  const batchLimit = () => node.controller.options.limits.total(0);
+  node.group([1, 2, 3, 4]);
+  node.step({ kind: 'message', from: 4, message: { kind: 'load', load: { strain: 'high', capacity: 4 } } });
+  t.equal(batchLimit(), 1);
+  node.group([1, 2, 3]);
+  t.equal(batchLimit(), 0);
 });
