@@ -22,7 +22,9 @@ export async function readCib(file: string | undefined, now: number): Promise<In
     const text = await readText(file);
     const { root: cib } = await upgradeConfigured(parseDocument(text));
     if (!cib.child('configuration')) return undefined;
-    return { cib, now: 1000 * Number(cib.get('execution-date')) || now, sanitized: text.includes('value="****') };
+    // The input has whole seconds. The log's milliseconds order it among the events of that second.
+    const saved = 1000 * Number(cib.get('execution-date')) || now;
+    return { cib, now: Math.min(Math.max(now, saved), saved + 999), sanitized: text.includes('value="****') };
   } catch (error) {
     if (error instanceof CibError) return undefined;
     throw error;
