@@ -556,6 +556,10 @@ export const BREAKS: readonly Break[] = [
     file: 'lib/scheduler/kinds/primitive/actions.js',
     from: 'primitive.activeNodes.find((node) => node === migrationSource)',
     to: 'migrationSource',
+    // This later safeguard also covers the scenario.
+    also: [
+      { file: 'cib/cluster/history/migration.js', from: 'foundRunningAfter(resource, route.target, xml)', to: 'false' },
+    ],
     violation: /to not match .*no connection to remote node/,
   },
   {
