@@ -1,7 +1,7 @@
 import { CibError } from '../cib/result/error.js';
 import { fenceAgent } from '../lib/command/fence-agent.js';
 import { Lab } from '../lib/lab/lab.js';
-import { askPower, type SwitchPower, servePower } from '../lib/lab/power.js';
+import { requestPower, type SwitchPower, servePower } from '../lib/lab/power.js';
 
 const NOTHING = { value: { text: '' } };
 
@@ -27,14 +27,14 @@ export const fenceLab = fenceAgent({
         return NOTHING;
       case 'status': {
         const isOn = lab.runs(node);
-        // Fence agents say "off" by their exit status, too
+        // Fence agents also report "off" with exit status 2.
         return { value: { text: `Status: ${isOn ? 'ON' : 'OFF'}\n` }, ...(isOn ? {} : { exit: 'INVALID_PARAM' }) };
       }
       case 'on':
       case 'off':
       case 'reboot':
-        if (lab.isSeenWhole) await act(action, node);
-        else await askPower(lab.layout, action, node);
+        if (lab.seesAllNodes) await act(action, node);
+        else await requestPower(lab.layout, action, node);
         return NOTHING;
       case 'serve':
         return servePower(lab.layout, act);

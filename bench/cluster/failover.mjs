@@ -44,7 +44,7 @@ const until = (what, holds) => waitUntil(what, holds, { interval: 2, timeout: WA
 async function whole(lab) {
   crm(lab, 'up');
   await until('the service runs once', () => places(lab).length === 1);
-  await lab.settled(WAIT_TIMEOUT_MS);
+  await lab.waitForIdle(WAIT_TIMEOUT_MS);
   return places(lab)[0];
 }
 

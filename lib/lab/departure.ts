@@ -16,19 +16,19 @@ const TIMEOUT_MS = 5000;
  */
 export async function untilDeparted(node: string, otherNode: Parameters<typeof openLive>[0]): Promise<void> {
   const path = `/cib/status/node_state[@uname=${xpathLiteral(node)}]`;
-  let isOver = false;
+  let isDone = false;
   let cib: LiveClient | undefined;
   const watch = async (): Promise<void> => {
     try {
       cib = await openLive(otherNode, 'crm');
-      while (!isOver && (await findElements(cib, path, true)).some(isMember)) await sleep(POLL_INTERVAL_MS);
+      while (!isDone && (await findElements(cib, path, true)).some(isMember)) await sleep(POLL_INTERVAL_MS);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
     }
     cib?.close();
   };
   await Promise.race([watch(), sleep(TIMEOUT_MS, undefined, { ref: false })]);
-  isOver = true;
+  isDone = true;
   // A CIB manager that hangs never answers.
   cib?.close();
 }

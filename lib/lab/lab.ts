@@ -56,7 +56,7 @@ export class Lab {
     this.machines = new Machines(this.layout, env);
   }
 
-  private get hasMachines(): boolean {
+  private get usesNamespaces(): boolean {
     return this.layout.settings.netns;
   }
 
@@ -77,7 +77,7 @@ export class Lab {
 
   /**
    * Starts all stopped nodes. Creates the lab, with `count` nodes, if it does not exist.
-   * @param kind as it was if absent
+   * @param kind unchanged if absent
    */
   async up(count: number | undefined, kind?: LabKind): Promise<readonly string[]> {
     const { directory } = this.layout;
@@ -131,7 +131,7 @@ export class Lab {
     for (const part of ['run', 'log']) mkdirSync(join(directory, part), { recursive: true });
     const output = openSync(this.layout.outputFile(node), 'a', 0o640);
     if (isOn) this.launch(node, output);
-    else if (this.hasMachines) this.machines.boot(node, output);
+    else if (this.usesNamespaces) this.machines.boot(node, output);
     else this.startDaemons(node, output);
     closeSync(output);
   }
@@ -155,7 +155,7 @@ export class Lab {
       startDaemon(name, () => {}, { args, environment, output }).unref();
   }
 
-  /** Stop a node as an operator does: its resources move away first. */
+  /** Shuts a node down cleanly: its resources move away first. */
   async stop(node: string): Promise<void> {
     const directory = this.layout.nodeDirectory(this.check(node));
     this.thaw(node);
@@ -183,7 +183,7 @@ export class Lab {
   kill(node: string): void {
     const directory = this.layout.nodeDirectory(this.check(node));
     killNode(directory);
-    if (this.hasMachines) this.machines.unplug(node);
+    if (this.usesNamespaces) this.machines.unplug(node);
     const { copy } = this.layout;
     if (copy?.isPowered(node)) {
       for (const { name } of copy.cluster.remotes) if (name !== node && copy.hostOf(name) === node) this.kill(name);
@@ -200,22 +200,22 @@ export class Lab {
     signalNode(this.layout.nodeDirectory(this.check(node)), 'SIGCONT');
   }
 
-  /** A command line that runs a program as if it were typed on a node, or on the client. */
+  /** A command line that runs a program on a node, or on the client. */
   commandOn(node: string, program: readonly string[]): readonly string[] {
-    const { layout, env, hasMachines } = this;
-    if (!(hasMachines && node === CLIENT)) this.check(node);
-    const settings = hasMachines
+    const { layout, env, usesNamespaces } = this;
+    if (!(usesNamespaces && node === CLIENT)) this.check(node);
+    const settings = usesNamespaces
       ? layout.environmentOnMachine(node, env)
       : { ...layout.environment(node, env), ...promptFor(node) };
     const assignments = Object.entries(settings).flatMap(([name, value]) =>
       value === undefined ? [] : `${name}=${value}`,
     );
-    return [...(hasMachines ? this.machines.enter(node) : []), 'env', '-i', ...assignments, ...program];
+    return [...(usesNamespaces ? this.machines.enter(node) : []), 'env', '-i', ...assignments, ...program];
   }
 
   /** The same for a shell command line; undefined if the host is not a node that this process can enter. */
   reach(host: string, line: string): readonly string[] | undefined {
-    if (!this.allNodes.includes(host) || !this.isSeenWhole) return undefined;
+    if (!this.allNodes.includes(host) || !this.seesAllNodes) return undefined;
     return this.commandOn(host, ['sh', '-c', line]);
   }
 
@@ -224,7 +224,7 @@ export class Lab {
     const far = nodes.map((node) => this.check(node)).slice(nodes.length > 1 ? 1 : 0);
     const near = this.nodes.filter((node) => !far.includes(node));
     if (near.length === 0) throw new CibError('EINVAL', 'each partition needs at least one node');
-    if (this.hasMachines) {
+    if (this.usesNamespaces) {
       this.machines.plug(far);
       return { near, far };
     }
@@ -244,7 +244,7 @@ export class Lab {
   async heal(): Promise<void> {
     const { copy } = this.layout;
     if (copy) await copy.change(() => ({ cuts: [] }));
-    else if (this.hasMachines) this.machines.plug('together');
+    else if (this.usesNamespaces) this.machines.plug('together');
     else await Promise.all(this.nodes.map((node) => this.ignore(node, () => [])));
   }
 
@@ -268,7 +268,7 @@ export class Lab {
     }
   }
 
-  /** Serve the lab's web page. @returns a single-use login link */
+  /** Serves the lab's web UI. @returns a single-use login link */
   page(): Promise<string> {
     return openPage(this.layout, this.env);
   }
@@ -280,10 +280,10 @@ export class Lab {
     // A power switch that is still running could start a node again.
     if (copy) killNodes([copy.directory, ...copy.nodes.map((node) => copy.nodeDirectory(node))]);
     for (const node of this.allNodes) this.kill(node);
-    if (this.hasMachines) this.machines.close();
+    if (this.usesNamespaces) this.machines.close();
   }
 
-  /** The same, and delete them. */
+  /** Kills all nodes, and deletes their files. */
   destroy(): void {
     if (!this.layout.exists) return;
     this.down();
@@ -302,13 +302,13 @@ export class Lab {
   }
 
   private async statusOf(node: string): Promise<LabNodeStatus> {
-    const silence = new Promise<LabNodeStatus>((resolve) => {
+    const timeout = new Promise<LabNodeStatus>((resolve) => {
       setTimeout(() => resolve({ node, state: 'frozen' }), FROZEN_TIMEOUT_MS).unref();
     });
-    return Promise.race([silence, this.ask(node)]);
+    return Promise.race([timeout, this.queryStatus(node)]);
   }
 
-  private async ask(node: string): Promise<LabNodeStatus> {
+  private async queryStatus(node: string): Promise<LabNodeStatus> {
     try {
       const client = await connectController(this.layout.environment(node, this.env), 'crm');
       const controller = await client.status();
@@ -321,7 +321,7 @@ export class Lab {
   }
 
   /** Waits until all nodes have joined and the DC is idle. @throws CibError `ETIME` */
-  async settled(timeoutMs: number): Promise<void> {
+  async waitForIdle(timeoutMs: number): Promise<void> {
     for (const end = clock.monotonic() + timeoutMs; clock.monotonic() < end; ) {
       const states = (await this.status()).map(({ controller }) => controller?.state);
       const isSettled = states.every((state) => state === 'S_IDLE' || state === 'S_NOT_DC');
@@ -340,11 +340,11 @@ export class Lab {
   }
 
   /** Whether the processes of all nodes are visible. False inside a node's PID namespace. */
-  get isSeenWhole(): boolean {
-    return !this.hasMachines || this.machines.isOutside;
+  get seesAllNodes(): boolean {
+    return !this.usesNamespaces || this.machines.isOutside;
   }
 
-  /** Whether a node is on. */
+  /** Whether a node has a running process. */
   runs(node: string): boolean {
     return processesOf(this.layout.nodeDirectory(this.check(node))).length > 0;
   }

@@ -55,7 +55,7 @@ const SHARED = 'authkey corosync.conf fence hosts ocf page remote-key secrets sh
 export const ON_LOOPBACK: LabKind = { netns: false, engine: 'embedded' };
 /** An extra host on the lab's network. */
 export const CLIENT = 'client';
-/** Addresses for documentation (RFC 5737), which lead nowhere else. */
+/** Addresses for documentation (RFC 5737), which are not routed. */
 const NETWORK = '192.0.2';
 const LOOPBACK = '127.0.0';
 const CLIENT_HOST = 254;
@@ -134,7 +134,7 @@ export class LabLayout {
     if (readdirSync(this.directory).length === 0) rmdirSync(this.directory);
   }
 
-  /** The project's own agents, and beside them those of the host. */
+  /** Links our agents and the host's into the lab. */
   private linkAgents(): void {
     const resources = join(this.directory, 'ocf', 'resource.d');
     const fences = join(this.directory, 'fence');

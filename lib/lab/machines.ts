@@ -7,8 +7,8 @@ import { NODE_MARK } from '../os/lab.js';
 import { shellLine } from '../os/processes/shell-line.js';
 import { commandFor } from '../os/processes/subdaemon.js';
 import { CLIENT, type LabLayout } from './layout.js';
-import { insidersOf, processesOf } from './processes.js';
-import { type Link, partLinks, SWITCH } from './switches.js';
+import { namespacedProcessesOf, processesOf } from './processes.js';
+import { type Link, partitionCommands, SWITCH } from './switches.js';
 
 /** The required programs, with their packages. */
 const PROGRAMS = { ip: 'iproute2', unshare: 'util-linux', nsenter: 'util-linux', tar: 'tar' };
@@ -17,7 +17,7 @@ const LAYERED = ['/etc', '/var'];
 const COROSYNC = '/usr/sbin/corosync';
 const SSHD = '/usr/sbin/sshd';
 /** The variables that every program on a node needs, also under sshd or an init script. */
-const LASTING = ['PATH', 'METRONOME_LAB', 'METRONOME_ENGINE', 'METRONOME_FENCE_AGENTS', 'OCF_ROOT'];
+const NODE_VARIABLES = ['PATH', 'METRONOME_LAB', 'METRONOME_ENGINE', 'METRONOME_FENCE_AGENTS', 'OCF_ROOT'];
 
 /** The client's namespace holds the bridge. Its only process is the power switch, and the network ends with it. */
 const CLIENT_SCRIPT = `set -e
@@ -54,7 +54,7 @@ done
 `;
 
 const NODE_SCRIPT = `${DISK_SCRIPT}
-client=$2 name=$3 address=$4 lab=$5 daemons=$6 lasting=$7 service=$8
+client=$2 name=$3 address=$4 lab=$5 daemons=$6 variables=$7 service=$8
 hostname "$name"
 ip link set lo up
 ip link add eth0 type veth peer name "$name" netns "$client"
@@ -70,7 +70,7 @@ mount --bind "$lab/hosts" /etc/hosts
 mkdir -p /run/sshd /etc/ssh/ssh_config.d /etc/default /etc/init.d
 printf '%s\\n' "IdentityFile $lab/ssh_key" 'StrictHostKeyChecking no' 'UserKnownHostsFile /dev/null' 'LogLevel ERROR' \
   >/etc/ssh/ssh_config.d/lab.conf
-printf '%s\\n' "$lasting" >/etc/default/pacemaker
+printf '%s\\n' "$variables" >/etc/default/pacemaker
 printf '%s\\n' "$service" >/etc/init.d/corosync
 chmod 755 /etc/init.d/corosync
 # PID 1 has to reap orphans, which this shell does while it waits.
@@ -119,7 +119,7 @@ export class Machines {
     throw new CibError('ENXIO', "the lab network is down: run 'crm lab up' on the host, not on a node");
   }
 
-  /** Make the network. @throws CibError that says what this host lacks */
+  /** Creates the network. @throws CibError if this host lacks a requirement */
   open(): void {
     this.checkHost();
     if (this.client !== undefined) return;
@@ -139,30 +139,30 @@ export class Machines {
     if (process.getuid?.() !== 0) throw new CibError('EPERM', '--netns requires root; a lab without it does not');
     const path = (this.env['PATH'] ?? '').split(':');
     for (const [name, packaged] of Object.entries(PROGRAMS))
-      if (!path.some((folder) => existsSync(join(folder, name))))
+      if (!path.some((directory) => existsSync(join(directory, name))))
         throw new CibError('ENOENT', `${name} not found: install the package ${packaged}`);
     if (this.layout.settings.engine === 'corosync' && !existsSync(COROSYNC))
       throw new CibError('ENOENT', `${COROSYNC} not found: install the package corosync, or omit --engine`);
-    const part = LAYERED.find((folder) => this.layout.directory.startsWith(`${folder}/`));
+    const part = LAYERED.find((directory) => this.layout.directory.startsWith(`${directory}/`));
     if (part !== undefined)
       throw new CibError('EINVAL', `a --netns lab cannot be under ${part}: set METRONOME_LAB to another directory`);
   }
 
-  /** Switch a node on. @param output the descriptor for its stdout and stderr */
+  /** Powers on a node. @param output the descriptor for its stdout and stderr */
   boot(node: string, output: number): void {
     const { layout } = this;
     const engine = layout.settings.engine === 'corosync' ? [COROSYNC] : commandFor('corosync');
     const environment = layout.environmentOnMachine(node, this.env);
-    const lasting = LASTING.map((name) => `${name}=${environment[name]}`);
+    const variables = NODE_VARIABLES.map((name) => `${name}=${environment[name]}`);
     const programs = [
       [...engine, '-f'],
       commandFor('pacemakerd'),
-      ...(existsSync(this.key) ? [this.sshd(lasting)] : []),
+      ...(existsSync(this.key) ? [this.sshd(variables)] : []),
     ];
     const daemons = programs.map((program) => `${shellLine(program)} &`).join(' ');
     const directory = layout.nodeDirectory(node);
     const place = [directory, this.needClient(), node, `${layout.addressOf(node)}/24`, layout.directory];
-    const given = [...place, daemons, lasting.join('\n'), engineService(engine)];
+    const given = [...place, daemons, variables.join('\n'), engineService(engine)];
     spawn('unshare', ['--net', '--mount', '--uts', '--ipc', 'sh', '-c', NODE_SCRIPT, 'sh', ...given], {
       env: { ...environment, [NODE_MARK]: directory },
       stdio: ['ignore', output, output],
@@ -175,17 +175,17 @@ export class Machines {
     return join(this.layout.directory, 'ssh_key');
   }
 
-  private sshd(lasting: readonly string[]): readonly string[] {
+  private sshd(variables: readonly string[]): readonly string[] {
     const { key } = this;
     const settings = [`HostKey=${key}`, `AuthorizedKeysFile=${key}.pub`, 'StrictModes=no', 'PidFile=none'];
-    const given = [...settings, `SetEnv=${lasting.join(' ')}`].flatMap((setting) => ['-o', setting]);
+    const given = [...settings, `SetEnv=${variables.join(' ')}`].flatMap((setting) => ['-o', setting]);
     return [SSHD, '-D', '-f', '/dev/null', ...given];
   }
 
   /** The beginning of a command line that runs a program on a node, or on the client. */
   enter(node: string): readonly string[] {
     if (node === CLIENT) return ['nsenter', '--target', this.needClient(), '--net', '--uts'];
-    const [pid] = insidersOf(this.layout.nodeDirectory(node));
+    const [pid] = namespacedProcessesOf(this.layout.nodeDirectory(node));
     if (pid === undefined) throw new CibError('ENXIO', `${node} is down: 'crm lab start ${node}'`);
     return ['nsenter', '--target', String(pid), '--net', '--mount', '--uts', '--ipc', '--pid', '--wd=/'];
   }
@@ -199,10 +199,10 @@ export class Machines {
   plug(far: readonly string[] | 'together'): void {
     const ip = [...this.enter(CLIENT), 'ip'];
     const links = JSON.parse(run([...ip, '-json', 'link', 'show'], this.env)) as Link[];
-    run([...ip, '-batch', '-'], this.env, partLinks(links, far));
+    run([...ip, '-batch', '-'], this.env, partitionCommands(links, far));
   }
 
-  /** End the network. */
+  /** Deletes the network. */
   close(): void {
     if (this.client !== undefined) process.kill(Number(this.client), 'SIGKILL');
   }

@@ -24,24 +24,24 @@ const keysOf = (lab: string): string => join(directoryOf(lab), 'keys');
 
 export const hasPage = (lab: string): boolean => processesOf(directoryOf(lab)).length > 0;
 
-/** Serve the page of a lab unless that is done already. @returns a single-use login link */
+/** Starts the web UI unless it is running. @returns a single-use login link */
 export async function openPage(layout: LabLayout, env: Environment): Promise<string> {
   const { directory } = layout;
   const { port } = layout.settings;
-  const place = directoryOf(directory);
+  const pageDirectory = directoryOf(directory);
   mkdirSync(keysOf(directory), { recursive: true, mode: 0o700 });
   if (!hasPage(directory)) {
     // The link would reveal its key to that other server.
     if (await isServed(port))
       throw new CibError('EBUSY', `port ${port} is in use: run 'crm lab down' and 'crm lab up' to select a free one`);
-    const output = openSync(join(place, 'output.log'), 'a', 0o640);
-    const environment = { ...layout.clientEnvironment(env), [NODE_MARK]: place };
-    const args = ['--port', String(port), '--logfile', join(place, 'page.log')];
+    const output = openSync(join(pageDirectory, 'output.log'), 'a', 0o640);
+    const environment = { ...layout.clientEnvironment(env), [NODE_MARK]: pageDirectory };
+    const args = ['--port', String(port), '--logfile', join(pageDirectory, 'page.log')];
     startDaemon(PAGE, () => {}, { args, environment, output }).unref();
     closeSync(output);
   }
   for (let polls = 0; !(await isServed(port)); polls++) {
-    if (polls === MAX_POLLS) throw new CibError('ETIME', `the web UI failed to start: see the logs in ${place}`);
+    if (polls === MAX_POLLS) throw new CibError('ETIME', `the web UI failed to start: see the logs in ${pageDirectory}`);
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
   return `http://127.0.0.1:${port}/#key=${newKey(directory)}`;

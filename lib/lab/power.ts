@@ -27,8 +27,8 @@ export async function servePower(layout: LabLayout, act: SwitchPower): Promise<n
   return new Promise(() => {});
 }
 
-/** Requests a power action from inside a node. @throws CibError `ENOTCONN` if nobody answers, `EIO` with what went wrong */
-export async function askPower(layout: LabLayout, action: string, node: string): Promise<void> {
+/** Requests a power action from inside a node. @throws CibError `ENOTCONN` without a server, `EIO` if the action fails */
+export async function requestPower(layout: LabLayout, action: string, node: string): Promise<void> {
   const { stream } = await connectToDaemon([socketOf(layout)]);
   const answer = await new Promise<string>((resolve) => {
     let text = '';

@@ -12,7 +12,7 @@ function pidNamespaceOf(pid: number | 'self'): string | undefined {
   try {
     return readlinkSync(`/proc/${pid}/ns/pid`);
   } catch {
-    // It has ended, or is another user's.
+    // The process has exited, or belongs to another user.
     return undefined;
   }
 }
@@ -34,7 +34,7 @@ function environmentOf(pid: number): readonly string[] {
       sleepOneMs();
     }
   } catch {
-    // It has ended, or is another user's.
+    // The process has exited, or belongs to another user.
     return [];
   }
 }
@@ -66,27 +66,27 @@ export function runningLabs(): readonly string[] {
 }
 
 /** The processes in a node's own PID namespace, if it has one. */
-export function insidersOf(directory: string): number[] {
-  return membersOf(directory).insiders;
+export function namespacedProcessesOf(directory: string): number[] {
+  return membersOf(directory).namespaced;
 }
 
-/** Processes that belong to a node of a lab: its daemons, and what their agents have left running. */
+/** Processes that belong to a node of a lab: its daemons, and the processes that their agents started. */
 export function processesOf(directory: string): number[] {
-  const { marked, insiders } = membersOf(directory);
-  return [...new Set([...marked, ...insiders])];
+  const { marked, namespaced } = membersOf(directory);
+  return [...new Set([...marked, ...namespaced])];
 }
 
-function membersOf(directory: string): { readonly marked: number[]; readonly insiders: number[] } {
+function membersOf(directory: string): { readonly marked: number[]; readonly namespaced: number[] } {
   const mark = `${NODE_MARK}=${directory}`;
   const all = allProcesses();
   const marked = all.filter((pid) => environmentOf(pid).includes(mark));
   const namespaces = new Set(marked.filter(isOwn).map(pidNamespaceOf));
   for (const known of [pidNamespaceOf('self'), undefined]) namespaces.delete(known);
   // Some programs, such as PostgreSQL, overwrite their environment.
-  return { marked, insiders: namespaces.size === 0 ? [] : all.filter((pid) => namespaces.has(pidNamespaceOf(pid))) };
+  return { marked, namespaced: namespaces.size === 0 ? [] : all.filter((pid) => namespaces.has(pidNamespaceOf(pid))) };
 }
 
-/** Whether a process is one of these programs: the executable by that name, or called so. */
+/** Whether one of the first three words of a process's command line names one of these programs. */
 function isProgram(pid: number, programs: readonly string[]): boolean {
   try {
     const words = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0', 3);
@@ -121,7 +121,7 @@ function send(processes: readonly number[], signal: NodeJS.Signals): void {
     try {
       process.kill(pid, signal);
     } catch {
-      // It has ended meanwhile.
+      // The process has already exited.
     }
   }
 }

@@ -4,8 +4,8 @@ import { Lab } from './lab.js';
 
 /** The nodes of a lab need no ssh: they are on this host. */
 export function insideLab(env: SshSettings['env']): Pick<SshSettings, 'inside' | 'place'> {
-  const { METRONOME_LAB: directory, METRONOME_DIR: isPart } = env;
-  const lab = directory && isPart ? new Lab(directory, env) : undefined;
+  const { METRONOME_LAB: directory, METRONOME_DIR: nodeDirectory } = env;
+  const lab = directory && nodeDirectory ? new Lab(directory, env) : undefined;
   if (!lab?.layout.exists) return {};
   return {
     inside: (host, line) => lab.reach(host, line),

@@ -1,11 +1,11 @@
 /** A network link, as `ip -json link show` has it. */
 export interface Link {
   readonly ifname: string;
-  /** The switch that it is plugged into. */
+  /** The bridge that it is attached to. */
   readonly master?: string;
 }
 
-/** The switch that nodes are plugged into at first; those behind a cut have others. */
+/** The initial bridge of all nodes. Each further partition gets its own. */
 export const SWITCH = 'lan';
 
 /**
@@ -13,7 +13,7 @@ export const SWITCH = 'lan';
  * @param far nodes, or `together` to undo all cuts
  * @returns lines for `ip -batch`
  */
-export function partLinks(links: readonly Link[], far: readonly string[] | 'together'): string {
+export function partitionCommands(links: readonly Link[], far: readonly string[] | 'together'): string {
   const plugged = links.filter(({ master }) => master?.startsWith(SWITCH));
   const switches = links.filter(({ ifname, master }) => master === undefined && ifname.startsWith(SWITCH));
   if (far === 'together') {

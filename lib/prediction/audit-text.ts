@@ -25,7 +25,7 @@ const outageStatements = ({ down, unpromoted, twice }: Consequence): Statement[]
   ...unpromoted.map((resource): Statement => [resource, has('no promoted instance')]),
 ];
 
-/** The short form leaves out what goes without saying: where resources come from, and what a failed node takes along. */
+/** The short form omits the source nodes, and a failed node's own fencing and clone instance. */
 function recoveryStatements(
   { failure, promoted, fewer, moved, restarted, fenced }: Consequence,
   isFull: boolean,
@@ -73,7 +73,7 @@ const remarksOf = ({
   ...(detection === undefined ? [] : [`with max-fail-ignore, detection takes up to ${detection}s`]),
 ];
 
-/** A line for what fails, and one for each consequence. */
+/** A line for the failure, and one for each consequence. */
 export function consequenceText(consequence: Consequence): string {
   const { failure, downtime } = consequence;
   const what =

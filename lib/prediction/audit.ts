@@ -18,7 +18,7 @@ import { type Outcome, predict } from './engine/predict.js';
 import { isolate } from './engine/split.js';
 import type { DoubleRun } from './engine/strays.js';
 
-/** What one failure would lead to. */
+/** The predicted effects of one failure. */
 export interface Consequence extends Effects {
   readonly failure:
     | { readonly kind: 'node'; readonly node: string }
@@ -167,7 +167,7 @@ function isPinned(primitive: Primitive): boolean {
   return scores.length > 0 && allowed.length === 1;
 }
 
-/** False for what `move`, `ban` and DRBD leave behind, and for rules on the time or on attributes, which change. */
+/** False for the constraints of `move`, `ban` and DRBD, and for rules on the time or on attributes, which change. */
 function isDeliberate(cib: Element, { id }: Location): boolean {
   const constraint = constraintOf(cib, id);
   if (!constraint || /^(?:cli-|drbd-fence-)/.test(constraint.id ?? '')) return false;
@@ -188,7 +188,7 @@ export const harmsOnlyPinned = (consequence: Consequence): boolean =>
   consequence.twice.length === 0 &&
   !consequence.losesAllNodes;
 
-/** Outages and faults that need no failure. */
+/** Outages and faults that exist before any simulated failure. */
 export function existingFaults(start: Outcome): string[] {
   const { down, unpromoted } = existingOutages(start.cluster, start.placement);
   return [

@@ -1,4 +1,4 @@
-/** Finds out what a prediction needs beside the CIB. It only reads, and contacts no other node. */
+/** Collects a prediction's inputs other than the CIB. It only reads, and contacts no other node. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';

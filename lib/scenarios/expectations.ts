@@ -25,8 +25,8 @@ export function checkExpectation(progress: Progress, expectation: ScenarioExpect
       checkOrder(progress, expectation.first, expectation.second);
       break;
     case 'fenced': {
-      const odd = nodeNames(progress, expectation.node).find((node) => fenced.includes(node) !== expectation.is);
-      if (odd !== undefined) throw new StepFailure(`${odd} is ${expectation.is ? 'not ' : ''}fenced`);
+      const mismatch = nodeNames(progress, expectation.node).find((node) => fenced.includes(node) !== expectation.is);
+      if (mismatch !== undefined) throw new StepFailure(`${mismatch} is ${expectation.is ? 'not ' : ''}fenced`);
       break;
     }
     case 'one-fenced':
@@ -54,8 +54,8 @@ function checkDoubleRuns({ outcomes }: Progress, services: readonly string[], is
       return doubleRunTexts({ ...outcome, twice }).map((text, at) => [twice[at]?.resource, text] as const);
     }),
   );
-  const odd = services.find((service) => texts.has(service) !== isWanted);
-  if (odd !== undefined) throw new StepFailure(texts.get(odd) ?? `${odd} does not run twice`);
+  const mismatch = services.find((service) => texts.has(service) !== isWanted);
+  if (mismatch !== undefined) throw new StepFailure(texts.get(mismatch) ?? `${mismatch} does not run twice`);
 }
 
 function checkPlacement(
@@ -98,12 +98,12 @@ function violationOf(
       return nodes.length === condition.count && possible.length === condition.count ? undefined : state;
     case 'with':
     case 'apart': {
-      const odd = placesOf(progress, condition.resource).find((other) => {
+      const mismatch = placesOf(progress, condition.resource).find((other) => {
         if (condition.kind === 'with') return nodes.some((node) => !other.nodes.includes(node));
         const doubtful = nodesOf(doubtfulIn(progress, other.service, condition.resource.role));
         return [...other.nodes, ...doubtful].some((node) => possible.includes(node));
       });
-      return odd && `${state}; ${stateText(progress, odd.service)}`;
+      return mismatch && `${state}; ${stateText(progress, mismatch.service)}`;
     }
   }
 }

@@ -33,8 +33,8 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
       if (outcome !== 'refused') fired = true;
       if (outcome === 'refused') continue;
       for (const next of dependents.get(synapse.action.id) ?? []) {
-        const goesOn = outcome === 'done' || (synapses[next] as Synapse).priority === INFINITY_SCORE;
-        if (goesOn) waiting[next] = (waiting[next] as number) - 1;
+        const isReleased = outcome === 'done' || (synapses[next] as Synapse).priority === INFINITY_SCORE;
+        if (isReleased) waiting[next] = (waiting[next] as number) - 1;
         // A pseudo-action takes no time.
         if (begun[i] && synapse.action.pseudo && waiting[next] === 0) begun[next] = true;
       }

@@ -1,6 +1,6 @@
 import type { Element } from '../../cib/xml/element.js';
 
-/** Whether an element has, at any depth, two children of the same name and id: no cluster writes such. */
+/** Whether an element has, at any depth, two children of the same name and id: a cluster never writes that. */
 export function isAmbiguous(element: Element): boolean {
   const seen = new Set<string>();
   for (const child of element.elements()) {

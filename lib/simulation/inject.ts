@@ -35,36 +35,36 @@ export type Modification =
 export function inject(
   cluster: Cluster,
   simulated: SimulatedCluster,
-  wanted: Injections,
+  injections: Injections,
   report: (step: Modification | Parameters<StepReport>[0]) => void,
 ): void {
-  if (wanted.quorum !== undefined) {
-    report({ kind: 'quorum', value: wanted.quorum });
-    simulated.setQuorum(wanted.quorum);
+  if (injections.quorum !== undefined) {
+    report({ kind: 'quorum', value: injections.quorum });
+    simulated.setQuorum(injections.quorum);
   }
-  if (wanted.watchdog !== undefined) {
-    report({ kind: 'watchdog', value: wanted.watchdog });
-    simulated.setOption('have-watchdog', wanted.watchdog);
+  if (injections.watchdog !== undefined) {
+    report({ kind: 'watchdog', value: injections.watchdog });
+    simulated.setOption('have-watchdog', injections.watchdog);
   }
-  for (const node of wanted.nodesUp) {
+  for (const node of injections.nodesUp) {
     report({ kind: 'node', action: 'Online', node });
     simulated.setOnline(simulated.nodeState(node), true);
   }
-  for (const node of wanted.nodesDown) {
+  for (const node of injections.nodesDown) {
     report({ kind: 'node', action: 'Offline', node });
     const state = simulated.nodeState(node);
     simulated.setOnline(state, false);
     simulated.forget(state);
   }
-  for (const node of wanted.nodesFailed) {
+  for (const node of injections.nodesFailed) {
     report({ kind: 'node', action: 'Failing', node });
     simulated.setOnline(simulated.nodeState(node), true, { member: false });
   }
   const tickets = [
-    ['Granting', wanted.ticketsGranted, 'granted', true],
-    ['Revoking', wanted.ticketsRevoked, 'granted', false],
-    ['Standby', wanted.ticketsStandby, 'standby', true],
-    ['Activating', wanted.ticketsActive, 'standby', false],
+    ['Granting', injections.ticketsGranted, 'granted', true],
+    ['Revoking', injections.ticketsRevoked, 'granted', false],
+    ['Standby', injections.ticketsStandby, 'standby', true],
+    ['Activating', injections.ticketsActive, 'standby', false],
   ] as const;
   for (const [action, ids, name, value] of tickets) {
     for (const ticket of ids) {
@@ -72,7 +72,7 @@ export function inject(
       simulated.setTicket(ticket, name, value);
     }
   }
-  for (const spec of wanted.operations) {
+  for (const spec of injections.operations) {
     report({ kind: 'operation', spec });
     injectOperation(cluster, simulated, spec, report);
   }

@@ -21,7 +21,7 @@ export interface OperationResult {
 
 const FAKE_TRANSITION = 'xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx';
 
-/** A call id beyond those of the history so far. */
+/** A call ID higher than all in the history. */
 export function nextCallId(history: Element): number {
   let highest = 0;
   for (const entry of history.elements()) highest = Math.max(highest, int(entry.get('call-id'), 0));
@@ -31,7 +31,7 @@ export function nextCallId(history: Element): number {
 /** Record a result in the history of a resource, as the executor's results are recorded. */
 export function recordResult(history: Element, result: OperationResult, now: number): void {
   const { resource, intervalMs, attributes } = result;
-  // A reload leaves the resource as a start does
+  // A reload is recorded as a start.
   const task = /^reload(?:-agent)?$/.test(result.task) ? 'start' : result.task;
   const notification = task === 'notify';
   const exit = notification ? 0 : result.exit;
@@ -79,8 +79,8 @@ export interface AgentNames {
 
 /**
  * Finds or creates the history of a resource on a node.
- * @param name as the cluster calls it
- * @param preferred as histories call it
+ * @param name the resource's ID
+ * @param preferred its ID in a new history
  */
 export function historyFor(
   simulated: SimulatedCluster,
@@ -111,7 +111,7 @@ export interface OperationFailure {
   readonly task: string;
   readonly intervalMs: number;
   readonly exit: number;
-  /** It must not be tried again there. */
+  /** The fail count becomes INFINITY. */
   readonly fatal: boolean;
 }
 

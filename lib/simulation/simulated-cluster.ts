@@ -11,7 +11,7 @@ export class SimulatedCluster {
   private ambiguous = new WeakMap<Element, boolean>();
 
   /**
-   * @param cib changed from now on
+   * @param cib modified in place
    * @param now seconds since 1970 at which events take place
    * @param configureNodes nodes that come up without being configured are added to the configuration
    */
@@ -50,7 +50,7 @@ export class SimulatedCluster {
     this.touch();
   }
 
-  /** @param replace the state is replaced, not changed: that counts even if it is the same */
+  /** @param replace raises the version even if the state is unchanged */
   setOnline(
     state: Element,
     online: boolean,
@@ -147,7 +147,7 @@ export class SimulatedCluster {
     this.touch();
   }
 
-  /** Count a change of the status. */
+  /** Increments `num_updates`. */
   touch(): void {
     this.cib.set('num_updates', String(Number(this.cib.get('num_updates') ?? 0) + 1));
   }
@@ -180,7 +180,7 @@ export class SimulatedCluster {
     this.touchConfiguration();
   }
 
-  /** Id of a node by its name, in any case; of a remote node that is the name. */
+  /** Looks up a node's ID by name, ignoring case. A remote node's ID is its name. */
   private idOf(name: string): string | undefined {
     const same = (text: string | undefined): boolean => text?.toLowerCase() === name.toLowerCase();
     const configuration = this.cib.child('configuration');

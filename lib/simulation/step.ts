@@ -1,4 +1,4 @@
-/** What happens in a simulation, in order: data for the lines that `crm_simulate` prints. */
+/** One step of a simulation, which `crm_simulate` prints as a line. */
 export type Step =
   | { readonly kind: 'pseudo'; readonly key: string; readonly node: string | undefined }
   | {

@@ -15,7 +15,7 @@ import type { StepReport } from './step.js';
 
 /**
  * Simulate the execution of a transition: results go into the history, fenced nodes go down.
- * @param failures operations that are to fail: RESOURCE_TASK_INTERVAL@NODE=EXIT
+ * @param failures the injected failures: RESOURCE_TASK_INTERVAL@NODE=EXIT
  * @returns false if the transition got stuck, which is a bug of the scheduler
  */
 export function simulateTransition(
@@ -28,32 +28,32 @@ export function simulateTransition(
   return execute(graph, (synapse) => perform({ cluster, simulated, failures, report }, synapse));
 }
 
-interface Stage {
+interface Execution {
   readonly cluster: Cluster;
   readonly simulated: SimulatedCluster;
   readonly failures: readonly string[];
   readonly report: StepReport;
 }
 
-function perform(stage: Stage, { action }: Synapse): ActionResult {
+function perform(execution: Execution, { action }: Synapse): ActionResult {
   const { task, node } = action;
   switch (eventKind(action)) {
     case 'pseudo_event':
-      stage.report({ kind: 'pseudo', key: graphKey(action), node: isLocated(action) ? node?.name : undefined });
+      execution.report({ kind: 'pseudo', key: graphKey(action), node: isLocated(action) ? node?.name : undefined });
       return 'done';
     case 'rsc_op':
-      return operate(stage, action);
+      return operate(execution, action);
     default:
-      if (task === 'stonith') fence(stage, action);
+      if (task === 'stonith') fence(execution, action);
       else {
         const resource = action.resource && !action.pseudo ? resourceXml(action.resource).id : undefined;
-        stage.report({ kind: 'cluster', task, node: node?.name ?? '', resource });
+        execution.report({ kind: 'cluster', task, node: node?.name ?? '', resource });
       }
       return 'done';
   }
 }
 
-function fence({ simulated, report }: Stage, { node, meta }: Action): void {
+function fence({ simulated, report }: Execution, { node, meta }: Action): void {
   const name = node?.name ?? '';
   const how = meta.get('stonith_action') ?? '';
   report({ kind: 'fence', node: name, action: how });
@@ -63,8 +63,8 @@ function fence({ simulated, report }: Stage, { node, meta }: Action): void {
   simulated.forget(state);
 }
 
-function operate(stage: Stage, action: Action): ActionResult {
-  const { cluster, simulated, report } = stage;
+function operate(execution: Execution, action: Action): ActionResult {
+  const { cluster, simulated, report } = execution;
   const { resource, task, node, meta } = action;
   if (!resource || !node) return 'refused';
   const xml = resourceXml(resource);
@@ -87,7 +87,7 @@ function operate(stage: Stage, action: Action): ActionResult {
   const intervalMs = int(attributes.get('CRM_meta_interval'), 0);
   report({ kind: 'resource', resource: name, operation: task, node: node.name, intervalMs });
   const expected = Math.max(0, int(meta.get('op_target_rc'), 0));
-  const failure = failureOf(stage, [name, preferred], `_${task}_${intervalMs}@${node.name}=`);
+  const failure = failureOf(execution, [name, preferred], `_${task}_${intervalMs}@${node.name}=`);
   if (failure) {
     report({ kind: 'remark', text: `Pretending action ${action.id} failed with rc=${failure.exit}` });
     const fatal = task === 'stop' || (task === 'start' && cluster.options.startFailureIsFatal);
@@ -100,9 +100,9 @@ function operate(stage: Stage, action: Action): ActionResult {
   return failure ? 'failed' : 'done';
 }
 
-/** Whether an operation is to fail: the resource may be named with or without the number of the instance. */
+/** The injected failure of an operation, if any. It may name the resource with or without the instance number. */
 function failureOf(
-  { failures, report }: Stage,
+  { failures, report }: Execution,
   names: readonly string[],
   rest: string,
 ): { resource: string; exit: number } | undefined {

@@ -3,7 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Reviewer } from '../../lib/editing/commit/review.js';
-import { fencingDoubts } from '../../lib/prediction/engine/doubts.js';
+import { fencingWarnings } from '../../lib/prediction/engine/fencing-warnings.js';
 import { baselineAfterCommit } from '../../lib/prediction/start.js';
 import { runScenarios, type ScenarioResult } from '../../lib/scenarios/run.js';
 import type { TestFile } from '../../lib/scenarios/scenario.js';
@@ -27,7 +27,7 @@ export async function runTests(
   const results: ScenarioResult[] = [];
   const base = (await target?.call({ operation: 'query' }))?.output ?? cib;
   const start = await baselineAfterCommit(session, base, cib);
-  for (const doubt of fencingDoubts(start.cluster)) session.say('warning', doubt);
+  for (const warning of fencingWarnings(start.cluster)) session.say('warning', warning);
   for (const result of runScenarios(tests, start)) {
     results.push(result);
     progress?.(`${results.length} simulated`);

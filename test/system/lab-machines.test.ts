@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t, { type Test } from 'tap';
-import { partLinks } from '../../lib/lab/switches.js';
+import { partitionCommands } from '../../lib/lab/switches.js';
 import { MAIN, runCrm } from '../harness/crm.js';
 
 const NEEDED = [
@@ -90,12 +90,12 @@ t.test('cuts of a network', async (t) => {
   ];
   const added = (name: string) => `link add ${name} type bridge\nlink set ${name} up\n`;
   t.equal(
-    partLinks(links, ['node2', 'node3']),
+    partitionCommands(links, ['node2', 'node3']),
     `${added('lan2')}link set node2 master lan2\n${added('lan3')}link set node3 master lan3\n`,
     'who did not hear each other still do not',
   );
   const together = ['node1', 'node2', 'node3'].map((name) => `link set ${name} master lan\n`);
-  t.equal(partLinks(links, 'together'), `${together.join('')}link del lan1\n`);
+  t.equal(partitionCommands(links, 'together'), `${together.join('')}link del lan1\n`);
 });
 
 t.test('a node whose cluster was restarted can be frozen and killed', { skip }, async (t) => {

@@ -45,7 +45,7 @@ t.test('the life of a resource', async (t) => {
   t.match(await run('-sQ'), { stdout: /^pcmk__primitive_assign: db allocation score on n1: 0\n.*n2: 0\n$/ });
 });
 
-t.test('the CIB in use, kept before anything is done to it', async (t) => {
+t.test('the current CIB is saved before the simulation', async (t) => {
   const before = cib.text;
   for (const live of ['--live-check', '--live', '-L']) {
     const file = join(cib.directory, `kept${live}.xml`);
@@ -55,7 +55,7 @@ t.test('the CIB in use, kept before anything is done to it', async (t) => {
   }
 });
 
-t.test('in place, it goes on from where it was', async (t) => {
+t.test('--in-place continues from the previous result', async (t) => {
   t.match(await run('-X'), { code: 0 });
   t.match(
     cib.text,
@@ -65,7 +65,7 @@ t.test('in place, it goes on from where it was', async (t) => {
   t.match(await run('-S'), { stdout: /Transition Summary:\n\nExecuting Cluster Transition:\n\nRevised/ });
 });
 
-t.test('made-up events', async (t) => {
+t.test('injected events', async (t) => {
   await run('-X');
   t.match(await run('-S -d n1'), {
     stdout: /Performing Requested Modifications:\n {2}\* Taking node n1 offline\n[\s\S]*Start {6}db {6}\( {4}n2 \)/,
@@ -130,7 +130,7 @@ t.test('profiles', async (t) => {
   );
 });
 
-t.test('input that cannot be used', async (t) => {
+t.test('invalid input', async (t) => {
   writeFileSync(cib.path, cib.text.replace('class="ocf"', 'klass="ocf"'));
   t.match(await run('-S'), { code: 78, stdout: '' });
   writeFileSync(cib.path, cib.text.replace('pacemaker-4.0', 'pacemaker-9999.0'));
@@ -176,7 +176,7 @@ for (const [zone, rule, date, score] of DATES) {
   });
 }
 
-t.test('the present, and the time recorded in a CIB, are judged as clocks show them', async (t) => {
+t.test('rules use local time for the current and the recorded date', async (t) => {
   setLocalZone(() => parsePosixZone('JST-9'));
   t.teardown(() => setLocalZone(() => undefined));
   cib.reset({ ...SECTIONS, constraints: `<rsc_location id="l" rsc="db">${spec('r', 'hours="9"')}</rsc_location>` });

@@ -11,7 +11,7 @@ export type InputSource = { readonly kind: 'live' | 'pipe' } | { readonly kind: 
 
 /**
  * The CIB of a source, ready for the scheduler: upgraded, valid, with a status.
- * @throws CibError that says what is wrong with it
+ * @throws CibError if it is unreadable or invalid
  */
 export async function readInput(source: InputSource, context: Context): Promise<Element> {
   const root = await read(source, context);

@@ -159,12 +159,12 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Si
     input: (input) => save(args.value('save-input'), () => serializePretty(input)),
     decided(cluster, graph) {
       save(args.value('save-graph'), () => serializePretty(graphXml(cluster, graph)), 'graph_error');
-      const look = { allActions: args.has('all-actions'), ids: context.verbosity > 0 };
-      save(args.value('save-dotfile'), () => dotGraph(cluster, look), 'dot_error');
+      const style = { allActions: args.has('all-actions'), ids: context.verbosity > 0 };
+      save(args.value('save-dotfile'), () => dotGraph(cluster, style), 'dot_error');
     },
   });
   await store(result.cib, args, source, context);
-  // Scores by themselves are for programs to read
+  // Scripts parse the output of --quiet --show-scores.
   const simulation = shown(result.parts, !(wanted.scores && wanted.quiet));
   return { value: simulation, errors, ...(!result.complete && { exit: 'ERROR' as const }) };
 }
@@ -175,7 +175,7 @@ function shown(parts: Simulation['parts'], fancy: boolean): Simulation & { toJSO
   return { ...simulation, toJSON: () => asData(simulationElements(simulation)) };
 }
 
-/** How the state of a cluster is shown, in the format asked for. */
+/** The status renderer for the output format. */
 async function statusIn({ format }: Context): Promise<Hooks['show']> {
   if (format === 'xml' || format === 'json') {
     const { statusXml } = await import('../../lib/status/xml/status.js');
@@ -219,8 +219,8 @@ async function store(cib: Element, args: Args<Name>, source: InputSource, contex
 /** Reports invalid input, unless the reader already has. */
 function rejected(error: CibError, source: InputSource, context: Context): CommandResult<Simulation> {
   // Schema violations were already printed, unless the CIB could not be opened.
-  const isTold = error.code === 'schema_validation' && error.details.length === 0;
-  const silent = isTold || (source.kind !== 'live' && error.code === 'cib_corrupt');
+  const isReported = error.code === 'schema_validation' && error.details.length === 0;
+  const silent = isReported || (source.kind !== 'live' && error.code === 'cib_corrupt');
   // A failed upgrade is reported as plain text in every format.
   const plain = error.code === 'transform_failed';
   if (plain) context.warn(`${error.message}\n`);

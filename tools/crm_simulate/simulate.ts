@@ -40,20 +40,20 @@ type StatusTitle = Extract<Part, { kind: 'status' }>['title'];
 /** Callbacks for intermediate results. */
 export interface Hooks {
   readonly now: Date;
-  /** Takes problems, a line each. */
+  /** Receives each error line. */
   problem(text: string): void;
   log(cluster: Cluster): void;
-  /** The state of the cluster in the form in which it is to be shown. */
+  /** Renders the cluster status. */
   show(cluster: Cluster, view: View): StatusContent;
   /** The CIB as the scheduler sees it. */
   input?(cib: Element): void;
-  /** The decision. */
+  /** Receives the calculated transition. */
   decided?(cluster: Cluster, graph: Graph): void;
 }
 
 export interface SimulationResult {
   readonly parts: readonly Part[];
-  /** The CIB as it is in the end. */
+  /** The resulting CIB. */
   readonly cib: Element;
   /** The transition did not get stuck. */
   readonly complete: boolean;
@@ -66,7 +66,7 @@ export function simulate(cib: Element, wanted: SimulationOptions, hooks: Hooks):
 
 class SimulationRun {
   private readonly parts: Part[] = [];
-  /** Something was, or would have been, shown. */
+  /** A section was printed, or suppressed by --quiet. */
   private begun = false;
   private readonly simulated: SimulatedCluster;
 

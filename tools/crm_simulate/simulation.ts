@@ -4,7 +4,7 @@ import type { Element } from '../../cib/xml/element.js';
 import type { Modification } from '../../lib/simulation/inject.js';
 import type { Step } from '../../lib/simulation/step.js';
 
-/** What a simulation has to show, in order. */
+/** The output of a simulation, in order. */
 export interface Simulation {
   readonly parts: readonly Part[];
   /** Lists have headings and bullets, unless only scores are requested. */
@@ -31,7 +31,7 @@ export type Part =
 export type ScoresTitle =
   'Assignment Scores' | 'Utilization Information' | 'Assignment Scores and Utilization Information';
 
-/** Time that the files of a directory took, in seconds. */
+/** The CPU time that one file took. */
 export interface Timing {
   readonly file: string;
   readonly seconds: number;

@@ -38,7 +38,7 @@ export interface Fault extends OperationFilter {
   readonly exit?: number | undefined;
 }
 
-/** What an operator or a scenario changes while the copy runs. */
+/** The settings that an operator or a scenario changes while the copy runs. */
 export interface Conditions {
   readonly serial: number;
   readonly faults: readonly Fault[];

@@ -46,7 +46,7 @@ export async function startCopy(lab: Lab, plan: CopyPlan, conditions: Partial<Co
   }
   for (const { name } of plan.standIns.remotes) if (store.hostOf(name) !== undefined) await lab.start(name);
   await lab.up(undefined);
-  if ((await untilIdle(lab, store))[0]?.members.length !== lab.nodes.length) await lab.settled(0);
+  if ((await untilIdle(lab, store))[0]?.members.length !== lab.nodes.length) await lab.waitForIdle(0);
   checkProbes(store, plan);
   for (const node of plan.offline) {
     await lab.stop(node);

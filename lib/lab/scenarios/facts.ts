@@ -35,7 +35,7 @@ export interface Facts {
   readonly fenced: readonly string[];
 }
 
-/** What the configuration says about a name in the records. */
+/** The configuration of the resources and guests that the records name. */
 export interface Catalog {
   readonly resources: ReadonlyMap<string, { service: string; maxActive: number; maxPromoted: number }>;
   readonly guests: ReadonlyMap<string, { readonly container: string; readonly isBundle: boolean }>;

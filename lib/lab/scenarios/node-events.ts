@@ -10,7 +10,7 @@ import { StepFailure } from './references.js';
 import { NotCopied, type Rehearsal } from './rehearsal.js';
 
 /** Transient attributes that the cluster, or an operator, sets for one boot only. */
-const OF_ONE_BOOT = /^(?:#|fail-count-|last-failure-|master-|standby$|maintenance$)/;
+const NOT_RESTORED = /^(?:#|fail-count-|last-failure-|master-|standby$|maintenance$)/;
 
 function poweredAmong({ store }: Rehearsal, nodes: readonly string[]): string[] {
   const powered = nodes.filter((node) => store.isPowered(node));
@@ -71,7 +71,7 @@ export async function returnNodes(rehearsal: Rehearsal, given: readonly string[]
 
 function restoreAttributes({ lab, store, plan, dc }: Rehearsal, nodes: readonly string[]): Promise<void> {
   const { attributes } = store.conditions;
-  const lasts = ([name]: [string, string]): boolean => !OF_ONE_BOOT.test(name) && !plan.agentAttributes.includes(name);
+  const lasts = ([name]: [string, string]): boolean => !NOT_RESTORED.test(name) && !plan.agentAttributes.includes(name);
   const restored = nodes.map((node) => [
     node,
     Object.fromEntries(Object.entries(attributes[node] ?? {}).filter(lasts)),

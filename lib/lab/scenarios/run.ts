@@ -142,7 +142,7 @@ async function play(
 
 function warningsOf(rehearsal: Rehearsal, { steps }: Scenario, { failures }: ObservedScenario): string[] {
   const { activeTwice } = rehearsal.facts;
-  // A denial that held says nothing about later events.
+  // A `not active twice` that passed does not cover later events.
   const asked = steps
     .filter(
       (step) =>

@@ -94,7 +94,7 @@ export function blockageOf({ stalled, unfenced, hasQuorum, fencingProblems }: Ou
   return `${unfenced.join(', ')} cannot be fenced, which blocks recovery: ${[...reasons].join('; ')}`;
 }
 
-/** Why nothing has kept resources from running twice. */
+/** Why fencing did not prevent a double run. */
 export function doubleRunCause({ cluster, fencingProblems }: Outcome): string {
   if (!cluster.options.fencingEnabled) return 'fencing is disabled';
   return [...new Set(fencingProblems.values())].join('; ') || 'its start does not wait for fencing';

@@ -1,4 +1,4 @@
-/** What can happen to a cluster, and how its status section shows it. */
+/** The events of a prediction, and their effects on the status section. */
 
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -130,7 +130,7 @@ function merge(world: World, node: Node, state: Element): void {
   world.facts.off.delete(node.name);
 }
 
-/** The probes find what has kept running. */
+/** The probes find the instances that kept running. */
 function reconnect(world: World, node: Node): void {
   const strays = world.facts.strays.filter(({ place }) => place.name === node.name);
   world.powerOn(node);

@@ -64,7 +64,7 @@ function setDigest(entry: Element, { primitive, node, task, intervalMs }: Operat
   for (const name of ['op-restart-digest', 'op-secure-digest']) entry.unset(name);
 }
 
-/** The agent has taken up the current parameters, and has kept its role. */
+/** The agent has reloaded the current parameters, and has kept its role. */
 export function recordReload(world: World, operation: Operation): void {
   for (const entry of historyOf(world, operation.primitive, operation.node).elements()) {
     if (intervalOf(entry) === 0) setDigest(entry, { ...operation, task: entry.get('operation') ?? 'start' });
@@ -103,7 +103,7 @@ export function clearFailures(world: World, primitive: Primitive, node: Node): v
   eraseHistory(world, primitive, node, (entry) => isFailureEntry(entry) || hasFailed(entry));
 }
 
-/** Lets the operations in progress succeed. @returns whether there were any */
+/** Records the pending operations as successful. @returns whether there were any */
 export function completePending({ cib, simulated, assumptions }: World): boolean {
   const isPending = (entry: Element): boolean => entry.name === 'lrm_rsc_op' && entry.get('op-status') === '-1';
   const status = cib.child('status');

@@ -27,7 +27,7 @@ import {
 } from './history.js';
 import { isImpossibleFencing, performOnNode } from './node-actions.js';
 import { updateScores } from './promotion.js';
-import { forgetRemote, probeFinds } from './reconnection.js';
+import { eraseRemoteHistory, probeFinds } from './reconnection.js';
 import { endStray, keepUnstopped } from './strays.js';
 import { type Fault, instanceKey, type World } from './world.js';
 
@@ -45,7 +45,7 @@ export interface PlayedTransition {
   changesNodes: boolean;
   /** A probe has found an instance, or a promotion score has changed. */
   hasNewState?: boolean;
-  /** With the least and the most seconds until each target is hit. */
+  /** With each target's minimum and maximum delay in seconds. */
   readonly fencings: { readonly target: string; readonly min: number; readonly max: number }[];
 }
 
@@ -85,7 +85,7 @@ function perform(world: World, origin: Cluster, action: Action, played: PlayedTr
     // A new score aborts the transition before the promotion, which may then go to another node.
     if (task === 'start') return 'failed';
   }
-  return fault || updateAttribute(world, operation) || forgetRemote(world, operation, played.operations)
+  return fault || updateAttribute(world, operation) || eraseRemoteHistory(world, operation, played.operations)
     ? 'failed'
     : 'done';
 }

@@ -33,7 +33,7 @@ function scoreOf(primitive: Primitive, node: Node, when: 'current' | 'assigned')
   };
 }
 
-/** Names what the prediction takes for granted when a primary is lost, and where its agent is known to differ. */
+/** Records the assumptions about the loss of a primary, and whether its agent is known to violate them. */
 export function assumeScores({ assumptions }: World, primary: Primitive, loss: 'crash' | 'switchover'): void {
   const { xml, agent, activeNodes } = primary;
   const parameter = (name: string): string | undefined => parameters(primary, activeNodes[0]).get(name);

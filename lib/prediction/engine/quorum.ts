@@ -1,4 +1,4 @@
-/** What votequorum remembers from one membership to the next. */
+/** The state that votequorum keeps from one membership to the next. */
 import { type DeviceAlgorithm, hasQuorum, type QuorumVotes, totalVotes } from '../../corosync/votes.js';
 
 export interface QuorumState {

@@ -8,7 +8,7 @@ import { endStray } from './strays.js';
 import { instanceKey, type World } from './world.js';
 
 /** @param earlier the operations of this transition @returns whether the history had active instances */
-export function forgetRemote(
+export function eraseRemoteHistory(
   world: World,
   { primitive: connection, task }: Operation,
   earlier: readonly Operation[],

@@ -15,13 +15,13 @@ export interface Situation {
   readonly sides: readonly [Outcome, ...Outcome[]];
   /** All sides together; the CIB is that of the first. */
   readonly whole: Outcome;
-  /** What sets it apart from the other possible ones. */
+  /** The race results that lead to this state. */
   readonly conditions: readonly string[];
 }
 
 export const undivided = (whole: Outcome): Situation => ({ sides: [whole], whole, conditions: [] });
 
-/** A side, and what happens to it. */
+/** A partition and its events. */
 export interface SideEvents {
   readonly from: Outcome;
   readonly members: readonly string[];
@@ -112,9 +112,9 @@ const survivorsOf = ({ members, events }: SideEvents): string[] =>
 function withFreedDevice(sides: readonly SideEvents[]): readonly SideEvents[] {
   const having = (vote: QuorumState['deviceVote']): SideEvents | undefined =>
     sides.find((side) => side.from.facts.quorum.deviceVote === vote && survivorsOf(side).length > 0);
-  const heir = having('granted') ? undefined : having('taken');
+  const successor = having('granted') ? undefined : having('taken');
   const grant: ClusterEvent = { kind: 'quorum', change: { deviceVote: 'granted' } };
-  return sides.map((side) => (side === heir ? { ...side, events: [...side.events, grant] } : side));
+  return sides.map((side) => (side === successor ? { ...side, events: [...side.events, grant] } : side));
 }
 
 /** @param before the whole cluster */
@@ -127,15 +127,15 @@ export function predictSides(before: Outcome, given: readonly SideEvents[]): Sit
   const [only, second] = sides;
   if (only && !second) return [undivided(only.alone)];
   const rivalsOf = (side: Side): string[] => sides.flatMap((other) => (other === side ? [] : other.members));
-  const attacks = sides.map((side) => ({
+  const contenders = sides.map((side) => ({
     side,
     fencings: side.alone.transitions
       .flatMap(({ fencings }) => fencings)
       .filter(({ target }) => rivalsOf(side).includes(target)),
   }));
-  return firstToFence(attacks).flatMap(({ first, condition, assumption }) => {
+  return firstToFence(contenders).flatMap(({ first, condition, assumption }) => {
     const dead = new Set(first.flatMap(({ fencings }) => fencings.map(({ target }) => target)));
-    for (const { side, fencings } of attacks)
+    for (const { side, fencings } of contenders)
       if (side.members.some((name) => !dead.has(name))) for (const { target } of fencings) dead.add(target);
     const hasStops = sides.some((side) => remoteStops(side).length > 0);
     return (hasStops ? [true, false] : [false]).map((areStopped) => {
@@ -208,7 +208,7 @@ function combine(
   return { sides, whole };
 }
 
-/** What ran on a side's nodes when its events began, unless they cut those nodes' power. */
+/** The instances on a side's nodes when its events began, unless they cut those nodes' power. */
 function heldBy(side: Side): Outcome['placement'] {
   const alive = survivorsOf(side);
   return new Map(

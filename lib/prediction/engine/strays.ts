@@ -30,7 +30,7 @@ export function keepUnstopped({ facts }: World, primitive: Primitive, node: Node
   facts.strays = [...facts.strays, instance];
 }
 
-/** @returns whether the instance was one */
+/** @returns whether the instance was a stray */
 export function endStray({ facts }: World, primitive: Primitive, node: Node): boolean {
   const { length } = facts.strays;
   facts.strays = facts.strays.filter(

@@ -15,16 +15,16 @@ import { nextQuorum, type QuorumState } from './quorum.js';
 export interface FencingAnswer {
   /** `nothing`: a device reports success, and the target keeps running. */
   readonly effect: 'fences' | 'nothing' | 'impossible';
-  /** The target runs the device itself, so nobody learns the result. */
+  /** The target runs the device itself, so the DC gets no result. */
   readonly isUnconfirmed?: boolean;
   /** Why it is not `fences`. */
   readonly reason?: string | undefined;
-  /** Seconds until the target is hit. */
+  /** Seconds until the target is fenced. */
   readonly delay: { readonly min: number; readonly max: number };
   readonly assumption?: string | undefined;
 }
 
-/** What the membership layer and the fencer would decide. */
+/** A model of the membership layer and the fencer. */
 export interface Infrastructure {
   /** Undefined if they are unknown. */
   readonly votes: QuorumVotes | undefined;
@@ -185,7 +185,7 @@ export class World {
     this.hasNewMembers = true;
   }
 
-  /** Whatever still ran on a lost node has ended. */
+  /** Removes the instances that still ran on a lost node. */
   endStrays({ name }: Node): void {
     const { facts } = this;
     facts.strays = facts.strays.filter(({ place }) => machineOf(place).name !== name);
@@ -198,7 +198,7 @@ export class World {
     const state = this.stateOf(node);
     if (node.kind === 'cluster') this.simulated.setOnline(state, false);
     else state.set('in_ccm', 'false').set('node_fenced', String(this.simulated.now));
-    this.forgetUnlocked(state);
+    this.eraseUnlockedHistory(state);
     this.updateQuorum();
   }
 
@@ -206,18 +206,18 @@ export class World {
   powerOn(node: Node): void {
     const isFirst = this.facts.off.has(node.name) && this.members.length === 0;
     const state = this.stateOf(node);
-    this.forgetUnlocked(state);
+    this.eraseUnlockedHistory(state);
     this.endStrays(node);
     for (const [name, value] of this.facts.off.get(node.name) ?? []) this.setAttribute(node, name, value);
     this.facts.off.delete(node.name);
     if (node.kind !== 'cluster') return;
-    if (isFirst) this.forgetStatus();
+    if (isFirst) this.eraseStatus();
     this.simulated.setOnline(state, true);
     this.hasNewMembers = true;
   }
 
   /** The status is not stored, so the first node of a stopped cluster knows no tickets and no other node. */
-  private forgetStatus(): void {
+  private eraseStatus(): void {
     this.cib.child('status')?.child('tickets')?.remove();
     for (const node of this.nodes.filter(({ kind }) => kind === 'cluster')) {
       const state = this.stateOf(node);
@@ -229,7 +229,7 @@ export class World {
   }
 
   /** With `shutdown-lock`, the history of a locked resource outlasts the node's absence. */
-  private forgetUnlocked(state: Element): void {
+  private eraseUnlockedHistory(state: Element): void {
     const histories = state.child('lrm')?.child('lrm_resources')?.elements() ?? [];
     this.simulated.forget(state);
     for (const locked of histories.filter((history) => Number(history.get('shutdown-lock')) > 0)) {

@@ -20,17 +20,17 @@ const REFERENCES = ['rsc', 'with-rsc', 'first', 'then'];
 
 const isResource = ({ name }: Element): boolean => RESOURCE_ELEMENTS.has(name) || name === 'template';
 
-const lineOf = ({ ancestors, before, after }: ElementChange): Element[] => [...ancestors, (after ?? before) as Element];
+const pathOf = ({ ancestors, before, after }: ElementChange): Element[] => [...ancestors, (after ?? before) as Element];
 
 /** The ids of the resources that it changes, or that a changed constraint names. */
 export function resourcesOf({ changes }: DifferenceOf<'configuration'>): string[] {
   return changes.flatMap((change) => {
-    const line = lineOf(change);
-    const constraint = line[1]?.name === 'constraints' ? line[2] : undefined;
+    const path = pathOf(change);
+    const constraint = path[1]?.name === 'constraints' ? path[2] : undefined;
     const named = [...(constraint?.walk() ?? [])].flatMap((each) =>
       (each.name === 'resource_ref' ? ['id'] : REFERENCES).flatMap((name) => each.get(name) ?? []),
     );
-    return [...resourcesIn(change), ...named, line.findLast(isResource)?.id ?? []].flat();
+    return [...resourcesIn(change), ...named, path.findLast(isResource)?.id ?? []].flat();
   });
 }
 
@@ -42,13 +42,13 @@ export function configurationText({ changes }: DifferenceOf<'configuration'>, ow
     return `the group or clone of ${moved.join(', ')} changed`;
   }
   const { before, after } = change;
-  const line = lineOf(change);
-  const element = line.at(-1) as Element;
-  const owner = line.findLast(isResource) ?? line[2];
+  const path = pathOf(change);
+  const element = path.at(-1) as Element;
+  const owner = path.findLast(isResource) ?? path[2];
   const verb = before && after ? 'changed' : after ? 'added' : 'deleted';
   if (element.name === 'nvpair') return pairText(change, own);
-  if (!owner || (line[1]?.name ?? '') in NOUNS)
-    return `the ${NOUNS[line[1]?.name ?? ''] ?? `${element.name} section`} changed`;
+  if (!owner || (path[1]?.name ?? '') in NOUNS)
+    return `the ${NOUNS[path[1]?.name ?? ''] ?? `${element.name} section`} changed`;
   if (element.name === 'op') return `${element.get('name')} operation${ofText(owner, own)} ${verb}`;
   const noun = NOUNS[owner.name] ?? (owner.name === 'primitive' ? 'resource' : owner.name);
   return `${noun} ${owner.get('uname') ?? owner.id} ${owner === element ? verb : 'changed'}`;

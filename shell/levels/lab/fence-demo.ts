@@ -42,7 +42,7 @@ export const FENCE_DEMO = command({
     } finally {
       fencer.close();
     }
-    await lab.settled(FENCING_TIMEOUT_MS);
+    await lab.waitForIdle(FENCING_TIMEOUT_MS);
     return remarks(`${target} was fenced and has rejoined`);
   },
 });

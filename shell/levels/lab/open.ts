@@ -34,5 +34,5 @@ const nodes = async (): Promise<readonly string[]> => {
 /** A node of the lab. */
 export const labNode = word(found('<node>', nodes));
 
-/** A node, or the client beside them. */
+/** A node, or the client host. */
 export const labMachine = word(found('<node>', async () => [...(await nodes()), CLIENT]));

@@ -64,7 +64,7 @@ export const AUDIT = command({
       '../../../lib/prediction/audit.js'
     );
     const { auditDetails, auditSummary } = await import('../../../lib/prediction/audit-text.js');
-    const { fencingDoubts } = await import('../../../lib/prediction/engine/doubts.js');
+    const { fencingWarnings } = await import('../../../lib/prediction/engine/fencing-warnings.js');
     const { timedBaseline } = await import('../../../lib/health/timed-baseline.js');
     const { start, timing } = await timedBaseline(session, await stagedCib(session));
     await warnIfUnreliable(session, await session.cib());
@@ -72,7 +72,7 @@ export const AUDIT = command({
     const progress = session.isOnTerminal ? session.console.progress : undefined;
     const faults = existingFaults(start);
     for (const fault of faults) session.say('error', fault);
-    for (const doubt of fencingDoubts(start.cluster)) session.say('warning', doubt);
+    for (const warning of fencingWarnings(start.cluster)) session.say('warning', warning);
     const consequences: Consequence[] = [];
     const [nodes, resources] = [given.has('nodes'), given.has('resources')];
     const options = { nodes: nodes || !resources, isolation: true, resources: resources || !nodes, timing };

@@ -48,7 +48,7 @@ t.test('all inputs must be done', async (t) => {
   t.same(play({ a: 'b', b: 'a' }), { order: '', complete: false }, 'a loop');
 });
 
-t.test('after a failure only what is no real action goes on', async (t) => {
+t.test('only pseudo-actions run after a failure', async (t) => {
   t.same(play({ a: '', b: '', p1: '', p2: 'a' }, { a: 'failed' }), { order: 'a p1', complete: true });
   const urgent = { b: 1_000_000, c: 1_000_000 };
   t.same(
@@ -58,6 +58,6 @@ t.test('after a failure only what is no real action goes on', async (t) => {
   );
 });
 
-t.test('what cannot be started ends the transition, too', async (t) => {
+t.test('a refused action aborts the transition', async (t) => {
   t.same(play({ a: '', b: 'a', c: '' }, { a: 'refused' }), { order: 'a', complete: true });
 });

@@ -5,7 +5,7 @@ import { injectStatus, isAmbiguous } from '../../../lib/simulation/inject-status
 import { SimulatedCluster } from '../../../lib/simulation/simulated-cluster.js';
 import { cibWith } from '../../harness/cib.js';
 
-t.test('what is ambiguous', async (t) => {
+t.test('duplicate children are ambiguous', async (t) => {
   const cases: readonly (readonly [string, boolean])[] = [
     ['<s><a id="1"/><a id="2"/><b id="1"/></s>', false],
     ['<s><a/><a/></s>', false],
@@ -15,7 +15,7 @@ t.test('what is ambiguous', async (t) => {
   for (const [text, ambiguous] of cases) t.equal(isAmbiguous(parseXml(text)), ambiguous, text);
 });
 
-t.test('children go by name and id', async (t) => {
+t.test('children are matched by name and ID', async (t) => {
   const cases: readonly (readonly [string, string, string])[] = [
     ['<s x="1"/>', '<s y="2"/>', '<s x="1" y="2"/>'],
     ['<s><a id="1" v="old"/></s>', '<s><a id="1" v="new"/></s>', '<s><a id="1" v="new"/></s>'],
@@ -33,7 +33,7 @@ t.test('children go by name and id', async (t) => {
   }
 });
 
-t.test('a state that names something twice', async (t) => {
+t.test('a node state with duplicate IDs', async (t) => {
   const history = (value: string): string => `<lrm_resource id="r" v="${value}"/>`;
   const status = `<node_state id="1" uname="n1"><lrm id="1"><lrm_resources>${history('a')}${history('b')}</lrm_resources></lrm></node_state>`;
   const simulated = new SimulatedCluster(parseXml(cibWith({ nodes: '<node id="1" uname="n1"/>', status })), 1000);

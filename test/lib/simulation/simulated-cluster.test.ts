@@ -110,7 +110,7 @@ t.test('failures are counted in attributes of the node', async (t) => {
   t.equal(steps.length, 6);
 });
 
-t.test('a history can be made up only of agents that are known', async (t) => {
+t.test('a new history requires a valid agent', async (t) => {
   const made = simulated('<node_state id="1" uname="n1"/>');
   const state = made.nodeState('n1');
   const problems: string[] = [];

@@ -24,7 +24,7 @@ t.teardown(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-t.test("a stranger's lab is not started", { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
+t.test("another user's lab is not started", { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
   const folder = t.testdir({ lab: {} });
   chownSync(`${folder}/lab`, 65534, 65534);
   t.throws(() => new LabLayout(`${folder}/lab`), { code: 'EACCES' });
@@ -34,10 +34,10 @@ t.test("a stranger's lab is not started", { skip: process.getuid?.() !== 0 && 'n
 t.test('the error of a lab that does not start quotes its logs', async (t) => {
   const stuck = new Lab(t.testdir({ node1: { log: { 'output.log': 'bind: address in use\n' } } }), {});
   stuck.layout.write({ nodes: ['node1'], port: 1, netns: false, engine: 'embedded' });
-  await t.rejects(stuck.settled(0), { message: /node1: down/, details: [/output\.log:$/, '  bind: address in use'] });
+  await t.rejects(stuck.waitForIdle(0), { message: /node1: down/, details: [/output\.log:$/, '  bind: address in use'] });
 });
 
-t.test('a cluster of real processes starts, loses its coordinator, and goes on', async (t) => {
+t.test('a cluster of real processes starts, and survives the loss of its DC', async (t) => {
   await lab('up', '3');
   const status = await lab('status');
   t.equal(status.match(/running/g)?.length, 3);
@@ -66,7 +66,7 @@ t.test('a cluster of real processes starts, loses its coordinator, and goes on',
   t.match(await lab('status'), 'node1: down');
 });
 
-t.test('a node that the network is cut from loses quorum, and finds the others again', async (t) => {
+t.test('an isolated node loses quorum, and rejoins', async (t) => {
   await lab('up');
   const quorum = async (node: string) => (await lab('sh', node, 'crm_node', '-q')).trim();
   const until = async (node: string, wanted: string) => {

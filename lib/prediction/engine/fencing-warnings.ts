@@ -1,9 +1,9 @@
-/** What a CIB says against the assumption that fencing works. */
+/** Warnings for a CIB that contradicts the assumption that fencing works. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 
-export function fencingDoubts(cluster: Cluster): string[] {
+export function fencingWarnings(cluster: Cluster): string[] {
   if (!cluster.options.fencingEnabled)
     return ['fencing is disabled: a hung or partitioned node can leave resources active twice'];
   const devices = new Set(

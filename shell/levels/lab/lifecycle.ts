@@ -10,7 +10,7 @@ import { chosenLab, openLab } from './open.js';
 /** Allows for a busy host. */
 const IDLE_TIMEOUT_MS = 60_000;
 
-const KIND = {
+const UP_OPTIONS = {
   from: {
     flags: ['--from'],
     value: 'FILE',
@@ -26,12 +26,12 @@ const KIND = {
   },
 } as const satisfies OptionTable;
 
-const END = {
+const DOWN_OPTIONS = {
   delete: { flags: ['--delete'], summary: 'also delete the lab files' },
 } as const satisfies OptionTable;
 
 /** An undefined count or kind stays unchanged. */
-const WANTED = made(withOptions(KIND, free('<number of nodes>')), ({ options, words }) => {
+const UP_ARGUMENTS = made(withOptions(UP_OPTIONS, free('<number of nodes>')), ({ options, words }) => {
   const [count, ...more] = words;
   const isCount = count === undefined || (/^\d+$/.test(count) && Number(count) > 0 && Number(count) <= MAX_NODES);
   if (!isCount || more.length > 0)
@@ -53,16 +53,16 @@ With \`--netns\`, real resource agents work as on separate hosts: each node has 
 
 With \`--from\`, a new lab gets the nodes, votes, configuration and placement of another cluster. Stand-ins replace all agents, fence devices and alerts, so nothing that the file names is run or contacted. See \`fail\` and \`actions\`.
 
-${optionsHelp(KIND)}`,
+${optionsHelp(UP_OPTIONS)}`,
   examples: ['up', 'up 5', 'up 3 --netns', 'up --engine corosync', 'up --from cluster.xml'],
-  grammar: WANTED,
+  grammar: UP_ARGUMENTS,
   async run({ count, kind, from }, session) {
     const lab = chosenLab(session);
     const nodes =
       from === undefined
         ? await lab.up(count, kind)
         : await (await import('./copy.js')).copyFromFile(session, lab, from);
-    if (from === undefined) await lab.settled(IDLE_TIMEOUT_MS);
+    if (from === undefined) await lab.waitForIdle(IDLE_TIMEOUT_MS);
     const isLarger = count !== undefined && nodes.length > count;
     return remarks(
       `${nodes.join(', ')}: online, cluster is idle`,
@@ -79,7 +79,7 @@ export const ADD = command({
   async run(_, session) {
     const lab = openLab(session);
     const nodes = await lab.up(lab.nodes.length + 1);
-    await lab.settled(IDLE_TIMEOUT_MS);
+    await lab.waitForIdle(IDLE_TIMEOUT_MS);
     return remarks(`${nodes.at(-1)} has been added`);
   },
 });
@@ -87,9 +87,9 @@ export const ADD = command({
 export const DOWN = command({
   name: 'down',
   summary: 'Stop all lab nodes and keep their files',
-  help: `The next \`up\` starts them again, with the same configuration.\n\n${optionsHelp(END)}`,
+  help: `The next \`up\` starts them again, with the same configuration.\n\n${optionsHelp(DOWN_OPTIONS)}`,
   examples: ['down', 'down --delete'],
-  grammar: withOptions(END),
+  grammar: withOptions(DOWN_OPTIONS),
   run({ options }, session) {
     const lab = openLab(session);
     lab.down();
