@@ -1,5 +1,4 @@
-import { CibError } from '../../cib/result/error.js';
-import { systemClock } from '../os/time/clock.js';
+import { withTimeout } from '../os/time/timeout.js';
 
 /**
  * Send one request to a daemon and disconnect.
@@ -13,12 +12,4 @@ export async function requestWithTimeout<Client extends { close(): void }, Reply
 ): Promise<Reply> {
   const client = await connecting;
   return withTimeout(timeoutMs, ask(client)).finally(() => client.close());
-}
-
-/** @param timeoutMs 0 waits forever. @throws CibError `ETIME` */
-export function withTimeout<Result>(timeoutMs: number, work: Promise<Result>): Promise<Result> {
-  return new Promise((resolve, reject) => {
-    const cancel = timeoutMs > 0 ? systemClock.after(timeoutMs, () => reject(new CibError('ETIME'))) : undefined;
-    void work.then(resolve, reject).finally(cancel);
-  });
 }

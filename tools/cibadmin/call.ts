@@ -6,8 +6,8 @@ import { serializePretty } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { CommandResult } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
-import { withTimeout } from '../../lib/command/daemon-request.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
+import { withTimeout } from '../../lib/os/time/timeout.js';
 import { type CibCommand, COMMANDS, type CommandName } from './commands.js';
 import { type Name, SCOPES } from './options.js';
 

@@ -1,4 +1,5 @@
 /** Waits until a copy has finished reacting, in every partition. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CibError } from '../../../cib/result/error.js';
 import type { StandInRecord } from '../../agents/stand-ins/model.js';
@@ -7,6 +8,7 @@ import { connectAttributes } from '../../clients/attributes/live.js';
 import { connectController } from '../../clients/controller/controller.js';
 import { connectFencer } from '../../clients/fencer/live.js';
 import { systemClock as clock } from '../../os/time/clock.js';
+import { withTimeout } from '../../os/time/timeout.js';
 import type { Lab } from '../lab.js';
 import { processesOf, runsProgram } from '../processes.js';
 import { callCib, withDaemon } from './clients.js';
@@ -46,7 +48,11 @@ export async function untilIdle(
     if (records.length > count) [count, progressAt] = [records.length, clock.monotonic()];
     checkRepeats(records.slice(first));
     try {
-      const partitions = await withinTimeout(observe(lab, store, accepts));
+      const partitions = await withTimeout(
+        PROGRESS_TIMEOUT_MS,
+        observe(lab, store, accepts),
+        'a daemon does not answer',
+      );
       const current = JSON.stringify([count, partitions]);
       [last, quiet] = [current, current === last ? quiet + 1 : 1];
       if (quiet >= QUIET_ROUNDS && processesOf(store.directory).length === 0 && store.records.length === count)
@@ -60,12 +66,6 @@ export async function untilIdle(
   }
   throw new CibError('ETIME', `the cluster did not become idle: ${obstacle}`);
 }
-
-const withinTimeout = <T>(work: Promise<T>): Promise<T> =>
-  new Promise((resolve, reject) => {
-    const cancel = clock.after(PROGRESS_TIMEOUT_MS, () => reject(busy('a daemon does not answer')));
-    work.then(resolve, reject).finally(cancel);
-  });
 
 function checkRepeats(records: readonly StandInRecord[]): void {
   const counts = new Map<string, number>();
