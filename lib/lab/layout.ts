@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import {
   existsSync,
+  lstatSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -8,6 +9,7 @@ import {
   rmdirSync,
   rmSync,
   symlinkSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -131,11 +133,11 @@ export class LabLayout {
     const nodes = (this.copy?.nodes ?? this.settings.nodes).map((node) => basename(this.nodeDirectory(node)));
     for (const name of [...nodes, CLIENT, ...SHARED, COPY_FILES, basename(this.file)])
       rmSync(join(this.directory, name), { recursive: true, force: true });
-    if (readdirSync(this.directory).length === 0) rmdirSync(this.directory);
+    if (lstatSync(this.directory).isDirectory() && readdirSync(this.directory).length === 0) rmdirSync(this.directory);
   }
 
-  /** Links our agents and the host's into the lab. */
-  private linkAgents(): void {
+  /** Links our agents and the host's into the lab. Replaces the dangling links of an installation that has moved. */
+  linkAgents(): void {
     const resources = join(this.directory, 'ocf', 'resource.d');
     const fences = join(this.directory, 'fence');
     for (const directory of [resources, fences]) mkdirSync(directory, { recursive: true });
@@ -147,8 +149,11 @@ export class LabLayout {
       [join(SYSTEM_OCF, 'lib'), join(this.directory, 'ocf', 'lib')],
       [join(binDirectory(), FENCE_AGENT), join(fences, FENCE_AGENT)],
     ] as const;
-    for (const [target, link] of links)
-      if (existsSync(target as string) && !existsSync(link as string)) symlinkSync(target as string, link as string);
+    for (const [target = '', link = ''] of links) {
+      if (!existsSync(target) || existsSync(link)) continue;
+      if (lstatSync(link, { throwIfNoEntry: false })) unlinkSync(link);
+      symlinkSync(target, link);
+    }
   }
 
   nodeDirectory(node: string): string {

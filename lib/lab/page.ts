@@ -41,7 +41,8 @@ export async function openPage(layout: LabLayout, env: Environment): Promise<str
     closeSync(output);
   }
   for (let polls = 0; !(await isServed(port)); polls++) {
-    if (polls === MAX_POLLS) throw new CibError('ETIME', `the web UI failed to start: see the logs in ${pageDirectory}`);
+    if (polls === MAX_POLLS)
+      throw new CibError('ETIME', `the web UI failed to start: see the logs in ${pageDirectory}`);
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
   return `http://127.0.0.1:${port}/#key=${newKey(directory)}`;

@@ -127,6 +127,7 @@ function operate(rehearsal: Rehearsal, event: OperatorEvent, nodes: readonly str
     return rehearsal.run('crm', '--force', 'resource', 'maintenance', resource.id, event.isOn ? 'on' : 'off');
   if (event.kind === 'stop' || event.kind === 'start')
     return rehearsal.run('crm', '--force', 'resource', event.kind, resource.id);
+  if (resource.role === 'unpromoted') throw new StepFailure('only the promoted role can be moved or banned by itself');
   const [found] = resourcesNamed(rehearsal.plan.cluster, resource.id);
   const { id } = (found && (bundleOf(found) ?? cloneOf(found))) ?? resource;
   const words = [`--${event.kind}`, `--resource=${id}`, ...(resource.role === 'promoted' ? ['--promoted'] : [])];

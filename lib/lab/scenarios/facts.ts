@@ -27,7 +27,7 @@ export interface Facts {
   /** Instances whose stop or demotion has failed. They count neither as active nor as stopped. */
   readonly blocked: readonly ObservedInstance[];
   readonly losses: readonly Loss[];
-  /** Starts of services that already ran when their event began. */
+  /** Starts of services that already ran when their event, or an earlier one, began. */
   readonly arrivals: readonly ObservedInstance[];
   /** Services. */
   readonly restarted: readonly string[];
@@ -79,7 +79,7 @@ class Replay {
   private readonly blocked = new Map<string, ObservedInstance>();
   private losses: Loss[] = [];
   private arrivals: ObservedInstance[] = [];
-  private ranBefore = new Set<string>();
+  private readonly ranBefore = new Set<string>();
   private readonly restarted = new Set<string>();
   private readonly activeTwice = new Set<string>();
   private readonly fenced = new Set<string>();
@@ -107,7 +107,8 @@ class Replay {
 
   beginEvent(isFirst: boolean): void {
     for (const { service } of this.running.values()) this.interrupted.delete(service);
-    this.ranBefore = new Set([...this.running.values()].map(({ service }) => service));
+    if (isFirst) this.ranBefore.clear();
+    for (const { service } of this.running.values()) this.ranBefore.add(service);
     this.started.clear();
     this.vacated.clear();
     if (!isFirst) return;

@@ -109,14 +109,17 @@ function orderProblem(
     servicesOf(scope, resource).map((service) => ({
       title: `${task} of ${service}`,
       runs: records.flatMap((record, at) =>
-        record.kind === kind && record.action === task && resources.get(record.resource)?.service === service
+        record.kind === kind &&
+        (record.kind === 'begin' || record.exit === 0) &&
+        record.action === task &&
+        resources.get(record.resource)?.service === service
           ? { at, node: record.node }
           : [],
       ),
     }));
   const [ends, begins] = [runsOf(first, 'end'), runsOf(second, 'begin')];
-  const missing = [...ends, ...begins].find(({ runs }) => runs.length === 0);
-  if (missing) return `there was no ${missing.title}`;
+  const missing = [...ends, ...runsOf(second, 'end')].find(({ runs }) => runs.length === 0);
+  if (missing) return `there was no successful ${missing.title}`;
   for (const end of ends) {
     // An earlier attempt, such as a restart in place, is not the recovery that is meant.
     const early = begins.find(({ runs }) => (runs.at(-1)?.at ?? 0) < (end.runs[0]?.at ?? 0));

@@ -10,7 +10,7 @@ import { StepFailure } from './references.js';
 import { NotCopied, type Rehearsal } from './rehearsal.js';
 
 /** Transient attributes that the cluster, or an operator, sets for one boot only. */
-const NOT_RESTORED = /^(?:#|fail-count-|last-failure-|master-|standby$|maintenance$)/;
+const NOT_RESTORED = /^(?:#(?!health)|fail-count-|last-failure-|master-|standby$|maintenance$)/;
 
 function poweredAmong({ store }: Rehearsal, nodes: readonly string[]): string[] {
   const powered = nodes.filter((node) => store.isPowered(node));

@@ -1,11 +1,11 @@
 import { level } from '../define.js';
 import { FENCE_DEMO } from './fence-demo.js';
 import { LOGS, SH, STATUS } from './inspect.js';
+import { ADD, DOWN, UP } from './lifecycle.js';
 import { CUT, HEAL } from './network.js';
 import { FREEZE, KILL, START, STOP, THAW } from './nodes.js';
 import { PAGE } from './page.js';
 import { ACTIONS, FAIL, REPAIR } from './stand-ins.js';
-import { ADD, DOWN, UP } from './lifecycle.js';
 
 export const LAB = level({
   name: 'lab',

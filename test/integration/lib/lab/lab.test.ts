@@ -34,7 +34,10 @@ t.test("another user's lab is not started", { skip: process.getuid?.() !== 0 && 
 t.test('the error of a lab that does not start quotes its logs', async (t) => {
   const stuck = new Lab(t.testdir({ node1: { log: { 'output.log': 'bind: address in use\n' } } }), {});
   stuck.layout.write({ nodes: ['node1'], port: 1, netns: false, engine: 'embedded' });
-  await t.rejects(stuck.waitForIdle(0), { message: /node1: down/, details: [/output\.log:$/, '  bind: address in use'] });
+  await t.rejects(stuck.waitForIdle(0), {
+    message: /node1: down/,
+    details: [/output\.log:$/, '  bind: address in use'],
+  });
 });
 
 t.test('a cluster of real processes starts, and survives the loss of its DC', async (t) => {

@@ -80,3 +80,30 @@ clone dbs db meta promotable=true\n`;
   t.match((await crm('test', file)).stdout, /^PASS/);
   t.match((await crm('test', '--lab', file)).stdout, /^PASS/);
 });
+
+t.test('later starts, failed starts, node health and bans of replicas', (t) =>
+  checkVerdicts(
+    t,
+    `node 2: n2\n${SINGLE}property node-health-strategy=migrate-on-red
+location home a 10: n1
+primitive d ocf:acme:app
+clone ds d meta promotable=true
+`,
+    `stop a
+    attribute n1 "#health-disk=red"
+    start a
+    # false
+    expect a not restarted on n2
+    shutdown n1
+    return n1
+    expect a started on n2
+    stop b
+    fail start of c
+    start b
+    # false
+    expect start of c after start of b
+    # false
+    ban ds:Unpromoted from n2
+    expect d stopped`,
+  ),
+);
