@@ -3,7 +3,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import type { Configuration } from '../fencing/configuration.js';
-import { hostCheck } from '../fencing/device.js';
+import { hostCheck, listsStatically, makeDevice, UNKNOWN_AGENT, unfences } from '../fencing/device.js';
 import {
   canFence,
   type FencingPlan,
@@ -58,6 +58,14 @@ export function infrastructureOf(
       const isReadable = devices.some(({ xml }) => membersOf(cluster).some(({ name }) => works(xml.id ?? '', name)));
       if (running.length === 0) return !isReadable;
       return running.some(({ disks }) => disks.length === 0) || (devices.length > 0 && !isReadable);
+    },
+    unfencingDevices(target) {
+      const devices = membersOf(cluster)
+        .flatMap(({ name }) => fencerOf(name).devices)
+        .map((device) => makeDevice(device, UNKNOWN_AGENT))
+        .filter((device) => hostCheck(device) !== 'static-list' || listsStatically(device, target));
+      // Without `provides`, the agents' metadata decides, so any device may be required.
+      return (devices.some(unfences) ? devices.filter(unfences) : devices).map(({ id }) => id);
     },
     fencing(target, members, works) {
       const others = answerAmong(

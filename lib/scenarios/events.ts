@@ -6,6 +6,7 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { hostOf } from '../../cib/cluster/placement/instances.js';
 import { serviceOf } from '../../cib/cluster/placement/services.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { DeviceAlgorithm } from '../corosync/votes.js';
 import { onlineNodes } from '../prediction/audit.js';
 import { type ClusterEvent, monitorOf } from '../prediction/engine/events.js';
@@ -34,7 +35,7 @@ export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
     case 'return':
       return { nodes, events: powerEvents(progress, event.kind, event.node) };
     case 'attribute':
-      return { nodes, events: nodesNamed(progress, event.node).map((node) => ({ ...event, node })) };
+      return { nodes, events: attributeEvents(progress, event) };
     case 'crash':
       return resolveCrash(progress, event, nodes);
     case 'fault': {
@@ -66,6 +67,19 @@ export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
       return { nodes: nodes ?? left?.nodes, events: [{ kind: 'configuration', configuration }, ...deletions] };
     }
   }
+}
+
+/** A permanent attribute also changes in the configuration, where the fencer reads it for its levels. */
+function attributeEvents(progress: Progress, event: Extract<ScenarioEvent, { kind: 'attribute' }>): ClusterEvent[] {
+  const nodes = nodesNamed(progress, event.node);
+  const configuration = (progress.current.cib.child('configuration') as Element).clone();
+  const pairs = nodes
+    .flatMap(({ id }) => configuration.child('nodes')?.child('node', id)?.elements('instance_attributes') ?? [])
+    .flatMap((set) => set.elements('nvpair'))
+    .filter((pair) => pair.get('name') === event.name);
+  for (const pair of pairs) pair.set('value', event.value);
+  const transient = nodes.map((node) => ({ ...event, node }));
+  return pairs.length > 0 ? [{ kind: 'configuration', configuration }, ...transient] : transient;
 }
 
 /** The instances of a group's first member, or of any other resource. Each container of a bundle has its own ID. */

@@ -1,8 +1,10 @@
 /** Judges an expectation. One about a group holds if it holds for every member. */
+
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph } from '../../cib/cluster/model/graph.js';
 import { nodesOf, serviceOf } from '../../cib/cluster/placement/services.js';
 import { doubleRunTexts } from '../prediction/engine/effects.js';
+import type { PlayedTransition } from '../prediction/engine/play.js';
 import { doubleRunsIn } from '../prediction/engine/strays.js';
 import {
   doubtfulIn,
@@ -126,12 +128,38 @@ function checkOrder(progress: Progress, first: OperationReference, second: Opera
     const earlier = progress.situation.sides.flatMap(({ transitions }) =>
       transitions.slice(0, Math.max(0, transitions.indexOf(transition))),
     );
-    if (firsts.every((own) => own.some((each) => earlier.includes(each.transition) || awaited.has(each.action))))
-      continue;
+    const isEnforced = firsts.every((own) =>
+      own.some(
+        (each) =>
+          awaited.has(each.action) ||
+          (earlier.includes(each.transition) &&
+            !wasOnlyAborted(
+              action,
+              each.transition,
+              own.map((run) => run.action),
+            )),
+      ),
+    );
+    if (isEnforced) continue;
     throw new StepFailure(
       `the ${second.task} of ${second.resource.id} does not wait for the ${first.task} of ${first.resource.id}`,
     );
   }
+}
+
+/** An earlier transition planned the same operation independently of `firsts`, and was aborted before it ran. */
+function wasOnlyAborted(
+  { task, resource }: Action,
+  { cluster: { graph }, operations }: PlayedTransition,
+  firsts: readonly Action[],
+): boolean {
+  const service = resource && serviceOf(resource);
+  return (graph?.synapses ?? [])
+    .map(({ action }) => action)
+    .filter((each) => each.task === task && !each.pseudo && each.resource && serviceOf(each.resource) === service)
+    .filter((planned) => !operations.some(({ action }) => action === planned))
+    .map((planned) => prerequisitesOf(planned, graph))
+    .some((awaited) => !firsts.some((first) => awaited.has(first)));
 }
 
 function prerequisitesOf(action: Action, graph: Graph | undefined): Set<Action> {

@@ -17,9 +17,14 @@ export function checkRestarts(
   const named = node && nodeNames(progress, node);
   for (const { service, nodes } of placesOf(progress, resource)) {
     if (named?.some((name) => !nodes.includes(name))) throw new StepFailure(stateText(progress, service), service);
+    const firstActive = progress.outcomes.findIndex(({ before }) => before.get(service)?.length);
     for (const name of named ?? [undefined]) {
       const found = progress.outcomes.find(
-        (outcome) =>
+        (outcome, at) =>
+          (name !== undefined &&
+            firstActive >= 0 &&
+            at >= firstActive &&
+            startsOf(outcome).get(service)?.includes(name)) ||
           predecessorOf(outcome, service) !== undefined ||
           (name === undefined && !resource.role
             ? restarts(outcome, service)
@@ -55,7 +60,7 @@ export function restarts(outcome: Outcome, service: string): boolean {
   );
 }
 
-/** An instance that had the role, or was on the node, has ended or was demoted; or one was started on the node. */
+/** An instance that had the role, or was on the node, has ended or was demoted. */
 function interrupts(
   outcome: Outcome,
   service: string,
@@ -65,8 +70,6 @@ function interrupts(
   const isMeant = ({ node, isPromoted }: Instance): boolean =>
     (name ?? node) === node && (!role || isPromoted === (role === 'promoted'));
   const after = outcome.placement.get(service);
-  if (name !== undefined && outcome.before.get(service)?.length && startsOf(outcome).get(service)?.includes(name))
-    return true;
   const kept = nodesOf(role === 'promoted' ? promotedOf(after) : after);
   const touched = operationsOf(outcome)
     .filter(

@@ -8,9 +8,13 @@ export type ActionResult =
   /** It could not even be started. */
   | 'refused';
 
+const endsMigration = ({ action }: Synapse): boolean =>
+  action.task === 'migrate_from' && !action.resource?.isRemoteConnection;
+
 /**
  * Runs actions in the controller's order: in repeated passes over the graph. A failure aborts the transition.
- * @param isParallel actions that are ready when one fails have begun too, as in a real cluster
+ * @param isParallel as in a real cluster, actions that are ready when one fails have begun too, and a live migration
+ * outlasts the actions that do not wait for it
  * @returns false if the transition stalls
  */
 export function execute({ synapses }: Graph, perform: (synapse: Synapse) => ActionResult, isParallel = false): boolean {
@@ -19,12 +23,17 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
   const done = new Uint8Array(synapses.length);
   let aborted = false;
   let begun: boolean[] = [];
-  for (let fired = true; fired; ) {
-    fired = false;
+  for (let fired = true, hasDeferred = false; fired || hasDeferred; ) {
+    const defers: boolean = isParallel && fired;
+    [fired, hasDeferred] = [false, false];
     for (let i = 0; i < synapses.length; i++) {
       const synapse = synapses[i] as Synapse;
       if (done[i] || (waiting[i] as number) > 0) continue;
       if (aborted && !begun[i] && !synapse.action.pseudo && synapse.priority < INFINITY_SCORE) continue;
+      if (defers && endsMigration(synapse)) {
+        hasDeferred = true;
+        continue;
+      }
       done[i] = 1;
       const outcome = perform(synapse);
       if (outcome !== 'done' && isParallel && !aborted) begun = Array.from(waiting, (count) => count === 0);

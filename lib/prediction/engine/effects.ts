@@ -87,10 +87,11 @@ function without(list: readonly string[], others: readonly string[]): string[] {
 }
 
 /** Why the cluster cannot complete its recovery, other than for the lack of quorum. */
-export function blockageOf({ stalled, unfenced, hasQuorum, fencingProblems }: Outcome): string | undefined {
+export function blockageOf({ cluster, stalled, unfenced, hasQuorum, fencingProblems }: Outcome): string | undefined {
   if (!hasQuorum || unfenced.length === 0) return stalled;
-  // Without any device, the scheduler does not even ask for fencing.
-  const reasons = new Set(unfenced.map((node) => fencingProblems.get(node) ?? 'no fence device is configured'));
+  // In these cases, the scheduler does not even request fencing.
+  const unrequested = cluster.haveFencing ? 'no resource is managed' : 'no fence device is configured';
+  const reasons = new Set(unfenced.map((node) => fencingProblems.get(node) ?? unrequested));
   return `${unfenced.join(', ')} cannot be fenced, which blocks recovery: ${[...reasons].join('; ')}`;
 }
 

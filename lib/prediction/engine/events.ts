@@ -156,6 +156,7 @@ export function monitorOf(primitive: Resource): OperationConfig | undefined {
   const monitors = configuredOperations(primitive).filter(isRecurringMonitor);
   return monitors.find(
     (each) =>
+      each.role?.toLowerCase() !== 'stopped' &&
       isForPromoted(each) === (primitive.role === Role.promoted) &&
       !monitors.some((other) => other !== each && other.intervalMs === each.intervalMs),
   );

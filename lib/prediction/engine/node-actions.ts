@@ -25,7 +25,15 @@ function fencingOf(
   return { ...answer, delay: { min: answer.delay.min + requested, max: answer.delay.max + requested } };
 }
 
+function canUnfence({ infrastructure, works, assumptions }: World, { name }: Node): boolean {
+  const broken = infrastructure.unfencingDevices(name).find((device) => !works(device, name));
+  if (broken !== undefined) assumptions.add(`${name} cannot be unfenced while ${broken} does not work`);
+  return broken === undefined;
+}
+
 export function isImpossibleFencing(world: World, action: Action): boolean {
+  if (action.task === 'stonith' && action.node && action.meta.get('stonith_action') === 'on')
+    return !canUnfence(world, action.node);
   const answer = action.task === 'stonith' && fencingOf(world, action);
   if (!answer) return false;
   const { effect, reason, assumption } = answer;
@@ -38,6 +46,8 @@ export function performOnNode(world: World, node: Node, action: Action, played: 
   played.changesNodes = true;
   const { isQuorate } = world.facts.quorum;
   const answer = fencingOf(world, action);
+  // The last node that could use the device has gone down earlier in this transition.
+  if (answer?.effect === 'impossible') return 'failed';
   if (answer?.isUnconfirmed) {
     world.fenced.add(node.name);
     world.endStrays(node);

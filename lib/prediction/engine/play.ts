@@ -6,7 +6,8 @@
 import { Exit, intervalOf } from '../../../cib/cluster/history/operation.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { isPrimitive, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { servesClients } from '../../../cib/cluster/placement/services.js';
 import { int } from '../../../cib/number/int.js';
@@ -57,7 +58,29 @@ export function play(world: World, origin: Cluster, cluster: Cluster): PlayedTra
   // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
   const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
   execute({ synapses }, ({ action }) => perform(world, origin, action, played), true);
+  resumeMigrations(world, origin, played);
   return played;
+}
+
+/**
+ * A live migration that an abort has interrupted completes if the scheduler keeps its target. Otherwise the resource
+ * stays recorded on both nodes, so the next transition restarts it.
+ */
+function resumeMigrations(world: World, origin: Cluster, played: PlayedTransition): void {
+  const { operations } = played;
+  const remaining = ({ actions }: Primitive, task: string): Action[] =>
+    actions.filter((each) => each.task === task && !each.optional && !operations.some(({ action }) => action === each));
+  const interrupted = operations.flatMap(({ task, primitive }) =>
+    task === 'migrate_to' && remaining(primitive, 'stop').length > 0 ? primitive : [],
+  );
+  if (interrupted.length === 0) return;
+  for (const action of interrupted.flatMap((each) => remaining(each, 'migrate_from')))
+    perform(world, origin, action, played);
+  const next = primitivesOf(world.schedule());
+  const keepsTarget = ({ id, assigned }: Primitive): boolean =>
+    next.some((each) => each.id === id && !each.failed && each.assigned?.name === assigned?.name);
+  for (const stop of interrupted.filter(keepsTarget).flatMap((each) => remaining(each, 'stop')))
+    perform(world, origin, stop, played);
 }
 
 function perform(world: World, origin: Cluster, action: Action, played: PlayedTransition): ActionResult {
@@ -80,14 +103,12 @@ function perform(world: World, origin: Cluster, action: Action, played: PlayedTr
   else if (task === 'monitor' && operation.intervalMs === 0)
     record(world, operation, fault.exit ?? Exit.error, expected);
   else fail(world, operation, fault);
-  if (!fault && updateScores(world, origin, operation)) {
-    played.hasNewState = true;
-    // A new score aborts the transition before the promotion, which may then go to another node.
-    if (task === 'start') return 'failed';
-  }
-  return fault || updateAttribute(world, operation) || eraseRemoteHistory(world, operation, played.operations)
-    ? 'failed'
-    : 'done';
+  if (fault) return 'failed';
+  const hasNewScore = updateScores(world, origin, operation);
+  if (hasNewScore) played.hasNewState = true;
+  if (updateAttribute(world, operation) || eraseRemoteHistory(world, operation, played.operations)) return 'failed';
+  // A new score aborts the transition before the promotion, which may then go to another node.
+  return hasNewScore && task === 'start' ? 'failed' : 'done';
 }
 
 function faultOf({ facts }: World, { primitive, node, task, intervalMs }: Operation): Fault | undefined {

@@ -70,7 +70,11 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
   const [old, second] = peers.filter(({ peer }) => peer.role === Role.promoted);
   if (second || old?.value === undefined || own.value === undefined || old.value <= own.value) return false;
   world.setAttribute(own.holder, own.name, String(old.value));
-  if (!world.facts.off.has(old.holder.name)) world.setAttribute(old.holder, old.name, String(own.value));
+  // An event may have lowered the old primary's score, and the trade must not raise it again.
+  const oldNode = primitive.cluster.nodesByName.get(old.holder.name.toLowerCase());
+  const remaining = oldNode && scoreOf(old.peer, oldNode, 'current').value;
+  if (!world.facts.off.has(old.holder.name) && (remaining ?? old.value) > own.value)
+    world.setAttribute(old.holder, old.name, String(own.value));
   world.assumptions.add(`a new primary of ${primitive.xml.id} gets the promotion score of the old one`);
   return true;
 }

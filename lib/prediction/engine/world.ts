@@ -38,7 +38,9 @@ export interface Infrastructure {
     survivors: readonly string[],
     works: (device: string, node: string) => boolean,
   ): FencingAnswer;
-  /** The same after a change of the configuration. */
+  /** The IDs of the devices that must all succeed to unfence a node. */
+  unfencingDevices(target: string): string[];
+  /** The model after the fencers have read a changed configuration. */
   reconfigured(cib: Element): Infrastructure;
 }
 

@@ -115,3 +115,90 @@ t.test('rules and bans apply to later events', async (t) => {
   await check(t, on, 'stop web; start web; expect web not restarted', 'was restarted');
   await check(t, on, 'fail promote of db; standby node of db:Promoted; expect db promoted', 'FAIL');
 });
+
+const device = (id: string, hosts: string): string =>
+  `primitive ${id} stonith:fence_power params pcmk_host_list="${hosts}"`;
+
+t.test('an aborted transition enforces no order', async (t) => {
+  const on = await running([POWER, ...['a', 'x', 'b', 'c'].map((id) => service(id)), 'order o Mandatory: b c']);
+  const aborted = 'standby all nodes; fail start of a; online all nodes';
+  await check(t, on, `${aborted}; expect start of c after start of x`, 'does not wait');
+  await check(t, on, `${aborted}; expect start of c after start of b`);
+});
+
+t.test('a start on another node in a later event is a restart', async (t) => {
+  const on = await running([POWER, ...WEB]);
+  await check(t, on, 'stop web; move web to node2; start web; expect web not restarted on node2', 'was restarted');
+});
+
+t.test('a former primary keeps a score that an event has lowered', async (t) => {
+  const lowered = 'attribute node1 master-db=1000; attribute node1 master-db=-INFINITY';
+  await check(t, await running([POWER, DATABASE]), `${lowered}; standby node2 and node3; expect db not promoted`);
+});
+
+t.test('an agent in a promotable group sets its attribute', async (t) => {
+  const group = [
+    service('db'),
+    'primitive at ocf:pacemaker:attribute',
+    'group g db at',
+    'clone gs g meta promotable=true',
+  ];
+  const on = await running([POWER, ...group, service('web'), 'location l web rule -inf: opa-at eq 1']);
+  await check(t, on, 'expect web stopped');
+});
+
+t.test('an interrupted migration is a restart only if its target changes', async (t) => {
+  const vm = [service('vm', 'meta allow-migrate=true'), 'location home vm 50: node1'];
+  await check(t, await running([POWER, DATABASE, ...vm]), 'shutdown node1; return node1; expect vm not restarted');
+  const failing = [service('web'), 'location l web 50: node2', 'colocation c inf: vm web'];
+  for (const resources of [
+    [...vm, ...failing],
+    [...failing, ...vm],
+  ]) {
+    const on = await running([POWER, ...resources, 'location first web 500: node1']);
+    await check(
+      t,
+      on,
+      'fail start of web on node2; standby node1; expect vm restarted; expect no resource active twice',
+    );
+  }
+});
+
+t.test('a broken device does not unfence', async (t) => {
+  const disk = `${device('disk', 'node1 node2 node3')} meta provides=unfencing`;
+  const on = await running([POWER, disk, ...WEB]);
+  await check(t, on, 'fail node1; fail device disk; return node1; expect web started on node1', 'cannot be unfenced');
+  await check(t, on, 'fail node1; fail device power; return node1; expect web started on node1');
+});
+
+t.test('a fenced node fences no other', async (t) => {
+  const on = await running(
+    [
+      ...[device('p1', 'node1'), 'location a p1 rule -inf: #uname ne node2'],
+      ...[device('p2', 'node2'), 'location b p2 rule -inf: #uname ne node1'],
+      ...[service('c'), 'clone cs c'],
+    ],
+    5,
+  );
+  await check(t, on, 'fail stop of c; standby node1 and node2; expect one node fenced');
+});
+
+t.test('a permanent attribute selects the fencing level', async (t) => {
+  const levels = ['node 1: node1 attributes rack=1', device('other', 'node2'), 'fencing_topology attr:rack=2 other'];
+  const on = await running([POWER, ...WEB, ...levels]);
+  await check(t, on, 'attribute node1 rack=2; fail node1; expect web started', 'cannot be fenced');
+});
+
+t.test('a monitor for the stopped role notices no crash', async (t) => {
+  const on = await running([POWER, service('web', 'role=Stopped')]);
+  await check(t, on, 'fail monitor of web; expect web started', 'would not notice');
+});
+
+t.test('maintenance mode is not reported as a missing device', async (t) => {
+  await check(
+    t,
+    await running([POWER, ...WEB]),
+    'maintenance on; fail node1; expect web started',
+    'no resource is managed',
+  );
+});
