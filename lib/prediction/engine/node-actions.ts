@@ -82,7 +82,10 @@ function changeNode(
     world.endStrays(node);
   } else if (!world.facts.off.has(node.name)) leaveStrays(world, played.cluster, node);
   world.confirmDown(node);
-  if (answer?.effect === 'fences' && node.remote && !node.remote.failed) crash(world, node.remote, false);
+  // A lost node reports no failure of its connection. A new history entry would make it unclean again.
+  const isMonitored = node.remote?.activeNodes.some(({ name }) => !world.facts.off.has(name));
+  if (answer?.effect === 'fences' && node.remote && !node.remote.failed && isMonitored)
+    crash(world, node.remote, false);
   // A guest is fenced by the stop of its container, and returns with the next start.
   if (node.kind === 'guest') world.powerOn(node);
 }

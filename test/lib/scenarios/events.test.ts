@@ -420,3 +420,18 @@ t.test('a replica that starts competes for the promotion', async (t) => {
   const before = 'attribute node1 master-db=1000; expect db started not on node3';
   await check(t, on, `${before}; fail node1; expect db promoted on node3`);
 });
+
+t.test('a remote node is fenced after the only host of its connection', async (t) => {
+  const remote = [
+    'primitive remote1 ocf:pacemaker:remote op monitor interval=10',
+    'location via remote1 rule -inf: #uname ne node1',
+  ];
+  const on = await running([
+    power('pcmk_host_list="node1 remote1"'),
+    ...remote,
+    service('app'),
+    'location l app 50: remote1',
+    'property concurrent-fencing=false',
+  ]);
+  await check(t, on, 'fail node1; expect remote1 and node1 fenced; expect app started not on remote1');
+});
