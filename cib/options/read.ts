@@ -3,7 +3,7 @@ import { localFromEpoch } from '../time/local.js';
 import type { Element } from '../xml/element.js';
 
 /** The id of the block of cluster options that outranks all others. */
-const FIRST_BLOCK = 'cib-bootstrap-options';
+export const FIRST_BLOCK = 'cib-bootstrap-options';
 
 /**
  * Cluster options as configured, rules judged.

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { FIRST_BLOCK } from '../../../cib/options/read.js';
 import { CibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -37,12 +38,16 @@ export async function end(tools: StackTools, { maintenance }: MigrationRecord): 
   await tools.removeOption(RECORD);
 }
 
-/** Remove the record of an attempt that the operator has ended by hand. */
+/** Removes the record of an attempt that the operator has ended by hand. */
 export async function removeVoidRecord(tools: StackTools): Promise<void> {
-  if ((await tools.property(RECORD)) !== undefined && !recordIn(await tools.cib())) await tools.removeOption(RECORD);
+  const { status, stdout } = await tools.run('cibadmin', '--query');
+  // An interrupted run may have left this node's daemons stopped.
+  if (status !== 0) return;
+  const cib = parseXml(stdout);
+  if (optionIn(cib, RECORD) !== undefined && !recordIn(cib)) await tools.removeOption(RECORD);
 }
 
-const optionIn = (cib: Element, name: string): string | undefined =>
+export const optionIn = (cib: Element, name: string): string | undefined =>
   [...(cib.child('configuration')?.child('crm_config')?.walk() ?? [])]
     .find((pair) => pair.get('name') === name)
     ?.get('value');
@@ -74,6 +79,7 @@ export async function cibOnDisk({ runner }: Setup, node: Host): Promise<Element 
 export function checkMaintenanceSettable(cib: Element): void {
   const sets = cib.child('configuration')?.child('crm_config')?.elements() ?? [];
   const holders = sets.filter((set) => set.elements('nvpair').some((pair) => pair.get('name') === MAINTENANCE));
+  if (holders.length === 0) holders.push(...sets.filter(({ id }) => id === FIRST_BLOCK));
   if (holders.length < 2 && !holders[0]?.child('rule')) return;
   const problem = `${MAINTENANCE} depends on a rule or is set more than once (${holders.map(({ id }) => id).join(', ')})`;
   throw new CibError('ENOTSUP', `${problem}: keep at most one value, without a rule`);

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { FIRST_BLOCK } from '../../../cib/options/read.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -43,8 +44,6 @@ export interface TransientAttribute {
 }
 
 const PROPERTY_ARGS = ['--type', 'crm_config', '--name'];
-/** The property set that takes precedence. */
-const BOOTSTRAP_SET = 'cib-bootstrap-options';
 /** Role names before Pacemaker 2.1. */
 const OLD_ROLES: Readonly<Record<string, string>> = { Master: 'Promoted', Slave: 'Unpromoted' };
 
@@ -86,11 +85,6 @@ export class StackTools {
     return parseXml(await must(this.setup, node, this.command('cibadmin', '--empty'))).get('crm_feature_set') ?? '';
   }
 
-  async property(name: string): Promise<string | undefined> {
-    const { status, stdout } = await this.run('crm_attribute', ...PROPERTY_ARGS, name, '--query', '--quiet');
-    return status === 0 ? stdout.trim() : undefined;
-  }
-
   removeOption = (name: string): Promise<string> => this.must('crm_attribute', ...PROPERTY_ARGS, name, '--delete');
 
   /** Sets cluster properties in one update. */
@@ -100,12 +94,11 @@ export class StackTools {
     for (const [name, value] of Object.entries(values)) {
       const hasName = (pair: Element) => pair.get('name') === name;
       const holder = known.find((set) => set.elements('nvpair').some(hasName));
-      const id = holder?.elements('nvpair').find(hasName)?.id ?? `${BOOTSTRAP_SET}-${name}`;
+      const id = holder?.elements('nvpair').find(hasName)?.id ?? `${FIRST_BLOCK}-${name}`;
       const set =
-        sets.get(holder?.id ?? BOOTSTRAP_SET) ??
-        new Element('cluster_property_set', { id: holder?.id ?? BOOTSTRAP_SET });
+        sets.get(holder?.id ?? FIRST_BLOCK) ?? new Element('cluster_property_set', { id: holder?.id ?? FIRST_BLOCK });
       set.append(new Element('nvpair', { id, name, value }));
-      sets.set(set.id ?? BOOTSTRAP_SET, set);
+      sets.set(set.id ?? FIRST_BLOCK, set);
     }
     const words = this.command('cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe');
     await must(this.setup, undefined, words, serialize(new Element('crm_config', {}, [...sets.values()])));

@@ -5,7 +5,14 @@ import { everywhere, onEach } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
 import type { Fanout } from '../../hosts/steps/stack.js';
 import { isActive } from '../../os/processes/services.js';
-import { begin, checkMaintenanceSettable, end, MAINTENANCE, type MigrationRecord } from '../migration/record.js';
+import {
+  begin,
+  checkMaintenanceSettable,
+  end,
+  MAINTENANCE,
+  type MigrationRecord,
+  optionIn,
+} from '../migration/record.js';
 import { restartPcsd } from '../migration/service.js';
 import type { ClusterState, StackTools } from '../migration/stack.js';
 import {
@@ -68,7 +75,7 @@ export function enterStep(maintenance: Maintenance): Step {
       const { tools } = maintenance;
       const before = isResumed
         ? await withoutRebooted(setup, maintenance.record, [])
-        : { ...maintenance.record, maintenance: (await tools.property(MAINTENANCE)) ?? null };
+        : { ...maintenance.record, maintenance: optionIn(await tools.cib(), MAINTENANCE) ?? null };
       const save = async (state: ClusterState): Promise<void> => {
         const cib = await tools.cib();
         if (!isResumed) checkMaintenanceSettable(cib);

@@ -4,7 +4,14 @@ import { runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesInConfiguration } from '../../hosts/members.js';
 import type { Setup } from '../../hosts/setup.js';
-import { liveOrStoredCib, MAINTENANCE, type MigrationRecord, recordIn, removeVoidRecord } from '../migration/record.js';
+import {
+  checkMaintenanceSettable,
+  liveOrStoredCib,
+  MAINTENANCE,
+  type MigrationRecord,
+  recordIn,
+  removeVoidRecord,
+} from '../migration/record.js';
 import { selectStack } from '../migration/service.js';
 import type { StackTools } from '../migration/stack.js';
 import { EMPTY_RECORD, finishNodes, healthyState, type Maintenance } from '../rolling/maintenance.js';
@@ -88,7 +95,11 @@ async function plan(
     return [tidy];
   }
   await checkTarget(setup, tools, batches.flat(), target);
-  if (!record) await checkSbdWatchers(setup, await tools.cib(), batches.flat());
+  if (!record) {
+    const cib = await tools.cib();
+    checkMaintenanceSettable(cib);
+    await checkSbdWatchers(setup, cib, batches.flat());
+  }
   if (batches.length > 0)
     setup.note(`Plan: start ${target.id} on ${batches.map((batch) => batch.join(' + ')).join(', then ')}`);
   if (!(await setup.confirm('Restart the cluster daemons? Resources keep running.'))) return [];

@@ -237,3 +237,24 @@ t.test('no daemon stops while another property set could override maintenance mo
       t.same([...cluster.daemons.values()], [operation.initial, operation.initial]);
     }
 });
+
+t.test('maintenance mode is not set behind a rule of the default property set', async (t) => {
+  const cluster = clusterFor(UPGRADE);
+  const rule = '<rule id="r" score="0"><date_expression id="d" operation="lt" end="2020-01-01"/></rule>';
+  cluster.otherSets = `<cluster_property_set id="cib-bootstrap-options">${rule}</cluster_property_set>`;
+  const dryRun: Operation = { ...UPGRADE, run: (setup) => UPGRADE.run({ ...setup, isDryRun: true }) };
+  for (const operation of [dryRun, UPGRADE]) t.match(await run(cluster, operation), /depends on a rule/);
+});
+
+t.test("a failed query does not end the operator's own maintenance mode", async (t) => {
+  const cluster = clusterFor(UPGRADE);
+  cluster.options.set('maintenance-mode', 'true');
+  const { runner } = cluster.site.shell;
+  const { run: execute } = runner;
+  runner.run = async (host, argv, input) =>
+    /crm_attribute .*--query/.test(argv.join(' '))
+      ? { status: 124, stdout: '', stderr: '' }
+      : execute(host, argv, input);
+  await run(cluster, UPGRADE);
+  t.equal(cluster.options.get('maintenance-mode'), 'true');
+});
