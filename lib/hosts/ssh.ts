@@ -144,10 +144,10 @@ export function sshRunner(settings: SshSettings): Runner {
   const at = (host: Host, path: string): string =>
     host === undefined || isLocal(host) ? nodeFile(settings.env, path) : (settings.place?.(host, path) ?? path);
 
-  async function write(host: Host, name: string, content: string | Uint8Array, mode = 0o644, keepsOwner = false) {
+  async function write(host: Host, name: string, content: string | Uint8Array, mode = 0o644, original?: string) {
     const path = at(host, name);
     if (isLocal(host)) return writeLocal(path, content, mode);
-    const done = await remote(host, writeScript(path, mode, Buffer.byteLength(content), keepsOwner), content);
+    const done = await remote(host, writeScript(path, mode, Buffer.byteLength(content), original), content);
     if (done.status !== 0) throw fileError(host, `cannot write ${path}`, done);
   }
   return {
@@ -166,7 +166,7 @@ export function sshRunner(settings: SshSettings): Runner {
       if (settings.place?.(host, to) === nodeFile(settings.env, from)) return;
       const content = readLocal(from);
       if (!content) throw new CibError('ENOENT', `${from}: No such file`);
-      await write(host, to, content, statSync(from).mode & 0o7777, true);
+      await write(host, to, content, statSync(from).mode & 0o7777, from);
     },
     async read(host, name) {
       const path = at(host, name);
@@ -180,19 +180,32 @@ export function sshRunner(settings: SshSettings): Runner {
   };
 }
 
-/** A script that writes its input to a temporary file, and renames that to the path. */
-function writeScript(path: string, mode: number, bytes: number, keepsOwner: boolean): string {
-  const file = shellLine([path]);
-  // The nodes of a lab share some files.
-  const part = `${file}.part$$`;
-  const directory = shellLine([dirname(path)]);
-  const cleanUp = shellLine(['trap', `rm -f ${part}`, 'EXIT']);
-  const bits = mode.toString(8);
-  // A broken connection looks like the end of the input.
-  const receive = `cat > ${part} && [ $(wc -c < ${part}) = ${bytes} ] && sync ${part}`;
-  // This fails for a new file, and for a user who may not give files away.
-  const chown = keepsOwner ? `{ chown --reference=${file} ${part} 2>/dev/null || :; } && ` : '';
-  return `${cleanUp}; umask 077 && mkdir -p ${directory} && ${receive} && ${chown}chmod ${bits} ${part} && mv -f ${part} ${file}`;
+/** The permissions that all directories above a local file grant. */
+function commonDirectoryMode(path: string): number {
+  const parent = dirname(path);
+  return parent === path ? 0o755 : statSync(parent).mode & commonDirectoryMode(parent);
+}
+
+/**
+ * A script that writes its input to a temporary file, and renames that to the path.
+ * @param original the local file of a copy
+ */
+function writeScript(path: string, mode: number, bytes: number, original: string | undefined): string {
+  const directoryMask = 0o077 & ~(original === undefined ? 0 : commonDirectoryMode(original));
+  return [
+    `file=${shellLine([path])}`,
+    // Another user's link is replaced, since it could point anywhere.
+    'if [ -L "$file" ] && [ "$(stat -c %u "$file")" = "$(id -u)" ]; then file=$(readlink -m "$file"); fi',
+    // The nodes of a lab share some files.
+    'part=$file.part$$',
+    `trap 'rm -f "$part"' EXIT`,
+    `umask 0${directoryMask.toString(8)} && mkdir -p "$(dirname "$file")" && umask 077`,
+    // A broken connection looks like the end of the input.
+    `cat > "$part" && [ $(wc -c < "$part") = ${bytes} ] && sync "$part"`,
+    // This fails for a new file, and for a user who may not give files away.
+    ...(original === undefined ? [] : ['{ chown --reference="$file" "$part" 2>/dev/null || :; }']),
+    `chmod ${mode.toString(8)} "$part" && mv -fT "$part" "$file"`,
+  ].join(' && ');
 }
 
 function readLocal(path: string): Buffer | undefined {

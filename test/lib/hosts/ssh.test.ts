@@ -140,3 +140,26 @@ t.test(
     t.same([readFileSync(to, 'utf8'), statSync(to).uid, statSync(to).gid], ['new', 1, 2]);
   },
 );
+
+t.test('a write follows a symbolic link, and does not replace a directory', async (t) => {
+  for (const host of [undefined, 'other']) {
+    const directory = t.testdir({ file: 'old', link: t.fixture('symlink', 'file'), inner: {} });
+    const { at } = runner(directory);
+    await at.write(host, join(directory, 'link'), 'new');
+    t.equal(readFileSync(join(directory, 'file'), 'utf8'), 'new');
+    await t.rejects(at.write(host, join(directory, 'inner'), 'new'));
+  }
+});
+
+t.test("a copy's new directory is as accessible as the original's", async (t) => {
+  const directory = t.testdir({ private: { file: 'secret' } });
+  chmodSync(join(directory, 'private'), 0o700);
+  const { at } = runner(directory);
+  for (const [from, mode] of [
+    ['/etc/passwd', 0o755],
+    [join(directory, 'private/file'), 0o700],
+  ] as const) {
+    await at.copy('other', from, join(directory, `${mode}/file`));
+    t.equal(statSync(join(directory, `${mode}`)).mode & 0o777, mode);
+  }
+});
