@@ -158,7 +158,9 @@ const NODE_FACTS = record({
       active: isFlag,
       watchdog: isNumber,
       disks: SBD_DISKS,
-      setup: optional(record({ configured: SBD_SETUP, running: SBD_SETUP, headers: SBD_DISKS })),
+      setup: optional(
+        record({ configured: SBD_SETUP, running: SBD_SETUP, headers: SBD_DISKS, hostName: optional(isText) }),
+      ),
       monitoring: optional(record({ pacemaker: isFlag, hasWatcher: optional(isFlag), hasWatchdog: isFlag })),
     }),
   ),

@@ -6,6 +6,7 @@ import { parseLeniently } from '../corosync/document.js';
 import { HostError } from '../os/processes/host-error.js';
 import { ifReachable, onEach } from './fanout.js';
 import type { HostEngine } from './hosts.js';
+import { refuseUnlessForced } from './refusal.js';
 import { hasQuorum, parseQuorumStatus, type QuorumView, type Tally, withoutNodes } from './votes.js';
 
 /** Corosync runs on the node, but does not report its votes. */
@@ -78,11 +79,8 @@ export const lossByChange = (
 ): string | undefined => lossText(action, losersOf(views, change));
 
 /** @throws CibError `EBUSY` if there is a loss, unless the operation is forced */
-export function refuseLoss({ isForced, warn }: Pick<HostEngine, 'isForced' | 'warn'>, loss: string | undefined): void {
-  if (loss === undefined) return;
-  if (!isForced)
-    throw new CibError('EBUSY', `${loss}: restore the missing votes first, or put --force before the command`);
-  warn(loss);
+export function refuseLoss(engine: Pick<HostEngine, 'isForced' | 'warn'>, loss: string | undefined): void {
+  if (loss !== undefined) refuseUnlessForced(engine, loss, 'restore the missing votes first');
 }
 
 /** --force never applies to a rollback. @throws CibError `EBUSY` */

@@ -2,7 +2,7 @@
 
 /** The settings of one sbd daemon. */
 export interface SbdSetup {
-  /** The option `-n`: the slot that the daemon reads. By default that of its own node. */
+  /** The option `-n`: the slot that the daemon reads. By default that of the host name. */
   readonly name: string | undefined;
   /** Empty for diskless SBD. */
   readonly disks: readonly string[];
@@ -27,4 +27,6 @@ export interface NodeSbd {
   readonly running: SbdSetup | undefined;
   /** Of the configured and running disks that the node can read. */
   readonly headers: readonly SbdDisk[];
+  /** In lower case, as sbd uses it. Older builds and the pcsd of pcs do not report it. */
+  readonly hostName?: string | undefined;
 }

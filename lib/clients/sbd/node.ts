@@ -1,4 +1,5 @@
 /** SBD on one node. crm runs this over SSH, and pcsd on its own host. */
+import { isTrue } from '../../../cib/options/boolean.js';
 import { watchdogSeconds, withMargin } from '../../../cib/options/watchdog.js';
 import type { NodeAccess, NodeUnit } from '../node/access.js';
 import type { NodeSbd, SbdDisk, SbdSetup } from './description.js';
@@ -19,6 +20,7 @@ export interface SbdReport extends NodeSbd {
   readonly isPartial?: boolean;
 }
 
+const HOST_NAME_FILE = '/proc/sys/kernel/hostname';
 const PID_FILE = '/run/sbd.pid';
 /** sbd erases its arguments and environment, so they are saved before the settings change. */
 const STARTED_FILE = '/run/sbd-started.json';
@@ -28,7 +30,7 @@ const SYSTEMD_START_SECONDS = 90;
 
 export function setupIn(text: string, headers: readonly SbdDisk[] = []): SbdSetup {
   const env = { SBD_OPTS: settingOf({ text }, 'SBD_OPTS') ?? '' };
-  const disks = [...devicesOf({ text }), ...(env.SBD_OPTS.match(/(?<=(?:^|\s)-d\s*)\/\S+/g) ?? [])];
+  const disks = devicesOf({ text });
   const own = watchdogSeconds(sbdOption(env, '1') ?? settingOf({ text }, 'SBD_WATCHDOG_TIMEOUT'));
   const [header] = disks.flatMap((disk) => headers.filter(({ path }) => path === disk));
   const debugLevel = env.SBD_OPTS.match(/(?<=(?:^|\s)-[czDPRTWZv]*)Z/g)?.length ?? 0;
@@ -64,15 +66,22 @@ export async function readSbd(
   const used = running || enabled ? [setupIn(text), saved ?? setupIn(former)].flatMap(({ disks }) => disks) : [];
   const headers = (await Promise.all([...new Set([...used, ...more])].map((disk) => readHeader(host, disk)))).flat();
   const configured = enabled ? setupIn(text, headers) : undefined;
-  return { text, headers, configured, running: running ? (saved ?? setupIn(former, headers)) : undefined };
+  const started = running ? (saved ?? setupIn(former, headers)) : undefined;
+  const hostName = (await host.read(HOST_NAME_FILE))?.toString('utf8').trim().toLowerCase();
+  return { text, headers, configured, running: started, ...(hostName && { hostName }) };
 }
 
-export const startDelayIn = (text: string): number => watchdogSeconds(settingOf({ text }, 'SBD_DELAY_START')) ?? 0;
+/** In seconds. With `SBD_DELAY_START=yes`, sbd waits for msgwait, or without disks for twice the watchdog timeout. */
+export function startDelayIn(text: string, headers: readonly SbdDisk[] = []): number {
+  const value = settingOf({ text }, 'SBD_DELAY_START');
+  if (!isTrue(value)) return watchdogSeconds(value) ?? 0;
+  return Math.max(2 * setupIn(text, headers).watchdog, ...headers.map(({ msgwait }) => msgwait));
+}
 
 export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
-  const { running: setup } = await readSbd(host);
+  const { running: setup, headers } = await readSbd(host, devicesOf({ text }));
   if (setup) await host.write(STARTED_FILE, JSON.stringify({ pid: Number(await host.read(PID_FILE)), setup }));
-  const seconds = withMargin(startDelayIn(text));
+  const seconds = withMargin(startDelayIn(text, headers));
   if (seconds > SYSTEMD_START_SECONDS) await dropIn(host, '/etc', 'sbd_delay_start', `TimeoutSec=${seconds}`);
   const { exists, path } = await settingsOn(host);
   await host.write(exists || (await host.isPresent('/etc/sysconfig', 'directory')) ? path : '/etc/default/sbd', text);

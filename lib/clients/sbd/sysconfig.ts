@@ -20,6 +20,7 @@ export async function readSettings(
   return { path: files[0] as string, text: '', exists: false };
 }
 
+/** systemd also accepts CRLF, and spaces around the equals sign. */
 const LINE = /^\s*([A-Z_]+)\s*=(.*)\r?$/;
 
 /** The value of a setting, quotes removed; undefined if it has none. */
@@ -51,7 +52,21 @@ export function withSettings(text: string, changes: Readonly<Record<string, stri
 const assignment = (name: string, value: string): string =>
   `${name}=${/^[\w./-]*$/.test(value) ? value : `"${value}"`}`;
 
+/** In `SBD_OPTS`, these options override a setting. */
+const OVERRIDES = { SBD_DEVICE: /(?:^|\s+)-d\s*\S+/g, SBD_WATCHDOG_TIMEOUT: /(?:^|\s+)-1\s*\S+/g };
+
+/** Like `withSettings`, but also removes the options that would override a changed setting. */
+export function withSbdSettings(former: string, changes: Readonly<Record<string, string | undefined>>): string {
+  const text = withSettings(former, changes);
+  const given = settingOf({ text }, 'SBD_OPTS') ?? '';
+  let options = given;
+  for (const [name, option] of Object.entries(OVERRIDES)) if (name in changes) options = options.replace(option, '');
+  return options === given ? text : withSettings(text, { SBD_OPTS: options.trim() });
+}
+
+/** sbd ignores `SBD_DEVICE` if its options name a disk. */
 export const devicesOf = (settings: Pick<Settings, 'text'>): string[] =>
+  settingOf(settings, 'SBD_OPTS')?.match(/(?<=(?:^|\s)-d\s*)\/\S+/g) ??
   (settingOf(settings, 'SBD_DEVICE') ?? '')
     .split(';')
     .map((device) => device.trim())

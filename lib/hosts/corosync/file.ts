@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fromSystemError } from '../../../cib/result/error.js';
-import { parseDocument, type Section, writeDocument } from '../../corosync/document.js';
+import { parseDocument, type Section } from '../../corosync/document.js';
 import type { Environment } from '../../os/environment.js';
 import { writeDurably } from '../../os/fs/write.js';
 import { nodeFile } from '../../os/lab.js';
@@ -24,10 +24,10 @@ export function configurationText(env: Environment): string {
 }
 
 /** Replaces the file atomically. @throws CibError if it cannot be written */
-export function writeConfiguration(root: Section, env: Environment): void {
+export function writeConfiguration(text: string, env: Environment): void {
   const file = configurationFile(env);
   try {
-    writeDurably(file, writeDocument(root), 0o644);
+    writeDurably(file, text, 0o644);
   } catch (error) {
     throw fromSystemError(error, `${file}: ${(error as Error).message}`);
   }

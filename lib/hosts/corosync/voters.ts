@@ -54,21 +54,48 @@ function updateDeviceVotes(root: Section, isExplicit: boolean): void {
   if (isExplicit || allowsTwoQuorums) setOption(root, 'expected_votes', total < 2 ? undefined : String(total + votes));
 }
 
-/** `corosync -t` does not check this section. @throws CibError `EINVAL` if Corosync would not start with it */
+interface QuorumError {
+  readonly text: string;
+  readonly remedy: string;
+}
+
+/** Why Corosync would not start with a file. `corosync -t` does not check this section. */
+export const quorumSectionError = (root: Section): QuorumError | undefined =>
+  chosenOptionsError(root) ?? (hasDevice(root) ? derivedOptionsError(root) : undefined);
+
+/** Checks the options that `updateVotes` does not derive. @throws CibError `EINVAL` */
 export function checkQuorumSection(root: Section): void {
+  const error = chosenOptionsError(root);
+  if (error) throw new CibError('EINVAL', `${error.text}: ${error.remedy}`);
+}
+
+function chosenOptionsError(root: Section): QuorumError | undefined {
   const invalid = valuesAt(root, 'nodelist.node.quorum_votes').find((votes) => !/^\d+$/.test(votes));
   if (invalid !== undefined)
-    throw new CibError('EINVAL', `Invalid quorum_votes '${invalid}' in corosync.conf: expected a number`);
+    return { text: `Invalid quorum_votes '${invalid}' in corosync.conf`, remedy: 'expected a number' };
   const conflict = ['auto_tie_breaker', 'last_man_standing', 'allow_downscale'].find((name) => isOn(root, name));
   if (conflict && hasDevice(root))
-    throw new CibError(
-      'EINVAL',
-      `A quorum device cannot be combined with ${conflict}: turn that off and restart the cluster first`,
-    );
+    return {
+      text: `A quorum device cannot be combined with ${conflict}`,
+      remedy: 'turn that off and restart the cluster first',
+    };
   const needsAll = isOn(root, 'auto_tie_breaker') && isOn(root, 'last_man_standing') && totalVotes(root) % 2 === 1;
-  if (needsAll && !isOn(root, 'wait_for_all'))
-    throw new CibError(
-      'EINVAL',
-      'With an odd number of votes, auto_tie_breaker and last_man_standing require wait_for_all: set it while the cluster is stopped',
-    );
+  if (!needsAll || isOn(root, 'wait_for_all')) return undefined;
+  const text = 'With an odd number of votes, auto_tie_breaker and last_man_standing require wait_for_all';
+  return { text, remedy: 'set it while the cluster is stopped' };
+}
+
+/** For a file with a quorum device. */
+function derivedOptionsError(root: Section): QuorumError | undefined {
+  if (isOn(root, 'two_node'))
+    return { text: 'A quorum device cannot be combined with two_node', remedy: 'set quorum.two_node to 0' };
+  const [expected, given] = [Number(quorumOption(root, 'expected_votes') ?? 0), quorumOption(root, 'device.votes')];
+  if (given === undefined && (expected > 0 || totalVotes(root) !== votersIn(root).length))
+    return { text: 'quorum.device.votes is required with expected_votes or weighted votes', remedy: 'set it' };
+  const votes = Number(given ?? 0);
+  if (votes === 0 || expected === 0 || expected >= votes + 2) return undefined;
+  return {
+    text: `expected_votes (${expected}) is too low for the quorum device`,
+    remedy: `set it to at least ${votes + 2}`,
+  };
 }

@@ -1,12 +1,15 @@
 /** Judges a corosync.conf that was edited by hand. The driver's guard would take that file for the present state. */
+
 import { CibError } from '../../../cib/result/error.js';
-import { addSection, parseLeniently, setAt, writeDocument } from '../../corosync/document.js';
-import { quorumOption, votesIn } from '../../corosync/votes.js';
+import { addSection, parseLeniently, setAt, valuesAt, writeDocument } from '../../corosync/document.js';
+import { quorumOption, votersIn, votesIn } from '../../corosync/votes.js';
 import { deleteDevice, deleteNodes, ensured, nodeSections, setValues } from '../corosync/edit.js';
+import { quorumSectionError } from '../corosync/voters.js';
 import { ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
 import { viewsOf } from '../quorum.js';
+import { refuseUnlessForced } from '../refusal.js';
 import { currentCib } from '../running.js';
 import type { QuorumView } from '../votes.js';
 import { UNFENCED, writesConfiguration } from './effects.js';
@@ -16,15 +19,19 @@ import { readSetupToJudge } from './read.js';
 /** The file with the votes that Corosync runs with. */
 function withRunningVotes(text: string, view: QuorumView): string {
   const root = parseLeniently(text);
-  const { nodes: listed, expected } = votesIn(root);
-  const nodes: { name: string; votes: number }[] = [...view.members];
+  const [listed, { expected }] = [votersIn(root), votesIn(root)];
+  const names = valuesAt(root, 'nodelist.node.name');
+  // Corosync reports a node without a name by a reverse lookup of its address.
+  const addresses = new Map(listed.filter(({ name }) => !names.includes(name)).map(({ id, name }) => [id, name]));
+  const nodes = view.members.map(({ id, name, votes }) => ({ id, name: addresses.get(id) ?? name, votes }));
   const missing = (): number => nodes.reduce((rest, { votes }) => rest - votes, view.expected - view.deviceVotes);
   for (const node of listed) if (missing() > 0 && !nodes.some(({ name }) => name === node.name)) nodes.push(node);
   // A stopped node that the file no longer lists.
-  if (missing() > 0 && expected < view.expected) nodes.push({ name: 'unlisted', votes: missing() });
+  if (missing() > 0 && expected < view.expected)
+    nodes.push({ id: Number.MAX_SAFE_INTEGER, name: 'unlisted', votes: missing() });
   deleteNodes(root, nodeSections(root));
-  for (const [at, { name, votes }] of nodes.entries()) {
-    const values = { name, nodeid: `${at + 1}`, quorum_votes: `${votes}` };
+  for (const { id, name, votes } of nodes) {
+    const values = { [addresses.has(id) ? 'ring0_addr' : 'name']: name, nodeid: `${id}`, quorum_votes: `${votes}` };
     setValues([addSection(ensured(root, 'nodelist')[0], 'node')], Object.entries(values));
   }
   if (view.deviceVotes === 0 && nodes.length > 1) deleteDevice(root);
@@ -38,6 +45,8 @@ function withRunningVotes(text: string, view: QuorumView): string {
 
 /** Before the file is copied or reloaded: compares it with the running votes, or else with a node's other file. */
 export async function guardEditedFile(engine: HostEngine, nodes: readonly string[], text: string): Promise<void> {
+  const problem = quorumSectionError(parseLeniently(text));
+  if (problem) refuseUnlessForced(engine, `Corosync would not start. ${problem.text}`, problem.remedy);
   let view: QuorumView | undefined;
   for (const node of nodes) view ??= (await viewsOf(engine, [node])).get(node);
   const files = await Promise.all(nodes.map((node) => ifReachable(engine.hosts.readConfiguration(node))));
@@ -64,7 +73,7 @@ export async function warnOfEdit({ hosts, context, warn }: HostEngine, before: s
     const present = {
       configuration: before,
       cib,
-      sbd: new Map(names.map((name) => [name, { ...own, configured, running: started }])),
+      sbd: new Map(names.map((name) => [name, { headers: own.headers, configured, running: started }])),
       running: new Set(isLive ? namesIn(former) : []),
       runsTieBreaker: quorumOption(former, 'auto_tie_breaker') === '1',
     };

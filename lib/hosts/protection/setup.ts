@@ -1,12 +1,15 @@
 /** What host commands change, as plain data, and the protection that results from it. */
+
 import { emptyCib } from '../../../cib/document/empty.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { NodeSbd } from '../../clients/sbd/description.js';
-import { parseLeniently } from '../../corosync/document.js';
+import { parseLeniently, type Section, setValue } from '../../corosync/document.js';
 import { afterAllJoined, votesIn } from '../../corosync/votes.js';
 import { fencerOn, type Protection } from '../../protection/protection.js';
 import { schedule } from '../../scheduler/schedule.js';
+import { namesByAddress } from '../corosync/names.js';
+import { nodeNamed } from '../corosync/nodes.js';
 import { deviceSyncSeconds } from '../corosync/timing.js';
 
 export interface ClusterSetup {
@@ -26,9 +29,14 @@ export interface ClusterSetup {
 
 export async function protectionOf(setup: ClusterSetup, now: number): Promise<Protection> {
   const root = parseLeniently(setup.configuration);
+  const recorded = namesByAddress(root, setup.cib);
+  const nameOf = (label: string): string => recorded.get(label) ?? label;
+  for (const [address, name] of recorded) setValue(nodeNamed(root, address) as Section, 'name', name);
   const configuredVotes = votesIn(root);
   const names = configuredVotes.nodes.map(({ name }) => name);
-  const sbd = new Map([...setup.sbd].filter(([node]) => names.includes(node)));
+  const sbd = new Map(
+    [...setup.sbd].map(([label, each]) => [nameOf(label), each] as const).filter(([node]) => names.includes(node)),
+  );
   const cib = (await upgradeConfigured(withMembers(setup.cib ?? emptyCib(), names))).root;
   const cluster = schedule(cib, { now, locationOnly: true });
   return {
@@ -36,7 +44,7 @@ export async function protectionOf(setup: ClusterSetup, now: number): Promise<Pr
     fencers: new Map(names.map((node) => [node, fencerOn(cluster, node, sbd)])),
     rehearsals: new Map(),
     sbd,
-    running: setup.running,
+    running: new Set([...setup.running].map(nameOf)),
     votes: afterAllJoined(setup.running.size > 0 ? votesIn(root, setup.runsTieBreaker) : configuredVotes),
     configuredVotes,
     deviceSyncTimeout: deviceSyncSeconds(root),

@@ -3,16 +3,18 @@
  * first get values that are safe with both the old and the new settings, and their final values after the restart.
  */
 
+import { isIP } from 'node:net';
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { msgwaitFor } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { SbdDisk } from '../../clients/sbd/description.js';
 import { type SbdReport, setupIn, type Timeouts } from '../../clients/sbd/node.js';
-import { crashdumpSeconds, settingOf, withSettings } from '../../clients/sbd/sysconfig.js';
+import { crashdumpSeconds, settingOf, withSbdSettings } from '../../clients/sbd/sysconfig.js';
 import type { Step } from '../driver.js';
 import { everywhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { changesSbd, editsCib } from '../protection/effects.js';
+import { refuseUnlessForced } from '../refusal.js';
 import { currentCib } from '../running.js';
 import { applyEdit, type CibEdit, editCib } from '../steps/cib.js';
 import { fitRace } from '../steps/race.js';
@@ -70,15 +72,19 @@ interface NodePlan {
 const REPEAT = 'Run this command again after every node has restarted, to finish the change';
 
 async function planNode({ hosts }: HostEngine, node: string, change: SbdChange): Promise<NodePlan> {
-  const { text: former, configured } = await hosts.readSbd(node);
+  const { text: former, configured, hostName } = await hosts.readSbd(node);
   const settings = { ...change.settings };
-  if ('SBD_OPTS' in settings) settings['SBD_OPTS'] = withNodeName(settings['SBD_OPTS'], setupIn(former).name);
-  const text = change.files?.[node] ?? withSettings(former, settings);
+  const enables = change.service === 'enable';
+  const { name } = setupIn(former);
+  // Fencing writes to the slot of the node's name, but sbd defaults to the host's.
+  const needsName = enables && !name && hostName && hostName !== node.toLowerCase() && !isIP(node);
+  if ('SBD_OPTS' in settings) settings['SBD_OPTS'] = withNodeName(settings['SBD_OPTS'], name);
+  else if (needsName) settings['SBD_OPTS'] = withNodeName(settingOf({ text: former }, 'SBD_OPTS'), node);
+  const text = change.files?.[node] ?? withSbdSettings(former, settings);
   const { disks } = setupIn(text);
   const added = change.files || change.settings ? disks.filter((disk) => !configured?.disks.includes(disk)) : [];
   const before = await hosts.readSbd(node, [...added, ...(change.disks?.devices ?? [])]);
   if (added.length > 0) checkDiskList(disks.map((disk) => identityOf(before, disk)));
-  const enables = change.service === 'enable';
   const watchdog = (enables ? settingOf({ text }, 'SBD_WATCHDOG_DEV') : settings['SBD_WATCHDOG_DEV']) ?? '';
   if (watchdog || added.length > 0)
     await hosts.checkSbd(node, { watchdog, disks: added, isDiskless: enables && disks.length === 0 });
@@ -86,16 +92,21 @@ async function planNode({ hosts }: HostEngine, node: string, change: SbdChange):
 }
 
 /** Fencing needs a majority of the disks, so a failed one must be removed before a working one. */
-function checkKeptDisks({ isForced, warn }: HostEngine, { node, before, text, added }: NodePlan): void {
+function checkKeptDisks(engine: HostEngine, { node, before, text, added }: NodePlan): void {
   const { disks } = setupIn(text);
   const works = (disk: string): boolean => added.includes(disk) || before.headers.some(({ path }) => path === disk);
   const failed = disks.filter((disk) => !works(disk));
   const removed = before.configured?.disks.find((disk) => works(disk) && !disks.includes(disk));
   if (removed === undefined || failed.length === 0 || 2 * failed.length < disks.length) return;
   const problem = `${node} cannot read ${failed.join(', ')}, so fencing would fail without ${removed}`;
-  if (!isForced)
-    throw new CibError('EBUSY', `${problem}: remove the failed disk first, or put --force before the command`);
-  warn(problem);
+  refuseUnlessForced(engine, problem, 'remove the failed disk first');
+}
+
+/** sbd reads its slot once per loop timeout. */
+function checkLoopTimeout(engine: HostEngine, { loop, watchdog }: Timeouts): void {
+  if (loop <= watchdog) return;
+  const problem = `The loop timeout (${loop}s) exceeds the watchdog timeout (${watchdog}s), so a node could read a fencing message too late`;
+  refuseUnlessForced(engine, problem, 'choose a shorter one');
 }
 
 /** Runs the checks and changes nothing. */
@@ -110,6 +121,7 @@ export async function sbdSteps(
   const local = plans.find(({ node }) => node === engine.context.host) ?? plans[0];
   if (!local) return [];
   for (const plan of plans) checkKeptDisks(engine, plan);
+  if (change.disks) checkLoopTimeout(engine, change.disks.timeouts);
   const disks = diskSteps(engine, plans, local, change, restart !== undefined);
   const [first, last]: [Step[], Step[]] = options.cibStep
     ? [[options.cibStep], []]
@@ -135,8 +147,9 @@ function diskSteps(
   const { hosts } = engine;
   const { before, added } = local;
   const nodes = plans.map(({ node }) => node);
-  const slots = plans.flatMap(({ node, before: { configured } }) =>
-    configured?.disks.length ? (configured.name ?? node) : [],
+  // Fencing would succeed on a slot that no daemon reads.
+  const slots = plans.flatMap(({ node, before: { configured, hostName } }) =>
+    configured?.disks.length ? (configured.name ?? hostName ?? node) : [],
   );
   const allocate = (disk: string): Step[] => (slots.length > 0 ? [slotsStep(engine, slots, disk)] : []);
   // A sender takes msgwait from the header, but a running sbd keeps the watchdog timeout that it started with.
@@ -165,7 +178,12 @@ function diskSteps(
       if (!added.includes(disk)) fresh.push(...allocate(disk));
     }
   }
-  if (used.length > 0) used.push({ effect: writesHeaders(nodes, rewritten) });
+  // With `SBD_DELAY_START=yes`, a write derives systemd's start timeout from the new headers.
+  const fitStartTimeouts = async (): Promise<void> => {
+    for (const { node, text } of plans)
+      if (booleanValue(settingOf({ text }, 'SBD_DELAY_START'))) await hosts.writeSbd(node, text);
+  };
+  if (used.length > 0) used.push({ name: 'sbd', run: fitStartTimeouts, effect: writesHeaders(nodes, rewritten) });
   const unwatched = plans.find((plan) => booleanValue(settingOf(plan.before, 'SBD_PACEMAKER')) === false);
   if (used.length > 0 && running > 0 && !restarts && unwatched)
     throw new CibError(

@@ -48,7 +48,7 @@ export function createStep({ hosts }: HostEngine, disk: string, timeouts: Timeou
 
 /** The effect of `createStep` for disks that change together, under each of their paths. */
 export const writesHeaders = (nodes: readonly string[], written: readonly SbdDisk[]): Effect =>
-  changesSbd(nodes, ({ headers: former, configured, running }) => {
+  changesSbd(nodes, ({ headers: former, configured, ...rest }) => {
     const headers = [
       ...former.map((header) => {
         const same = written.find(({ path, uuid }) => (uuid ? uuid === header.uuid : path === header.path));
@@ -57,7 +57,7 @@ export const writesHeaders = (nodes: readonly string[], written: readonly SbdDis
       ...written.filter(({ path }) => !former.some((header) => header.path === path)),
     ];
     const first = headers.find(({ path }) => path === configured?.disks[0]);
-    return { running, headers, configured: configured && { ...configured, watchdog: (first ?? configured).watchdog } };
+    return { ...rest, headers, configured: configured && { ...configured, watchdog: (first ?? configured).watchdog } };
   });
 
 /** A message needs a slot, which a node allocates itself only once it runs with the disk. */

@@ -1,16 +1,18 @@
 /** Steps that give nodes their SBD settings. */
+
 import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { setupIn } from '../../clients/sbd/node.js';
-import { settingOf, withSettings } from '../../clients/sbd/sysconfig.js';
+import { settingOf, withSbdSettings } from '../../clients/sbd/sysconfig.js';
 import { includesName, readTargets } from '../../fencing/device.js';
 import { SBD_AGENTS } from '../../protection/sbd-devices.js';
 import type { Step } from '../driver.js';
 import { ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { changesSbd, editsCib } from '../protection/effects.js';
+import { refuseUnlessForced } from '../refusal.js';
 import { currentCib } from '../running.js';
 import { fenceDevices, fencingDisks, parametersOf } from '../steps/cib.js';
 import { checkSameDisks, headersOf, slotsStep } from './disks.js';
@@ -54,9 +56,10 @@ export async function newNodeSbdSteps(
   // Fencing may still write to a removed disk, on which the node would never allocate its slot.
   const unread = headersOf(found, written)?.filter(({ path }) => !disks.includes(path)) ?? [];
   const slots = unread.map(({ path }) => slotsStep({ hosts }, [node], path));
-  // sbd defaults to the host name, which is known only for this host.
-  const name = model.configured.name || node !== context.host ? node : undefined;
-  const text = withSettings(model.text, {
+  // sbd defaults to the host name.
+  const isHostName = node === context.host && includesName([node], found.hostName ?? node);
+  const name = model.configured.name || !isHostName ? node : undefined;
+  const text = withSbdSettings(model.text, {
     SBD_OPTS: withNodeName(settingOf(model, 'SBD_OPTS'), name),
     SBD_WATCHDOG_DEV: watchdog,
     ...(own && { SBD_DEVICE: disks.join(';') }),
@@ -72,21 +75,19 @@ export async function newNodeSbdSteps(
 
 /** A new node never gets a slot on a removed disk that has failed. @param written the disks of the fence devices */
 async function checkRemovedDisks(
-  { hosts, isForced, warn }: HostEngine,
+  engine: HostEngine,
   member: string,
   written: readonly string[],
   node: string,
 ): Promise<void> {
   if (written.length === 0) return;
-  const { configured, headers, isPartial } = await hosts.readSbd(member, written);
+  const { configured, headers, isPartial } = await engine.hosts.readSbd(member, written);
   const lost = written.filter(
     (disk) => !configured?.disks.includes(disk) && !headers.some(({ path }) => path === disk),
   );
   if (isPartial || 2 * lost.length < written.length) return;
   const problem = `Fencing ${node} would need a slot on ${lost.join(', ')}, which ${member} cannot read`;
-  if (!isForced)
-    throw new CibError('EBUSY', `${problem}: finish the removal of the disk first, or put --force before the command`);
-  warn(problem);
+  refuseUnlessForced(engine, problem, 'finish the removal of the disk first');
 }
 
 /** An SBD device that lists all members gets the new node, too. */

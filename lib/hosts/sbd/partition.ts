@@ -1,6 +1,6 @@
-import { CibError } from '../../../cib/result/error.js';
 import type { HostEngine } from '../hosts.js';
 import { viewsOf } from '../quorum.js';
+import { refuseUnlessForced } from '../refusal.js';
 
 /**
  * An edit of the CIB reaches only one partition. The other would fence with the old disks and timeouts, and its CIB can
@@ -19,7 +19,5 @@ export async function checkOnePartition(
   if (apart === undefined && (isQuorate || !skipsNodes)) return;
   const cause = apart ? `${node} does not see ${apart}, which is in another partition` : `${node} has no quorum`;
   const problem = `${cause}, so some nodes may keep the old fencing configuration`;
-  if (!engine.isForced)
-    throw new CibError('EBUSY', `${problem}: reconnect the nodes first, or put --force before the command`);
-  engine.warn(problem);
+  refuseUnlessForced(engine, problem, 'reconnect the nodes first');
 }

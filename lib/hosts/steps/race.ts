@@ -2,6 +2,7 @@
  * After a split, two nodes without a third vote fence each other. Random delays can collide and priorities can be equal,
  * so the node with more resources wins, and otherwise the first node.
  */
+
 import { configuredOptions } from '../../../cib/options/read.js';
 import { watchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -9,6 +10,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { parseLeniently } from '../../corosync/document.js';
 import { votesIn } from '../../corosync/votes.js';
 import { addPair } from '../../editing/settings/assign.js';
+import { namesByAddress } from '../corosync/names.js';
 import type { Step } from '../driver.js';
 import type { HostEngine } from '../hosts.js';
 import { editsCib } from '../protection/effects.js';
@@ -75,14 +77,16 @@ function wantedPairs(cib: Element, winner: string, now: number): Wanted[] {
   ];
 }
 
-function winnerIn(configuration: string | undefined): string | undefined {
-  const { nodes, twoNode, tieBreaker } = votesIn(parseLeniently(configuration));
-  return nodes.length === 2 && twoNode && !tieBreaker ? nodes[0]?.name : undefined;
+function winnerIn(configuration: string | undefined, cib?: Element): string | undefined {
+  const root = parseLeniently(configuration);
+  const { nodes, twoNode, tieBreaker } = votesIn(root);
+  const first = nodes.length === 2 && twoNode && !tieBreaker ? nodes[0]?.name : undefined;
+  return first && (namesByAddress(root, cib).get(first) ?? first);
 }
 
 /** Adds the delays that corosync.conf calls for, and removes those that it no longer does. */
 export function fitRace(cib: Element, configuration: string | undefined, now: number): void {
-  const winner = winnerIn(configuration);
+  const winner = winnerIn(configuration, cib);
   const stale = new Map([...cib.walk()].filter(isOurs).map((pair) => [pair.id, pair]));
   for (const [owner, kind, name, value] of winner === undefined ? [] : wantedPairs(cib, winner, now)) {
     const stem = `${PREFIX}${owner.id ?? owner.name}`;

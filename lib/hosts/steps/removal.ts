@@ -8,6 +8,7 @@ import { isUnreachable, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
 import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../quorum.js';
+import { refuseUnlessForced } from '../refusal.js';
 import { liveNode } from '../running.js';
 import { configurationStep } from './configuration.js';
 import { withRaceDelays } from './race.js';
@@ -96,8 +97,7 @@ async function checkLastNode(engine: HostEngine, node: string): Promise<void> {
   if (!view?.isTwoNode || view.members.length < 2) return;
   if ((await engine.hosts.readSbd(node)).running?.disks.length !== 0) return;
   const text = `Stopping its peer would make diskless SBD reset ${node}`;
-  if (!engine.isForced) throw new CibError('EBUSY', `${text}: remove SBD first, or put --force before the command`);
-  engine.warn(text);
+  refuseUnlessForced(engine, text, 'remove SBD first');
 }
 
 /** A host that was reinstalled for another cluster must not be stopped and wiped. */

@@ -15,7 +15,7 @@ export function* checkSbd(protection: Protection, plans: readonly FencingPlan[])
     if (!sbd || (watchdog === undefined && devices.length === 0)) continue;
     yield* checkService(protection, node, sbd);
     for (const setup of setupsOf(sbd)) {
-      yield* checkOptions(node, setup, devices);
+      yield* checkOptions(node, sbd, setup, devices);
       for (const device of devices) yield* checkDisks(protection, node, setup, device);
       if (watchdog === undefined || setup.disks.length === 0) continue;
       const property = fencingProperty(protection.cluster, 'watchdog-timeout');
@@ -38,13 +38,21 @@ function* checkService({ running }: Protection, node: string, sbd: NodeSbd): Ite
 
 function* checkOptions(
   node: string,
+  { hostName }: NodeSbd,
   { name, debugLevel }: SbdSetup,
   devices: readonly Device[],
 ): Iterable<ProtectionFinding> {
   const inspect = crm('sbd', 'configure', 'show');
-  const slots = devices.length > 0 ? devices.map(({ aliases }) => aliases.get(node.toLowerCase()) ?? node) : [node];
+  const slotOf = ({ parameters, aliases }: Device): string =>
+    [parameters['plug'], parameters['port'], aliases.get(node.toLowerCase())].find(
+      (each) => each && each !== 'dynamic',
+    ) ?? node;
+  const slots = devices.length > 0 ? devices.map(slotOf) : [node];
   if (name !== undefined && !includesName(slots, name)) {
     const text = `SBD_OPTS has "-n ${name}", so fencing ${node} would not reset it: change the name to ${slots[0]}`;
+    yield finding('sbd-wrong-name', text, { node, inspect });
+  } else if (name === undefined && hostName && devices.length > 0 && !includesName(slots, hostName)) {
+    const text = `sbd reads the slot of the host name ${hostName}, so fencing ${node} would not reset it: add "-n ${slots[0]}" to SBD_OPTS`;
     yield finding('sbd-wrong-name', text, { node, inspect });
   }
   if (debugLevel > 1)

@@ -75,9 +75,10 @@ async function confirm(session: Session, { force }: Options, consequence: string
   return force || session.options.force || session.ask(`${consequence} Run?`);
 }
 
-async function pidOf(session: Session, name: string): Promise<string | undefined> {
-  const { status, stdout } = await (await session.runner()).run(undefined, ['pidof', '-s', name]);
-  return status === 0 ? stdout.trim() || undefined : undefined;
+/** sbd has several processes. */
+async function pidsOf(session: Session, name: string): Promise<string[]> {
+  const { stdout } = await (await session.runner()).run(undefined, ['pidof', name]);
+  return stdout.match(/\d+/g) ?? [];
 }
 
 async function killDaemon(session: Session, name: string, options: Options): Promise<CommandResult<never>> {
@@ -85,10 +86,10 @@ async function killDaemon(session: Session, name: string, options: Options): Pro
   if (!(await confirm(session, options, `Kill ${name}. ${consequence}`))) return { failed: true };
   const runner = await session.runner();
   for (let times = 0; times < (options.loop ? MAX_KILLS : 1); times++) {
-    const before = await pidOf(session, name);
-    if (before === undefined) throw new CibError('ESRCH', `Process ${name} is not running!`);
-    session.say('info', `Trying to run "kill -9 ${before}"`);
-    await runner.run(undefined, ['kill', '-9', before]);
+    const before = await pidsOf(session, name);
+    if (before.length === 0) throw new CibError('ESRCH', `Process ${name} is not running!`);
+    session.say('info', `Trying to run "kill -9 ${before.join(' ')}"`);
+    await runner.run(undefined, ['kill', '-9', ...before]);
     const after = await waitForRestart(session, name, before);
     session.say('info', `Success! Process ${name}(pid ${after}) is restarted!`);
   }
@@ -96,11 +97,11 @@ async function killDaemon(session: Session, name: string, options: Options): Pro
 }
 
 /** Waits for the process to restart, and returns its new pid. @throws CibError `ETIME` */
-async function waitForRestart(session: Session, name: string, before: string): Promise<string> {
+async function waitForRestart(session: Session, name: string, before: readonly string[]): Promise<string> {
   const end = session.now().getTime() + longestStallMs(session.env) + FENCING_TIMEOUT_MS;
   for (;;) {
-    const now = await pidOf(session, name);
-    if (now !== undefined && now !== before) return now;
+    const restarted = (await pidsOf(session, name)).find((pid) => !before.includes(pid));
+    if (restarted !== undefined) return restarted;
     if (session.now().getTime() >= end) throw new CibError('ETIME', `Process ${name} is not restarted!`);
     await session.sleep(POLL_INTERVAL_MS);
   }

@@ -138,9 +138,9 @@ const switching = (name: 'enable' | 'disable', summary: string, extra: string): 
       const { setup, nodes } = run;
       const switchUnits = async (node: string): Promise<void> => {
         await setup.services[name](node, 'pacemaker');
-        // `init` and pcs also enable Corosync, which would start sbd and vote without Pacemaker.
-        if (name === 'disable' && (await setup.hosts.state(node, 'corosync')).enabled)
-          await setup.services.disable(node, 'corosync');
+        // Corosync alone would start sbd and vote, and without systemd Pacemaker does not start it.
+        if ((await setup.hosts.state(node, 'corosync')).enabled !== (name === 'enable'))
+          await setup.services[name](node, 'corosync');
         const { enabled } = await setup.services.state(node, QDEVICE);
         if (enabled !== '' && (name === 'disable' || (await unitsOf(setup, node)).includes(QDEVICE)))
           await setup.services[name](node, QDEVICE);

@@ -33,8 +33,9 @@ async function changeConfiguration(session: Session, change: (root: Section) => 
   const root = readConfiguration(session.env);
   const before = configurationText(session.env);
   await change(root);
-  await checkChange(session, await session.runner(), undefined, writeDocument(root));
-  await saveLocalFile(session, root, before);
+  const after = writeDocument(root);
+  await checkChange(session, await session.runner(), undefined, after);
+  await saveLocalFile(session, after, before);
 }
 
 /** Reminds the user that only the local file has changed. */
@@ -102,7 +103,7 @@ const EDIT = command({
     if (after === undefined) return { failed: true };
     if (after === before) return undefined;
     await checkChange(session, await session.runner(), undefined, after);
-    await saveLocalFile(session, parseDocument(after), before);
+    await saveLocalFile(session, writeDocument(parseDocument(after)), before);
     return changed(session);
   },
 });
@@ -158,7 +159,7 @@ const DEL_NODE = command({
 export const COROSYNC = level({
   name: 'corosync',
   summary: 'Corosync configuration',
-  help: 'Shows and edits the local corosync.conf, preserving formatting and comments.',
+  help: 'Shows and edits the local corosync.conf, preserving comments and the order of entries.',
   entries: [
     STATUS,
     SHOW,

@@ -47,7 +47,7 @@ export async function changeLinks(
     await checkChange(session, setup.runner, undefined, text);
     if (failure) {
       setup.warn(nodeError(failure.node, failure.error));
-      const run = async (): Promise<void> => writeConfiguration(root, session.env);
+      const run = async (): Promise<void> => writeConfiguration(text, session.env);
       return [{ name: 'corosync', title: 'Changing only the local corosync.conf', run }];
     }
     if (!needsRestart) await checkVotes(setup, nodes, text);
@@ -55,7 +55,8 @@ export async function changeLinks(
   };
   await runOperation(setup, { name: 'reconfiguration', nodes, plan });
   if (dryRun) return {};
-  if (needsRestart) setup.warn("A new address takes effect when Corosync restarts: run 'crm cluster restart --all'");
+  if (needsRestart)
+    setup.warn("A new address, port or transport takes effect when Corosync restarts: run 'crm cluster restart --all'");
   return remarks(message, ...(failure ? ['Run `corosync push` to copy the configuration to the other nodes'] : []));
 }
 

@@ -115,21 +115,19 @@ const ADD = command({
 const UPDATE = command({
   name: 'update',
   summary: 'Change addresses or options of a link',
-  help: 'An option without a value is reset to its default. A new address takes effect when the cluster restarts.',
+  help: 'An option without a value is reset to its default. A new address, port or transport takes effect when the cluster restarts.',
   examples: ['update 1 alpha=10.1.0.9', 'update 0 options knet_link_priority='],
   grammar: withDryRun(sequence({ which: number, change: linkArguments(true) })),
   async run({ input: { which, change }, dryRun }, session) {
     const { addresses, options } = change;
     if (Object.keys(addresses).length + Object.keys(options).length === 0) return remarks('Nothing is updated.');
-    return changeLinks(
-      session,
-      { dryRun, needsRestart: Object.keys(addresses).length > 0 },
-      async ({ root, setup }) => {
-        updateLink(root, which, addresses, options);
-        await checkAddresses(setup, addresses);
-        return `link ${which} updated`;
-      },
-    );
+    // A reload rejects a new address or transport, and ignores a new port.
+    const needsRestart = Object.keys(addresses).length > 0 || 'knet_transport' in options || 'mcastport' in options;
+    return changeLinks(session, { dryRun, needsRestart }, async ({ root, setup }) => {
+      updateLink(root, which, addresses, options);
+      await checkAddresses(setup, addresses);
+      return `link ${which} updated`;
+    });
   },
 });
 

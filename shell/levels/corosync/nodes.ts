@@ -71,7 +71,10 @@ export const PULL = command({
     const content = await runner.read(from, path);
     if (!content) throw new CibError('ENOENT', `Failed to retrieve ${path} from ${from}: No such file`);
     if ((await runner.read(undefined, path))?.equals(content)) return remarks('No change.');
-    await saveLocalFile(session, parseDocument(content.toString('utf8'), `${from}:${path}`));
+    const text = content.toString('utf8');
+    // Rejects a malformed file.
+    parseDocument(text, `${from}:${path}`);
+    await saveLocalFile(session, text);
     return remarks(`${path} copied from ${from}`);
   },
 });

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
-import { parseLeniently, type Section, writeDocument } from '../../../lib/corosync/document.js';
+import { parseLeniently, type Section } from '../../../lib/corosync/document.js';
 import { quorumOption, votesIn } from '../../../lib/corosync/votes.js';
 import { configurationFile, configurationText, writeConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { rejectionOf } from '../../../lib/hosts/corosync/validate.js';
@@ -35,14 +35,14 @@ export async function checkLocalFile({ context, runner, isForced }: Setup): Prom
 }
 
 /** Writes the local file, and warns of what it would do to the cluster. @param before the text that was edited */
-export async function saveLocalFile(session: Session, root: Section, before?: string): Promise<void> {
+export async function saveLocalFile(session: Session, text: string, before?: string): Promise<void> {
   const { env } = session;
   const current = existsSync(configurationFile(env)) ? configurationText(env) : undefined;
   if (before !== undefined && current !== before)
     throw new CibError('EBUSY', 'Another command changed corosync.conf meanwhile: repeat the edit');
-  writeConfiguration(root, env);
+  writeConfiguration(text, env);
   const votesOf = (file: Section): string => JSON.stringify([votesIn(file), quorumOption(file, 'device.sync_timeout')]);
-  if (current === undefined || votesOf(parseLeniently(current)) === votesOf(root)) return;
+  if (current === undefined || votesOf(parseLeniently(current)) === votesOf(parseLeniently(text))) return;
   const { warnOfEdit } = await import('../../../lib/hosts/protection/edited.js');
-  await warnOfEdit(await engineFor(session, false), current, writeDocument(root));
+  await warnOfEdit(await engineFor(session, false), current, text);
 }

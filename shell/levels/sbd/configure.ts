@@ -176,7 +176,7 @@ async function plan(
   const sync = deviceSyncSeconds(root);
   const least = Math.max(setupIn(local.text).watchdog, dumping && sync ? watchdogForQdevice(sync) / DEBUG_FRACTION : 0);
   const watchdog = disks?.timeouts.watchdog ?? Math.ceil(Number(changes.get('watchdog-timeout') ?? least));
-  const delay = startDelayIn(local.text);
+  const delay = startDelayIn(local.text, local.headers);
   const timeouts = {
     SBD_WATCHDOG_TIMEOUT: String(watchdog),
     ...(delay > 1 && { SBD_DELAY_START: String(Math.max(delay, startDelay(root, watchdog, disks?.timeouts.msgwait))) }),

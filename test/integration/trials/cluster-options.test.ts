@@ -54,8 +54,8 @@ const EFFECTS: readonly (readonly [line: string, before: Layout, effect: RegExp]
   ['remove -y beta --quiet --use-ssh-agent', PAIR, /expected_votes: 1/],
   ['remove -y beta --no-use-ssh-agent', PAIR, /expected_votes: 1/],
   ['enable --now', STOPPED, /enable pacemaker.*start pacemaker/s],
-  ['crash_test -f --kill-sbd', WITH_SBD, /pidof -s sbd\nhost: kill -9 100/],
-  ['crash_test -f --kill-pacemakerd --kill-loop', PAIR, /pidof -s pacemakerd\nhost: kill -9 119/],
+  ['crash_test -f --kill-sbd', WITH_SBD, /pidof sbd\nhost: kill -9 100/],
+  ['crash_test -f --kill-pacemakerd --kill-loop', PAIR, /pidof pacemakerd\nhost: kill -9 119/],
   [`geo_init -y --quiet ${SITES}`, PAIR, /site="10.9.0.2"/],
   ...[`geo_join ${SITES}`, 'geo_init_arbitrator'].flatMap((command) => [
     [`${command} -y -c admin@arbiter --quiet --use-ssh-agent`, PAIR, /AGENT.*booth.conf,remote/s] as const,

@@ -54,6 +54,11 @@ class SbdCluster {
     return String(this.site.shell.node(node).files.get(SBD_FILE));
   }
 
+  editSettings(from: string | RegExp, to: string): void {
+    for (const { name, files } of this.site.all)
+      files.set(SBD_FILE, Buffer.from(this.settings(name).replace(from, to)));
+  }
+
   private observe(): void {
     for (const { name, services } of this.site.all) {
       if (!services.get('sbd')?.active) this.daemons.delete(name);
@@ -64,7 +69,7 @@ class SbdCluster {
 
   private start(name: string): void {
     const text = this.settings(name);
-    const disks = /SBD_DEVICE=.*/.exec(text)?.[0].match(/\/dev\/\w+/g) ?? [];
+    const disks = (/-d .*/.exec(text) ?? /SBD_DEVICE=.*/.exec(text))?.[0].match(/\/dev\/\w+/g) ?? [];
     const alive = disks.flatMap((path) => this.storage.disks.get(path) ?? []);
     const slot = /-n (\w+)/.exec(text)?.[1] ?? name;
     for (const disk of alive) disk.slots.add(slot);
@@ -360,4 +365,81 @@ t.test('a blank disk replaces a failed one under the same path, without a restar
   await cluster.run('sbd device remove /dev/c', 'sbd device add /dev/c');
   cluster.storage.disks.delete('/dev/a');
   t.equal(cluster.fence('beta'), 'resets');
+});
+
+t.test('disks in SBD_OPTS override SBD_DEVICE, and a change of the disks replaces them', async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  cluster.editSettings('"-n', '"-d /dev/a -n');
+  await cluster.run(ADD, ...ROLLING, REMOVE, ...ROLLING);
+  t.equal(cluster.value('devices'), '/dev/b');
+});
+
+t.test('settings are read as systemd reads them', async (t) => {
+  for (const [from, to] of [
+    [/\n/g, '\r\n'],
+    [/DEVICE=/, 'DEVICE = '],
+  ] as const) {
+    const cluster = new SbdCluster(['/dev/a']);
+    cluster.editSettings(from, to);
+    await cluster.run('sbd configure watchdog-timeout=20');
+    t.same(
+      [cluster.value('stonith-watchdog-timeout'), cluster.storage.disks.get('/dev/a')?.timeouts[0]],
+      [undefined, 20],
+    );
+  }
+});
+
+t.test("systemd's start timeout covers every form of SBD_DELAY_START", async (t) => {
+  for (const [disks, delay, line] of [
+    [['/dev/a'], 'yes', 'sbd configure watchdog-timeout=60'],
+    [['/dev/a'], '1', 'sbd configure watchdog-timeout=10 msgwait-timeout=120'],
+    [['/dev/a'], '2min', ADD],
+    [['/dev/a'], 'yes', 'pcs stonith sbd device setup device=/dev/a watchdog-timeout=60 msgwait-timeout=120 --yes'],
+    [[], 'no', `${ENABLE} SBD_DELAY_START=yes SBD_WATCHDOG_TIMEOUT=60`],
+  ] as const) {
+    const cluster = new SbdCluster(disks);
+    cluster.editSettings(/$/, `SBD_DELAY_START=${delay}\n`);
+    await cluster.run(line);
+    const dropIn = cluster.site.shell.node('beta').files.get('/etc/systemd/system/sbd.service.d/sbd_delay_start.conf');
+    t.ok(Number(/TimeoutSec=(\d+)/.exec(String(dropIn))?.[1]) > 120, `${delay}: ${line}`);
+  }
+});
+
+t.test('a node reads its slot at least once per watchdog timeout', async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  for (const line of ['sbd configure', 'pcs stonith sbd device setup device=/dev/a --yes'])
+    t.match(await cluster.attempt(`${line} loop-timeout=30`), { ok: false, said: /loop timeout \(30s\)/ });
+  await cluster.run('sbd configure loop-timeout=2');
+});
+
+const HOST_NAME = '/proc/sys/kernel/hostname';
+
+t.test('without -n, the slot is that of the host name', async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  cluster.editSettings(/-n \w+/, '');
+  cluster.site.shell.node('beta').files.set(HOST_NAME, Buffer.from('Beta.example.com\n'));
+  t.match(await cluster.attempt('sbd configure watchdog-timeout=20'), { ok: true });
+  t.same([...(cluster.storage.disks.get('/dev/a')?.slots ?? [])], ['host', 'beta.example.com', 'gamma']);
+});
+
+t.test('init names a node whose host has another name, and fences only if the names match', async (t) => {
+  const site = new PcsdSite(directory, { members: NAMES }, { program: new SharedDisks().program });
+  const { step, node } = site.shell;
+  const { files } = node('beta');
+  files.set(HOST_NAME, Buffer.from('beta.example.com\n'));
+  const init = 'cluster init sbd -y -s /dev/a';
+  for (const line of [init, 'cluster restart --all']) t.ok((await step(line)).ok);
+  const named = files.get(SBD_FILE) as Buffer;
+  t.match(String(named), 'SBD_OPTS="-n beta"');
+  files.set(SBD_FILE, Buffer.from(String(named).replace('-n beta', '')));
+  t.match(await step(init), { ok: false, said: /beta.example.com.*sbd-wrong-name/ });
+  files.set(SBD_FILE, named);
+  t.match(await step(init), { ok: true });
+});
+
+t.test('a change follows the newer names of the fencing properties', async (t) => {
+  const cluster = new SbdCluster([]);
+  cluster.editCib('stonith-', 'fencing-');
+  t.match(await cluster.attempt('sbd configure watchdog-timeout=60'), { ok: true });
+  t.equal(cluster.value('fencing-watchdog-timeout'), '120s');
 });

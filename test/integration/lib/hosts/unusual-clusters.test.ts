@@ -135,3 +135,48 @@ t.test('pcs warns that a rename invalidates the qdevice certificate', async (t) 
   const site = new PcsdSite(directory, { members: PAIR, stopped: PAIR, hasDevice: true });
   t.match(await site.pcs('cluster rename shop'), { code: 0, stderr: /certificate has the old name/ });
 });
+
+t.test('enable reverts disable', async (t) => {
+  const { step, node } = new Site(directory, { members: PAIR }).shell;
+  for (const line of ['cluster disable', 'cluster enable']) t.ok((await step(line)).ok);
+  t.ok(node('host').services.get('corosync')?.enabled);
+});
+
+t.test('a quorum section with which Corosync would not start is not distributed', async (t) => {
+  for (const [edit, reason] of [
+    [['quorum {', 'quorum {\ntwo_node: 1'], /combined with two_node/],
+    [['quorum {', 'quorum {\nauto_tie_breaker: 1'], /combined with auto_tie_breaker/],
+    [[' votes: 1\n', ''], /device.votes is required/],
+    [['expected_votes: 3', 'expected_votes: 2'], /at least 3/],
+  ] as const) {
+    const site = new PcsdSite(directory, { members: PAIR, hasDevice: true, edit });
+    t.match(await site.shell.step('corosync push'), { ok: false, said: reason });
+    t.match(await site.pcs('cluster sync'), { code: 1, stderr: reason });
+  }
+});
+
+t.test("a link's port and transport change only at a restart", async (t) => {
+  for (const option of ['mcastport=6000', 'knet_transport=sctp']) {
+    const { step } = new Site(directory, { members: PAIR }).shell;
+    const { said, log } = await step(`corosync link update 0 options ${option}`);
+    t.match(said, 'cluster restart --all');
+    t.notMatch(log.join(), 'corosync-cfgtool -R');
+  }
+});
+
+t.test('pull makes the files identical', async (t) => {
+  const { step } = new Site(directory, { members: PAIR, edit: ['web', 'shop'] }).shell;
+  await step('corosync pull beta');
+  t.equal((await step('corosync diff beta')).said, '');
+});
+
+t.test("the crash test does not take one of sbd's other processes for a restart", async (t) => {
+  let pids = ['12', '11', '10'];
+  const program: Program = ([name, ...args]) => {
+    if (name === 'kill') pids = pids.filter((pid) => !args.includes(pid));
+    return name === 'pidof' ? { stdout: pids.slice(0, args.includes('-s') ? 1 : 3).join(' ') } : undefined;
+  };
+  const { step } = new Site(directory, { members: PAIR, hasSbd: true }, { program }).shell;
+  t.match(await step('cluster crash_test --kill-sbd --force'), { ok: false, said: /not restarted/ });
+  t.same(pids, []);
+});

@@ -41,3 +41,9 @@ t.test('the delay follows the first node, until the operator changes it', async 
   t.equal(values(fitted(two, 'b', 'c')), values(two).replace('a:', 'b:'));
   t.equal(values(fitted(two.replace('a:15s', 'b:15s'), 'a', 'b', 'c')), 'pcmk_delay_base=b:15s');
 });
+
+t.test('a node that corosync.conf lists only by address has its name in the CIB', async (t) => {
+  const root = parseXml(cib().replace('<resources>', '<nodes><node id="1" uname="a"/></nodes>$&'));
+  fitRace(root, conf('10.0.0.1', '10.0.0.2').replaceAll('name:', 'ring0_addr:'), 0);
+  t.match(values(serialize(root)), 'pcmk_delay_base=a:15s');
+});

@@ -30,11 +30,14 @@ t.test('start, stop, enable and disable default to the local node', async (t) =>
   t.same(await step('cluster enable beta gamma'), {
     ok: true,
     said: 'INFO: Cluster services enabled on beta\nINFO: Cluster services enabled on gamma\n',
-    log: ['beta: systemctl enable pacemaker.service', 'gamma: systemctl enable pacemaker.service'],
+    log: ['pacemaker', 'corosync'].flatMap((unit) =>
+      ['beta', 'gamma'].map((name) => `${name}: systemctl enable ${unit}.service`),
+    ),
   });
   t.ok(node('beta').services.get('pacemaker')?.enabled);
   t.same((await step('cluster disable --now gamma')).log, [
     'gamma: systemctl disable pacemaker.service',
+    'gamma: systemctl disable corosync.service',
     'gamma: systemctl stop pacemaker.service',
     'gamma: systemctl stop corosync.service',
   ]);
@@ -46,7 +49,11 @@ t.test('the qdevice starts and stops with the nodes', async (t) => {
   install(node('host'), 'corosync-qdevice');
   t.match((await step('cluster start')).log, [/corosync/, /start corosync-qdevice/, /pacemaker/]);
   t.match((await step('cluster stop')).log, [/stop pacemaker/, /stop corosync-qdevice/, /stop corosync\.service/]);
-  t.match((await step('cluster enable')).log, [/enable pacemaker/, /enable corosync-qdevice/]);
+  t.match((await step('cluster enable')).log, [
+    /enable pacemaker/,
+    /enable corosync\.service/,
+    /enable corosync-qdevice/,
+  ]);
 });
 
 t.test('failures are reported for each node', async (t) => {

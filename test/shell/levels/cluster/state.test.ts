@@ -84,7 +84,7 @@ t.test('crash_test needs confirmation and a running cluster', async (t) => {
   t.match(await step('cluster crash_test --kill-corosync --force'), {
     ok: true,
     said: /Process corosync\(pid 101\) is restarted!/,
-    log: ['host: pidof -s corosync', 'host: kill -9 100', 'host: pidof -s corosync'],
+    log: ['host: pidof corosync', 'host: kill -9 100', 'host: pidof corosync'],
   });
   t.match(await step('cluster crash_test --fence-node delta --force'), { ok: false, said: /"delta" not in cluster/ });
   const { log } = await step('cluster crash_test --split-brain-iptables --force');
