@@ -114,12 +114,15 @@ export function withRaceDelays(
 ): Step[] {
   const { hosts, context } = engine;
   const fitting = (text: string | undefined) => (cib: Element) => fitRace(cib, text, context.now().getTime());
-  const apply = async (text: string | undefined): Promise<boolean> => {
+  const isPair = winnerIn(configuration) !== undefined;
+  let isDeferred = false;
+  const apply = async (text: string | undefined, mayDefer = false): Promise<boolean> => {
     try {
       return await editCib(engine, fitting(text));
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      if (error.code !== 'ENOTCONN') engine.warn(`Could not adjust the two-node fencing delays: ${error.message}`);
+      if (error.code === 'no_quorum' && mayDefer) isDeferred = true;
+      else if (error.code !== 'ENOTCONN') engine.warn(`Could not adjust the two-node fencing delays: ${error.message}`);
       return false;
     }
   };
@@ -133,10 +136,12 @@ export function withRaceDelays(
       return startsHost || reachesAll ? editsCib(fitting(configuration))(setup) : setup;
     },
     async run() {
-      hasChanged = await apply(configuration);
+      hasChanged = await apply(configuration, isPair && !isDeferred);
       if (hasChanged) engine.note('Adjusted the two-node fencing delays');
     },
     undo: async () => hasChanged && apply(await hosts.readConfiguration(context.host)),
   };
-  return winnerIn(configuration) === undefined ? [...steps, step] : [step, ...steps];
+  // The CIB refuses edits without quorum, which the steps may restore.
+  const retry: Step = { name: 'fencing', run: async () => isDeferred && step.run?.() };
+  return isPair ? [step, ...steps, retry] : [...steps, step];
 }

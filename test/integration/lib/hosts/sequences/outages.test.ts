@@ -1,7 +1,9 @@
 /** Sequences with an outage that are too rare for the random test. */
+
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import t from 'tap';
+import { CibError } from '../../../../../cib/result/error.js';
 import { Cluster } from './cluster.js';
 
 const directory = t.testdir();
@@ -157,4 +159,18 @@ t.test('removing a skipped node that has quorum with an lms device needs --force
   const remove = 'pcs cluster node remove delta --skip-offline';
   t.match(await run(cluster, remove), /^refused.*may have quorum/s);
   t.ok(await cluster.run(`${remove} --force`));
+});
+
+t.test('a pair that regains quorum by a removal gets its fencing delays', async (t) => {
+  const cluster = clusterWith(['/dev/a'], [1, 1, 1, 1]);
+  const { session, step, saved } = cluster.site.shell;
+  await step('cluster stop gamma delta');
+  const client = await session.cib();
+  const call = client.call.bind(client);
+  client.call = (request) =>
+    request.operation === 'query' || cluster.site.withQuorum().includes('host')
+      ? call(request)
+      : Promise.reject(new CibError('no_quorum'));
+  t.match(await step('cluster remove -y gamma delta'), { ok: true });
+  t.ok(saved().includes('host:15s'));
 });
