@@ -29,7 +29,11 @@ export async function askFencer(context: SetupContext, args: readonly string[], 
  * @returns the warnings of a forced request that failed
  * @throws CibError `ENOTCONN` if the request fails
  */
-export async function forgetMember(context: SetupContext, node: string, force: boolean): Promise<readonly string[]> {
+export async function purgeNodeFromCaches(
+  context: SetupContext,
+  node: string,
+  force: boolean,
+): Promise<readonly string[]> {
   const { status, complaints } = await context.runTool('crm_node', ['--force', '-R', node]);
   if (status === 0) return [];
   const problem = `the controller could not remove the node: ${complaints.trim()}`;

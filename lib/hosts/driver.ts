@@ -65,7 +65,7 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
       await lock.waitFor(operation.nodes, operation.lockTimeoutSeconds ?? 0);
       if (operation.nodes.length > 0) engine.baseline?.check();
       isLocked = true;
-      await takeSteps(engine, await guardedPlan(engine, operation, lock), begun);
+      await runSteps(engine, await guardedPlan(engine, operation, lock), begun);
     } catch (error) {
       hasFailed = true;
       const wasInterrupted = engine.interruption.beginCleanup();
@@ -111,7 +111,7 @@ async function showPlan({ note }: HostEngine, steps: readonly Step[]): Promise<v
 }
 
 /** Runs steps without a lock or a rollback. @param begun receives each step before it runs */
-export async function takeSteps(engine: HostEngine, steps: readonly Step[], begun: Step[] = []): Promise<void> {
+export async function runSteps(engine: HostEngine, steps: readonly Step[], begun: Step[] = []): Promise<void> {
   for (const step of steps) {
     try {
       const isDone = await step.isDone?.();

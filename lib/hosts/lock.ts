@@ -17,7 +17,7 @@ export interface LockOwner {
   readonly startTime: string;
 }
 
-/** Admits one operation on the cluster's hosts at a time. It is a file on each node, which a dead owner loses. */
+/** Admits one operation on the cluster's hosts at a time. It is a file on each node; a stale one is taken over. */
 export class ClusterLock {
   private readonly self: string;
   private readonly held = new Set<string>();

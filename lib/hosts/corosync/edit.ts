@@ -51,7 +51,7 @@ export function linkNumbers(root: Section): number[] {
     .sort((a, b) => a - b);
 }
 
-/** Add a node with the lowest free id. @param addresses one for each link, in the order of their numbers */
+/** Adds a node with the lowest free id. @param addresses one for each link, in the order of their numbers */
 export function insertNode(root: Section, name: string | undefined, addresses: readonly string[]): void {
   const ids = new Set(nodeSections(root).map((node) => Number(valueIn(node, 'nodeid'))));
   let id = 1;
@@ -75,7 +75,7 @@ export const interfacesOf = (root: Section, link: number | string): Section[] =>
     (section) => (valueIn(section, 'linknumber') ?? valueIn(section, 'ringnumber') ?? '0') === String(link),
   );
 
-/** Set the options of a link. Its section exists only while it has some. */
+/** Sets the options of a link. Its section exists only while it has some. */
 export function setLinkOptions(root: Section, link: number | string, options: Values): void {
   const sections = interfacesOf(root, link);
   const values = new Map(options);
@@ -95,7 +95,7 @@ export function deleteLink(root: Section, link: number | string): void {
   for (const node of nodeSections(root)) setValue(node, addressKey(link), undefined);
 }
 
-/** Configure the quorum device, replacing any other. @param subsections the model's options and the heuristics */
+/** Configures the quorum device, replacing any other. @param subsections the model's options and the heuristics */
 export function replaceDevice(root: Section, values: Values, subsections: Readonly<Record<string, Values>>): void {
   deleteDevice(root);
   const device = appendTo(root, 'quorum', 'device');

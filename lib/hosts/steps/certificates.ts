@@ -13,7 +13,7 @@ export async function installCertificate({ certificate }: Hosts, node: string, e
   if (bundle) await certificate(node, 'import', bundle);
 }
 
-/** Has the qnetd host sign a new key for the cluster. @param local one of the nodes */
+/** Generates a key for the cluster, which the qnetd host signs. @param local one of the nodes */
 export function certificateStep(
   hosts: Hosts,
   local: NodeAccess,

@@ -25,7 +25,7 @@ export interface NodeRemoval {
   forget(node: string, via: string): Promise<void>;
 }
 
-/** The record by which a second run knows the node goes last: its CIB entry, or this host's own corosync.conf. */
+/** A second run finds the node by its CIB entry or this host's corosync.conf, so those are deleted last. */
 export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Promise<Step[]> {
   const { hosts, context } = engine;
   const down = await unreachableNodes(engine, removal);

@@ -9,7 +9,7 @@ import { clusterOptions, defaultsOf, primitive } from '../../editing/make.js';
 import { configure } from '../../editing/workspace/configure.js';
 import { newConfiguration, transportWarning } from '../../hosts/corosync/create.js';
 import { configurationFile, configurationText, readConfiguration } from '../../hosts/corosync/file.js';
-import { runOperation, type Step, takeSteps } from '../../hosts/driver.js';
+import { runOperation, runSteps, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesInConfiguration } from '../../hosts/members.js';
@@ -187,7 +187,7 @@ function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: 
           name: 'sbd',
           title: 'Configuring SBD',
           run: async () =>
-            takeSteps(setup, await prepareSbdSteps(setup, [setup.context.host], sbd, device !== undefined)),
+            runSteps(setup, await prepareSbdSteps(setup, [setup.context.host], sbd, device !== undefined)),
         }
       : { name: 'sbd', run: () => accessTo(setup).disable('sbd') },
     { name: 'cluster', run: () => eraseCib(accessTo(setup)) },
@@ -211,7 +211,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
   if (sbd)
     steps.push({
       name: 'cluster',
-      run: async () => takeSteps(setup, await enableFencingSteps(setup, [context.host])),
+      run: async () => runSteps(setup, await enableFencingSteps(setup, [context.host])),
     });
   if (adminAddress === undefined) return steps;
   const monitor = { interval: '10', timeout: '20' };

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { isNewerFeatureSet } from '../../../cib/document/empty.js';
 import { CibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
-import { type Step, takeSteps, waitUntil } from '../../hosts/driver.js';
+import { runSteps, type Step, waitUntil } from '../../hosts/driver.js';
 import { everywhere, ifReachable, nodeError, nodesWhere, onEach } from '../../hosts/fanout.js';
 import { must, type Setup } from '../../hosts/setup.js';
 import type { Fanout } from '../../hosts/steps/stack.js';
@@ -54,7 +54,7 @@ function maintenanceStep(migration: Migration): Step {
     timeoutMs: REJOIN_TIMEOUT_MS,
     async undo() {
       if (restart.stopped.length === 0) return enter.undo?.();
-      await takeSteps(setup, leaveSteps(migration));
+      await runSteps(setup, leaveSteps(migration));
       return finishNodes(setup, survivors(migration), []);
     },
   };

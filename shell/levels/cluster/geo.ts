@@ -3,7 +3,7 @@ import { initArbitrator, initGeo, joinGeo, parseClusters } from '../../../lib/se
 import { made } from '../../grammar/argument.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
-import { setupFor } from './manner.js';
+import { setupFor } from './host-engine.js';
 import { AGENT, COMMON_OPTIONS, DRY_RUN } from './setup.js';
 
 /** The commands for geo clusters. */

@@ -11,7 +11,7 @@ import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import { EFFECT_OUTPUT } from '../configure/impact.js';
-import { setupFor } from './manner.js';
+import { setupFor } from './host-engine.js';
 import { COMMON_OPTIONS } from './setup.js';
 
 const INPUTS_BEFORE_MIGRATION = 20;

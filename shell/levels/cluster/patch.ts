@@ -4,7 +4,7 @@ import { free } from '../../grammar/expectation.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
-import { setupFor } from './manner.js';
+import { setupFor } from './host-engine.js';
 import { COMMON_OPTIONS } from './setup.js';
 
 const DEFAULT_TIMEOUT_SECONDS = 1800;

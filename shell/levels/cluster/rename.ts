@@ -13,7 +13,7 @@ import { word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
-import { setupFor } from './manner.js';
+import { setupFor } from './host-engine.js';
 
 export const RENAME = command({
   name: 'rename',

@@ -10,7 +10,7 @@ import { isLab } from '../../../lib/os/lab.js';
 import { isActive, isStopped } from '../../../lib/os/processes/services.js';
 import { type Command, type CommandResult, command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
-import { setupFor } from './manner.js';
+import { setupFor } from './host-engine.js';
 import { chosenNodes, type NodeChoice, nodeChoice } from './nodes.js';
 
 /** A command on several nodes, which goes on without those that fail. */

@@ -12,7 +12,7 @@ import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '.
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { NODE } from '../arguments.js';
-import { setupFor } from './manner.js';
+import { setupFor } from './host-engine.js';
 
 /** The commands that create a cluster, and add and remove nodes. */
 

@@ -6,7 +6,7 @@ import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { NODE } from '../arguments.js';
-import { setupFor } from './manner.js';
+import { setupFor } from './host-engine.js';
 import { COMMON_OPTIONS } from './setup.js';
 
 const OPTIONS = {

@@ -10,7 +10,7 @@ import type { Setup } from '../../../lib/hosts/setup.js';
 import { isLab } from '../../../lib/os/lab.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Session } from '../../session.js';
-import { setupFor } from '../cluster/manner.js';
+import { setupFor } from '../cluster/host-engine.js';
 
 /** Accepts --dry-run before or after the arguments. */
 export const withDryRun = <Input>(grammar: Grammar<Input>): Grammar<{ input: Input; dryRun: boolean }> => ({

@@ -3,7 +3,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
 import { deleteNode } from '../../../lib/editing/workspace/change.js';
 import { nodeNamed, nodesOf } from '../../../lib/editing/workspace/nodes.js';
-import { askFencer, forgetMember } from '../../../lib/hosts/controller.js';
+import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks, succeeded, unconfirmed } from '../../result.js';
@@ -34,14 +34,14 @@ export const DELETE = command({
     requireCapability(client, 'nodeRemoval');
     if (isOnline && client.backend === 'live') {
       // A running node would rejoin at once.
-      const { setupFor } = await import('../cluster/manner.js');
+      const { setupFor } = await import('../cluster/host-engine.js');
       const { removeFromCluster } = await import('../../../lib/setup/bootstrap/remove.js');
       await removeFromCluster(await setupFor(session, { quiet: false, yes: true }), [name], true);
       await session.disconnect();
       return remarks(`node ${name} deleted`);
     }
     const [problem, ...rest] =
-      client.backend === 'live' ? await forgetMember(session, name, session.options.force) : [];
+      client.backend === 'live' ? await purgeNodeFromCaches(session, name, session.options.force) : [];
     if (problem !== undefined) session.say('warning', problem);
     for (const line of rest) session.say('info', line);
     await deleteNode(client, name);

@@ -9,7 +9,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import type { CommandResult } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { setupFor } from '../cluster/manner.js';
+import { setupFor } from '../cluster/host-engine.js';
 
 /** The local SBD configuration, and the cluster's nodes. */
 export interface SbdState {

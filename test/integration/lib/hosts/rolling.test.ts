@@ -10,7 +10,7 @@ import { patchCluster } from '../../../../lib/patching/patch.js';
 import { migrate } from '../../../../lib/setup/migration/migrate.js';
 import { upgrade } from '../../../../lib/setup/upgrade/upgrade.js';
 import { interruptible } from '../../../../shell/interruption.js';
-import { setupFor } from '../../../../shell/levels/cluster/manner.js';
+import { setupFor } from '../../../../shell/levels/cluster/host-engine.js';
 import { repository } from '../../../harness/repository.js';
 import { scaled } from '../../../harness/scale.js';
 import { type FakeNode, LOCK } from '../../../lib/hosts/fake.js';
