@@ -34,13 +34,8 @@ export function infrastructureOf(
   };
   const answerAmong = (names: readonly string[], target: string, works: World['works']): FencingAnswer => {
     const broken = names.flatMap((node) => fencerOf(node).devices.filter(({ id }) => !works(id, node)));
-    const fencers = new Map(
-      names.map((node) => [
-        node === target ? '' : node,
-        { ...fencerOf(node), devices: fencerOf(node).devices.filter((device) => !broken.includes(device)) },
-      ]),
-    );
-    const plan = fencingPlan({ fencers, sbd, rehearsals }, target);
+    const fencers = new Map(names.map((node) => [node === target ? '' : node, fencerOf(node)]));
+    const plan = fencingPlan({ fencers, sbd, rehearsals }, target, broken);
     const ids = [...new Set(broken.map(({ id }) => id))].join(', ');
     return answerOf(plan, ids ? `${ids} does not work` : whyImpossible({ fencers, sbd, rehearsals }, plan));
   };

@@ -37,6 +37,8 @@ export interface FencingPlan {
   readonly hasTopology: boolean;
   /** Seconds that the cluster waits for the target to self-fence, if it does. */
   readonly watchdog: number | undefined;
+  /** The fencer then gives up. It falls back on the watchdog only if no node offers a device of that level. */
+  readonly lastLevelFails: boolean;
 }
 
 export const QUERY_ACTIONS: ReadonlySet<string> = new Set(['monitor', 'list', 'list-status', 'status', 'metadata']);
@@ -46,42 +48,53 @@ export const isHeuristic = ({ agent, parameters }: FencingDevice): boolean =>
   agent.startsWith('fence_heuristics_') ||
   ['reboot', 'off'].some((action) => QUERY_ACTIONS.has(parameters[`pcmk_${action}_action`] ?? ''));
 
-/** fence_kdump succeeds only for a node that writes a crash dump. */
-export const isolates = (device: FencingDevice): boolean => !isHeuristic(device) && device.agent !== 'fence_kdump';
+/** Succeeds only for a node that writes a crash dump. */
+const KDUMP_AGENT = 'fence_kdump';
+
+export const isolates = (device: FencingDevice): boolean => !isHeuristic(device) && device.agent !== KDUMP_AGENT;
 
 export const usesSbd = ({ agent }: Pick<FencingDevice, 'agent'>): boolean => SBD_AGENTS.includes(agent);
 
-export const canFence = ({ effective, watchdog }: FencingPlan): boolean =>
-  effective !== undefined || watchdog !== undefined;
+export const canFence = ({ effective, watchdog, lastLevelFails }: FencingPlan): boolean =>
+  effective !== undefined || (watchdog !== undefined && !lastLevelFails);
 
 type Fencers = Pick<Protection, 'fencers' | 'rehearsals' | 'sbd'>;
 
-export function fencingPlan(protection: Fencers, target: string): FencingPlan {
+/** @param broken entries of `protection.fencers` that fail when they are used */
+export function fencingPlan(protection: Fencers, target: string, broken: readonly FencingDevice[] = []): FencingPlan {
   const [configuration] = protection.fencers.values();
   const topology = new Topology();
   for (const level of configuration?.levels ?? []) topology.add(level);
   const configured = configuration && topology.levelsOf(target, configuration.hasAttribute);
-  const steps = usableSteps(protection, target);
+  const steps = usableSteps(protection, target, broken);
   const levels = (configured ? [...configured.values()] : [...steps.keys()].map((id) => [id]))
     .filter((ids) => ids.every((id) => steps.has(id)))
     .map((ids) => ids.flatMap((id) => steps.get(id) ?? []));
   const watchdog = configuration?.watchdog;
+  const lastLevel = [...(configured?.values() ?? [])].at(-1);
+  const obstacle = lastLevel?.find((id) => !steps.has(id) || steps.get(id)?.device.agent === KDUMP_AGENT);
+  const isOffered = (id: string): boolean => usableSteps({ ...protection, rehearsals: new Map() }, target, []).has(id);
   return {
     target,
     levels,
     effective: levels.find((level) => level.some(({ device }) => isolates(device))),
     hasTopology: configured !== undefined,
     watchdog: watchdog && includesName(watchdog.nodes, target) ? watchdog.timeout / 1000 : undefined,
+    lastLevelFails: obstacle !== undefined && isOffered(obstacle),
   };
 }
 
-function usableSteps({ fencers, rehearsals, sbd }: Fencers, target: string): Map<string, FencingStep> {
+function usableSteps(
+  { fencers, rehearsals, sbd }: Fencers,
+  target: string,
+  broken: readonly FencingDevice[],
+): Map<string, FencingStep> {
   const disks = [...sbd.values()].flatMap(({ headers }) => headers);
   const steps = new Map<string, FencingStep>();
   for (const [survivor, { devices }] of fencers) {
     if (survivor === target) continue;
     const rehearsal = rehearsals.get(survivor);
-    for (const configured of devices.filter(({ id }) => id !== WATCHDOG_ID)) {
+    for (const configured of devices.filter((each) => each.id !== WATCHDOG_ID && !broken.includes(each))) {
       const device = makeDevice(configured, { ...UNKNOWN_AGENT, actions: ['reboot'] });
       const result = rehearsal
         ?.find((each) => each.device === device.id)

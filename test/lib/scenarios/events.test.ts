@@ -296,6 +296,18 @@ t.test('sbd resets a node that has neither quorum nor a disk', async (t) => {
   );
 });
 
+t.test('the watchdog does not replace a last topology level that fails', async (t) => {
+  const withLevels = (levels: string) =>
+    running([POWER, 'primitive dump stonith:fence_kdump', DISKLESS, `fencing_topology ${levels}`, ...WEB]);
+  const [recovered, blocked] = ['fail node1; expect web started not on node1', 'cannot be fenced'];
+  const single = await withLevels('power');
+  await check(t, single, `fail device power; ${recovered}`, blocked);
+  await check(t, single, `stop power; ${recovered}`);
+  await check(t, await withLevels('dump'), recovered, blocked);
+  const fallback = ['primitive watchdog stonith:fence_watchdog', 'fencing_topology power watchdog'];
+  await check(t, await running([POWER, DISKLESS, ...fallback, ...WEB]), `fail device power; ${recovered}`);
+});
+
 t.test('events during a split', async (t) => {
   const on = await running([POWER, ...WEB]);
   await check(t, on, 'fail device power; isolate node1; standby node1; heal; expect web started not on node1');
