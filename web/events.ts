@@ -10,7 +10,12 @@ const HEARTBEAT = 5000;
 const BACKLOG = 4 * 1024 * 1024;
 
 /** Server-sent events: the changes of a feed since the version that the browser has, until it goes. */
-export function streamEvents({ request, response, query }: Exchange, feed: Feed, clock: Clock): void {
+export function streamEvents(
+  { request, response, query }: Exchange,
+  feed: Feed,
+  clock: Clock,
+  isAuthorized: () => boolean,
+): void {
   response.writeHead(200, {
     ...SECURITY_HEADERS,
     'Content-Type': 'text/event-stream',
@@ -30,6 +35,11 @@ export function streamEvents({ request, response, query }: Exchange, feed: Feed,
   const stop = feed.listen(typeof last === 'string' ? last : (query.get('since') ?? undefined), tell);
   let cancel = clock.after(HEARTBEAT, beat);
   function beat(): void {
+    if (!isAuthorized()) {
+      stop();
+      response.end();
+      return;
+    }
     write('event: beat\ndata:\n\n');
     cancel = clock.after(HEARTBEAT, beat);
   }

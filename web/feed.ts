@@ -101,6 +101,8 @@ export class Feed {
       if (!(error instanceof CibError)) throw error;
       void this.client?.close();
       this.client = undefined;
+      // No notification announces that a hung daemon has recovered.
+      if (error.code === 'ETIME') this.isStale = true;
       const message = error.code === 'ENOTCONN' ? 'the cluster is not running on this host' : error.message;
       this.tell((this.state = { kind: 'lost', message }));
     }
@@ -127,11 +129,9 @@ export class Feed {
   /** Who may not see the states of nodes is not told by whom they were fenced. */
   private async fencing(client: LiveClient) {
     try {
-      if (this.user !== undefined) await client.call(READING_STATES);
+      if (this.user !== undefined) await answered(client.call(READING_STATES), this.clock);
       const fencer = await this.access.fencer();
-      const history = await fencer.history();
-      fencer.close();
-      return history;
+      return await answered(fencer.history(), this.clock).finally(() => fencer.close());
     } catch (error) {
       if (error instanceof CibError) return [];
       throw error;

@@ -17,6 +17,7 @@ import { writeAll } from '../lib/os/stdio.js';
 import { systemClock } from '../lib/os/time/clock.js';
 import { isAllowed } from '../lib/pcsd/access.js';
 import { PATHS, type PcsdHost } from '../lib/pcsd/host.js';
+import { administratorNamed } from '../lib/pcsd/login.js';
 import { systemHost } from '../lib/pcsd/system.js';
 import { answered } from './access.js';
 import { readAssets } from './assets.js';
@@ -61,6 +62,7 @@ export const runPcsd = (args: readonly string[]): Promise<number> =>
       secure: true,
       pcsWebUi: process.env['PCSD_PUBLIC_DIR'],
       identify: ({ user, password }, { logIn, address }) => logIn(String(user ?? ''), String(password ?? ''), address),
+      refresh: ({ name }) => administratorNamed(name),
       actsAs: ({ name }) => name,
       start: startNode,
       may: (user, need, host) => isAllowed(user, need, host.read(PATHS.settings)?.toString('utf8')),
@@ -81,6 +83,7 @@ async function serveOnLoopback(port: number, { host, takeKey, start }: LoopbackS
     ...world(),
     secure: false,
     identify: async ({ key }) => (takeKey(String(key)) ? { kind: 'accepted', user } : { kind: 'refused' }),
+    refresh: () => user,
     actsAs: () => undefined,
     may: () => true,
     start,

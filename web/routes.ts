@@ -4,10 +4,11 @@ import { isBound } from '../lib/clients/cib/guard.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
 import { dismissNotices } from '../lib/editing/journal/dropped.js';
 import type { Clock } from '../lib/os/time/clock.js';
+import type { Need } from '../lib/pcsd/access.js';
 import type { Answer, Exchange } from '../lib/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../lib/pcsd/host.js';
 import type { ClusterAccess } from './access.js';
-import { type Consent, carryOut, commandsOf, plan, textOf } from './change/plan.js';
+import { type Consent, carryOut, commandsOf, type Planner, plan, textOf } from './change/plan.js';
 import type { Previews } from './change/previews.js';
 import { type ChangeRequest, isChangeRequest, isRevision } from './change/request.js';
 import { streamEvents } from './events.js';
@@ -30,6 +31,8 @@ export interface Visit {
   readonly feeds: ClusterFeeds;
   readonly previews: Previews;
   readonly clock: Clock;
+  /** Checks the session and a pcsd permission as they are now. */
+  may(need: Need): boolean;
   start(node: string | undefined, host: PcsdHost): Promise<Ran>;
 }
 
@@ -99,12 +102,14 @@ async function confirm(client: LiveClient, revision: string): Promise<void> {
   await client.call({ operation: 'confirm' });
 }
 
+const plannerOf = ({ previews, clock, may }: Visit): Planner => ({ previews, now: clock.now, mayGrant: may('grant') });
+
 /** Below `/page`. */
 export const ROUTES: Readonly<Record<string, Route>> = {
   events: {
     method: 'GET',
-    run({ as, exchange, feeds, clock }) {
-      streamEvents(exchange, feeds.of(as), clock);
+    run({ as, exchange, feeds, clock, may }) {
+      streamEvents(exchange, feeds.of(as), clock, () => may('read'));
       return undefined;
     },
   },
@@ -143,11 +148,9 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   },
   confirm: resolving('crm cib confirm', confirm),
   dismiss: resolving('crm cib dismiss', dismissNotices),
-  plan: changing(async (client, request, _, { previews, clock }) =>
-    json(await plan(client, request, { previews, now: clock.now })),
-  ),
-  apply: changing(async (client, request, consent, { previews, clock }) =>
-    json(await carryOut(client, request, consent, { previews, now: clock.now })),
+  plan: changing(async (client, request, _, visit) => json(await plan(client, request, plannerOf(visit)))),
+  apply: changing(async (client, request, consent, visit) =>
+    json(await carryOut(client, request, consent, plannerOf(visit))),
   ),
 };
 

@@ -5,12 +5,12 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { Clock } from '../lib/os/time/clock.js';
-import type { User } from '../lib/pcsd/access.js';
+import { type Need, SUPERUSER, type User } from '../lib/pcsd/access.js';
 import type { Areas } from '../lib/pcsd/exchange.js';
 import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../lib/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../lib/pcsd/host.js';
 import type { LogInResult } from '../lib/pcsd/login.js';
-import { userOf } from '../lib/pcsd/remote.js';
+import { claimedUser, userOf } from '../lib/pcsd/remote.js';
 import type { ClusterAccess } from './access.js';
 import { Previews } from './change/previews.js';
 import { Document } from './document.js';
@@ -32,10 +32,12 @@ export interface SiteOptions {
   readonly pcsWebUi?: string | undefined;
   /** Find out who it is by what the log-in form has sent. */
   identify(form: LogInForm, exchange: Exchange): Promise<LogInResult>;
+  /** A session's user with their current groups; undefined if they may no longer log in. */
+  refresh(user: User): User | undefined;
   /** As whom the CIB is asked for somebody; undefined: as this process. */
   actsAs(user: User): string | undefined;
   /** Whether somebody may look, or change something, as far as it is not for the CIB's ACLs to say. */
-  may(user: User, need: 'read' | 'write', host: PcsdHost): boolean;
+  may(user: User, need: Need, host: PcsdHost): boolean;
   /** Start the cluster's services on a node; on this host, if none is named. */
   start(node: string | undefined, host: PcsdHost): Promise<Ran>;
 }
@@ -85,10 +87,25 @@ class Site {
     }
     const route = Object.hasOwn(ROUTES, path) ? ROUTES[path] : undefined;
     if (!route || route.method !== request.method) return failure(404, 'Page not found.');
-    const { access, clock, actsAs, may, start } = this.options;
+    const { access, clock, actsAs, start } = this.options;
     const { user } = visitor;
-    if (!may(user, route.method === 'GET' ? 'read' : 'write', host)) return failure(403, 'Permission denied.');
-    return route.run({ as: actsAs(user), exchange, access, feeds: this.feeds, previews: this.previews, clock, start });
+    // Only hacluster's token can act as another user. Any other would lend its owner's rights to the caller.
+    if (visitor.isForwarded && ![undefined, SUPERUSER, user.name].includes(claimedUser(exchange))) return WRONG_TOKEN;
+    const may = (need: Need): boolean => {
+      const current = this.visitorOf(exchange);
+      return current !== undefined && this.options.may(current.user, need, host);
+    };
+    if (!may(route.method === 'GET' ? 'read' : 'write')) return failure(403, 'Permission denied.');
+    return route.run({
+      as: actsAs(user),
+      exchange,
+      access,
+      feeds: this.feeds,
+      previews: this.previews,
+      clock,
+      may,
+      start,
+    });
   };
 
   /** The same of another cluster. */
@@ -96,11 +113,12 @@ class Site {
     const user = this.loggedIn(exchange.request);
     if (!user) return NOBODY;
     if (exchange.request.method === 'POST' && !isOwn(exchange.request)) return FOREIGN;
-    return forward(exchange, user);
+    return forward(exchange, user, () => this.loggedIn(exchange.request) !== undefined);
   };
 
   private loggedIn(request: IncomingMessage): User | undefined {
-    return this.sessions.find(this.cookie.in(request), this.options.clock.now());
+    const user = this.sessions.find(this.cookie.in(request), this.options.clock.now());
+    return user && this.options.refresh(user);
   }
 
   private visitorOf(exchange: Exchange): Visitor | undefined {
@@ -160,6 +178,7 @@ class Site {
 
 const NOBODY = failure(401, 'Your session has expired.');
 const UNSEEN: State = { kind: 'lost', message: 'permission denied' };
+const WRONG_TOKEN = failure(403, "This host was authenticated as another user. Run 'pcs host auth' as hacluster.");
 const FOREIGN = failure(403, 'Cross-origin request refused.');
 
 /** `/` is the page, what it asks for is below `/page`, and below `/via/HOST/page` that of another cluster. */

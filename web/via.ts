@@ -2,6 +2,7 @@ import { request as ask } from 'node:https';
 import { pipeline } from 'node:stream/promises';
 import { type KnownHosts, parseKnownHosts } from '../lib/clients/pcsd/known-hosts.js';
 import { connectPinned } from '../lib/clients/pcsd/pinning.js';
+import { STOP_TIMEOUT_SECONDS } from '../lib/corosync/stack.js';
 import type { User } from '../lib/pcsd/access.js';
 import type { Answer, Exchange } from '../lib/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../lib/pcsd/host.js';
@@ -16,9 +17,9 @@ import { failure } from './reply.js';
 const CONNECT_TIMEOUT_MS = 10_000;
 /** Of a request, what the other host has to know; no cookie of the browser is among them. */
 const FORWARDED = ['accept', 'accept-encoding', 'content-type', 'last-event-id'];
-/** The health check waits for every node and fence device. */
-const HEALTH_PATHS = ['/page/health', '/page/rehearse'];
-const HEALTH_TIMEOUT_MS = 600_000;
+/** These wait for other nodes, fence devices or stopping resources. */
+const SLOW_PATH = /^\/page\/(?:apply|health|incidents|plan|rehearse|start)$/;
+const SLOW_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
 
 const knownTo = (host: PcsdHost): KnownHosts['known_hosts'] =>
   parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8')).known_hosts;
@@ -26,7 +27,11 @@ const knownTo = (host: PcsdHost): KnownHosts['known_hosts'] =>
 export const hostsKnownTo = (host: PcsdHost): string[] => Object.keys(knownTo(host)).sort();
 
 /** @param exchange its path is `HOST/page/…` */
-export async function forward(exchange: Exchange, { name, groups }: User): Promise<Answer | undefined> {
+export async function forward(
+  exchange: Exchange,
+  { name, groups }: User,
+  isAuthorized: () => boolean,
+): Promise<Answer | undefined> {
   const { request, response, host, path } = exchange;
   const [, to = '', rest = ''] = /^([^/]+)(\/page\/\w+)$/.exec(path) ?? [];
   const hosts = knownTo(host);
@@ -57,10 +62,12 @@ export async function forward(exchange: Exchange, { name, groups }: User): Promi
       path: query === undefined ? rest : `${rest}?${query}`,
       headers: { ...headers, Cookie: cookies.join('; '), 'Content-Length': Buffer.byteLength(body) },
       createConnection: () => connection.socket,
-    }).setTimeout(HEALTH_PATHS.includes(rest) ? HEALTH_TIMEOUT_MS : CONNECT_TIMEOUT_MS);
+    }).setTimeout(SLOW_PATH.test(rest) ? SLOW_TIMEOUT_MS : CONNECT_TIMEOUT_MS);
     sent.on('response', (answer) => {
       sent.setTimeout(0);
       response.writeHead(answer.statusCode ?? 502, answer.headers);
+      // An event stream must not outlive the session.
+      answer.on('data', () => isAuthorized() || response.destroy());
       pipeline(answer, response).catch(() => {});
       resolve(undefined);
     });

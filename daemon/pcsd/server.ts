@@ -97,13 +97,13 @@ async function respond(
   response: ServerResponse,
   { host, logIn, areas, identify }: Service,
 ): Promise<Answer | undefined> {
-  const [whole = '', query = ''] = (request.url ?? '').split('?');
+  const [whole = '', ...query] = (request.url ?? '').split('?');
   const [, name = '', path = ''] = /^\/([^/]*)(?:\/(.*))?$/.exec(whole) ?? [];
   const area = Object.hasOwn(areas, name) ? areas[name] : undefined;
   if (!area) return { status: 404, body: 'Not found' };
   return area({
     ...{ request, response, path, host, logIn },
-    query: new URLSearchParams(query),
+    query: new URLSearchParams(query.join('?')),
     address: request.socket.remoteAddress ?? '',
     localUser: identify?.(request.socket),
     body: (largest = LARGEST) => bodyOf(request, largest),

@@ -52,6 +52,8 @@ const DEFAULT: readonly Permission[] = [{ type: 'group', name: ADMINISTRATORS, a
  */
 export function isAllowed({ name, groups }: User, need: Need, settings: string | undefined): boolean {
   if (name === SUPERUSER) return true;
+  // A token outlives the membership that was checked at login.
+  if (!groups.includes(ADMINISTRATORS)) return false;
   const allowed = permissionsBy(settings)
     .filter((entry) => (entry.type === 'user' ? entry.name === name : groups.includes(entry.name)))
     .flatMap(({ allow }) => allow);

@@ -1,4 +1,4 @@
-import { KeyObject } from 'node:crypto';
+import { createPrivateKey, KeyObject, X509Certificate } from 'node:crypto';
 
 /** A host's self-signed X.509 certificate and its private key, both as PEM. */
 export interface Certificate {
@@ -32,4 +32,15 @@ export async function selfSigned(name: string, now: number): Promise<Certificate
     certificate: `${certificate.toString('pem')}\n`,
     key: KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }) as string,
   };
+}
+
+/** Why pcsd could not start with this certificate and key; undefined if it could. */
+export function keyPairProblem(certificate: string | Buffer, key: string | Buffer): string | undefined {
+  let reason = 'key values mismatch';
+  try {
+    if (new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key))) return undefined;
+  } catch (error) {
+    reason = (error as Error).message;
+  }
+  return `SSL certificate does not match the key: ${reason}`;
 }

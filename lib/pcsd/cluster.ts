@@ -38,7 +38,7 @@ export async function startCluster(host: PcsdHost): Promise<Ran> {
 /** Pacemaker has to end while there is quorum, and before Corosync. @param component only that part */
 export async function stopCluster(host: PcsdHost, component?: string): Promise<Ran> {
   const only = COMPONENTS.find((each) => each === component);
-  const running = await unitsToStop(async (unit) => (await host.state(unit)).running, only);
+  const running = await unitsToStop(async (unit) => host.needsStop?.(unit) ?? (await host.state(unit)).running, only);
   const done = await controlAll(host, running, 'stop');
   const part = component === undefined ? '' : ` (${component})`;
   return done.status === 0 ? { status: 0, output: `Stopping Cluster${part}...\n` } : done;

@@ -46,6 +46,8 @@ export interface PcsdHost {
   /** What there is at a path: `device` is a block device; undefined if nothing is there. */
   kind(path: string): 'device' | 'other' | undefined;
   state(service: ServiceName): Promise<ServiceState>;
+  /** Whether the service is running, starting or stopping. Defaults to `state().running`. */
+  needsStop?(service: ServiceName): Promise<boolean>;
   control(service: ServiceName, verb: 'start' | 'stop' | 'enable' | 'disable'): Promise<Ran>;
   /** Run a program with these words; no shell reads them. */
   run(program: string, args: readonly string[], options?: RunOptions): Promise<Ran>;

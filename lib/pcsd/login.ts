@@ -22,6 +22,12 @@ export function groupsOf(name: string): string[] {
   return account ? accounts.groupsOf(account) : [];
 }
 
+/** Undefined unless the account exists and is in the group haclient. */
+export function administratorNamed(name: string): User | undefined {
+  const groups = groupsOf(name);
+  return groups.includes(ADMINISTRATORS) ? { name, groups } : undefined;
+}
+
 /** Log-ins by the system's accounts, for users in group haclient. */
 export function loginTo(host: PcsdHost, checkPassword: CheckPassword): LogIn {
   let trying = 0;
@@ -32,14 +38,14 @@ export function loginTo(host: PcsdHost, checkPassword: CheckPassword): LogIn {
     trying++;
     try {
       const isKnown = name !== '' && !/[\0-\x1f]/.test(name) && (await checkPassword(name, password));
-      const groups = isKnown ? groupsOf(name) : [];
-      if (!groups.includes(ADMINISTRATORS)) {
+      const user = isKnown ? administratorNamed(name) : undefined;
+      if (!user) {
         attempts = failed(attempts, address, host.now());
         host.log('warning', `Failed login of '${name.replace(/[^\w.@-]/g, '?').slice(0, 64)}' from ${address}`);
         return { kind: 'refused' };
       }
       host.log('notice', `Successful login of '${name}' from ${address}`);
-      return { kind: 'accepted', user: { name, groups } };
+      return { kind: 'accepted', user };
     } finally {
       trying--;
     }

@@ -28,7 +28,10 @@ export async function remote(exchange: Exchange): Promise<Answer> {
 /** `%ff` stands for a byte. */
 const bytesOf = (text: string): Buffer =>
   Buffer.from(
-    text.replaceAll('+', ' ').replace(/%([0-9a-f]{2})/gi, (_, byte) => String.fromCharCode(Number.parseInt(byte, 16))),
+    Buffer.from(text)
+      .toString('latin1')
+      .replaceAll('+', ' ')
+      .replace(/%([0-9a-f]{2})/gi, (_, byte) => String.fromCharCode(Number.parseInt(byte, 16))),
     'latin1',
   );
 
@@ -42,14 +45,21 @@ const formOf = (body: string): (readonly [string, string])[] =>
 
 const tokensOf = (host: PcsdHost) => parseTokens(host.read(PATHS.tokens)?.toString('utf8') ?? '[]');
 
-/** The owner of a request's token, or else the local user. Other hosts use hacluster's token, and name their caller. */
-export function userOf({ request, host, localUser }: Exchange): User | undefined {
-  const cookies = new Map(
+const cookiesOf = ({ request }: Exchange): ReadonlyMap<string, string> =>
+  new Map(
     (request.headers.cookie ?? '').split(';').map((cookie) => {
       const [name = '', ...value] = cookie.trim().split('=');
       return [name, value.join('=')] as const;
     }),
   );
+
+/** The user on whose behalf another host claims to send a request. */
+export const claimedUser = (exchange: Exchange): string | undefined => cookiesOf(exchange).get('CIB_user');
+
+/** The owner of a request's token, or else the local user. Other hosts use hacluster's token, and name their caller. */
+export function userOf(exchange: Exchange): User | undefined {
+  const { host, localUser } = exchange;
+  const cookies = cookiesOf(exchange);
   const token = cookies.get('token');
   const name = token ? tokensOf(host).find((entry) => entry.token === token)?.username : localUser?.name;
   if (name === undefined) return undefined;

@@ -9,13 +9,12 @@ import { writeDurably } from '../os/fs/write.js';
 import { isLab, nodeFile, withheld } from '../os/lab.js';
 import type { Log } from '../os/logging/log.js';
 import { startProgram } from '../os/processes/program.js';
-import { type Services, servicesBy } from '../os/processes/services.js';
+import { isStopped, type Services, servicesBy } from '../os/processes/services.js';
 import { ON_BEHALF, type PcsdHost, type RunOptions, type ServiceName } from './host.js';
+import { PCS_VERSION } from './version.js';
 
 /** Milliseconds that a program may take; a cluster may need long to stop. */
 const COMMAND_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
-/** The pcsd whose interface this is. Hosts of one cluster have to say the same: older ones need PCSD_VERSION. */
-const VERSION = '0.12.3';
 
 const namesIn = (directory: string): string[] =>
   readdirSync(directory, { withFileTypes: true }).map((entry) => entry.name + (entry.isDirectory() ? '/' : ''));
@@ -49,10 +48,11 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
     write: (path, content, mode, owner) =>
       tried(() => {
         const place = at(path);
-        mkdirSync(dirname(place), { recursive: true, mode: 0o750 });
+        const created = mkdirSync(dirname(place), { recursive: true, mode: 0o750 });
         writeDurably(place, content, mode);
         const account = owner === undefined || isLab(env) ? undefined : systemAccounts().byName(owner);
         if (account) chownSync(place, account.uid, account.gid);
+        if (account && created) chownSync(dirname(place), 0, account.gid);
       }),
     remove: (path) => tried(() => rmSync(at(path), { force: true, recursive: true })),
     kind: (path) => (exists(path) ? (statSync(at(path)).isBlockDevice() ? 'device' : 'other') : undefined),
@@ -60,7 +60,8 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
     ...servicesOf(servicesBy({ run: (_, [program = '', ...args]) => runApart(program, args) })),
     run,
     async version(service) {
-      if (service === 'pcsd') return env['PCSD_VERSION'] ?? VERSION;
+      // All hosts of a cluster must report the same version; PCSD_VERSION matches an older upstream pcsd.
+      if (service === 'pcsd') return env['PCSD_VERSION'] ?? PCS_VERSION;
       if (service === 'pacemaker') return PACEMAKER_VERSION;
       return /version '([\d.]+)/.exec((await run('corosync', ['-v'])).output)?.[1];
     },
@@ -70,12 +71,13 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
 }
 
 /** How `PcsdHost` sees the services of this host. @param run runs a program */
-function servicesOf(services: Services): Pick<PcsdHost, 'state' | 'control'> {
+function servicesOf(services: Services): Pick<PcsdHost, 'state' | 'needsStop' | 'control'> {
   return {
     async state(service) {
       const { active, enabled } = await services.state(undefined, unitOf(service));
       return { installed: active !== 'unknown', enabled: enabled === 'enabled', running: active === 'active' };
     },
+    needsStop: async (service) => !isStopped(await services.state(undefined, unitOf(service))),
     async control(service, verb) {
       try {
         await services[verb](undefined, unitOf(service));

@@ -14,6 +14,7 @@ import { undoEdits } from '../../lib/editing/journal/undo.js';
 import { maskedLine } from '../../lib/editing/secrets.js';
 import { splitWords } from '../../shell/grammar/words.js';
 import { run, runOn } from './commands.js';
+import { refuseAclChanges } from './grant.js';
 import { checkOperation, operationOf } from './operations.js';
 import type { Draft, Previews } from './previews.js';
 import type { Applied, ChangeRequest, Plan } from './request.js';
@@ -23,6 +24,8 @@ type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
 
 export interface Planner {
   readonly previews: Previews;
+  /** The user has pcsd's permission to change ACLs. */
+  readonly mayGrant: boolean;
   now(): number;
 }
 
@@ -76,6 +79,7 @@ export async function carryOut(
   const shown = previews.take(digest);
   const isShown = shown !== undefined && digestOf(shown.commands) === digestOf(commandsOf(request));
   const draft = isShown ? shown : await draftOf(client, request, now);
+  if (!planner.mayGrant) refuseAclChanges(draft.edits);
   const reviewed = await review(client, draft, now);
   if (reviewed.plan.digest !== digest) {
     previews.keep(reviewed.plan.digest, draft);
@@ -94,7 +98,8 @@ export async function carryOut(
   }
 }
 
-async function planDraft(client: LiveClient, draft: Draft, { previews, now }: Planner): Promise<Plan> {
+async function planDraft(client: LiveClient, draft: Draft, { previews, now, mayGrant }: Planner): Promise<Plan> {
+  if (!mayGrant) refuseAclChanges(draft.edits);
   const reviewed = await review(client, draft, now);
   previews.keep(reviewed.plan.digest, draft);
   return reviewed.plan;

@@ -1,4 +1,5 @@
 import type { Need } from '../access.js';
+import { BadRequest } from '../files.js';
 import type { PcsdHost } from '../host.js';
 import type { Parameters } from './parameters.js';
 import { unfence } from './scsi.js';
@@ -58,6 +59,14 @@ const overridden = (given: Parameters, ...names: readonly string[]): string[] =>
 /** `read xpath /cib` for each permission. */
 const permissions = (given: Parameters): readonly string[] => given.lists('permission_info_list');
 
+const CREATION_OVERRIDES = [
+  'allow_absent_agent',
+  'allow_incompatible_clone_meta_attributes',
+  'allow_invalid_instance_attributes',
+  'allow_invalid_operation',
+  'allow_not_suitable_command',
+];
+
 /** What all ways to create a resource share. */
 function created(given: Parameters, noun: 'resource' | 'stonith', more: readonly string[]): Line {
   const isResource = noun === 'resource';
@@ -68,7 +77,10 @@ function created(given: Parameters, noun: 'resource' | 'stonith', more: readonly
     return ['op', name, ...operation.rest()];
   });
   const options = [
-    ...overridden(given, 'allow_absent_agent', 'allow_invalid_operation', 'allow_invalid_instance_attributes'),
+    // Without it, `group` is not a keyword, and `meta` after `clone` applies to the primitive.
+    ...option('future', isResource),
+    ...overridden(given, ...CREATION_OVERRIDES),
+    ...option('agent-validation', given.flag('enable_agent_self_validation')),
     ...(given.flag('use_default_operations', true) ? [] : ['--no-default-ops']),
     ...option('disabled', given.flag('ensure_disabled')),
     ...waiting(given),
@@ -105,10 +117,15 @@ const moved =
 
 const nodes =
   (flag: 'maintenance' | 'standby', all: boolean) =>
-  (given: Parameters): Line => ({
-    words: ['node', given.flag(flag) ? flag : `un${flag}`, ...(all ? [] : given.list('node_names'))],
-    options: [...option('all', all), ...waiting(given)],
-  });
+  (given: Parameters): Line => {
+    const names = all ? [] : given.list('node_names');
+    // Without a name, pcs would act on the local node.
+    if (!all && names.length === 0) throw new BadRequest("'node_names' must name at least one node");
+    return {
+      words: ['node', given.requiredFlag(flag) ? flag : `un${flag}`, ...names],
+      options: [...option('all', all), ...waiting(given)],
+    };
+  };
 
 const sets =
   (kind: string) =>
@@ -227,17 +244,15 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
   })),
   'constraint.colocation.create_with_set': write(sets('colocation')),
   'constraint.order.create_with_set': write(sets('order')),
-  'constraint.ticket.create': write((given) => ({
-    words: [
-      'constraint',
-      'ticket',
-      'add',
-      given.text('ticket_key'),
-      given.text('resource_id'),
-      ...given.pairs('options'),
-    ],
-    options: overridden(given, 'resource_in_clone_alowed', 'duplication_alowed'),
-  })),
+  'constraint.ticket.create': write((given) => {
+    const options = given.object('options');
+    const role = options.optional('rsc-role');
+    const resource = [...(role ? [role] : []), given.text('resource_id')];
+    return {
+      words: ['constraint', 'ticket', 'add', given.text('ticket_key'), ...resource, ...options.rest()],
+      options: overridden(given, 'resource_in_clone_alowed', 'duplication_alowed'),
+    };
+  }),
   'constraint.ticket.create_with_set': write(sets('ticket')),
   'constraint.ticket.remove': write((given) => ({
     words: ['constraint', 'ticket', 'remove', given.text('ticket_key'), given.text('resource_id')],
@@ -261,7 +276,7 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
   }),
   'resource.create_in_group': write((given) => {
     const beside = given.optional('adjacent_resource_id');
-    const side = given.flag('put_after_adjacent', true) ? 'after' : 'before';
+    const side = given.flag('put_after_adjacent') ? 'after' : 'before';
     const place = beside === undefined ? [] : [side, beside];
     return created(given, 'resource', ['group', given.text('group_id'), ...place]);
   }),
@@ -357,6 +372,8 @@ function listedAgents(noun: 'resource' | 'stonith') {
 }
 
 function levelTarget(given: Parameters): string {
-  const [type, value] = [given.text('target_type'), given.text('target_value')];
-  return type === 'regexp' ? `regexp%${value}` : value;
+  const type = given.text('target_type');
+  if (type === 'attribute') return `attrib%${given.list('target_value').join('=')}`;
+  if (type === 'node' || type === 'regexp') return `${type}%${given.text('target_value')}`;
+  throw new BadRequest(`invalid 'target_type' '${type}': expected node, regexp or attribute`);
 }

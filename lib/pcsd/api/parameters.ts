@@ -32,6 +32,11 @@ export class Parameters {
     return this.take(name, 'a boolean', (value): value is boolean => typeof value === 'boolean') ?? absent;
   }
 
+  requiredFlag(name: string): boolean {
+    if ((this.given[name] ?? null) === null) throw new BadRequest(`'${name}' is missing`);
+    return this.flag(name);
+  }
+
   list(name: string): readonly string[] {
     const isList = (value: unknown): value is string[] =>
       Array.isArray(value) && value.every((each) => typeof each === 'string');

@@ -6,6 +6,7 @@ import {
   knownHostsText,
   parseKnownHosts,
 } from '../../clients/pcsd/known-hosts.js';
+import { keyPairProblem } from '../certificate.js';
 import type { Answer } from '../exchange.js';
 import { BadRequest, putFiles, removeFiles, settleFiles, stageFiles } from '../files.js';
 import { accessTo, PATHS, type PcsdHost } from '../host.js';
@@ -57,9 +58,9 @@ export const FILE_ROUTES: Routes = {
     needs: 'full',
     run(form, host) {
       const [certificate = '', key = ''] = [form.get('ssl_cert')?.trim(), form.get('ssl_key')?.trim()];
-      if (!certificate.startsWith('-----BEGIN ') || !key.startsWith('-----BEGIN ')) {
-        return refused('cannot save ssl certificate without ssl key');
-      }
+      if (certificate === '' || key === '') return refused('cannot save ssl certificate without ssl key');
+      const problem = keyPairProblem(certificate, key);
+      if (problem !== undefined) return refused(problem);
       host.write(PATHS.key, `${key}\n`, 0o600);
       host.write(PATHS.certificate, `${certificate}\n`, 0o600);
       return ok('success');

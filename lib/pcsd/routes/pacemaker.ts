@@ -15,12 +15,17 @@ async function clusterStatus(form: Form, host: PcsdHost, user: User): Promise<An
 
 /** Whether Pacemaker on this host takes part: `pcs cluster start --wait` asks again and again. */
 async function pacemakerStatus(host: PcsdHost): Promise<Answer> {
-  const { status, output } = await host.run('crm_node', ['--name']);
-  const name = output.trim();
+  const { status, output, answer = output } = await host.run('crm_node', ['--name']);
+  const name = answer.trim();
   if (status !== 0) return json({ offline: true });
   const monitor = await host.run('crm_mon', ['--one-shot', '--output-as=xml']);
   const { parseXml } = await import('../../../cib/xml/parse.js');
-  const nodes = monitor.status === 0 ? (parseXml(monitor.output).child('nodes')?.elements('node') ?? []) : [];
+  const nodes =
+    monitor.status === 0
+      ? (parseXml(monitor.answer ?? monitor.output)
+          .child('nodes')
+          ?.elements('node') ?? [])
+      : [];
   const node = nodes.find((each) => each.get('name') === name);
   if (!node) return json({ offline: true });
   const flags = [

@@ -13,7 +13,7 @@ import { DaemonProcess } from '../../daemon/cib/process.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
 
 const NOW = Date.UTC(2026, 0, 1);
-const planner = { previews: new Previews(), now: () => NOW };
+const planner = { previews: new Previews(), now: () => NOW, mayGrant: true };
 const state = (id: number) =>
   `<node_state id="${id}" uname="n${id}" in_ccm="true" crmd="online" join="member" expected="member"/>`;
 const CIB = cibWith({
@@ -204,4 +204,15 @@ t.test('what is no change is none', async (t) => {
     { kind: 'operation', name: 'fence', subject: '--help' },
   ];
   for (const each of nonsense) t.notOk(isChangeRequest(each), JSON.stringify(each));
+});
+
+t.test("changing ACLs needs pcsd's grant permission", async (t) => {
+  const client = await cluster(t);
+  const writer = { ...planner, mayGrant: false };
+  const request = commands('acl role create r write id b');
+  t.match((await plan(client, request, writer)).problem, /grant permission/);
+  const consent = { digest: (await plan(client, request, planner)).digest, force: true };
+  await t.rejects(carryOut(client, request, consent, writer), /grant permission/);
+  t.ok((await carryOut(client, request, consent, planner)).revision);
+  t.equal((await plan(client, commands('resource delete b'), writer)).problem, undefined);
 });

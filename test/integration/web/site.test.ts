@@ -1,6 +1,6 @@
 /** Requests of browsers to the page of a cluster that is made up: who gets in, what is shown, what other sites can't do. */
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { ClientRequest, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import t from 'tap';
 import type { Request } from '../../../cib/operations/request.js';
@@ -24,6 +24,7 @@ let sections: Sections = {};
 let trial: string | undefined;
 let changed = (): void => {};
 let groups: readonly string[] = [];
+const removed = new Set<string>();
 const asked: (string | undefined)[] = [];
 
 const access: ClusterAccess = {
@@ -66,6 +67,7 @@ const options: SiteOptions = {
   secure: false,
   identify: async ({ user, password }) =>
     password === 'right' ? { kind: 'accepted', user: { name: String(user), groups } } : { kind: 'refused' },
+  refresh: (user) => (removed.has(user.name) ? undefined : user),
   actsAs: ({ name }) => name,
   may: ({ name }, need) => name !== 'outsider' && (name !== 'reader' || need === 'read'),
   start: async (node) => ({ status: node === 'node2' ? 0 : 1, output: 'not known here' }),
@@ -216,6 +218,10 @@ t.test('another cluster is seen through one of its hosts, as the same user', asy
   const member = await logIn('alice');
   t.match(await (await see('other/page/state', member)).json(), { kind: 'view' });
   t.ok(asked.includes('alice'));
+  t.capture(other, 'run', async () => ({ status: 0, output: '', answer: '{"result":[]}' }));
+  const timeouts = t.capture(ClientRequest.prototype, 'setTimeout', ClientRequest.prototype.setTimeout);
+  t.equal((await see('other/page/incidents', member)).status, 200);
+  t.same(timeouts.args()[0], [1_800_000], 'a slow request has as long as a node has to stop');
 });
 
 t.test('who may not look is not shown the cluster at the door', async (t) => {
@@ -267,4 +273,19 @@ t.test("the health check runs with the user's rights", async (t) => {
   }
   t.equal((await post('rehearse', {}, { cookie: (await logIn('admin')).cookie })).status, 200);
   t.same(runs.args(), [['crm', health, { user: 'admin' }]]);
+});
+
+t.test("a forwarded request does not get the rights of another user's token", async (t) => {
+  host.files.set(PATHS.tokens, JSON.stringify([{ token: 'secret', username: 'admin' }]));
+  const start = async (user: string) =>
+    (await post('start', { node: 'node2' }, { cookie: `token=secret; CIB_user=${user}` })).status;
+  t.same([await start('reader'), await start('admin'), await start('hacluster')], [403, 200, 200]);
+});
+
+t.test('a session and its event stream end when the account is removed', async (t) => {
+  const { cookie } = await logIn('leaver');
+  const events = await fetch(`${origin}/page/events`, { headers: { cookie } });
+  removed.add('leaver');
+  t.equal((await post('start', { node: 'node2' }, { cookie })).status, 401);
+  for await (const chunk of events.body ?? []) if (!t.notMatch(Buffer.from(chunk).toString(), /event: beat/)) break;
 });

@@ -33,6 +33,7 @@ const CASES: Readonly<Record<string, readonly [stderr: RegExp, tokens?: readonly
   [`certkey ${at('a.crt')} ${at('b.key')}`]: [/Error: SSL certificate does not match the key/],
   [`certkey ${at('a.crt')} ${at('a.key')}`]: [/Certificate and key updated/, ['t1', 't2']],
   [`certkey ${at('a.crt')} ${at('a.key')} `]: [/Error: certificate and\/or key already exists/],
+  [`certkey ${at('a.crt')} ${at('a.key')} --force`]: [/Certificate and key updated/, ['t1', 't2']],
   'deauth t1': [/^$/, ['t2']],
   'deauth t1 t3': [/^Error: Following tokens were not found: 't3'\n$/],
   deauth: [/^$/, []],
@@ -74,5 +75,6 @@ t.test('pcs client local-auth', async (t) => {
   t.match(await pcs(`${line} wrong`, { env }), { code: 1, stderr: /password is incorrect/ });
   t.notOk(existsSync(at('.pcs')));
   t.match(await pcs(`${line} right`, { env }), { code: 0 });
+  t.match(await pcs(line.replace(/ -p$/, ''), { env, stdin: 'right\r\n' }), { code: 0 });
   t.match(await pcs('pcsd status localhost', { env }), { stdout: '  localhost: Online\n' });
 });

@@ -1,5 +1,5 @@
 import { existsSync, rmSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { isActive } from '../../../lib/os/processes/services.js';
@@ -14,7 +14,7 @@ import { remove } from '../resource/remove.js';
 import { localServices } from '../system/services.js';
 import { placeOf } from '../system/settings.js';
 import { installedName } from './configure.js';
-import { type BoothFiles, boothFiles, boothText, readBooth } from './files.js';
+import { authfileOf, type BoothFiles, boothFiles, boothText, checkKeyDirectory } from './files.js';
 
 /** Booth as a resource of this cluster: a site, with the address by which others reach it. */
 
@@ -119,19 +119,14 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
   if (enabled === 'enabled') reports.error(`booth instance '${name}' is used - it is enabled in service manager`);
   reports.check();
   const key = keyOf(context, files);
-  if (key !== undefined && dirname(key) === dirname(files.config)) rmSync(key, { force: true });
-  else if (key !== undefined) {
-    reports.warning(
-      `Booth key '${key}' is outside of supported booth config directory '${dirname(files.config)}', ignoring the file`,
-    );
-  }
+  if (key !== undefined && checkKeyDirectory(context, files, key)) rmSync(key, { force: true });
   rmSync(files.config, { force: true });
 }
 
 /** The key that a configuration names. With --force one that cannot be read names none. */
 function keyOf(context: PcsContext, files: BoothFiles): string | undefined {
   try {
-    const key = readBooth(files).find((line) => line.key === 'authfile')?.value;
+    const key = authfileOf(files);
     return key === undefined || basename(key) === '' ? undefined : key;
   } catch (error) {
     if (!(error instanceof Refused)) throw error;

@@ -100,3 +100,16 @@ export function write(path: string, role: string, content: string | Uint8Array, 
     throw new Refused(`Unable to write ${role} '${path}': ${reasonOf(error, path)}`);
   }
 }
+
+/** @throws Refused if the configuration cannot be read */
+export const authfileOf = (files: BoothFiles): string | undefined =>
+  readBooth(files).find(({ key }) => key === 'authfile')?.value;
+
+/** pcs manages only keys in booth's directory. Warns and returns false for any other key. */
+export function checkKeyDirectory({ reports }: PcsContext, { config }: BoothFiles, key: string): boolean {
+  if (dirname(key) === dirname(config)) return true;
+  reports.warning(
+    `Booth key '${key}' is outside of supported booth config directory '${dirname(config)}', ignoring the file`,
+  );
+  return false;
+}

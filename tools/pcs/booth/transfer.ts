@@ -9,7 +9,7 @@ import { nodeNames } from '../corosync/save.js';
 import { demand } from '../pcsd/client.js';
 import { sendFiles } from '../pcsd/files.js';
 import { installedName } from './configure.js';
-import { type BoothFiles, boothFiles, boothText, read, readBooth, write } from './files.js';
+import { authfileOf, type BoothFiles, boothFiles, boothText, checkKeyDirectory, read, write } from './files.js';
 
 /** Configurations of booth and their keys, on their way between hosts. */
 
@@ -20,11 +20,11 @@ export async function sync(words: readonly string[], context: PcsContext): Promi
 }
 
 async function send(context: PcsContext, files: BoothFiles, nodes: readonly string[]): Promise<void> {
-  const key = readBooth(files).find((line) => line.key === 'authfile')?.value;
+  const key = authfileOf(files);
   const config = { type: 'booth_config', name: `${files.name}.conf`, data: boothText(files), rewrite_existing: true };
   // The key goes first: a configuration that names it would not work without.
-  if (key !== undefined && dirname(key) === dirname(files.config)) {
-    const data = read(key, 'Booth key').toString('base64');
+  if (key !== undefined && (!files.installed || checkKeyDirectory(context, files, key))) {
+    const data = read(files.installed ? key : files.key, 'Booth key').toString('base64');
     const file = { type: 'booth_authfile', name: basename(key), data, rewrite_existing: true };
     await sendFiles(context, nodes, { 'booth authfile': file });
   }

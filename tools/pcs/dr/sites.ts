@@ -13,7 +13,7 @@ import { placeOf } from '../system/settings.js';
 
 /** Two clusters, of which one takes over when the site of the other is lost: each knows the nodes of both. */
 
-type Role = 'primary' | 'recovery';
+type Role = 'PRIMARY' | 'RECOVERY';
 
 interface Sites {
   readonly local: { readonly role: Role };
@@ -34,7 +34,8 @@ function readSites(context: PcsContext): Sites {
   }
 }
 
-const titled = (role: Role): string => (role === 'primary' ? 'Primary' : 'Recovery');
+/** Older releases stored the role in lower case. */
+const titled = (role: Role): string => (role.toUpperCase() === 'PRIMARY' ? 'Primary' : 'Recovery');
 
 /** `pcs dr config` */
 export function showSites(words: readonly string[], context: PcsContext): Answer {
@@ -69,8 +70,8 @@ export async function setRecoverySite([node, ...others]: readonly string[], cont
     const file = { type: 'pcs_disaster_recovery_conf', data, rewrite_existing: true };
     return sendFiles(context, to, { 'disaster-recovery config': file });
   };
-  await send(remote, 'recovery', 'primary', local);
-  await send(local, 'primary', 'recovery', remote);
+  await send(remote, 'RECOVERY', 'PRIMARY', local);
+  await send(local, 'PRIMARY', 'RECOVERY', remote);
 }
 
 /** `pcs dr destroy`: both clusters forget each other, and go on as they are. */

@@ -112,7 +112,7 @@ async function credentials(context: PcsContext): Promise<readonly [string, strin
   let [user, password] = [context.value('u'), context.value('p')];
   if (user !== undefined && password !== undefined) return [user, password];
   if (!isTerminal(0)) {
-    const lines = (await context.world.stdin()).split('\n');
+    const lines = (await context.world.stdin()).split(/\r?\n/);
     user ??= lines.shift() ?? '';
     return [user, password ?? lines.shift() ?? ''];
   }

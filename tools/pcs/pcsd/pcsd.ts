@@ -1,4 +1,4 @@
-import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
@@ -7,7 +7,7 @@ import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
 import { fingerprintOf } from '../../../lib/clients/pcsd/pinning.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { newToken, parseTokens, type Token } from '../../../lib/pcsd/access.js';
-import { selfSigned } from '../../../lib/pcsd/certificate.js';
+import { keyPairProblem, selfSigned } from '../../../lib/pcsd/certificate.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -43,7 +43,8 @@ export function useCertificate(words: readonly string[], context: PcsContext): v
   const [from, keyFrom] = words;
   if (from === undefined || keyFrom === undefined || words.length > 2) throw new CommandLineError();
   const [certificate, key] = [readBytes(from), readBytes(keyFrom)];
-  checkPair(certificate, key);
+  const problem = keyPairProblem(certificate, key);
+  if (problem !== undefined) throw new Refused(problem);
   replaceCertificate(context, certificate, key);
 }
 
@@ -65,17 +66,6 @@ function replaceCertificate(context: PcsContext, certificate: string | Uint8Arra
   write(files.key, key);
   pinAlso(context, [hostname(), 'localhost'], certificate);
   context.reports.info('Certificate and key updated, you may need to restart pcsd for new settings to take effect');
-}
-
-/** @throws Refused if pcsd could not start with them */
-function checkPair(certificate: Buffer, key: Buffer): void {
-  let problem = 'key values mismatch';
-  try {
-    if (new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key))) return;
-  } catch (error) {
-    problem = (error as Error).message;
-  }
-  throw new Refused(`SSL certificate does not match the key: ${problem}`);
 }
 
 /** `pcs pcsd sync-certificates`: browsers that follow an address from node to node see one certificate. */

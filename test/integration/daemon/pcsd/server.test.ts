@@ -35,13 +35,17 @@ t.teardown(() => {
   server.close();
 });
 
-async function ask(path: string, form: Readonly<Record<string, string>> = {}, cookie = ''): Promise<[number, string]> {
+async function ask(
+  path: string,
+  form: Readonly<Record<string, string>> | string = {},
+  cookie = '',
+): Promise<[number, string]> {
   const { port } = server.address() as AddressInfo;
   const sent = request({
     ...{ host: '127.0.0.1', port, path: `/remote/${path}`, method: 'POST', rejectUnauthorized: false, agent: false },
     headers: { cookie },
   });
-  sent.end(new URLSearchParams(form).toString());
+  sent.end(typeof form === 'string' ? form : new URLSearchParams(form).toString());
   const [response] = await once(sent, 'response');
   let body = '';
   for await (const chunk of response) body += chunk;
@@ -147,4 +151,24 @@ t.test('one address cannot use up the connections', async (t) => {
   for await (const [socket] of on(server, 'connection')) if (kept.push(!socket.destroyed) === clients.length) break;
   t.equal(kept.filter(Boolean).length, MAX_CONNECTIONS_PER_ADDRESS);
   t.equal((await ask('check_auth', {}, 'token=super'))[0], 200, 'others are served');
+});
+
+t.test('a token stops working when its user is no longer in haclient', async (t) => {
+  const permissions = { local_cluster: [{ type: 'user', name: 'nobody', allow: ['full'] }] };
+  host.files.set(PATHS.settings, JSON.stringify({ permissions }));
+  t.equal((await ask('check_host', {}, 'token=nobody'))[0], 403);
+  t.equal((await ask('check_host', {}, `token=super; CIB_user=nobody; CIB_user_groups=${btoa('haclient')}`))[0], 200);
+});
+
+t.test('a certificate with the wrong key is refused', async (t) => {
+  const { key } = await selfSigned('node2', NOW);
+  t.equal((await ask('set_certs', { ssl_cert: made.certificate, ssl_key: key }, 'token=super'))[0], 400);
+  t.notOk(host.files.has(PATHS.key));
+});
+
+t.test('unescaped UTF-8 in a form and a question mark in a query are preserved', async (t) => {
+  await ask('set_corosync_conf', 'corosync_conf=%23Łódź', 'token=super');
+  t.equal(host.files.get(PATHS.corosync), '#Łódź');
+  await ask('set_corosync_conf?corosync_conf=%23a?b', {}, 'token=super');
+  t.equal(host.files.get(PATHS.corosync), '#a?b');
 });
