@@ -3,21 +3,21 @@ import type { LiveClient } from '../lib/clients/cib/client.js';
 import type { Fencer } from '../lib/clients/fencer/fencer.js';
 import type { Clock } from '../lib/os/time/clock.js';
 
-/** The cluster that is shown; each method connects anew. @throws CibError `ENOTCONN` if it does not run here */
+/** Each method opens a new connection. @throws CibError `ENOTCONN` if the cluster is not running on this host */
 export interface ClusterAccess {
   /**
-   * The CIB as a user may see and change it; as this process may, if none is named.
-   * @param command what its history says of changes
+   * @param user whose ACLs apply; undefined for this process's own rights
+   * @param command recorded in the history of changes
    */
   cib(user?: string, command?: string): Promise<LiveClient>;
   fencer(): Promise<Fencer>;
 }
 
-/** Milliseconds after which a daemon that says nothing is taken to hang, or its node. */
+/** A daemon that does not respond within this time is considered hung. */
 const ANSWER_TIMEOUT_MS = 5000;
 
-/** What is asked for, unless it takes so long that nobody will answer any more. @throws CibError `ETIME` */
-export function answered<Answer>(
+/** @throws CibError `ETIME` */
+export function withTimeout<Answer>(
   answer: Promise<Answer>,
   clock: Clock,
   timeoutMs = ANSWER_TIMEOUT_MS,

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Answer } from '../lib/pcsd/exchange.js';
 import { reply } from './reply.js';
 
-/** A file of the page under a name that changes with its content: browsers keep it for ever. */
+/** A static file. Its name contains a content hash, so browsers can cache it indefinitely. */
 interface Asset {
   readonly path: string;
   readonly answer: Answer;
@@ -10,7 +10,7 @@ interface Asset {
 
 const TYPES: Readonly<Record<string, string>> = { js: 'text/javascript', css: 'text/css', svg: 'image/svg+xml' };
 
-/** The page as a document, and the files that it loads. */
+/** The HTML document and its static files. */
 export class Document {
   private readonly assets: ReadonlyMap<string, Asset>;
   private readonly byPath: ReadonlyMap<string, Answer>;
@@ -24,15 +24,12 @@ export class Document {
     return this.byPath.get(path);
   }
 
-  /**
-   * The document. What it shows first is in it, so that nothing has to be asked for.
-   * @param state plain data for the page
-   */
+  /** @param state the initial state, embedded to save a request */
   with(state: unknown): Answer {
     if (this.assets.size === 0)
       return reply(503, 'text/plain', 'This build does not include the web UI: run npm run build.\n');
     const path = (name: string): string => `/page/${this.assets.get(name)?.path}`;
-    // No element can end within it
+    // Prevent `</script>` in the data from closing the element.
     const data = JSON.stringify(state).replaceAll('<', '\\u003c');
     const body = `<!doctype html>
 <html lang="en">

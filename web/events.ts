@@ -4,12 +4,12 @@ import type { Feed } from './feed.js';
 import { SECURITY_HEADERS } from './reply.js';
 import type { Update } from './view/update.js';
 
-/** Milliseconds after which something is sent whatever happens: either side notices by that if the other is gone. */
-const HEARTBEAT = 5000;
-/** Bytes that may wait for a browser that does not read. */
-const BACKLOG = 4 * 1024 * 1024;
+/** Heartbeats let both sides detect a lost connection. */
+const HEARTBEAT_MS = 5000;
+/** A browser that falls further behind is disconnected. */
+const MAX_BACKLOG_BYTES = 4 * 1024 * 1024;
 
-/** Server-sent events: the changes of a feed since the version that the browser has, until it goes. */
+/** Streams a feed's updates as server-sent events, until the browser disconnects or loses access. */
 export function streamEvents(
   { request, response, query }: Exchange,
   feed: Feed,
@@ -24,16 +24,16 @@ export function streamEvents(
   });
   const write = (text: string): void => {
     response.write(text);
-    if (response.writableLength > BACKLOG) response.destroy();
+    if (response.writableLength > MAX_BACKLOG_BYTES) response.destroy();
   };
-  const tell = (update: Update): void => {
+  const send = (update: Update): void => {
     const id = update.kind === 'lost' ? '' : `id: ${update.version}\n`;
     write(`${id}data: ${JSON.stringify(update)}\n\n`);
   };
-  // Browsers that come back say what they have heard last
+  // A reconnecting browser sends the last version that it received.
   const last = request.headers['last-event-id'];
-  const stop = feed.listen(typeof last === 'string' ? last : (query.get('since') ?? undefined), tell);
-  let cancel = clock.after(HEARTBEAT, beat);
+  const stop = feed.listen(typeof last === 'string' ? last : (query.get('since') ?? undefined), send);
+  let cancel = clock.after(HEARTBEAT_MS, beat);
   function beat(): void {
     if (!isAuthorized()) {
       stop();
@@ -41,7 +41,7 @@ export function streamEvents(
       return;
     }
     write('event: beat\ndata:\n\n');
-    cancel = clock.after(HEARTBEAT, beat);
+    cancel = clock.after(HEARTBEAT_MS, beat);
   }
   write('retry: 1000\n\n');
   response.on('close', () => {

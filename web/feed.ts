@@ -6,30 +6,29 @@ import type { LiveClient } from '../lib/clients/cib/client.js';
 import { READING_STATES } from '../lib/clients/cib/guard.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
 import type { Cancel, Clock } from '../lib/os/time/clock.js';
-import { answered, type ClusterAccess } from './access.js';
+import { type ClusterAccess, withTimeout } from './access.js';
 import { viewOf } from './view/cluster.js';
 import { difference } from './view/difference.js';
 import type { State, Update } from './view/update.js';
 import type { ClusterView, TrialView } from './view/view.js';
 
-/** Milliseconds for which changes wait for others: they come in bursts. */
-const SETTLE = 25;
-/** A look may take up this part of the time. */
-const SHARE = 4;
-/** Milliseconds for which a connection is kept when nobody looks any more. */
-const IDLE = 60_000;
+/** Changes come in bursts. */
+const DEBOUNCE_MS = 25;
+/** Refreshes take at most one part in this many of the time. */
+const DUTY_CYCLE_DIVISOR = 4;
+/** How long the connection stays open after the last listener leaves. */
+const IDLE_TIMEOUT_MS = 60_000;
 
-/** What one user sees of the cluster. It is looked at only while somebody listens, or asks. */
+/** One user's view of the cluster. It is refreshed only on request, or while it has listeners. */
 export class Feed {
   private readonly listeners = new Set<(update: Update) => void>();
   private readonly id = randomBytes(6).toString('hex');
   private count = 0;
   private state: State | undefined;
-  private looking: Promise<void> | undefined;
-  private waiting: Cancel | undefined;
+  private refreshing: Promise<void> | undefined;
+  private refreshTimer: Cancel | undefined;
   private isStale = true;
-  /** Milliseconds that the last look took. */
-  private cost = 0;
+  private lastRefreshMs = 0;
   private client: LiveClient | undefined;
 
   constructor(
@@ -47,13 +46,13 @@ export class Feed {
     return this.state?.kind === 'view' ? this.state.view.trials[0] : undefined;
   }
 
-  /** The view as it is now, or why there is none. */
+  /** The current view, or the reason why it is unavailable. */
   async current(): Promise<State> {
-    if (this.isStale || !this.state) await this.look();
+    if (this.isStale || !this.state) await this.refresh();
     return this.state as State;
   }
 
-  /** Hear of all changes after a version; of the whole view first, if that is not the current one. */
+  /** Subscribes to updates. The listener first gets the whole view, unless `since` is the current version. */
   listen(since: string | undefined, listener: (update: Update) => void): () => void {
     this.listeners.add(listener);
     const { state } = this;
@@ -61,42 +60,41 @@ export class Feed {
     if (this.isStale) this.changed();
     return () => {
       this.listeners.delete(listener);
-      this.clock.after(IDLE, () => {
-        if (!this.isWatched) this.rest();
+      this.clock.after(IDLE_TIMEOUT_MS, () => {
+        if (!this.isWatched) this.disconnect();
       });
     };
   }
 
-  /** Nobody looks any more. */
-  private rest(): void {
+  private disconnect(): void {
     void this.client?.close();
     this.client = undefined;
     this.isStale = true;
   }
 
-  /** Something has happened in the cluster. */
+  /** Marks the view as stale, and schedules a refresh if it has listeners. */
   changed(): void {
     this.isStale = true;
-    if (!this.isWatched || this.waiting) return;
-    this.waiting = this.clock.after(Math.max(SETTLE, this.cost * (SHARE - 1)), () => {
-      this.waiting = undefined;
-      void this.look();
+    if (!this.isWatched || this.refreshTimer) return;
+    this.refreshTimer = this.clock.after(Math.max(DEBOUNCE_MS, this.lastRefreshMs * (DUTY_CYCLE_DIVISOR - 1)), () => {
+      this.refreshTimer = undefined;
+      void this.refresh();
     });
   }
 
-  private look(): Promise<void> {
-    this.looking ??= this.lookOnce().finally(() => {
-      this.looking = undefined;
+  private refresh(): Promise<void> {
+    this.refreshing ??= this.refreshOnce().finally(() => {
+      this.refreshing = undefined;
       if (this.isStale) this.changed();
     });
-    return this.looking;
+    return this.refreshing;
   }
 
-  private async lookOnce(): Promise<void> {
+  private async refreshOnce(): Promise<void> {
     this.isStale = false;
     const begun = this.clock.monotonic();
     try {
-      this.show(await this.seen());
+      this.publish(await this.readView());
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       void this.client?.close();
@@ -104,16 +102,16 @@ export class Feed {
       // No notification announces that a hung daemon has recovered.
       if (error.code === 'ETIME') this.isStale = true;
       const message = error.code === 'ENOTCONN' ? 'the cluster is not running on this host' : error.message;
-      this.tell((this.state = { kind: 'lost', message }));
+      this.notify((this.state = { kind: 'lost', message }));
     }
-    this.cost = this.clock.monotonic() - begun;
+    this.lastRefreshMs = this.clock.monotonic() - begun;
   }
 
-  private async seen(): Promise<ClusterView> {
+  private async readView(): Promise<ClusterView> {
     const client = (this.client ??= await this.connect());
-    const { output } = await answered(client.call({ operation: 'query' }), this.clock);
+    const { output } = await withTimeout(client.call({ operation: 'query' }), this.clock);
     if (!output) throw new CibError('EACCES', 'permission denied: cannot read the CIB');
-    const trial = await answered(pendingTrial(client), this.clock);
+    const trial = await withTimeout(pendingTrial(client), this.clock);
     const { root } = await upgradeConfigured(output);
     return viewOf(unpack(root, { now: this.clock.now() }), await this.fencing(client), trial);
   }
@@ -126,28 +124,28 @@ export class Feed {
     return client;
   }
 
-  /** Who may not see the states of nodes is not told by whom they were fenced. */
+  /** The fencing history, which is empty for a user who may not read node states. */
   private async fencing(client: LiveClient) {
     try {
-      if (this.user !== undefined) await answered(client.call(READING_STATES), this.clock);
+      if (this.user !== undefined) await withTimeout(client.call(READING_STATES), this.clock);
       const fencer = await this.access.fencer();
-      return await answered(fencer.history(), this.clock).finally(() => fencer.close());
+      return await withTimeout(fencer.history(), this.clock).finally(() => fencer.close());
     } catch (error) {
       if (error instanceof CibError) return [];
       throw error;
     }
   }
 
-  private show(view: ClusterView): void {
+  private publish(view: ClusterView): void {
     const before = this.state?.kind === 'view' ? this.state : undefined;
     const change = before && difference(before.view, view);
     if (before && !change) return;
     const version = `${this.id}.${++this.count}`;
     this.state = { kind: 'view', version, view };
-    this.tell(change ? { kind: 'change', version, change } : this.state);
+    this.notify(change ? { kind: 'change', version, change } : this.state);
   }
 
-  private tell(update: Update): void {
+  private notify(update: Update): void {
     for (const listener of this.listeners) listener(update);
   }
 }

@@ -3,14 +3,13 @@ import type { LiveClient } from '../lib/clients/cib/client.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
 import type { Fencer } from '../lib/clients/fencer/fencer.js';
 import type { Clock } from '../lib/os/time/clock.js';
-import { answered, type ClusterAccess } from './access.js';
+import { type ClusterAccess, withTimeout } from './access.js';
 import { Feed } from './feed.js';
 
-/** Milliseconds between tries to connect, and between looks whether the daemon still answers. */
-const RETRY = 500;
-const CHECK = 2000;
+const RECONNECT_DELAY_MS = 500;
+const POLL_INTERVAL_MS = 2000;
 
-/** Watches a cluster, and tells each user who looks at it what that user may see. */
+/** Watches the cluster, and keeps a feed for each user. */
 export class ClusterFeeds {
   private readonly feeds = new Map<string, Feed>();
   private watching: Promise<void> | undefined;
@@ -21,7 +20,7 @@ export class ClusterFeeds {
     private readonly clock: Clock,
   ) {}
 
-  /** @param user undefined: who this process runs as */
+  /** @param user undefined for this process's own rights */
   of(user: string | undefined): Feed {
     const key = user ?? '';
     let feed = this.feeds.get(key);
@@ -33,21 +32,21 @@ export class ClusterFeeds {
     return feed;
   }
 
-  /** Whom ACLs bind cannot subscribe: changes are heard of once, for all. */
+  /** Users restricted by ACLs cannot subscribe, so one privileged subscription serves all feeds. */
   private async watch(): Promise<void> {
-    const again = (): void => {
+    const reconnect = (): void => {
       this.watching = this.watch();
     };
     try {
       const client = await this.access.cib();
-      await answered(client.subscribe(this.changed), this.clock);
-      // Another node may be there at once
-      client.onClosed(again);
-      this.check(client, again);
+      await withTimeout(client.subscribe(this.changed), this.clock);
+      // Reconnect immediately, because another node of a lab may be available.
+      client.onClosed(reconnect);
+      this.check(client, reconnect);
       void this.watchFencing();
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.clock.after(RETRY, again);
+      this.clock.after(RECONNECT_DELAY_MS, reconnect);
     }
     this.changed();
   }
@@ -56,27 +55,27 @@ export class ClusterFeeds {
     for (const feed of this.feeds.values()) feed.changed();
   };
 
-  /** A daemon that hangs tells of no changes, and does not close its connections either. */
-  private check(client: LiveClient, lost: () => void): void {
-    this.clock.after(CHECK, async () => {
-      if (![...this.feeds.values()].some(({ isWatched }) => isWatched)) return this.rest(client);
+  /** Polls the daemon, because a hung one neither sends notifications nor closes its connections. */
+  private check(client: LiveClient, onHung: () => void): void {
+    this.clock.after(POLL_INTERVAL_MS, async () => {
+      if (![...this.feeds.values()].some(({ isWatched }) => isWatched)) return this.disconnect(client);
       try {
-        const trial = await answered(pendingTrial(client), this.clock);
-        // A confirmation changes no CIB, so no notification tells of it.
+        const trial = await withTimeout(pendingTrial(client), this.clock);
+        // A confirmation does not change the CIB, so it causes no notification.
         for (const feed of this.feeds.values()) if (feed.trial && feed.trial.id !== trial?.revision) feed.changed();
-        this.check(client, lost);
+        this.check(client, onHung);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
-        // One that has ended has been told of already
+        // `onClosed` has already handled a daemon that exited.
         if (error.code !== 'ETIME') return;
         await client.close();
-        lost();
+        onHung();
       }
     });
   }
 
-  /** Nobody looks any more; who comes next has it begin anew. */
-  private async rest(client: LiveClient): Promise<void> {
+  /** The next call of `of` reconnects. */
+  private async disconnect(client: LiveClient): Promise<void> {
     this.watching = undefined;
     this.fencer?.close();
     this.fencer = undefined;
@@ -84,7 +83,7 @@ export class ClusterFeeds {
     this.changed();
   }
 
-  /** What the fencers do is in no CIB. */
+  /** Fencing events are not recorded in the CIB. */
   private async watchFencing(): Promise<void> {
     this.fencer?.close();
     this.fencer = await this.access.fencer().catch(() => undefined);

@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { CibError } from '../cib/result/error.js';
 import { runPcsd as runApi } from '../daemon/pcsd/main.js';
-import { answering } from '../daemon/pcsd/server.js';
+import { requestListener } from '../daemon/pcsd/server.js';
 import type { ClientEnvironment, LiveClient } from '../lib/clients/cib/client.js';
 import { openLive } from '../lib/clients/cib/live.js';
 import { connectFencer } from '../lib/clients/fencer/live.js';
@@ -19,23 +19,26 @@ import { isAllowed } from '../lib/pcsd/access.js';
 import { PATHS, type PcsdHost } from '../lib/pcsd/host.js';
 import { administratorNamed } from '../lib/pcsd/login.js';
 import { systemHost } from '../lib/pcsd/system.js';
-import { answered } from './access.js';
+import { withTimeout } from './access.js';
 import { readAssets } from './assets.js';
 import { type SiteOptions, siteOf } from './site.js';
 import { startNode } from './start.js';
 
-/** Milliseconds that a node of several may take to answer. */
-const SHORT = 1000;
+const PROBE_TIMEOUT_MS = 1000;
 
-/** The CIB's daemon; where any of several nodes will do (a lab), the first that does not hang. */
-async function openAnswering(env: ClientEnvironment, command: string): Promise<LiveClient> {
+/** Connects to the CIB daemon. In a lab, it uses the first node that responds. */
+async function connectCib(env: ClientEnvironment, command: string): Promise<LiveClient> {
   const nodes = env.METRONOME_DIR?.split(':') ?? [];
   if (nodes.length < 2) return openLive(env, 'pcsd', { command });
   for (const METRONOME_DIR of nodes) {
     let client: LiveClient | undefined;
     try {
       client = await openLive({ ...env, METRONOME_DIR }, 'pcsd', { command });
-      await answered(client.call({ operation: 'query', options: { noChildren: true } }), systemClock, SHORT);
+      await withTimeout(
+        client.call({ operation: 'query', options: { noChildren: true } }),
+        systemClock,
+        PROBE_TIMEOUT_MS,
+      );
       return client;
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
@@ -45,20 +48,20 @@ async function openAnswering(env: ClientEnvironment, command: string): Promise<L
   throw new CibError('ENOTCONN');
 }
 
-const world = (): Pick<SiteOptions, 'access' | 'clock' | 'assets'> => ({
+const commonOptions = (): Pick<SiteOptions, 'access' | 'clock' | 'assets'> => ({
   access: {
-    cib: (user, command = 'web page') => openAnswering({ ...process.env, CIB_user: user }, command),
+    cib: (user, command = 'web page') => connectCib({ ...process.env, CIB_user: user }, command),
     fencer: () => connectFencer(process.env, 'pcsd'),
   },
   clock: systemClock,
   assets: readAssets(),
 });
 
-/** `pcsd`, and the web page beside its API. @returns the exit status */
+/** `pcsd` with the web UI. @returns the exit status */
 export const runPcsd = (args: readonly string[]): Promise<number> =>
   runApi(args, () =>
     siteOf({
-      ...world(),
+      ...commonOptions(),
       secure: true,
       pcsWebUi: process.env['PCSD_PUBLIC_DIR'],
       identify: ({ user, password }, { logIn, address }) => logIn(String(user ?? ''), String(password ?? ''), address),
@@ -71,7 +74,7 @@ export const runPcsd = (args: readonly string[]): Promise<number> =>
 
 interface LoopbackSite extends Pick<SiteOptions, 'start'> {
   readonly host: PcsdHost;
-  /** Whether the key of a login link is valid. It is so once. */
+  /** Validates and consumes the key of a single-use login link. */
   takeKey(key: string): boolean;
 }
 
@@ -80,7 +83,7 @@ async function serveOnLoopback(port: number, { host, takeKey, start }: LoopbackS
   const account = systemAccounts().byUid(process.getuid?.() ?? 0);
   const user = { name: account?.name ?? 'you', groups: [] };
   const areas = siteOf({
-    ...world(),
+    ...commonOptions(),
     secure: false,
     identify: async ({ key }) => (takeKey(String(key)) ? { kind: 'accepted', user } : { kind: 'refused' }),
     refresh: () => user,
@@ -88,7 +91,7 @@ async function serveOnLoopback(port: number, { host, takeKey, start }: LoopbackS
     may: () => true,
     start,
   });
-  const server = createServer(answering(host, async () => ({ kind: 'refused' }), areas));
+  const server = createServer(requestListener(host, async () => ({ kind: 'refused' }), areas));
   server.listen(port, '127.0.0.1');
   await once(server, 'listening');
   return server;

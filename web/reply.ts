@@ -4,7 +4,7 @@ import type { Answer } from '../lib/pcsd/exchange.js';
 
 type Headers = Readonly<Record<string, string>>;
 
-/** Nothing but what comes from here runs, is drawn or is connected to; nobody frames the page. */
+/** Allows only same-origin scripts, styles, images and connections, and forbids framing. */
 const POLICY = [
   "default-src 'none'",
   ...["script-src 'self'", "style-src 'self'", "connect-src 'self'", "img-src 'self'"],
@@ -29,16 +29,15 @@ export const reply = (status: number, type: string, body: string, headers: Heade
 export const json = (value: unknown, headers: Headers = {}): Answer =>
   reply(200, 'application/json', JSON.stringify(value), headers);
 
-/** What went wrong, for people. */
+/** An error response, with a message for the user. */
 export const failure = (status: number, message: string, headers: Headers = {}): Answer =>
   reply(status, 'application/json', JSON.stringify({ message }), headers);
 
-/** Bytes from which compression pays. */
-const LARGE = 1024;
+const MIN_GZIP_BYTES = 1024;
 
-/** The same in fewer bytes, if the browser takes that. */
-export function compressed({ headers: asked }: IncomingMessage, answer: Answer): Answer {
-  if (answer.body.length < LARGE || !/\bgzip\b/.test(String(asked['accept-encoding']))) return answer;
+/** Compresses a response if the browser accepts gzip. */
+export function compressed({ headers: requestHeaders }: IncomingMessage, answer: Answer): Answer {
+  if (answer.body.length < MIN_GZIP_BYTES || !/\bgzip\b/.test(String(requestHeaders['accept-encoding']))) return answer;
   const headers = { ...answer.headers, 'Content-Encoding': 'gzip' };
   return { ...answer, body: gzipSync(answer.body, { level: 5 }), headers };
 }

@@ -8,23 +8,23 @@ import type { Need } from '../lib/pcsd/access.js';
 import type { Answer, Exchange } from '../lib/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../lib/pcsd/host.js';
 import type { ClusterAccess } from './access.js';
-import { type Consent, carryOut, commandsOf, type Planner, plan, textOf } from './change/plan.js';
+import { applyChange, type Consent, commandsOf, type Planner, plan, textOf } from './change/plan.js';
 import type { Previews } from './change/previews.js';
 import { type ChangeRequest, isChangeRequest, isRevision } from './change/request.js';
 import { streamEvents } from './events.js';
 import type { ClusterFeeds } from './feeds.js';
-import { agentNames, describeAgent } from './look/agents.js';
-import { configured } from './look/configured.js';
-import { healthOf } from './look/health.js';
-import { historyOf } from './look/history.js';
-import { incidentsOf } from './look/incidents.js';
-import { explained } from './look/why.js';
+import { agentNames, describeAgent } from './queries/agents.js';
+import { configured } from './queries/configured.js';
+import { healthOf } from './queries/health.js';
+import { historyOf } from './queries/history.js';
+import { incidentsOf } from './queries/incidents.js';
+import { explainPlacement } from './queries/why.js';
 import { failure, json } from './reply.js';
 import { hostsKnownTo } from './via.js';
 
-/** A request of somebody who has logged in, and what it is answered with. */
-export interface Visit {
-  /** As whom the CIB is asked; undefined: as this process. */
+/** An authenticated request and the services that its route needs. */
+export interface RouteContext {
+  /** The user whose ACLs apply; undefined for this process's own rights. */
   readonly as: string | undefined;
   readonly exchange: Exchange;
   readonly access: ClusterAccess;
@@ -36,21 +36,23 @@ export interface Visit {
   start(node: string | undefined, host: PcsdHost): Promise<Ran>;
 }
 
-/** What is behind an address: read by GET, or done by POST. */
+/** GET requires the read permission, and POST the write permission. */
 export interface Route {
   readonly method: 'GET' | 'POST';
-  run(visit: Visit): Promise<Answer | undefined> | Answer | undefined;
+  run(context: RouteContext): Promise<Answer | undefined> | Answer | undefined;
 }
 
-/** Answer with what is found in the CIB as the user sees it. */
-const reading = (find: (client: LiveClient, query: URLSearchParams, visit: Visit) => Promise<unknown>): Route => ({
+/** A route that reads the CIB under the user's ACLs. */
+const queryRoute = (
+  find: (client: LiveClient, query: URLSearchParams, context: RouteContext) => Promise<unknown>,
+): Route => ({
   method: 'GET',
-  run: (visit) =>
-    withClient(visit, 'web page', async (client) => json(await find(client, visit.exchange.query, visit))),
+  run: (context) =>
+    withClient(context, 'web page', async (client) => json(await find(client, context.exchange.query, context))),
 });
 
 async function withClient(
-  { access, as }: Visit,
+  { access, as }: RouteContext,
   command: string,
   use: (client: LiveClient) => Promise<Answer>,
 ): Promise<Answer> {
@@ -66,29 +68,29 @@ async function withClient(
   }
 }
 
-/** Something that changes the cluster is asked for. */
-const changing = (
-  use: (client: LiveClient, request: ChangeRequest, consent: Consent, visit: Visit) => Promise<Answer>,
+/** A route that takes a change request. */
+const changeRoute = (
+  use: (client: LiveClient, request: ChangeRequest, consent: Consent, context: RouteContext) => Promise<Answer>,
 ): Route => ({
   method: 'POST',
-  async run(visit) {
-    const { request, digest, force } = (await sentBy(visit.exchange)) as Readonly<Record<string, unknown>>;
+  async run(context) {
+    const { request, digest, force } = (await jsonBodyOf(context.exchange)) as Readonly<Record<string, unknown>>;
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
     const consent = { digest: String(digest), force: force === true };
-    // What is told in the history
-    return withClient(visit, commandsOf(request).join('; '), (client) => use(client, request, consent, visit));
+    // The commands are recorded in the history.
+    return withClient(context, commandsOf(request).join('; '), (client) => use(client, request, consent, context));
   },
 });
 
-/** Something is done about a revision, which the page names. */
-const resolving = (command: string, use: (client: LiveClient, revision: string) => Promise<unknown>): Route => ({
+/** A route that acts on the revision in the request. */
+const revisionRoute = (command: string, use: (client: LiveClient, revision: string) => Promise<unknown>): Route => ({
   method: 'POST',
-  async run(visit) {
-    const { revision } = (await sentBy(visit.exchange)) as { revision?: unknown };
+  async run(context) {
+    const { revision } = (await jsonBodyOf(context.exchange)) as { revision?: unknown };
     if (!isRevision(revision)) return failure(400, 'Invalid revision.');
-    return withClient(visit, command, async (client) => {
+    return withClient(context, command, async (client) => {
       await use(client, revision);
-      visit.feeds.changed();
+      context.feeds.changed();
       return json({});
     });
   },
@@ -102,9 +104,13 @@ async function confirm(client: LiveClient, revision: string): Promise<void> {
   await client.call({ operation: 'confirm' });
 }
 
-const plannerOf = ({ previews, clock, may }: Visit): Planner => ({ previews, now: clock.now, mayGrant: may('grant') });
+const plannerOf = ({ previews, clock, may }: RouteContext): Planner => ({
+  previews,
+  now: clock.now,
+  mayGrant: may('grant'),
+});
 
-/** Below `/page`. */
+/** The routes under `/page`. */
 export const ROUTES: Readonly<Record<string, Route>> = {
   events: {
     method: 'GET',
@@ -116,48 +122,48 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   state: { method: 'GET', run: async ({ as, feeds }) => json(await feeds.of(as).current()) },
   /** Hosts through which other clusters can be seen. */
   hosts: { method: 'GET', run: ({ exchange }) => json(hostsKnownTo(exchange.host)) },
-  why: reading((client, query, { clock }) => explained(client, query.get('resource') ?? '', clock.now())),
-  configured: reading((client, query) => configured(client, query.get('id') ?? '')),
-  history: reading((client) => historyOf(client)),
-  health: reading((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),
+  why: queryRoute((client, query, { clock }) => explainPlacement(client, query.get('resource') ?? '', clock.now())),
+  configured: queryRoute((client, query) => configured(client, query.get('id') ?? '')),
+  history: queryRoute((client) => historyOf(client)),
+  health: queryRoute((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),
   /** Logs and scheduler inputs are not filtered by ACLs. */
-  incidents: reading(async (client, _query, { exchange }) => {
+  incidents: queryRoute(async (client, _query, { exchange }) => {
     if (await isBound(client)) throw new CibError('EACCES', 'Incidents are not available to users whom ACLs restrict.');
     return incidentsOf(exchange.host);
   }),
   /** It queries nodes and fence devices with the rights of pcsd. */
   rehearse: {
     method: 'POST',
-    run: (visit) =>
-      withClient(visit, 'health check', async (client) =>
+    run: (context) =>
+      withClient(context, 'health check', async (client) =>
         (await isBound(client))
           ? failure(403, 'The full check is not available to users whom ACLs restrict.')
-          : json(await healthOf(visit.exchange.host, visit.as, 'nodes')),
+          : json(await healthOf(context.exchange.host, context.as, 'nodes')),
       ),
   },
   agents: { method: 'GET', run: () => json(agentNames(process.env)) },
-  agent: reading((_, query) => describeAgent(query.get('name') ?? '', process.env)),
-  /** Nobody there can be asked who may: the cluster does not run. */
+  agent: queryRoute((_, query) => describeAgent(query.get('name') ?? '', process.env)),
+  /** ACLs cannot be checked, because the cluster is not running. */
   start: {
     method: 'POST',
     async run({ exchange, start }) {
-      const { node } = (await sentBy(exchange)) as { node?: unknown };
+      const { node } = (await jsonBodyOf(exchange)) as { node?: unknown };
       const { status, output } = await start(typeof node === 'string' ? node : undefined, exchange.host);
       return status === 0 ? json({}) : failure(400, output.trim());
     },
   },
-  confirm: resolving('crm cib confirm', confirm),
-  dismiss: resolving('crm cib dismiss', dismissNotices),
-  plan: changing(async (client, request, _, visit) => json(await plan(client, request, plannerOf(visit)))),
-  apply: changing(async (client, request, consent, visit) =>
-    json(await carryOut(client, request, consent, plannerOf(visit))),
+  confirm: revisionRoute('crm cib confirm', confirm),
+  dismiss: revisionRoute('crm cib dismiss', dismissNotices),
+  plan: changeRoute(async (client, request, _, context) => json(await plan(client, request, plannerOf(context)))),
+  apply: changeRoute(async (client, request, consent, context) =>
+    json(await applyChange(client, request, consent, plannerOf(context))),
   ),
 };
 
-/** What a request has sent as JSON; an empty object if it is none. */
-export async function sentBy(exchange: Exchange, largest?: number): Promise<object> {
+/** The request's JSON body, or an empty object if it is invalid. */
+export async function jsonBodyOf(exchange: Exchange, maxBytes?: number): Promise<object> {
   try {
-    const sent: unknown = JSON.parse(await exchange.body(largest));
+    const sent: unknown = JSON.parse(await exchange.body(maxBytes));
     return typeof sent === 'object' && sent !== null ? sent : {};
   } catch (error) {
     if (error instanceof SyntaxError) return {};

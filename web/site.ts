@@ -1,13 +1,10 @@
-/**
- * The web page of a cluster. In: requests of browsers. Out: the page, what it shows, and the events by which it
- * changes; and changes of the cluster, as the user who has logged in may make them.
- */
+/** The web UI's server: login, sessions, permission checks and routing. */
 
 import type { IncomingMessage } from 'node:http';
 import type { Clock } from '../lib/os/time/clock.js';
 import { type Need, SUPERUSER, type User } from '../lib/pcsd/access.js';
 import type { Areas } from '../lib/pcsd/exchange.js';
-import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../lib/pcsd/exchange.js';
+import { type Answer, type Area, type Exchange, MAX_LOGIN_BYTES } from '../lib/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../lib/pcsd/host.js';
 import type { LogInResult } from '../lib/pcsd/login.js';
 import { claimedUser, userOf } from '../lib/pcsd/remote.js';
@@ -15,9 +12,9 @@ import type { ClusterAccess } from './access.js';
 import { Previews } from './change/previews.js';
 import { Document } from './document.js';
 import { ClusterFeeds } from './feeds.js';
-import { type Door, pcsWebUi } from './pcs-web-ui/areas.js';
+import { pcsWebUi, type SiteServices } from './pcs-web-ui/areas.js';
 import { compressed, failure, json } from './reply.js';
-import { ROUTES, sentBy } from './routes.js';
+import { jsonBodyOf, ROUTES } from './routes.js';
 import { Sessions } from './sessions.js';
 import { forward } from './via.js';
 import type { State } from './view/update.js';
@@ -26,17 +23,17 @@ export interface SiteOptions {
   readonly access: ClusterAccess;
   readonly clock: Clock;
   readonly assets: ReadonlyMap<string, string>;
-  /** It is served over TLS only. */
+  /** The site is served only over TLS. */
   readonly secure: boolean;
-  /** Where the files of pcs-web-ui are, if not where packages put them. */
+  /** Overrides the directory of pcs-web-ui. */
   readonly pcsWebUi?: string | undefined;
-  /** Find out who it is by what the log-in form has sent. */
+  /** Authenticates a login form. */
   identify(form: LogInForm, exchange: Exchange): Promise<LogInResult>;
   /** A session's user with their current groups; undefined if they may no longer log in. */
   refresh(user: User): User | undefined;
-  /** As whom the CIB is asked for somebody; undefined: as this process. */
+  /** The user whose ACLs apply; undefined for this process's own rights. */
   actsAs(user: User): string | undefined;
-  /** Whether somebody may look, or change something, as far as it is not for the CIB's ACLs to say. */
+  /** Checks a pcsd permission. The CIB's ACLs apply in addition. */
   may(user: User, need: Need, host: PcsdHost): boolean;
   /** Start the cluster's services on a node; on this host, if none is named. */
   start(node: string | undefined, host: PcsdHost): Promise<Ran>;
@@ -45,14 +42,14 @@ export interface SiteOptions {
 export interface LogInForm {
   readonly user?: unknown;
   readonly password?: unknown;
-  /** Out of a link that lets in once. */
+  /** The key of a single-use login link. */
   readonly key?: unknown;
 }
 
-/** Somebody whose request this is. */
+/** The authenticated sender of a request. */
 interface Visitor {
   readonly user: User;
-  /** Another host asks for them: no browser is involved. */
+  /** The request comes from another host or the Unix socket, not from a browser session. */
   readonly isForwarded: boolean;
 }
 
@@ -69,19 +66,19 @@ class Site {
     this.cookie = new SessionCookie(options.secure);
   }
 
-  /** The document, and in it what it shows first. */
+  /** The HTML document, with the initial state. */
   readonly root = async ({ request, host }: Exchange): Promise<Answer> =>
-    this.document.with(await this.first(this.loggedIn(request), host));
+    this.document.with(await this.initialState(this.loggedIn(request), host));
 
-  /** What the page asks for. */
+  /** The requests under `/page`. */
   readonly page = async (exchange: Exchange): Promise<Answer | undefined> => {
     const { request, path, host } = exchange;
     const file = this.document.file(path);
     if (file) return file;
     const visitor = this.visitorOf(exchange);
-    if (request.method === 'POST' && !visitor?.isForwarded && !isOwn(request)) return FOREIGN;
+    if (request.method === 'POST' && !visitor?.isForwarded && !isSameOrigin(request)) return CROSS_ORIGIN;
     if (path === 'login' && request.method === 'POST') return this.logIn(exchange);
-    if (!visitor) return NOBODY;
+    if (!visitor) return UNAUTHORIZED;
     if (path === 'logout' && request.method === 'POST') {
       return json({}, { 'Set-Cookie': this.logOut(request) });
     }
@@ -108,11 +105,11 @@ class Site {
     });
   };
 
-  /** The same of another cluster. */
+  /** Forwards a request to another cluster. */
   readonly via = async (exchange: Exchange): Promise<Answer | undefined> => {
     const user = this.loggedIn(exchange.request);
-    if (!user) return NOBODY;
-    if (exchange.request.method === 'POST' && !isOwn(exchange.request)) return FOREIGN;
+    if (!user) return UNAUTHORIZED;
+    if (exchange.request.method === 'POST' && !isSameOrigin(exchange.request)) return CROSS_ORIGIN;
     return forward(exchange, user, () => this.loggedIn(exchange.request) !== undefined);
   };
 
@@ -128,21 +125,21 @@ class Site {
     return other && { user: other, isForwarded: true };
   }
 
-  private async first(user: User | undefined, host: PcsdHost): Promise<unknown> {
+  private async initialState(user: User | undefined, host: PcsdHost): Promise<unknown> {
     if (!user) return {};
-    if (!this.options.may(user, 'read', host)) return { user: user.name, update: UNSEEN };
+    if (!this.options.may(user, 'read', host)) return { user: user.name, update: READ_DENIED };
     return { user: user.name, update: await this.feeds.of(this.options.actsAs(user)).current() };
   }
 
   private async logIn(exchange: Exchange): Promise<Answer> {
-    const result = await this.admit((await sentBy(exchange, LARGEST_LOGIN)) as LogInForm, exchange);
+    const result = await this.startSession((await jsonBodyOf(exchange, MAX_LOGIN_BYTES)) as LogInForm, exchange);
     return 'status' in result
       ? result
-      : json(await this.first(result.user, exchange.host), { 'Set-Cookie': result.cookie });
+      : json(await this.initialState(result.user, exchange.host), { 'Set-Cookie': result.cookie });
   }
 
-  /** Begin a session, or say why not. */
-  private async admit(
+  /** Starts a session, or returns an error response. */
+  private async startSession(
     form: LogInForm,
     exchange: Exchange,
   ): Promise<{ readonly user: User; readonly cookie: string } | Answer> {
@@ -157,49 +154,50 @@ class Site {
     return { user: result.user, cookie: this.cookie.holding(this.sessions.begin(result.user, clock.now())) };
   }
 
-  /** @returns the cookie without the session that it held */
+  /** @returns the cookie that clears the session */
   private logOut(request: IncomingMessage): string {
     this.sessions.end(this.cookie.in(request));
     return this.cookie.empty;
   }
 
-  /** What the page of pcs needs, too. */
-  readonly door: Door = {
+  /** Shared with pcs-web-ui. */
+  readonly services: SiteServices = {
     userOf: ({ request, host, localUser }) => {
       const user = this.loggedIn(request) ?? localUser;
       return user && this.options.may(user, 'read', host) ? user : undefined;
     },
-    logIn: (form, exchange) => this.admit({ user: form.get('username'), password: form.get('password') }, exchange),
+    logIn: (form, exchange) =>
+      this.startSession({ user: form.get('username'), password: form.get('password') }, exchange),
     logOut: ({ request }) => this.logOut(request),
     cib: (user) => this.options.access.cib(this.options.actsAs(user)),
     now: () => this.options.clock.now(),
   };
 }
 
-const NOBODY = failure(401, 'Your session has expired.');
-const UNSEEN: State = { kind: 'lost', message: 'permission denied' };
+const UNAUTHORIZED = failure(401, 'Your session has expired.');
+const READ_DENIED: State = { kind: 'lost', message: 'permission denied' };
 const WRONG_TOKEN = failure(403, "This host was authenticated as another user. Run 'pcs host auth' as hacluster.");
-const FOREIGN = failure(403, 'Cross-origin request refused.');
+const CROSS_ORIGIN = failure(403, 'Cross-origin request refused.');
 
-/** `/` is the page, what it asks for is below `/page`, and below `/via/HOST/page` that of another cluster. */
+/** `/` is the document, `/page` its requests, and `/via/HOST/page` those for another cluster. */
 export function siteOf(options: SiteOptions): Areas {
-  const { root, page, via, door } = new Site(options);
-  const small =
+  const { root, page, via, services } = new Site(options);
+  const withCompression =
     (area: Area): Area =>
     async (exchange) => {
       const answer = await area(exchange);
       return answer && compressed(exchange.request, answer);
     };
-  return { '': small(root), page: small(page), via, ...pcsWebUi(door, options.pcsWebUi) };
+  return { '': withCompression(root), page: withCompression(page), via, ...pcsWebUi(services, options.pcsWebUi) };
 }
 
-/** The secret of a session, where no script sees it and no other site can send it. */
+/** Scripts cannot read this cookie, and cross-site requests do not send it. */
 class SessionCookie {
   private readonly name: string;
   private readonly attributes: string;
 
   constructor(secure: boolean) {
-    // With this prefix browsers take it from this host only, and over TLS.
+    // With this prefix, browsers accept the cookie only from this host and over TLS.
     this.name = secure ? '__Host-session' : 'session';
     this.attributes = `Path=/; HttpOnly; SameSite=Strict${secure ? '; Secure' : ''}`;
   }
@@ -215,8 +213,8 @@ class SessionCookie {
   }
 }
 
-/** Browsers say where a request that may change something comes from: other sites must not make any. */
-function isOwn({ headers }: IncomingMessage): boolean {
+/** CSRF protection: a state-changing request must be JSON from the same origin. */
+function isSameOrigin({ headers }: IncomingMessage): boolean {
   const { origin, host } = headers;
   if (origin === undefined || host === undefined || !URL.canParse(origin)) return false;
   return new URL(origin).host === host && /^application\/json\b/.test(headers['content-type'] ?? '');

@@ -4,10 +4,9 @@ import { ask, problemOf } from '../lib/clients/pcsd/request.js';
 import { startCluster } from '../lib/pcsd/cluster.js';
 import { PATHS, type PcsdHost, type Ran } from '../lib/pcsd/host.js';
 
-/** Seconds that another host may take to start its cluster. */
 const START_TIMEOUT_SECONDS = 60;
 
-/** Start the cluster on this host, or on another by its pcsd, which may be the one of pcs. */
+/** Starts the cluster on this host, or on another through its pcsd, which may be upstream's. */
 export async function startNode(node: string | undefined, host: PcsdHost): Promise<Ran> {
   if (node === undefined || node === hostname()) return startCluster(host);
   const { known_hosts: hosts } = parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8'));

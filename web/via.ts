@@ -1,4 +1,4 @@
-import { request as ask } from 'node:https';
+import { request as httpsRequest } from 'node:https';
 import { pipeline } from 'node:stream/promises';
 import { type KnownHosts, parseKnownHosts } from '../lib/clients/pcsd/known-hosts.js';
 import { connectPinned } from '../lib/clients/pcsd/pinning.js';
@@ -8,15 +8,11 @@ import type { Answer, Exchange } from '../lib/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../lib/pcsd/host.js';
 import { failure } from './reply.js';
 
-/**
- * Other clusters on the same page: what is asked of them goes to the pcsd of one of their hosts, with the token that
- * `pcs host auth` has got for it, and says for whom it is asked.
- */
+/** Forwards requests to another cluster's pcsd, with the token from `pcs host auth` and the user's identity. */
 
-/** Milliseconds that a host may take to connect. */
 const CONNECT_TIMEOUT_MS = 10_000;
-/** Of a request, what the other host has to know; no cookie of the browser is among them. */
-const FORWARDED = ['accept', 'accept-encoding', 'content-type', 'last-event-id'];
+/** The browser's cookies are never forwarded. */
+const FORWARDED_HEADERS = ['accept', 'accept-encoding', 'content-type', 'last-event-id'];
 /** These wait for other nodes, fence devices or stopping resources. */
 const SLOW_PATH = /^\/page\/(?:apply|health|incidents|plan|rehearse|start)$/;
 const SLOW_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
@@ -40,7 +36,7 @@ export async function forward(
   if (!known || !destination) return failure(404, `Not authenticated to ${to}; run: pcs host auth ${to}`);
   const body = request.method === 'POST' ? await exchange.body() : '';
   const headers = Object.fromEntries(
-    FORWARDED.flatMap((each) => (request.headers[each] ? [[each, request.headers[each]]] : [])),
+    FORWARDED_HEADERS.flatMap((each) => (request.headers[each] ? [[each, request.headers[each]]] : [])),
   );
   const cookies = [
     `token=${known.token}`,
@@ -55,7 +51,7 @@ export async function forward(
   ).catch((error: Error) => error);
   if (!('socket' in connection)) return failure(502, `Request to ${to} failed: ${connection.message}`);
   return new Promise((resolve) => {
-    const sent = ask({
+    const sent = httpsRequest({
       host: destination.addr,
       port: destination.port,
       method: request.method,

@@ -11,7 +11,7 @@ import { ADMINISTRATORS, SUPERUSER, type User } from '../../lib/pcsd/access.js';
 import type { Areas } from '../../lib/pcsd/exchange.js';
 import type { PcsdHost } from '../../lib/pcsd/host.js';
 import type { LogIn } from '../../lib/pcsd/login.js';
-import { answering, MAX_CONNECTIONS_PER_ADDRESS, REQUEST_TIMEOUTS } from './server.js';
+import { MAX_CONNECTIONS_PER_ADDRESS, REQUEST_TIMEOUTS, requestListener } from './server.js';
 
 export const LOCAL_SOCKET = '/run/pcsd.socket';
 
@@ -34,7 +34,7 @@ export async function serveLocalUsers(path: string, host: PcsdHost, areas: Areas
     const peer = credentialsOf(socket);
     return peer && administratorOf(peer.uid, systemAccounts());
   };
-  const server = createServer(answering(host, refuseLogin, areas, identify));
+  const server = createServer(requestListener(host, refuseLogin, areas, identify));
   Object.assign(server, REQUEST_TIMEOUTS, { maxConnections: MAX_CONNECTIONS_PER_ADDRESS });
   await bindSocket(path, 0o660, async () => {
     await once(server.listen(path), 'listening');

@@ -5,12 +5,12 @@ import type { User } from '../../lib/pcsd/access.js';
 import type { Certificate } from '../../lib/pcsd/certificate.js';
 import type { Answer, Areas } from '../../lib/pcsd/exchange.js';
 import type { PcsdHost } from '../../lib/pcsd/host.js';
-import { type LogIn, loginTo } from '../../lib/pcsd/login.js';
+import { createLogin, type LogIn } from '../../lib/pcsd/login.js';
 import type { CheckPassword } from '../../lib/pcsd/passwords.js';
 import { AREAS } from './areas.js';
 
-/** Bytes of a request; the largest are configurations. */
-const LARGEST = 4 * 1024 * 1024;
+/** The largest requests contain configuration files. */
+const MAX_REQUEST_BYTES = 4 * 1024 * 1024;
 const HANDSHAKE_TIMEOUT_MS = 10_000;
 export const MAX_CONNECTIONS_PER_ADDRESS = 128;
 /** Slow clients must not keep others out. */
@@ -29,17 +29,17 @@ class TooLarge extends Error {
   override readonly name = 'TooLarge';
 }
 
-/** Serves pcsd's API to other hosts and to people's tools. @param areas what there is beside or instead of it */
+/** Creates pcsd's HTTPS server. */
 export function servePcsd(
   host: PcsdHost,
   checkPassword: CheckPassword,
   { certificate, key }: Certificate,
   areas: Areas = AREAS,
 ): Server {
-  const logIn = loginTo(host, checkPassword);
+  const logIn = createLogin(host, checkPassword);
   const server = createServer(
     { cert: certificate, key, minVersion: 'TLSv1.2', handshakeTimeout: HANDSHAKE_TIMEOUT_MS },
-    answering(host, logIn, areas),
+    requestListener(host, logIn, areas),
   );
   Object.assign(server, REQUEST_TIMEOUTS, { maxConnections: 2000 });
   limitPerAddress(server);
@@ -73,8 +73,8 @@ interface Service {
   readonly identify: IdentifyPeer | undefined;
 }
 
-/** Answers requests, whatever they come over. */
-export const answering =
+/** The request listener for TLS, plain HTTP and the Unix socket. */
+export const requestListener =
   (host: PcsdHost, logIn: LogIn, areas: Areas, identify?: IdentifyPeer): RequestListener =>
   (request, response) => {
     respond(request, response, { host, logIn, areas, identify })
@@ -97,8 +97,8 @@ async function respond(
   response: ServerResponse,
   { host, logIn, areas, identify }: Service,
 ): Promise<Answer | undefined> {
-  const [whole = '', ...query] = (request.url ?? '').split('?');
-  const [, name = '', path = ''] = /^\/([^/]*)(?:\/(.*))?$/.exec(whole) ?? [];
+  const [pathname = '', ...query] = (request.url ?? '').split('?');
+  const [, name = '', path = ''] = /^\/([^/]*)(?:\/(.*))?$/.exec(pathname) ?? [];
   const area = Object.hasOwn(areas, name) ? areas[name] : undefined;
   if (!area) return { status: 404, body: 'Not found' };
   return area({
@@ -106,17 +106,17 @@ async function respond(
     query: new URLSearchParams(query.join('?')),
     address: request.socket.remoteAddress ?? '',
     localUser: identify?.(request.socket),
-    body: (largest = LARGEST) => bodyOf(request, largest),
+    body: (maxBytes = MAX_REQUEST_BYTES) => bodyOf(request, maxBytes),
   });
 }
 
-async function bodyOf(request: IncomingMessage, largest: number): Promise<string> {
+async function bodyOf(request: IncomingMessage, maxBytes: number): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
-  // Who sends too much is still told so.
+  // Keep the connection open, so that an oversized request gets its 413 response.
   for await (const chunk of request.iterator({ destroyOnReturn: false })) {
     size += (chunk as Buffer).length;
-    if (size > largest) throw new TooLarge();
+    if (size > maxBytes) throw new TooLarge();
     chunks.push(chunk as Buffer);
   }
   return Buffer.concat(chunks).toString('utf8');

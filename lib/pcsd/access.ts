@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 
-/** Who may do what here: users are known by tokens, which they get for their password. */
+/** pcsd's tokens and permissions. A user receives a token by logging in with a password. */
 
-/** What a request needs. Who may write may read; `full` allows everything but what only hacluster may. */
+/** The permission that a request requires. `write` implies `read`, and `full` implies all others. */
 export type Need = 'read' | 'write' | 'grant' | 'full';
 
 export interface User {
@@ -12,7 +12,7 @@ export interface User {
 
 /** Members of this group may log in, and manage the cluster unless its settings say otherwise. */
 export const ADMINISTRATORS = 'haclient';
-/** May do everything. */
+/** Has all permissions. */
 export const SUPERUSER = 'hacluster';
 
 /** One entry of `pcs_users.conf`. */
@@ -28,7 +28,7 @@ export const newToken = (username: string, now: number): Token => ({
   creation_date: new Date(now).toISOString(),
 });
 
-/** @returns the entries of the file; none if it is damaged: whoever it named has to log in again */
+/** @returns no tokens if the file is corrupt, so that their users must log in again */
 export function parseTokens(text: string): Token[] {
   const entries = parsed(text);
   const isToken = (entry: unknown): entry is Token => {
@@ -46,22 +46,19 @@ export interface Permission {
 
 const DEFAULT: readonly Permission[] = [{ type: 'group', name: ADMINISTRATORS, allow: ['read', 'write', 'grant'] }];
 
-/**
- * May a user do what needs that permission?
- * @param settings text of `pcs_settings.conf`; undefined if there is none. A damaged one allows nobody but hacluster.
- */
+/** @param settings the text of `pcs_settings.conf`, if it exists. A corrupt file admits only hacluster. */
 export function isAllowed({ name, groups }: User, need: Need, settings: string | undefined): boolean {
   if (name === SUPERUSER) return true;
   // A token outlives the membership that was checked at login.
   if (!groups.includes(ADMINISTRATORS)) return false;
-  const allowed = permissionsBy(settings)
+  const allowed = effectivePermissions(settings)
     .filter((entry) => (entry.type === 'user' ? entry.name === name : groups.includes(entry.name)))
     .flatMap(({ allow }) => allow);
   return allowed.includes('full') || allowed.includes(need) || (need === 'read' && allowed.includes('write'));
 }
 
-/** Who may do what by the text of `pcs_settings.conf`, if there is one. */
-export const permissionsBy = (settings: string | undefined): readonly Permission[] =>
+/** The permissions in `pcs_settings.conf`, or the default if the file does not exist. */
+export const effectivePermissions = (settings: string | undefined): readonly Permission[] =>
   settings === undefined ? DEFAULT : permissionsIn(settings);
 
 function permissionsIn(text: string): readonly Permission[] {

@@ -1,21 +1,19 @@
-/** Failed log-ins by address: who guesses passwords has to wait longer and longer. */
+/** Rate-limits failed logins by address, with exponential backoff. */
 
 interface Failures {
   readonly count: number;
-  /** Milliseconds since 1970 until which this address is not heard. */
+  /** Logins are refused until this time, in milliseconds since 1970. */
   readonly until: number;
 }
 
 export type Attempts = ReadonlyMap<string, Failures>;
 
-/** Failures after which an address has to wait: people mistype, and many nodes may share one address. */
-const FREE = 5;
-/** Milliseconds of the first wait, which doubles, and of the longest. */
-const [FIRST, LONGEST] = [1000, 300_000];
-/** Addresses that are remembered. */
-const MOST = 10_000;
+/** Failures without a delay: users mistype, and many nodes may share one address. */
+const FREE_FAILURES = 5;
+const [FIRST_DELAY_MS, MAX_DELAY_MS] = [1000, 300_000];
+const MAX_ADDRESSES = 10_000;
 
-/** Whoever has one IPv6 address has all of its network. */
+/** IPv6 addresses count by /64 prefix, because a client usually controls the whole prefix. */
 const sourceOf = (address: string): string => {
   const mapped = /^::ffff:([\d.]+)$/i.exec(address)?.[1];
   if (mapped !== undefined || !address.includes(':')) return mapped ?? address;
@@ -26,18 +24,18 @@ const sourceOf = (address: string): string => {
   return all.slice(0, 4).join(':');
 };
 
-/** Seconds that an address has to wait for its next log-in; 0 if it may try. */
-export function waitOf(attempts: Attempts, address: string, now: number): number {
+/** The time until an address may try to log in again; 0 if it may now. */
+export function retryDelaySeconds(attempts: Attempts, address: string, now: number): number {
   const { until = 0 } = attempts.get(sourceOf(address)) ?? {};
   return Math.max(0, Math.ceil((until - now) / 1000));
 }
 
-/** What is known after one more failure. Nobody is remembered for longer than the longest wait. */
-export function failed(attempts: Attempts, address: string, now: number): Attempts {
+/** Entries expire after the longest delay. */
+export function recordFailure(attempts: Attempts, address: string, now: number): Attempts {
   const source = sourceOf(address);
-  const kept = [...attempts].filter(([other, { until }]) => other !== source && now - until < LONGEST);
+  const kept = [...attempts].filter(([other, { until }]) => other !== source && now - until < MAX_DELAY_MS);
   const before = attempts.get(source);
-  const count = before !== undefined && now - before.until < LONGEST ? before.count + 1 : 1;
-  const wait = count <= FREE ? 0 : Math.min(LONGEST, FIRST * 2 ** (count - FREE - 1));
-  return new Map([...kept.slice(-MOST), [source, { count, until: now + wait }]]);
+  const count = before !== undefined && now - before.until < MAX_DELAY_MS ? before.count + 1 : 1;
+  const wait = count <= FREE_FAILURES ? 0 : Math.min(MAX_DELAY_MS, FIRST_DELAY_MS * 2 ** (count - FREE_FAILURES - 1));
+  return new Map([...kept.slice(-MAX_ADDRESSES), [source, { count, until: now + wait }]]);
 }

@@ -4,7 +4,7 @@ import { logDirectories, parseLeniently, type Section } from '../corosync/docume
 import { COMPONENTS, unitsToStart, unitsToStop } from '../corosync/stack.js';
 import { accessTo, PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
 
-/** The cluster's services on this host, as a whole. */
+/** Controls the cluster services on this host. */
 
 const configurationOf = (host: PcsdHost): Section => parseLeniently(host.read(PATHS.corosync)?.toString('utf8'));
 
@@ -29,13 +29,13 @@ export async function startCluster(host: PcsdHost): Promise<Ran> {
   if (!host.read(PATHS.corosync)?.length) {
     return { status: 1, output: 'Error: cluster is not currently configured on this node\n' };
   }
-  for (const folder of logDirectories(configurationOf(host))) await host.run('mkdir', ['-p', folder]);
+  for (const directory of logDirectories(configurationOf(host))) await host.run('mkdir', ['-p', directory]);
   await skipStartDelay(accessTo(host));
   const done = await controlAll(host, unitsToStart(configurationOf(host)), 'start');
   return done.status === 0 ? { status: 0, output: 'Starting Cluster...\n' } : done;
 }
 
-/** Pacemaker has to end while there is quorum, and before Corosync. @param component only that part */
+/** Pacemaker must stop before Corosync, while there is quorum. @param component stop only this one */
 export async function stopCluster(host: PcsdHost, component?: string): Promise<Ran> {
   const only = COMPONENTS.find((each) => each === component);
   const running = await unitsToStop(async (unit) => host.needsStop?.(unit) ?? (await host.state(unit)).running, only);
@@ -44,15 +44,15 @@ export async function stopCluster(host: PcsdHost, component?: string): Promise<R
   return done.status === 0 ? { status: 0, output: `Stopping Cluster${part}...\n` } : done;
 }
 
-const switching =
+const setAtBoot =
   (verb: 'enable' | 'disable', output: string) =>
   async (host: PcsdHost): Promise<Ran> => {
     const done = await controlAll(host, unitsToStart(configurationOf(host)), verb);
     return done.status === 0 ? { status: 0, output } : done;
   };
 
-export const enableCluster = switching('enable', 'Cluster Enabled');
-export const disableCluster = switching('disable', 'Cluster Disabled');
+export const enableCluster = setAtBoot('enable', 'Cluster Enabled');
+export const disableCluster = setAtBoot('disable', 'Cluster Disabled');
 
 export async function destroyCluster(host: PcsdHost, reason: string | undefined): Promise<Ran> {
   const stopped = await stopCluster(host);

@@ -6,32 +6,32 @@ import type { LogIn } from './login.js';
 export interface Answer {
   readonly status: number;
   readonly body: string | Uint8Array;
-  /** Beside those that all answers have, or in their place. */
+  /** These extend or override the default headers. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** Bytes of a log-in, which anybody can send over many connections. */
-export const LARGEST_LOGIN = 16 * 1024;
+/** Small, because unauthenticated clients can send logins over many connections. */
+export const MAX_LOGIN_BYTES = 16 * 1024;
 
-/** One request, and what is needed to answer it. */
+/** An HTTP request and its context. */
 export interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  /** What follows the name of the area: `auth` of `/remote/auth?a=b`. */
+  /** The path after the first segment: `auth` in `/remote/auth?a=b`. */
   readonly path: string;
   readonly query: URLSearchParams;
-  /** Whom it comes from: an IP address. */
+  /** The client's IP address. */
   readonly address: string;
   /** The user that the kernel reports, for a request on the Unix socket. */
   readonly localUser?: User | undefined;
   readonly host: PcsdHost;
   readonly logIn: LogIn;
-  /** @param largest bytes, if fewer than of any request @throws TooLarge */
-  body(largest?: number): Promise<string>;
+  /** @param maxBytes overrides the default limit @throws TooLarge */
+  body(maxBytes?: number): Promise<string>;
 }
 
-/** @returns nothing if it has answered by itself, or goes on answering */
+/** A request handler. @returns undefined if it writes the response itself */
 export type Area = (exchange: Exchange) => Promise<Answer | undefined>;
 
-/** What answers requests, by the first part of their path. */
+/** Request handlers by the first path segment. */
 export type Areas = Readonly<Record<string, Area>>;

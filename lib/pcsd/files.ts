@@ -1,15 +1,15 @@
 import { parseDocument } from '../corosync/document.js';
 import { PATHS, type PcsdHost } from './host.js';
 
-/** Files that hosts of a cluster give each other. Each has its place: a request cannot name another. */
+/** Files that cluster nodes send each other. The type determines the path, so a request cannot choose one. */
 
 interface ManagedFile {
   path(name: string): string;
   readonly mode: number;
   readonly owner?: string;
-  /** It comes as it is, not in base64. */
+  /** Sent as text instead of base64. */
   readonly isText?: boolean;
-  /** It has a name of its own. */
+  /** The request gives the file's name. */
   readonly isNamed?: boolean;
 }
 
@@ -35,7 +35,7 @@ const REMOVABLE: Readonly<Record<string, string>> = {
   pcs_disaster_recovery_conf: PATHS.recovery,
 };
 
-/** A name that leads to no other directory. */
+/** Rejects names that could refer to another directory. */
 export const isFileName = (name: string): boolean => /^[\w@.-]+$/.test(name) && !/^\.+$/.test(name);
 
 export interface FileRequest {
@@ -45,7 +45,7 @@ export interface FileRequest {
   readonly rewrite_existing?: unknown;
 }
 
-/** How one item of a request went. */
+/** The result for one item of a request. */
 export interface ItemResult {
   readonly code: string;
   readonly message: string;
@@ -53,44 +53,44 @@ export interface ItemResult {
 
 export const result = (code: string, message = ''): ItemResult => ({ code, message });
 
-/** A request that makes no sense; nothing of it is carried out. */
+/** A malformed request. No part of it is executed. */
 export class BadRequest extends Error {
   override readonly name = 'BadRequest';
 }
 
 type Items<T> = ReadonlyMap<string, T>;
 
-/** Check all files of a request, and only then write them: a mistake in one leaves all as they were. */
+/** Validates all files before it writes any. */
 export function putFiles(host: PcsdHost, files: Items<FileRequest>): Map<string, ItemResult> {
   const checked = [...files].map(([id, file]) => [id, target(id, file), file.rewrite_existing === true] as const);
   return new Map(checked.map(([id, found, rewrite]) => [id, put(host, found, rewrite)]));
 }
 
-/** Where a file lies until all hosts have it. */
-const stagedAt = (place: string): string => `${place}.pcsd-new`;
+/** The path of a file until all hosts have received it. */
+const stagingPath = (destination: string): string => `${destination}.pcsd-new`;
 
-/** Store files beside those that are there. @returns what `putFiles` would say */
+/** Writes files to their staging paths. @returns the same codes as `putFiles` */
 export function stageFiles(host: PcsdHost, files: Items<FileRequest>): Map<string, ItemResult> {
   const checked = [...files].map(([id, file]) => [id, target(id, file), file.rewrite_existing === true] as const);
   return new Map(
     checked.map(([id, found, rewrite]) => {
-      const before = host.read(found.place);
+      const before = host.read(found.destination);
       if (before && !rewrite && !before.equals(found.content)) return [id, result('conflict')];
-      return [id, put(host, { ...found, place: stagedAt(found.place) }, true)];
+      return [id, put(host, { ...found, destination: stagingPath(found.destination) }, true)];
     }),
   );
 }
 
-/** Take up what was stored. @param isWanted false to forget it */
-export function settleFiles(host: PcsdHost, files: Items<FileRequest>, isWanted: boolean): Map<string, ItemResult> {
+/** Installs or discards staged files. */
+export function finishStaging(host: PcsdHost, files: Items<FileRequest>, install: boolean): Map<string, ItemResult> {
   const checked = [...files].map(([id, file]) => [id, target(id, file)] as const);
   return new Map(
     checked.map(([id, found]) => {
-      const staged = stagedAt(found.place);
+      const staged = stagingPath(found.destination);
       const content = host.read(staged);
       const done = !content
         ? result('not_found')
-        : isWanted
+        : install
           ? put(host, { ...found, content }, true)
           : result('deleted');
       host.remove(staged);
@@ -100,29 +100,29 @@ export function settleFiles(host: PcsdHost, files: Items<FileRequest>, isWanted:
 }
 
 interface Target extends ManagedFile {
-  readonly place: string;
+  readonly destination: string;
   readonly content: Buffer;
 }
 
 function target(id: string, { type, data, name }: FileRequest): Target {
-  const wrong = (problem: string): BadRequest => new BadRequest(`file (key: ${id}): ${problem}`);
+  const invalid = (problem: string): BadRequest => new BadRequest(`file (key: ${id}): ${problem}`);
   const managed = typeof type === 'string' && Object.hasOwn(WRITABLE, type) ? WRITABLE[type] : undefined;
-  if (!managed) throw wrong(`unsupported 'type' ('${type}') supported are ${Object.keys(WRITABLE).join(', ')}`);
-  if (typeof data !== 'string') throw wrong("'data' is not String");
+  if (!managed) throw invalid(`unsupported 'type' ('${type}') supported are ${Object.keys(WRITABLE).join(', ')}`);
+  if (typeof data !== 'string') throw invalid("'data' is not String");
   if (managed.isNamed && (typeof name !== 'string' || !isFileName(name))) {
-    throw wrong("'name' is not a valid file name");
+    throw invalid("'name' is not a valid file name");
   }
   const content = Buffer.from(data, managed.isText ? 'utf8' : 'base64');
-  // What Corosync could not read would keep this host from coming back.
+  // An invalid corosync.conf would prevent this node from restarting.
   if (type === 'corosync_conf') parseDocument(data);
-  return { ...managed, place: managed.path(String(name)), content };
+  return { ...managed, destination: managed.path(String(name)), content };
 }
 
-function put(host: PcsdHost, { place, content, mode, owner }: Target, rewrite: boolean): ItemResult {
+function put(host: PcsdHost, { destination, content, mode, owner }: Target, rewrite: boolean): ItemResult {
   try {
-    const before = host.read(place);
+    const before = host.read(destination);
     if (before && !rewrite) return result(before.equals(content) ? 'same_content' : 'conflict');
-    host.write(place, content, mode, owner);
+    host.write(destination, content, mode, owner);
     return result(before ? 'rewritten' : 'written');
   } catch (error) {
     return result('unexpected', (error as Error).message);

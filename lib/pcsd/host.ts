@@ -3,12 +3,12 @@ import { NODE_PATHS, type NodeAccess, type NodeUnit } from '../clients/node/acce
 import type { Log } from '../os/logging/log.js';
 
 /**
- * Set in the environment of a `pcs` that root runs for somebody else. It lets no agent look at parameters: these name
- * programs to run, and whether the user may configure them is not known yet.
+ * Set in the environment of a `pcs` that root runs for another user. It disables validation by agents: parameters can
+ * name programs to run, and the user's ACLs have not been checked yet.
  */
 export const ON_BEHALF = 'PCSD_ON_BEHALF';
 
-/** Services that pcsd looks after; it touches no others. */
+/** The only services that pcsd controls. */
 export type ServiceName = NodeUnit | 'pacemaker_remote' | 'pcsd' | 'booth';
 
 export interface ServiceState {
@@ -17,47 +17,47 @@ export interface ServiceState {
   readonly running: boolean;
 }
 
-/** What a program said, and its exit status. */
+/** A program's exit status and output. */
 export interface Ran {
   readonly status: number;
-  /** On both outputs, the standard one first. */
+  /** stdout, followed by stderr. */
   readonly output: string;
-  /** What it said on standard output alone. */
+  /** Only stdout. */
   readonly answer?: string;
 }
 
 export interface RunOptions {
-  /** For its standard input, which is empty otherwise. */
+  /** Standard input; empty by default. */
   readonly input?: string | Uint8Array;
-  /** For whom it works on the configuration: what he may not see and change there, it can't either. */
+  /** The user whose ACLs apply to the program. */
   readonly user?: string;
 }
 
-/** The host that requests are carried out on; tests hand in another. Methods throw CibError. */
+/** The host on which requests run. Tests use a fake. Methods throw CibError. */
 export interface PcsdHost {
   /** Undefined if there is no such file. */
   read(path: string): Buffer | undefined;
-  /** Write a file, whole or not at all. @param owner who it belongs to, if not root */
+  /** Writes a file atomically. @param owner defaults to root */
   write(path: string, content: string | Uint8Array, mode: number, owner?: string): void;
-  /** Also a directory with its contents. */
+  /** Removes directories recursively. */
   remove(path: string): void;
   /** The name of a subdirectory ends with a slash. */
   list(directory: string): readonly string[];
-  /** What there is at a path: `device` is a block device; undefined if nothing is there. */
+  /** `device` is a block device. Undefined if the path does not exist. */
   kind(path: string): 'device' | 'other' | undefined;
   state(service: ServiceName): Promise<ServiceState>;
   /** Whether the service is running, starting or stopping. Defaults to `state().running`. */
   needsStop?(service: ServiceName): Promise<boolean>;
   control(service: ServiceName, verb: 'start' | 'stop' | 'enable' | 'disable'): Promise<Ran>;
-  /** Run a program with these words; no shell reads them. */
+  /** Runs a program without a shell. */
   run(program: string, args: readonly string[], options?: RunOptions): Promise<Ran>;
-  /** A version to compare with that of other hosts; undefined if there is none. */
+  /** Undefined if the version cannot be determined. */
   version(service: 'corosync' | 'pacemaker' | 'pcsd'): Promise<string | undefined>;
   now(): number;
   readonly log: Log;
 }
 
-/** Where things are. The same as for the pcsd of pcs, so that one can take over from the other. */
+/** The same paths as upstream's pcsd, so that either can replace the other. */
 export const PATHS = {
   ...NODE_PATHS,
   certificate: '/var/lib/pcsd/pcsd.crt',

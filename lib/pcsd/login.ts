@@ -1,17 +1,17 @@
 import { systemAccounts } from '../os/accounts.js';
 import { ADMINISTRATORS, type User } from './access.js';
-import { type Attempts, failed, waitOf } from './attempts.js';
+import { type Attempts, recordFailure, retryDelaySeconds } from './attempts.js';
 import type { PcsdHost } from './host.js';
 import type { CheckPassword } from './passwords.js';
 
-/** Passwords that are tried at a time: each takes a process. */
-const TRIES = 4;
+/** Each password check takes a process. */
+const MAX_CONCURRENT_LOGINS = 4;
 
 export type LogInResult =
   | { readonly kind: 'accepted'; readonly user: User }
-  /** The password is wrong, or the user may not manage clusters: nobody is told which. */
+  /** The password is wrong, or the user is not in haclient. The client must not learn which. */
   | { readonly kind: 'refused' }
-  /** Others are trying, or this address has failed too often. */
+  /** Too many concurrent logins, or too many failures from this address. */
   | { readonly kind: 'later'; readonly seconds: number };
 
 export type LogIn = (name: string, password: string, address: string) => Promise<LogInResult>;
@@ -28,26 +28,26 @@ export function administratorNamed(name: string): User | undefined {
   return groups.includes(ADMINISTRATORS) ? { name, groups } : undefined;
 }
 
-/** Log-ins by the system's accounts, for users in group haclient. */
-export function loginTo(host: PcsdHost, checkPassword: CheckPassword): LogIn {
-  let trying = 0;
+/** Authenticates system accounts in the group haclient. */
+export function createLogin(host: PcsdHost, checkPassword: CheckPassword): LogIn {
+  let pending = 0;
   let attempts: Attempts = new Map();
   return async (name, password, address) => {
-    const seconds = waitOf(attempts, address, host.now());
-    if (seconds > 0 || trying >= TRIES) return { kind: 'later', seconds: Math.max(seconds, 1) };
-    trying++;
+    const seconds = retryDelaySeconds(attempts, address, host.now());
+    if (seconds > 0 || pending >= MAX_CONCURRENT_LOGINS) return { kind: 'later', seconds: Math.max(seconds, 1) };
+    pending++;
     try {
-      const isKnown = name !== '' && !/[\0-\x1f]/.test(name) && (await checkPassword(name, password));
-      const user = isKnown ? administratorNamed(name) : undefined;
+      const isAuthenticated = name !== '' && !/[\0-\x1f]/.test(name) && (await checkPassword(name, password));
+      const user = isAuthenticated ? administratorNamed(name) : undefined;
       if (!user) {
-        attempts = failed(attempts, address, host.now());
+        attempts = recordFailure(attempts, address, host.now());
         host.log('warning', `Failed login of '${name.replace(/[^\w.@-]/g, '?').slice(0, 64)}' from ${address}`);
         return { kind: 'refused' };
       }
       host.log('notice', `Successful login of '${name}' from ${address}`);
       return { kind: 'accepted', user };
     } finally {
-      trying--;
+      pending--;
     }
   };
 }

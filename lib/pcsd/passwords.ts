@@ -3,19 +3,14 @@ import { loadNative } from '../os/ffi/native.js';
 import { startProgram } from '../os/processes/program.js';
 import { commandFor } from '../os/processes/subdaemon.js';
 
-/** Do a user and a password belong together? */
 export type CheckPassword = (user: string, password: string) => Promise<boolean>;
 
-/** What follows `pcsd` where it is started only to check a password. */
+/** The argument that makes `pcsd` check one password and exit. */
 export const LOGIN = 'login';
-/** Milliseconds that a check may take. */
 const LOGIN_TIMEOUT_MS = 30_000;
 
-/**
- * By the system's accounts (PAM), in a process of its own: a wrong password takes seconds, and the modules that
- * an administrator has put there may crash.
- */
-export const checkBySystem: CheckPassword = async (user, password) => {
+/** Runs in a child process, because a wrong password takes seconds and third-party PAM modules may crash. */
+export const checkWithPam: CheckPassword = async (user, password) => {
   const [file, ...args] = commandFor('pcsd');
   const { METRONOME_ARGV0: _, ...env } = process.env;
   const input = JSON.stringify([user, password]);
@@ -23,16 +18,16 @@ export const checkBySystem: CheckPassword = async (user, password) => {
   return end.kind === 'exited' && end.status === 0;
 };
 
-/** That process: reads user and password from its standard input. @returns its exit status, 0 if they are right */
+/** The child process, which reads user and password from stdin. @returns the exit status, 0 if they are valid */
 export async function runLogin(): Promise<number> {
   const [user, password] = JSON.parse(readFileSync(0, 'utf8')) as [string, string];
   return (await authenticate(user, password)) ? 0 : 1;
 }
 
-/** Styles of messages (pam_conv(3)): a question that is answered unseen. */
+/** The message style of a password prompt; see pam_conv(3). */
 const PROMPT_ECHO_OFF = 1;
 const CONVERSATION_ERROR = 19;
-/** The first of them that this host has says how people log in. */
+/** PAM services. The first that exists on this host is used. */
 const SERVICES = ['pcsd', 'metronome', 'login'];
 
 async function authenticate(user: string, password: string): Promise<boolean> {

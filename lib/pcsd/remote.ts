@@ -1,12 +1,12 @@
 import { isUtf8 } from 'node:buffer';
 import { isAllowed, newToken, parseTokens, SUPERUSER, type User } from './access.js';
-import { type Answer, type Exchange, LARGEST_LOGIN } from './exchange.js';
+import { type Answer, type Exchange, MAX_LOGIN_BYTES } from './exchange.js';
 import { PATHS, type PcsdHost } from './host.js';
 import { groupsOf } from './login.js';
 import { carryOut } from './routes/route.js';
 import { ROUTES } from './routes/table.js';
 
-/** `/remote/NAME`: what hosts ask each other, and `pcs` asks hosts. */
+/** `/remote/NAME`: the requests of `pcs` and of other hosts. */
 
 const UNAUTHORIZED: Answer = { status: 401, body: '{"notauthorized":"true"}' };
 const FORBIDDEN: Answer = { status: 403, body: 'Permission denied' };
@@ -16,8 +16,8 @@ export async function remote(exchange: Exchange): Promise<Answer> {
   const isLogin = path === 'auth';
   const user = isLogin ? undefined : userOf(exchange);
   if (!isLogin && !user) return UNAUTHORIZED;
-  const form = new Map([...query, ...formOf(await exchange.body(user ? undefined : LARGEST_LOGIN))]);
-  if (!user) return giveToken(exchange, form);
+  const form = new Map([...query, ...formOf(await exchange.body(user ? undefined : MAX_LOGIN_BYTES))]);
+  if (!user) return issueToken(exchange, form);
   const route = Object.hasOwn(ROUTES, path) ? ROUTES[path] : undefined;
   if (!route) return { status: 404, body: '{"error": "Unknown Request"}' };
   if (!isAllowed(user, route.needs, host.read(PATHS.settings)?.toString('utf8'))) return FORBIDDEN;
@@ -25,7 +25,7 @@ export async function remote(exchange: Exchange): Promise<Answer> {
   return carryOut(route, form, host, user);
 }
 
-/** `%ff` stands for a byte. */
+/** Percent-decodes text into bytes. */
 const bytesOf = (text: string): Buffer =>
   Buffer.from(
     Buffer.from(text)
@@ -35,7 +35,7 @@ const bytesOf = (text: string): Buffer =>
     'latin1',
   );
 
-/** Fields of a form. An archive is no text: its bytes are characters of Latin-1. */
+/** Parses a form. Binary values, such as archives, are decoded as Latin-1. */
 const formOf = (body: string): (readonly [string, string])[] =>
   body.split('&').map((field) => {
     const [name = '', ...value] = field.split('=');
@@ -63,14 +63,14 @@ export function userOf(exchange: Exchange): User | undefined {
   const token = cookies.get('token');
   const name = token ? tokensOf(host).find((entry) => entry.token === token)?.username : localUser?.name;
   if (name === undefined) return undefined;
-  const asked = cookies.get('CIB_user');
-  if (name !== SUPERUSER || !asked || asked === SUPERUSER) return { name, groups: groupsOf(name) };
+  const claimed = cookies.get('CIB_user');
+  if (name !== SUPERUSER || !claimed || claimed === SUPERUSER) return { name, groups: groupsOf(name) };
   const groups = Buffer.from(cookies.get('CIB_user_groups') ?? '', 'base64').toString('utf8');
-  return { name: asked, groups: groups.split(' ').filter(Boolean) };
+  return { name: claimed, groups: groups.split(' ').filter(Boolean) };
 }
 
-/** A token for a name and a password; an empty answer if they are wrong. */
-async function giveToken({ host, logIn, address }: Exchange, form: ReadonlyMap<string, string>): Promise<Answer> {
+/** Responds with a new token, or with an empty body if the login fails. */
+async function issueToken({ host, logIn, address }: Exchange, form: ReadonlyMap<string, string>): Promise<Answer> {
   const result = await logIn(form.get('username') ?? '', form.get('password') ?? '', address);
   if (result.kind === 'refused') return { status: 200, body: '' };
   if (result.kind === 'later') {

@@ -13,15 +13,15 @@ import { isStopped, type Services, servicesBy } from '../os/processes/services.j
 import { ON_BEHALF, type PcsdHost, type RunOptions, type ServiceName } from './host.js';
 import { PCS_VERSION } from './version.js';
 
-/** Milliseconds that a program may take; a cluster may need long to stop. */
+/** Stopping the cluster is the slowest command. */
 const COMMAND_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
 
 const namesIn = (directory: string): string[] =>
   readdirSync(directory, { withFileTypes: true }).map((entry) => entry.name + (entry.isDirectory() ? '/' : ''));
 
-/** This host, or to the environment of a lab's node that one. */
+/** This host, or the lab node that the environment selects. */
 export function systemHost(env: Environment, now: () => number, log: Log): PcsdHost {
-  const runApart = async (program: string, args: readonly string[], { input, user }: RunOptions = {}) => {
+  const spawn = async (program: string, args: readonly string[], { input, user }: RunOptions = {}) => {
     const problem = withheld(env, program);
     if (problem !== undefined) return { status: 127, stdout: '', stderr: problem };
     const own = { ...env, LC_ALL: 'C', ...(user !== undefined && { CIB_user: user, [ON_BEHALF]: 'true' }) };
@@ -31,10 +31,10 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
     return { status: 127, stdout: end.stdout, stderr: `${end.stderr}${reason}` };
   };
   const run: PcsdHost['run'] = async (program, args, options) => {
-    const { status, stdout, stderr } = await runApart(program, args, options);
+    const { status, stdout, stderr } = await spawn(program, args, options);
     return { status, output: `${stdout}${stderr}`, answer: stdout };
   };
-  const tried = <T>(action: () => T): T => {
+  const withFileErrors = <T>(action: () => T): T => {
     try {
       return action();
     } catch (error) {
@@ -44,9 +44,9 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
   const at = (path: string): string => nodeFile(env, path);
   const exists = (path: string): boolean => existsSync(at(path));
   return {
-    read: (path) => (exists(path) ? tried(() => readFileSync(at(path))) : undefined),
+    read: (path) => (exists(path) ? withFileErrors(() => readFileSync(at(path))) : undefined),
     write: (path, content, mode, owner) =>
-      tried(() => {
+      withFileErrors(() => {
         const place = at(path);
         const created = mkdirSync(dirname(place), { recursive: true, mode: 0o750 });
         writeDurably(place, content, mode);
@@ -54,10 +54,10 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
         if (account) chownSync(place, account.uid, account.gid);
         if (account && created) chownSync(dirname(place), 0, account.gid);
       }),
-    remove: (path) => tried(() => rmSync(at(path), { force: true, recursive: true })),
+    remove: (path) => withFileErrors(() => rmSync(at(path), { force: true, recursive: true })),
     kind: (path) => (exists(path) ? (statSync(at(path)).isBlockDevice() ? 'device' : 'other') : undefined),
-    list: (directory) => (exists(directory) ? tried(() => namesIn(at(directory))) : []),
-    ...servicesOf(servicesBy({ run: (_, [program = '', ...args]) => runApart(program, args) })),
+    list: (directory) => (exists(directory) ? withFileErrors(() => namesIn(at(directory))) : []),
+    ...servicesOf(servicesBy({ run: (_, [program = '', ...args]) => spawn(program, args) })),
     run,
     async version(service) {
       // All hosts of a cluster must report the same version; PCSD_VERSION matches an older upstream pcsd.
@@ -70,7 +70,6 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
   };
 }
 
-/** How `PcsdHost` sees the services of this host. @param run runs a program */
 function servicesOf(services: Services): Pick<PcsdHost, 'state' | 'needsStop' | 'control'> {
   return {
     async state(service) {

@@ -3,7 +3,7 @@ import type { PcsdHost, ServiceName } from '../../lib/pcsd/host.js';
 export const NOW = Date.UTC(2026, 0, 1);
 const ALONE = 'Node ID: 1\nQuorate: Yes\nHighest expected: 1\n 1 1 NR n1\n';
 
-/** A host for pcsd whose files and services are made up. */
+/** A pcsd host with fake files and services. */
 export class FakeHost implements PcsdHost {
   readonly files = new Map<string, string>();
   readonly running = new Set<ServiceName>();

@@ -10,7 +10,7 @@ import { type FakeHost, NOW } from './pcsd-host.js';
 const TOKEN = 'hacluster-token';
 
 interface Served {
-  /** With it `pcs` knows the hosts, as n1, n2 … */
+  /** Makes the hosts known to `pcs` as n1, n2 … */
   readonly env: Readonly<Record<string, string>>;
   /** Their addresses, as `pcs host auth` takes them. */
   readonly words: readonly string[];

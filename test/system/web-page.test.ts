@@ -1,4 +1,4 @@
-/** The page in a browser, on a lab of real processes: what people see and do. */
+/** The web UI in a browser, on a lab of real processes. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -90,5 +90,5 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
   });
 });
 
-/** Where the page shows a resource to run. */
+/** The nodes on which the page shows a resource as running. */
 const placeOf = (page: Page, resource: string) => page.locator(`tr:has-text("${resource}") .place`);

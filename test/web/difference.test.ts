@@ -1,4 +1,4 @@
-/** What is sent to the browser leads to the same view as the whole of it. */
+/** Applying a difference gives the same result as sending the whole view. */
 
 import t from 'tap';
 import { difference, withDifference } from '../../web/view/difference.js';
@@ -9,7 +9,7 @@ const entry = fc.record({ id: fc.constantFrom('a', 'b', 'c', '1', '2', 'construc
 const list = fc.uniqueArray(entry, { selector: ({ id }) => id });
 const view = fc.record({ nodes: list, resources: list }) as unknown as fc.Arbitrary<ClusterView>;
 
-t.test('a difference leads from one view to the other', async (t) => {
+t.test('a difference transforms one view into the other', async (t) => {
   fc.assert(
     fc.property(view, view, (before, after) => {
       const change = difference(before, after);
@@ -18,7 +18,7 @@ t.test('a difference leads from one view to the other', async (t) => {
   );
 });
 
-t.test('only what has changed is in it', async (t) => {
+t.test('a difference contains only the changed entries', async (t) => {
   const [a, b] = [
     { id: 'a', state: 1 },
     { id: 'b', state: 1 },

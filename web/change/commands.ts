@@ -10,31 +10,34 @@ import { parseLine } from '../../tools/pcs/cli/parse.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
 import { routeOf, runLine } from '../../tools/pcs/run.js';
 
-/** Nouns that are about the configuration, and not about hosts and their files. */
-const EDITED = new Set(['acl', 'alert', 'constraint', 'node', 'property', 'resource', 'stonith', 'tag']);
-/** Options that neither wait, nor name files, nor run an agent with parameters that are still to be tried. */
-const OPTIONS: ReadonlySet<OptionName> = new Set<OptionName>([
+/** The top-level commands that edit the CIB rather than hosts or files. */
+const ALLOWED_NOUNS = new Set(['acl', 'alert', 'constraint', 'node', 'property', 'resource', 'stonith', 'tag']);
+/** Options that do not wait, name files, or run an agent with unchecked parameters. */
+const ALLOWED_OPTIONS: ReadonlySet<OptionName> = new Set<OptionName>([
   ...(['after', 'all', 'autodelete', 'before', 'brief', 'defaults', 'disabled', 'expired', 'force', 'full'] as const),
   ...(['group', 'groups', 'monitor', 'name', 'no-default-ops', 'no-strict', 'promoted', 'simulate'] as const),
 ]);
 
-/** What a command said. */
-export interface Said {
+export interface CommandOutput {
   readonly output: string;
   readonly remarks: readonly string[];
 }
 
 /**
- * Run a command of `pcs` on the CIB in a file. Whatever takes `-f FILE` changes nothing else.
- * @throws CibError with what it says if it fails, `EPERM` for a command that is not for configurations
+ * Runs a `pcs` command on a CIB file. Commands that accept `-f` change nothing else.
+ * @throws CibError with its messages if it fails, or `EPERM` if the web UI does not allow it
  */
-export async function runOn(file: string, words: readonly string[], now: () => number): Promise<Said> {
+export async function runOn(file: string, words: readonly string[], now: () => number): Promise<CommandOutput> {
   await check(words);
   return run(['-f', file, ...words], undefined, now);
 }
 
-/** Run a command of `pcs` on the cluster. @throws CibError with what it says if it fails */
-export async function run(words: readonly string[], client: CibClient | undefined, now: () => number): Promise<Said> {
+/** Runs a `pcs` command on the cluster. @throws CibError with its messages if it fails */
+export async function run(
+  words: readonly string[],
+  client: CibClient | undefined,
+  now: () => number,
+): Promise<CommandOutput> {
   const env = { ...process.env, CIB_user: undefined, CIB_shadow: undefined, [ON_BEHALF]: 'true' };
   const embedder: Embedder = {
     ...localDaemons(env, 'pcs'),
@@ -48,19 +51,19 @@ export async function run(words: readonly string[], client: CibClient | undefine
   const { status, output, complaints } = await capture(embedder, (make, streams) =>
     runLine(NOUNS, words, make, streams, ({ text }) => `${text}\n`),
   );
-  const said = complaints
+  const printed = complaints
     .split('\n')
     .map((line) => line.trim())
     .filter(Boolean);
-  if (status !== 0) throw new CibError('EINVAL', said.join('\n') || output || `pcs exited with status ${status}`);
-  return { output, remarks: said };
+  if (status !== 0) throw new CibError('EINVAL', printed.join('\n') || output || `pcs exited with status ${status}`);
+  return { output, remarks: printed };
 }
 
 async function check(words: readonly string[]): Promise<void> {
   const line = parseLine(renewedLine(words) ?? words);
   const { command } = await routeOf(NOUNS, line.words);
   const options = [...line.given.keys()];
-  const isEditing = EDITED.has(line.words[0] ?? '') && (!command || command.options?.includes('f'));
-  if (isEditing && options.every((name) => OPTIONS.has(name))) return;
+  const isEditing = ALLOWED_NOUNS.has(line.words[0] ?? '') && (!command || command.options?.includes('f'));
+  if (isEditing && options.every((name) => ALLOWED_OPTIONS.has(name))) return;
   throw new CibError('EPERM', `pcs ${quoteWords(words)}: not available in the web UI; run it on a node`);
 }

@@ -8,27 +8,27 @@ import { predict } from '../../lib/editing/impact/predict.js';
 import { clearFailures, setMeta } from '../../lib/scheduler/explain/edit.js';
 import type { ChangeRequest, OperationName } from './request.js';
 
-/** Something that is done to the cluster, and is no change of its configuration. */
+/** An action on the cluster that does not change its configuration. */
 interface Operation {
-  /** The command of `pcs` that does it. */
+  /** The arguments of `pcs`. */
   readonly words: readonly string[];
-  /** What the cluster would do, by what its status would be then. */
-  foresee(cib: Element, now: number, installed: InstalledScheduler | undefined): Promise<Impact>;
+  /** Predicts the impact by simulating the operation on a copy of the CIB. */
+  predict(cib: Element, now: number, installed: InstalledScheduler | undefined): Promise<Impact>;
 }
 
 const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>> = {
   cleanup: (resource) => ({
     words: ['resource', 'cleanup', resource],
-    foresee: foreseen((cib) => clearFailures(resource, undefined).apply(cib)),
+    predict: predictAfter((cib) => clearFailures(resource, undefined).apply(cib)),
   }),
   fence: (node) => ({
     words: ['stonith', 'fence', node],
-    foresee: foreseen((cib) => requestFencing(cib, node)),
+    predict: predictAfter((cib) => requestFencing(cib, node)),
   }),
   restart: (resource) => ({
     words: ['resource', 'restart', resource],
-    async foresee(...args) {
-      const impact = await foreseen((copy) => setMeta(resource, 'target-role', 'Stopped').apply(copy))(...args);
+    async predict(...args) {
+      const impact = await predictAfter((copy) => setMeta(resource, 'target-role', 'Stopped').apply(copy))(...args);
       const effects = impact.effects.map((effect) =>
         effect.what === 'Stop' ? { ...effect, what: 'Restart' } : effect,
       );
@@ -40,15 +40,15 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>
 export const operationOf = ({ name, subject }: ChangeRequest & { kind: 'operation' }): Operation =>
   OPERATIONS[name](subject);
 
-const foreseen =
-  (edit: (copy: Element) => unknown): Operation['foresee'] =>
+const predictAfter =
+  (edit: (copy: Element) => unknown): Operation['predict'] =>
   (cib, now, installed) => {
     const copy = cib.clone();
     edit(copy);
     return predict(cib, copy, now, installed);
   };
 
-/** The transient attribute by which anybody can ask for a node to be fenced. */
+/** Sets the transient attribute `terminate`, which makes the scheduler fence the node. */
 function requestFencing(cib: Element, node: string): void {
   const state = cib
     .child('status')
@@ -63,7 +63,7 @@ function requestFencing(cib: Element, node: string): void {
 }
 
 /**
- * The daemons that carry it out do so for this process: whether a user may is found out by what it does to the CIB.
+ * The daemons run an operation with pcsd's rights, so the user's ACLs are checked with a dry run on the CIB.
  * @throws CibError `EACCES`
  */
 export async function checkOperation(

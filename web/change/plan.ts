@@ -1,7 +1,4 @@
-/**
- * Changes of the configuration. In: what is to be changed, and the CIB as a user sees it. Out: what it would become,
- * and what the cluster would do; and the same done, if that is still what was agreed to.
- */
+/** Previews a change under a user's ACLs, and applies it if its outcome is still the previewed one. */
 
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -29,15 +26,15 @@ export interface Planner {
   now(): number;
 }
 
-/** What the user agreed to. */
+/** The user's approval of a preview. */
 export interface Consent {
-  /** Of the plan that was shown. */
+  /** The digest of the previewed plan. */
   readonly digest: string;
-  /** Despite the errors of its verification. */
+  /** Apply despite verification errors. */
   readonly force?: boolean;
 }
 
-/** pcs says this of the copy. In a preview nothing has been created yet, and the effects show whether it moves. */
+/** Misleading in a preview: nothing has been created yet, and the effects show whether the resource moves. */
 const MOVE_NOTICE = /^Warning: A move constraint has been created/;
 
 const NOTHING = { remarks: [], changes: [], effects: [], interrupts: false, digest: '' };
@@ -48,7 +45,7 @@ export function commandsOf(request: ChangeRequest): string[] {
   return lines.map((line) => `pcs ${line}`);
 }
 
-/** What would come of a change; nothing is changed. What stands against it is in the plan. */
+/** Previews a change. Errors are returned in the plan's `problem`. */
 export async function plan(client: LiveClient, request: ChangeRequest, planner: Planner): Promise<Plan> {
   try {
     if (request.kind === 'operation') return await planOperation(client, request, planner.now);
@@ -60,10 +57,10 @@ export async function plan(client: LiveClient, request: ChangeRequest, planner: 
 }
 
 /**
- * Do it, if that still leads to what was agreed to. The edits of the preview are merged with later changes.
- * @throws CibError if it cannot be done
+ * Applies a change if its plan is still the approved one. The previewed edits are merged with later changes.
+ * @throws CibError
  */
-export async function carryOut(
+export async function applyChange(
   client: LiveClient,
   request: ChangeRequest,
   { digest, force }: Consent,
@@ -108,7 +105,7 @@ async function planDraft(client: LiveClient, draft: Draft, { previews, now, mayG
 async function planOperation(client: LiveClient, request: OperationRequest, now: () => number): Promise<Plan> {
   const cib = await readCib(client);
   await checkOperation(client, cib, request);
-  const impact = await operationOf(request).foresee(cib, now(), await client.installedScheduler?.());
+  const impact = await operationOf(request).predict(cib, now(), await client.installedScheduler?.());
   return { ...NOTHING, commands: commandsOf(request), ...impact, digest: digestOf(impact) };
 }
 
@@ -125,11 +122,11 @@ async function draftOf(
   const cib = await editedCopy(base, async (file) => {
     for (const line of request.lines) {
       const words = splitWords(line).map(({ text }) => text);
-      const said = await runOn(file, words, now);
-      const output = said.output.split('\n').filter(Boolean);
+      const printed = await runOn(file, words, now);
+      const output = printed.output.split('\n').filter(Boolean);
       const secret = configuredSecrets();
       remarks.push(
-        ...said.remarks.filter((remark) => !MOVE_NOTICE.test(remark)),
+        ...printed.remarks.filter((remark) => !MOVE_NOTICE.test(remark)),
         ...output.map((each) => maskedLine(each, secret)),
       );
     }
@@ -143,5 +140,5 @@ async function readCib(client: LiveClient): Promise<Element> {
   return output;
 }
 
-/** With all that there is to say: a line for each fault. */
+/** The message, followed by one line for each detail. */
 export const textOf = ({ message, details }: CibError): string => [message, ...details].join('\n');

@@ -1,26 +1,26 @@
 import type { Effect } from '../../lib/editing/impact/impact.js';
 
-/** What somebody wants to be changed, as the page sends it. */
+/** A change, as the browser sends it. */
 export type ChangeRequest =
-  /** Commands of `pcs`, without that word: `resource disable web`. They are carried out together. */
+  /** `pcs` command lines such as `resource disable web`, applied as one commit. */
   | { readonly kind: 'commands'; readonly lines: readonly string[] }
-  /** A change in the history, by the revision that it led to, is taken back. */
+  /** Reverts the change that produced this revision. */
   | { readonly kind: 'undo'; readonly revision: string }
-  /** Something is done that is no change of the configuration. */
+  /** An action that does not change the configuration. */
   | { readonly kind: 'operation'; readonly name: OperationName; readonly subject: string };
 
 export const OPERATIONS = ['cleanup', 'restart', 'fence'] as const;
 export type OperationName = (typeof OPERATIONS)[number];
 
-/** What would come of it. */
+/** The preview of a change. */
 export interface Plan {
-  /** The same as it would be typed. */
+  /** The equivalent shell commands. */
   readonly commands: readonly string[];
-  /** Why it cannot be done. */
+  /** The error that prevents the change. */
   readonly problem?: string;
-  /** What the commands say besides. */
+  /** The commands' output and warnings. */
   readonly remarks: readonly string[];
-  /** What the verification of the result found, and overlaps with a commit that awaits confirmation. */
+  /** Verification findings. Warnings include overlaps with an unconfirmed commit. */
   readonly errors?: readonly string[];
   readonly warnings?: readonly string[];
   /** The findings stop the change unless it is forced. */
@@ -28,21 +28,21 @@ export interface Plan {
   /** Elements of the configuration that change. */
   readonly changes: readonly string[];
   readonly effects: readonly Effect[];
-  /** Something that runs is interrupted, or a node is fenced. */
+  /** A running resource is interrupted, or a node is fenced. */
   readonly interrupts: boolean;
-  /** What will be done is not known in full, for this reason. */
+  /** Why the prediction is incomplete. */
   readonly unknown?: string;
   /** Why the transition could not complete. */
   readonly stalled?: string;
-  /** Of the edits, findings and effects: who agrees to a plan names it, and nothing else is done. */
+  /** Covers the edits, findings and effects. `apply` must send it, so that only the previewed plan is applied. */
   readonly digest: string;
 }
 
-/** The answer to `apply`: one of the two. */
+/** The response to `apply`, which has exactly one of these fields. */
 export interface Applied {
-  /** That the change led to; empty if the configuration did not change. */
+  /** The new revision; empty if the configuration did not change. */
   readonly revision?: string;
-  /** The plan as it is now, if something else would come of the request. Nothing was changed. */
+  /** The updated plan, if it differs from the approved one. Nothing was changed. */
   readonly plan?: Plan;
 }
 

@@ -23,7 +23,7 @@ import { defaultChecks, type Verdict } from '../../lib/editing/workspace/verify.
 import type { Draft } from './previews.js';
 import type { Plan } from './request.js';
 
-/** What the user agrees to, beside the edits. */
+/** The user approves these together with the edits. */
 interface Outcome {
   readonly verdict: Verdict;
   readonly impact: Impact;

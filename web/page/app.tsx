@@ -2,17 +2,17 @@ import { useEffect, useState } from 'preact/hooks';
 import type { State } from '../view/update.js';
 import { ClusterPage } from './cluster.js';
 import { Login } from './login.js';
-import { logIn, lookThrough } from './request.js';
+import { logIn, selectHost } from './request.js';
 
-/** Who has logged in, and what the cluster was like then; nobody if absent. */
+/** The logged-in user and the initial cluster state; empty before login. */
 export interface Visit {
   readonly user?: string;
   readonly update?: State;
-  /** Host through which another cluster is looked at. */
+  /** The host through which another cluster is shown. */
   readonly host?: string;
 }
 
-/** A link that lets in once has its key where no server and no log sees it. */
+/** A single-use login link has its key in the fragment, which reaches no server or log. */
 function takeKey(): string | undefined {
   const key = /^#key=([\w-]+)$/.exec(location.hash)?.[1];
   if (key !== undefined) history.replaceState(null, '', '/');
@@ -33,11 +33,11 @@ export function App({ first }: { readonly first: Visit }) {
   if (user === undefined || !update) return <Login notice={notice} done={setVisit} />;
   const leave = (why: string): void => {
     setNotice(why);
-    lookThrough(undefined);
+    selectHost(undefined);
     setVisit({});
   };
   const open = (host: string | undefined, state: State): void => {
-    lookThrough(host);
+    selectHost(host);
     setVisit({ user, update: state, ...(host !== undefined && { host }) });
     location.hash = '#/cluster';
   };

@@ -4,11 +4,11 @@ import type { Applied, ChangeRequest, Plan } from '../change/request.js';
 import { Effects } from './effects.js';
 import { post } from './request.js';
 
-/** Shows what would come of a change, and makes it if that is agreed to. */
+/** Opens the preview dialog for a change. */
 export type Propose = (request: ChangeRequest) => void;
 
 export const Changes = createContext<Propose>(() => {});
-/** Propose commands of `pcs`. */
+/** Previews `pcs` commands. */
 export const useCommands = (): ((...lines: readonly string[]) => void) => {
   const propose = useContext(Changes);
   return (...lines) => propose({ kind: 'commands', lines });
@@ -16,11 +16,11 @@ export const useCommands = (): ((...lines: readonly string[]) => void) => {
 
 interface Props {
   readonly request: ChangeRequest;
-  /** @param revision that it led to, if it was made and can be undone */
+  /** @param revision the new revision, if the change was applied */
   close(revision?: string): void;
 }
 
-/** A change, with its impact, before it is made. */
+/** Previews a change and its impact, and applies it on confirmation. */
 export function ChangeDialog({ request, close }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [plan, setPlan] = useState<Plan>();

@@ -25,7 +25,7 @@ interface Props {
   readonly user: string;
   readonly first: State;
   leave(why: string): void;
-  /** Look at another cluster. */
+  /** Switches to another cluster. */
   open(host: string | undefined, state: State): void;
 }
 
@@ -38,7 +38,7 @@ export function ClusterPage({ user, first, leave, open }: Props) {
     setRequest(undefined);
     setDone(revision);
   };
-  // The note of an earlier change must not stand beside the result of this one.
+  // Hide the previous change's notice, which could be mistaken for this one's result.
   const propose = (next: ChangeRequest): void => {
     setDone(undefined);
     setRequest(next);
@@ -79,7 +79,7 @@ export function ClusterPage({ user, first, leave, open }: Props) {
           <StartButton />
         </main>
       )}
-      {view && place.tab !== 'clusters' && <Body view={view} place={place} isOld={trouble !== undefined} />}
+      {view && place.tab !== 'clusters' && <Body view={view} place={place} isStale={trouble !== undefined} />}
       {request && <ChangeDialog request={request} close={closed} />}
       {done !== undefined && <Done revision={done} propose={propose} close={() => setDone(undefined)} />}
     </Changes.Provider>
@@ -89,14 +89,14 @@ export function ClusterPage({ user, first, leave, open }: Props) {
 interface BodyProps {
   readonly view: ClusterView;
   readonly place: PagePlace;
-  readonly isOld: boolean;
+  readonly isStale: boolean;
 }
 
-function Body({ view, place: { tab, subject }, isOld }: BodyProps) {
+function Body({ view, place: { tab, subject }, isStale }: BodyProps) {
   const resource = view.resources.find(({ id }) => subject?.kind === 'resource' && subject.id === id);
   const node = view.nodes.find(({ id }) => subject?.kind === 'node' && subject.id === id);
   return (
-    <main class={isOld ? 'stale' : ''}>
+    <main class={isStale ? 'stale' : ''}>
       <Trials view={view} />
       <Verdict view={view} isCompact={tab !== 'cluster'} />
       {tab === 'cluster' && (
@@ -125,7 +125,7 @@ interface DoneProps {
   close(): void;
 }
 
-/** What was done can be taken back at once. */
+/** The success notice, with an Undo button. */
 const Done = ({ revision, propose, close }: DoneProps) => (
   <p class="done" role="status">
     Done.

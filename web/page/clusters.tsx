@@ -3,11 +3,10 @@ import type { State } from '../view/update.js';
 import { otherHosts, stateAt } from './request.js';
 import { countsOf, verdictOn } from './verdict.js';
 
-/** Milliseconds after which all are looked at again. */
-const PAUSE = 10_000;
+const REFRESH_INTERVAL_MS = 10_000;
 
-interface Found {
-  /** Through which it is seen; undefined: the server's own. */
+interface ClusterState {
+  /** The host that reported the state; undefined for this server. */
   readonly host: string | undefined;
   readonly state: State;
 }
@@ -16,21 +15,21 @@ interface Props {
   open(host: string | undefined, state: State): void;
 }
 
-/** All clusters that can be reached from here, each in a line. */
+/** A card for each cluster that this host can reach. */
 export function Clusters({ open }: Props) {
-  const [found, setFound] = useState<readonly Found[]>([]);
+  const [found, setFound] = useState<readonly ClusterState[]>([]);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let isWanted = true;
-    const look = async (): Promise<void> => {
-      const all = await lookAtAll().catch(() => undefined);
-      if (!isWanted) return;
+    let isCurrent = true;
+    const refresh = async (): Promise<void> => {
+      const all = await loadClusters().catch(() => undefined);
+      if (!isCurrent) return;
       if (all) setFound(all);
-      timer = setTimeout(look, PAUSE);
+      timer = setTimeout(refresh, REFRESH_INTERVAL_MS);
     };
-    void look();
+    void refresh();
     return () => {
-      isWanted = false;
+      isCurrent = false;
       clearTimeout(timer);
     };
   }, []);
@@ -69,27 +68,27 @@ function ClusterCard({ name, state, open }: CardProps) {
   );
 }
 
-const nameOf = ({ host, state }: Found): string =>
+const nameOf = ({ host, state }: ClusterState): string =>
   (state.kind === 'view' && state.view.summary[0]?.name) || host || 'This cluster';
 
-/** Several hosts may be of one cluster: the first that answers stands for it. */
-async function lookAtAll(): Promise<Found[]> {
+/** Each cluster is listed once, through its first responding host. */
+async function loadClusters(): Promise<ClusterState[]> {
   const hosts = [undefined, ...(await otherHosts())];
   const answers = await Promise.all(
     hosts.map((host) =>
       stateAt(host).then(
-        (state): Found => ({ host, state }),
-        (error: Error): Found => ({ host, state: { kind: 'lost', message: error.message } }),
+        (state): ClusterState => ({ host, state }),
+        (error: Error): ClusterState => ({ host, state: { kind: 'lost', message: error.message } }),
       ),
     ),
   );
   const isNode = (host: string | undefined): boolean =>
     answers.some(({ state }) => state.kind === 'view' && state.view.nodes.some(({ id }) => id === host));
-  const shown = new Map<string, Found>();
+  const shown = new Map<string, ClusterState>();
   for (const answer of answers) {
     const key =
       answer.state.kind === 'view' ? JSON.stringify(answer.state.view.nodes.map(({ id }) => id)) : `${answer.host}`;
-    // A node that does not answer is told of by its cluster
+    // An unreachable node already appears in its cluster's status.
     if (!shown.has(key) && (answer.state.kind === 'view' || !isNode(answer.host))) shown.set(key, answer);
   }
   return [...shown.values()];

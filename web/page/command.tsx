@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { useCommands } from './change.js';
 
-/** Whoever knows `pcs` types what they know, and sees what it would do. The key `:` leads here. */
+/** Previews a typed `pcs` command. The `:` key focuses it. */
 export function CommandBar() {
   const run = useCommands();
   const input = useRef<HTMLInputElement>(null);

@@ -6,7 +6,7 @@ import { Panel } from './panel.js';
 import { changedIn, ParameterFields, useAgent } from './parameters.js';
 import { get } from './request.js';
 
-/** A new resource or fence device; what the cluster would do with it is shown before it is made. */
+/** The form for a new resource or fence device. */
 export function CreatePanel({ view }: { readonly view: ClusterView }) {
   const run = useCommands();
   const [names, setNames] = useState<readonly string[]>([]);

@@ -3,7 +3,7 @@ import type { Effect } from '../../lib/editing/impact/impact.js';
 /** A longer list begins with its total. */
 const MAX_UNCOUNTED = 5;
 
-/** What the cluster would do, what interrupts a service first. */
+/** The predicted actions, with service interruptions first. */
 export function Effects({ effects }: { readonly effects: readonly Effect[] }) {
   if (effects.length === 0) return <p class="calm">Nothing is started, stopped or moved.</p>;
   const sorted = [...effects].sort((a, b) => Number(b.interrupts) - Number(a.interrupts));

@@ -6,7 +6,7 @@ import { linkTo } from './place.js';
 
 /** Pixels. A box's size does not depend on its state, so a failover moves nothing. */
 const BOX = { minWidth: 150, maxWidth: 260, padding: 10, title: 22, line: 16, character: 8.5 };
-/** A graph that is too wide even then scrolls. */
+/** A graph that is still too wide at this zoom scrolls. */
 const MIN_ZOOM = 0.75;
 const LABEL = { line: 13, character: 6.2 };
 
@@ -31,9 +31,9 @@ interface Layout {
 export function ConstraintGraph({ view }: { readonly view: ClusterView }) {
   const components = useMemo(() => componentsOf(view), [view.resources, view.constraints]);
   const frame = useRef<HTMLDivElement>(null);
-  const [room, setRoom] = useState(Number.POSITIVE_INFINITY);
+  const [availableWidth, setAvailableWidth] = useState(Number.POSITIVE_INFINITY);
   useLayoutEffect(() => {
-    const measure = (): void => setRoom(frame.current?.clientWidth ?? Number.POSITIVE_INFINITY);
+    const measure = (): void => setAvailableWidth(frame.current?.clientWidth ?? Number.POSITIVE_INFINITY);
     measure();
     addEventListener('resize', measure);
     return () => removeEventListener('resize', measure);
@@ -43,7 +43,7 @@ export function ConstraintGraph({ view }: { readonly view: ClusterView }) {
     <figure class="graph" aria-label="Constraint graph">
       <div class="components" ref={frame}>
         {components.map((component) => (
-          <Drawing key={component.vertices[0]?.id} component={component} room={room} />
+          <Drawing key={component.vertices[0]?.id} component={component} availableWidth={availableWidth} />
         ))}
       </div>
       <figcaption class="soft">
@@ -101,12 +101,11 @@ function layOut({ vertices, edges }: Component): Layout {
   return { width, height, boxes: vertices.map(({ id }) => graph.node(key(id))), routes };
 }
 
-/** @param room the available width */
-function Drawing({ component, room }: { readonly component: Component; readonly room: number }) {
+function Drawing({ component, availableWidth }: { readonly component: Component; readonly availableWidth: number }) {
   const { vertices, edges } = component;
   const shape = JSON.stringify([vertices.map((vertex) => [vertex.id, sizeOf(vertex)]), edges]);
   const { width, height, boxes, routes } = useMemo(() => layOut(component), [shape]);
-  const zoom = Math.max(MIN_ZOOM, Math.min(1, (room - 1) / width));
+  const zoom = Math.max(MIN_ZOOM, Math.min(1, (availableWidth - 1) / width));
   return (
     <div class="component">
       <div style={{ width: `${width}px`, height: `${height}px`, zoom }}>

@@ -3,22 +3,22 @@ import type { ClusterView, NodeView, Place, ResourceView } from '../view/view.js
 import { shortNames } from './names.js';
 import { linkTo } from './place.js';
 
-/** Resources beyond which what is well is folded up. */
-const MANY = 20;
+/** With more resources than this, healthy groups and clones start collapsed. */
+const COLLAPSE_THRESHOLD = 20;
 
-/** Where everything is: a row for each resource, a column for each node. */
+/** Resource placement: a row for each resource, a column for each node. */
 export function Grid({ view: { nodes, resources } }: { readonly view: ClusterView }) {
-  const [wanted, setWanted] = useState('');
-  /** Resources that somebody has folded or unfolded. */
+  const [search, setSearch] = useState('');
+  /** The rows that the user has collapsed or expanded. */
   const [folds, setFolds] = useState<ReadonlyMap<string, boolean>>(new Map());
   const names = useMemo(() => shortNames(nodes), [nodes]);
-  const isMany = resources.length > MANY;
+  const isMany = resources.length > COLLAPSE_THRESHOLD;
   const parents = new Set(resources.map(({ parent }) => parent));
   const isFolded = ({ id, state }: ResourceView): boolean =>
     folds.get(id) ?? (isMany && (state === 'running' || state === 'off'));
   const folded = new Set<string | undefined>();
   const shown = resources.filter((resource) => {
-    if (wanted !== '') return isFound(resource, wanted);
+    if (search !== '') return matchesSearch(resource, search);
     if (folded.has(resource.parent) || isFolded(resource)) folded.add(resource.id);
     return !folded.has(resource.parent);
   });
@@ -32,7 +32,7 @@ export function Grid({ view: { nodes, resources } }: { readonly view: ClusterVie
               <a class="button new" href="#/new">
                 + New resource
               </a>
-              {isMany && <Filter value={wanted} change={setWanted} />}
+              {isMany && <Filter value={search} change={setSearch} />}
             </th>
             {nodes.map((node) => (
               <NodeHead key={node.id} node={node} name={names.get(node.id)} />
@@ -47,7 +47,7 @@ export function Grid({ view: { nodes, resources } }: { readonly view: ClusterVie
               names={names}
               folding={
                 parents.has(resource.id) &&
-                wanted === '' && <FoldButton isFolded={isFolded(resource)} id={resource.id} change={fold(resource)} />
+                search === '' && <FoldButton isFolded={isFolded(resource)} id={resource.id} change={fold(resource)} />
               }
             />
           ))}
@@ -57,15 +57,15 @@ export function Grid({ view: { nodes, resources } }: { readonly view: ClusterVie
   );
 }
 
-const isFound = ({ id, agent = '', places }: ResourceView, wanted: string): boolean =>
-  [id, agent, ...places.map(({ node }) => node)].some((text) => text.toLowerCase().includes(wanted.toLowerCase()));
+const matchesSearch = ({ id, agent = '', places }: ResourceView, search: string): boolean =>
+  [id, agent, ...places.map(({ node }) => node)].some((text) => text.toLowerCase().includes(search.toLowerCase()));
 
 interface FilterProps {
   readonly value: string;
   change(value: string): void;
 }
 
-/** The key `/` leads here. */
+/** The `/` key focuses it. */
 const Filter = ({ value, change }: FilterProps) => (
   <input
     type="search"

@@ -1,10 +1,10 @@
 import { useContext, useEffect, useState } from 'preact/hooks';
-import type { PastChange } from '../look/history.js';
+import type { PastChange } from '../queries/history.js';
 import type { ClusterView } from '../view/view.js';
 import { Changes } from './change.js';
 import { get } from './request.js';
 
-/** Who changed the configuration, and how; each change can be taken back. */
+/** The configuration history, with an Undo button for each change. */
 export function History({ view }: { readonly view: ClusterView }) {
   const propose = useContext(Changes);
   const [changes, setChanges] = useState<readonly PastChange[]>();

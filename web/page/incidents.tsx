@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Incident, Interruption } from '../../lib/history/incidents/incident.js';
 import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from '../../lib/history/incidents/words.js';
-import type { IncidentList } from '../look/incidents.js';
+import type { IncidentList } from '../queries/incidents.js';
 import type { ClusterView } from '../view/view.js';
 import { get } from './request.js';
 import { Timeline } from './timeline.js';

@@ -4,75 +4,73 @@ import type { Update } from '../view/update.js';
 import type { ClusterView } from '../view/view.js';
 import { address } from './request.js';
 
-/** What is known of the cluster. */
+/** The latest known state of the cluster. */
 export interface Live {
   readonly view: ClusterView | undefined;
   readonly version?: string;
-  /** Why there is no view, or why it may be old. */
+  /** Why the view is missing or may be stale. */
   readonly trouble?: string;
-  /** The server cannot see the cluster. */
+  /** The server cannot connect to the cluster. */
   readonly isLost?: boolean;
 }
 
-/** Milliseconds of silence after which what is shown is doubted; the server says something every five seconds. */
+/** The view is marked as stale after this time. The server sends a heartbeat every five seconds. */
 const SILENCE_TIMEOUT_MS = 12_000;
 
-const certain = ({ view, version }: Live): Live => ({ view, ...(version !== undefined && { version }) });
+const withoutWarning = ({ view, version }: Live): Live => ({ view, ...(version !== undefined && { version }) });
 
-/** The cluster after an update. */
-export function after(live: Live, update: Update): Live {
+export function applyUpdate(live: Live, update: Update): Live {
   if (update.kind === 'lost')
     return { ...live, isLost: true, trouble: `Cluster status unavailable: ${update.message}` };
   if (update.kind === 'view') return { view: update.view, version: update.version };
   return { view: live.view && withDifference(live.view, update.change), version: update.version };
 }
 
-/** Follow the cluster for as long as somebody looks. @param ended the session is over */
-export function useLive(first: Update, ended: () => void): Live {
-  const [live, setLive] = useState<Live>(() => after({ view: undefined }, first));
+/** Follows the cluster while the page is visible. */
+export function useLive(first: Update, onSessionEnd: () => void): Live {
+  const [live, setLive] = useState<Live>(() => applyUpdate({ view: undefined }, first));
   useEffect(() => {
     let version = live.version;
     let events: EventSource | undefined;
     let silence: ReturnType<typeof setTimeout> | undefined;
-    const doubt = (): void =>
+    const markStale = (): void =>
       setLive((before) => ({ ...before, trouble: 'No response from the server: the status may be out of date.' }));
-    /** Something was heard. */
-    const listen = (): void => {
+    const resetTimeout = (): void => {
       clearTimeout(silence);
-      silence = setTimeout(doubt, SILENCE_TIMEOUT_MS);
+      silence = setTimeout(markStale, SILENCE_TIMEOUT_MS);
     };
     const open = (): void => {
       events = new EventSource(address(`events?since=${version ?? ''}`));
       events.addEventListener('beat', () => {
-        listen();
-        setLive((before) => (before.isLost || !before.trouble ? before : certain(before)));
+        resetTimeout();
+        setLive((before) => (before.isLost || !before.trouble ? before : withoutWarning(before)));
       });
       events.onmessage = ({ data }) => {
-        listen();
+        resetTimeout();
         const update = JSON.parse(data) as Update;
         if (update.kind !== 'lost') version = update.version;
-        setLive((before) => after(before, update));
+        setLive((before) => applyUpdate(before, update));
       };
       events.onerror = () => {
-        // Browsers try again by themselves, unless they were refused
-        if (events?.readyState === EventSource.CLOSED) ended();
-        else doubt();
+        // The browser reconnects automatically, unless the server refused the request.
+        if (events?.readyState === EventSource.CLOSED) onSessionEnd();
+        else markStale();
       };
       events.onopen = () => {
-        listen();
-        setLive(certain);
+        resetTimeout();
+        setLive(withoutWarning);
       };
     };
-    // Browsers allow few connections to a host: pages that nobody sees do without.
-    const look = (): void => {
+    // Browsers limit the connections per host, so hidden tabs disconnect.
+    const onVisibilityChange = (): void => {
       clearTimeout(silence);
       events?.close();
       if (document.visibilityState === 'visible') open();
     };
-    look();
-    document.addEventListener('visibilitychange', look);
+    onVisibilityChange();
+    document.addEventListener('visibilitychange', onVisibilityChange);
     return () => {
-      document.removeEventListener('visibilitychange', look);
+      document.removeEventListener('visibilitychange', onVisibilityChange);
       clearTimeout(silence);
       events?.close();
     };

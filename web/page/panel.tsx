@@ -7,7 +7,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-/** What is shown beside the cluster; Escape closes it. */
+/** The side panel. Escape closes it. */
 export function Panel({ title, about, children }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -37,7 +37,7 @@ interface ChoiceProps {
   chosen(node: string): void;
 }
 
-/** A button that asks for a node. */
+/** A drop-down menu of nodes. */
 export const NodeChoice = ({ label, nodes, chosen }: ChoiceProps) => (
   <select
     aria-label={label}

@@ -1,20 +1,20 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { AgentDescription, ParameterDescription } from '../look/agents.js';
+import type { AgentDescription, ParameterDescription } from '../queries/agents.js';
 import { get } from './request.js';
 
-/** What an agent says of itself; undefined until it is known, a text if it cannot be. */
+/** An agent's metadata: undefined while it loads, or an error message. */
 export function useAgent(name: string): AgentDescription | string | undefined {
   const [agent, setAgent] = useState<AgentDescription | string>();
   useEffect(() => {
     setAgent(undefined);
     if (!name.includes(':')) return;
-    let isWanted = true;
+    let isCurrent = true;
     const show = (answer: AgentDescription | string): void => {
-      if (isWanted) setAgent(answer);
+      if (isCurrent) setAgent(answer);
     };
     get<AgentDescription>(`agent?name=${encodeURIComponent(name)}`).then(show, (error: Error) => show(error.message));
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [name]);
   return agent;
@@ -25,16 +25,15 @@ interface Props {
   readonly values: Readonly<Record<string, string>>;
 }
 
-/** Prefix of the names of fields. */
-const PARAMETER = 'parameter.';
+const FIELD_PREFIX = 'parameter.';
 
-/** A field for each parameter; those that few need are folded away, unless they are set. */
+/** A field for each parameter. Optional parameters are collapsed unless they are set. */
 export function ParameterFields({ parameters, values }: Props) {
-  const isNear = ({ required, name }: ParameterDescription): boolean => required || name in values;
-  const others = parameters.filter((parameter) => !isNear(parameter));
+  const isProminent = ({ required, name }: ParameterDescription): boolean => required || name in values;
+  const others = parameters.filter((parameter) => !isProminent(parameter));
   return (
     <>
-      {parameters.filter(isNear).map((parameter) => (
+      {parameters.filter(isProminent).map((parameter) => (
         <Field key={parameter.name} parameter={parameter} value={values[parameter.name]} />
       ))}
       {others.length > 0 && (
@@ -59,7 +58,7 @@ const Field = ({ parameter, value }: FieldProps) => (
     {parameter.name}
     {parameter.short !== '' && parameter.short !== parameter.name && <span class="soft"> {parameter.short}</span>}
     <input
-      name={PARAMETER + parameter.name}
+      name={FIELD_PREFIX + parameter.name}
       defaultValue={value ?? ''}
       placeholder={parameter.default ?? ''}
       required={parameter.required}
@@ -77,9 +76,9 @@ const Field = ({ parameter, value }: FieldProps) => (
   </label>
 );
 
-/** Parameters whose fields say something else than before, as `name=value`. */
+/** The changed parameters, as `name=value`. */
 export const changedIn = (form: FormData, before: Readonly<Record<string, string>>): string[] =>
   [...form].flatMap(([field, value]) => {
-    const name = field.startsWith(PARAMETER) ? field.slice(PARAMETER.length) : undefined;
+    const name = field.startsWith(FIELD_PREFIX) ? field.slice(FIELD_PREFIX.length) : undefined;
     return name === undefined || value === (before[name] ?? '') ? [] : [`${name}=${value}`];
   });

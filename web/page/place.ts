@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** What is looked at: the part of the address after `#/`, so that the way back works. */
+/** The current route. It is kept in the URL's fragment, so that the Back button works. */
 export interface PagePlace {
   readonly tab: Tab;
-  /** What is shown beside it. */
+  /** The content of the side panel. */
   readonly subject?: { readonly kind: 'resource' | 'node' | 'new'; readonly id: string };
 }
 
@@ -32,9 +32,9 @@ function placeIn(hash: string): PagePlace {
 export function usePlace(): PagePlace {
   const [place, setPlace] = useState(() => placeIn(location.hash));
   useEffect(() => {
-    const look = (): void => setPlace(placeIn(location.hash));
-    addEventListener('hashchange', look);
-    return () => removeEventListener('hashchange', look);
+    const onHashChange = (): void => setPlace(placeIn(location.hash));
+    addEventListener('hashchange', onHashChange);
+    return () => removeEventListener('hashchange', onHashChange);
   }, []);
   return place;
 }

@@ -1,6 +1,6 @@
 import type { State } from '../view/update.js';
 
-/** What the server says to a request that it refuses; the message is for people. */
+/** An error response, with a message for the user. */
 export class Refusal extends Error {
   constructor(
     readonly status: number,
@@ -16,12 +16,12 @@ async function answerOf<Answer>(response: Response): Promise<Answer> {
   return answer as Answer;
 }
 
-/** Where the cluster is asked that is looked at: here, or through the pcsd of one of its hosts. */
+/** The base path for the local cluster, or for another host's cluster. */
 const pathTo = (host: string | undefined): string => (host === undefined ? '/page' : `/via/${host}/page`);
 let current: string | undefined;
 
-/** From now on requests are about the cluster of this host; about that of the server, if none is named. */
-export function lookThrough(host: string | undefined): void {
+/** Directs later requests to this host's cluster; undefined selects the local one. */
+export function selectHost(host: string | undefined): void {
   current = host;
 }
 
@@ -40,7 +40,7 @@ const send = async <Answer>(url: string, body: unknown): Promise<Answer> =>
 
 export const post = <Answer>(path: string, body: unknown): Promise<Answer> => send(address(path), body);
 
-/** People log in to the server, whatever they look at. */
+/** The session belongs to this server, whichever cluster is selected. */
 export const logIn = <Answer>(form: unknown): Promise<Answer> => send(`${pathTo(undefined)}/login`, form);
 export const logOut = (): Promise<unknown> => send(`${pathTo(undefined)}/logout`, {});
 export const otherHosts = (): Promise<string[]> =>

@@ -10,7 +10,7 @@ interface Props {
   readonly resource: ResourceView;
 }
 
-/** All there is to know of a resource, and to be done with it. */
+/** A resource's details and actions. */
 export function ResourcePanel({ view, resource }: Props) {
   const { id, agent, kind, state, flags, description } = resource;
   const failures = view.failures.filter((failure) => failure.resource === id || failure.resource === resource.child);

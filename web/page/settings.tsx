@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'preact/hooks';
 import { quoteWords } from '../../lib/command/quote.js';
-import type { Configured } from '../look/configured.js';
+import type { Configured } from '../queries/configured.js';
 import { useCommands } from './change.js';
 import { changedIn, ParameterFields, useAgent } from './parameters.js';
 import { get } from './request.js';
 
 interface Props {
-  /** Of a primitive. */
+  /** A primitive's ID. */
   readonly resource: string;
-  /** Read anew when the configuration changes. */
+  /** The parameters are reloaded when this changes. */
   readonly revision: string | undefined;
 }
 
-/** The parameters of a resource, to be looked at and changed. */
+/** The form for a resource's parameters. */
 export function Settings({ resource, revision }: Props) {
   const run = useCommands();
   const [found, setFound] = useState<Configured>();

@@ -2,10 +2,9 @@ import { type Problem, problemsOf } from '../view/problems.js';
 import type { ClusterView } from '../view/view.js';
 import { linkTo } from './place.js';
 
-/** Problems that are listed at first. */
-const FIRST = 5;
+const MAX_LISTED = 5;
 
-/** What matters most, large enough to be read across a room; one line if it is compact. */
+/** The status banner, headed by the worst problem. The compact form is one line. */
 export function Verdict({ view, isCompact }: { readonly view: ClusterView; readonly isCompact: boolean }) {
   const { level, headline, worst, rest } = verdictOn(view);
   return (
@@ -14,17 +13,17 @@ export function Verdict({ view, isCompact }: { readonly view: ClusterView; reado
       <p class="counts">{countsOf(view)}</p>
       {rest.length > 0 && !isCompact && (
         <ul>
-          {rest.slice(0, FIRST).map((problem) => (
+          {rest.slice(0, MAX_LISTED).map((problem) => (
             <Line key={problem.text} problem={problem} />
           ))}
-          {rest.length > FIRST && <li class="more">and {rest.length - FIRST} more</li>}
+          {rest.length > MAX_LISTED && <li class="more">and {rest.length - MAX_LISTED} more</li>}
         </ul>
       )}
     </section>
   );
 }
 
-/** The worst of it, and what else there is to say. */
+/** The headline and the remaining problems. */
 export function verdictOn(view: ClusterView) {
   const problems = problemsOf(view);
   const [worst, ...others] = problems;
@@ -40,7 +39,7 @@ const Line = ({ problem }: { readonly problem: Problem }) => (
   </li>
 );
 
-/** A problem, which leads to what it is about. */
+/** A problem, linked to its resource or node. */
 function Subject({ problem: { text, resource, node } }: { readonly problem: Problem }) {
   if (resource !== undefined) return <a href={linkTo('resource', resource)}>{text}</a>;
   return node === undefined ? text : <a href={linkTo('node', node)}>{text}</a>;

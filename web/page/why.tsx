@@ -6,21 +6,21 @@ import { get } from './request.js';
 
 interface Props {
   readonly resource: string;
-  /** Asked anew when this changes. */
+  /** The explanation is reloaded when this changes. */
   readonly view: ClusterView;
 }
 
-/** Why a resource is where it is. */
+/** Explains a resource's placement. */
 export function Why({ resource, view }: Props) {
   const [found, setFound] = useState<Explanation | string>();
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     const show = (answer: Explanation | string): void => {
-      if (isWanted) setFound(answer);
+      if (isCurrent) setFound(answer);
     };
     get<Explanation>(`why?resource=${encodeURIComponent(resource)}`).then(show, (error: Error) => show(error.message));
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [resource, view.resources, view.summary]);
   if (found === undefined) return <p class="soft">Analyzing the placement …</p>;
@@ -74,7 +74,7 @@ function Account({ account }: { readonly account: NodeAccount }) {
   );
 }
 
-/** The smallest change that would make it otherwise; where `pcs` can make it, it can be tried. */
+/** The smallest change that would alter the placement, with a preview button if `pcs` can make it. */
 function Remedy({ explanation: { remedy } }: { readonly explanation: Explanation }) {
   const run = useCommands();
   if (!remedy) return null;

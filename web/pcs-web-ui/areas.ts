@@ -1,6 +1,6 @@
 /**
- * The page of pcs (pcs-web-ui), where it is installed: pcsd serves its files and tells it of the cluster, for those who
- * have got used to it. It looks, and changes what the commands of pcsd's API do; for the rest there is our own page.
+ * Serves upstream's pcs-web-ui, if it is installed. It can show the cluster and run the commands of pcsd's API. Other
+ * changes need the built-in web UI.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
@@ -8,71 +8,71 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
-import { permissionsBy, type User } from '../../lib/pcsd/access.js';
+import { effectivePermissions, type User } from '../../lib/pcsd/access.js';
 import { answerApi } from '../../lib/pcsd/api/api.js';
 import type { Areas } from '../../lib/pcsd/exchange.js';
-import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../../lib/pcsd/exchange.js';
+import { type Answer, type Area, type Exchange, MAX_LOGIN_BYTES } from '../../lib/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../../lib/pcsd/host.js';
 import { run } from '../change/commands.js';
 import { clusterStatus } from './status.js';
 
-/** What it needs of the site that it is part of. */
-export interface Door {
+/** The sessions and cluster access that it shares with the built-in web UI. */
+export interface SiteServices {
   userOf(exchange: Exchange): User | undefined;
-  /** @returns a cookie, or why there is none */
+  /** @returns the session cookie, or an error response */
   logIn(form: URLSearchParams, exchange: Exchange): Promise<{ readonly cookie: string } | Answer>;
   /** @returns the cookie that ends the session */
   logOut(exchange: Exchange): string;
-  /** The CIB as somebody may see it. */
+  /** Connects to the CIB under the user's ACLs. */
   cib(user: User): Promise<LiveClient>;
   now(): number;
 }
 
 /** Where packages put its files. */
-const FOLDERS = ['/usr/share/pcsd/public/ui', '/usr/lib/pcsd/public/ui'];
+const DIRECTORIES = ['/usr/share/pcsd/public/ui', '/usr/lib/pcsd/public/ui'];
 const TYPES: Readonly<Record<string, string>> = {
   ...{ '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.json': 'application/json' },
   ...{ '.png': 'image/png', '.svg': 'image/svg+xml', '.woff2': 'font/woff2' },
 };
 
-const NOBODY: Answer = { status: 401, body: '{"notauthorized":"true"}' };
+const UNAUTHORIZED: Answer = { status: 401, body: '{"notauthorized":"true"}' };
 const json = (value: unknown): Answer => ({
   status: 200,
   body: JSON.stringify(value),
   headers: { 'Content-Type': 'application/json' },
 });
 
-/** @param folder of its files */
-export function pcsWebUi(door: Door, folder = FOLDERS.find(existsSync)): Areas {
-  /** For who has logged in; the header cannot come from a form of another site. */
+/** @param directory the location of pcs-web-ui's files */
+export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(existsSync)): Areas {
+  /** Requires a session, and a header that a cross-site form cannot send. */
   const guarded =
     (area: (exchange: Exchange, user: User) => Promise<Answer>): Area =>
     async (exchange) => {
-      const user = door.userOf(exchange);
-      return user && isAjax(exchange) ? area(exchange, user) : NOBODY;
+      const user = services.userOf(exchange);
+      return user && isAjax(exchange) ? area(exchange, user) : UNAUTHORIZED;
     };
 
   const ui: Area = async (exchange) => {
     const { path, request } = exchange;
     if (path === 'login' && request.method === 'POST' && isAjax(exchange)) {
-      const answer = await door.logIn(new URLSearchParams(await exchange.body(LARGEST_LOGIN)), exchange);
+      const answer = await services.logIn(new URLSearchParams(await exchange.body(MAX_LOGIN_BYTES)), exchange);
       return 'cookie' in answer
         ? { status: 200, body: '', headers: { 'Set-Cookie': answer.cookie } }
         : answer.status === 403
-          ? NOBODY
+          ? UNAUTHORIZED
           : answer;
     }
-    if (path === 'logout') return { status: 200, body: 'OK', headers: { 'Set-Cookie': door.logOut(exchange) } };
-    return fileIn(folder, path);
+    if (path === 'logout') return { status: 200, body: 'OK', headers: { 'Set-Cookie': services.logOut(exchange) } };
+    return fileIn(directory, path);
   };
 
   const statusFor = async (user: User) => {
-    const client = await door.cib(user);
+    const client = await services.cib(user);
     try {
       const { output } = await client.call({ operation: 'query' });
       if (!output) throw new CibError('EACCES');
       const { root } = await upgradeConfigured(output);
-      return clusterStatus(unpack(root, { now: door.now() }), user.name);
+      return clusterStatus(unpack(root, { now: services.now() }), user.name);
     } finally {
       await client.close();
     }
@@ -90,7 +90,7 @@ export function pcsWebUi(door: Door, folder = FOLDERS.find(existsSync)): Areas {
       if (name === 'get_permissions') return json(permissionsFor(exchange.host));
       if (name === 'cluster_status') return json(await statusFor(user));
       if (name === 'get_cluster_properties_definition') {
-        return { ...json(null), body: (await run(['property', name], undefined, door.now)).output };
+        return { ...json(null), body: (await run(['property', name], undefined, services.now)).output };
       }
       return { status: 404, body: 'Use the built-in web UI at / for this action' };
     }),
@@ -108,16 +108,16 @@ const permissionsFor = (host: PcsdHost) => ({
     named('full', 'Full', 'Full access, including keys'),
   ],
   permissions_dependencies: { also_allows: { write: ['read'], full: ['read', 'write', 'grant'] } },
-  users_permissions: permissionsBy(host.read(PATHS.settings)?.toString('utf8')),
+  users_permissions: effectivePermissions(host.read(PATHS.settings)?.toString('utf8')),
 });
 
 const isAjax = ({ request }: Exchange): boolean => request.headers['x-requested-with'] === 'XMLHttpRequest';
 
-/** A file of the page; its own addresses below `/ui` are all the same document. */
-function fileIn(folder: string | undefined, path: string): Answer {
-  if (folder === undefined) return { status: 404, body: 'pcs-web-ui is not installed; the built-in web UI is at /' };
-  const isFile = /^(?:[\w-][\w.-]*\/)*[\w-]+\.[\w.]+$/.test(path) && existsSync(join(folder, path));
-  const file = join(folder, isFile ? path : 'index.html');
+/** A static file. All other paths under `/ui` are client-side routes, and get index.html. */
+function fileIn(directory: string | undefined, path: string): Answer {
+  if (directory === undefined) return { status: 404, body: 'pcs-web-ui is not installed; the built-in web UI is at /' };
+  const isFile = /^(?:[\w-][\w.-]*\/)*[\w-]+\.[\w.]+$/.test(path) && existsSync(join(directory, path));
+  const file = join(directory, isFile ? path : 'index.html');
   return {
     status: 200,
     body: readFileSync(file),

@@ -5,7 +5,7 @@ type Attributes = Readonly<Record<string, unknown>>;
 
 const attributesOf = (element: Element): Record<string, string> => Object.fromEntries(element.attributes());
 
-/** Constraints by the names of their elements; on sets, with `sets` in the place of resources. */
+/** Constraints by element name. Set constraints have `sets` instead of resources. */
 export function constraintsIn(cib: Element): Record<string, readonly Attributes[]> {
   const all = cib.child('configuration')?.child('constraints')?.elements() ?? [];
   const of = (name: string, show: (element: Element) => readonly Attributes[]): readonly Attributes[] =>
@@ -18,7 +18,7 @@ export function constraintsIn(cib: Element): Record<string, readonly Attributes[
   };
 }
 
-/** One for each rule, with its id; locations of sets are not known there. */
+/** One entry for each rule. pcs-web-ui does not support location constraints with sets. */
 function locations(element: Element): readonly Attributes[] {
   const rules = element.elements('rule');
   if (element.child('resource_set')) return [];

@@ -16,7 +16,7 @@ interface ShownResource {
   readonly members?: readonly ShownResource[];
 }
 
-/** Bundles are not known there. */
+/** pcs-web-ui does not support bundles. */
 export const resourcesOf = (resources: readonly Resource[]): ShownResource[] =>
   resources.flatMap((resource) => shown([resource], null));
 
@@ -87,7 +87,7 @@ function instanceStatus(instance: Primitive): readonly object[] {
   return places.length === 0 ? [{ ...status, node: null }] : places;
 }
 
-/** Attributes of the history, by the names that they have there. */
+/** The attributes of a history entry, as pcs-web-ui names them. */
 const TEXTS =
   'crm_debug_origin crm_feature_set exit_reason op_digest operation_key operation op_force_restart op_restart_digest transition_key transition_magic'.split(
     ' ',

@@ -4,7 +4,7 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { constraintsIn } from './constraints.js';
 import { groupsIn, pairsIn, resourcesOf } from './resources.js';
 
-/** A cluster in the terms of pcs-web-ui (`cluster_status`). @param user who asks */
+/** The `cluster_status` response for pcs-web-ui. */
 export function clusterStatus(cluster: Cluster, user: string) {
   const { cib, options, quorate, resources, haveFencing } = cluster;
   const configuration = cib.child('configuration');
@@ -39,7 +39,7 @@ export function clusterStatus(cluster: Cluster, user: string) {
   };
 }
 
-/** What runs on other hosts is told by whether they take part. */
+/** The state of a node's services is inferred from whether it is online. */
 function nodeStatus({ id, name, online, attributes }: Node, quorum: boolean) {
   const service = { installed: true, running: online, enabled: false };
   const absent = { installed: false, running: false, enabled: false };

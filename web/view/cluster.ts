@@ -20,10 +20,10 @@ import { constraintViews } from './constraints.js';
 import { rowsOf } from './resources.js';
 import type { ClusterView, FailureView, FencingView, NodeState, NodeView, Pair, Summary } from './view.js';
 
-/** Fencing actions that are shown; older ones are in the logs. */
-const MOST_FENCING = 50;
+/** Older fencing actions are in the logs. */
+const MAX_FENCING_ACTIONS = 50;
 
-/** What there is to see of a cluster. @param fencing newest first */
+/** @param fencing newest first */
 export const viewOf = (
   cluster: Cluster,
   fencing: readonly FencingAction[],
@@ -37,7 +37,7 @@ export const viewOf = (
   resources: rowsOf(cluster),
   failures: shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL }).flatMap(failureView),
   constraints: constraintViews(cluster.cib),
-  fencing: fencing.slice(0, MOST_FENCING).map((action) => fencingView(action, fencing)),
+  fencing: fencing.slice(0, MAX_FENCING_ACTIONS).map((action) => fencingView(action, fencing)),
   tickets: shownTickets(cluster).map(({ id, granted, standby }) => ({
     id,
     state: granted ? (standby ? 'standby' : 'granted') : 'revoked',

@@ -66,11 +66,11 @@ export function constraintViews(cib: Element): ConstraintView[] {
 
 function location({ resource_id, resource_pattern, role, attributes }: Constraints['location'][number]) {
   const { node, score, rules, constraint_id } = attributes;
-  const who = named(resource_id ?? `resources matching ${resource_pattern}`, role);
+  const subject = named(resource_id ?? `resources matching ${resource_pattern}`, role);
   const where =
     rules.length > 0 ? rules.map(ruleText).join('; ') : `${isNegative(score) ? 'avoids' : 'prefers'} ${node}`;
   const note = where + strength(score);
-  return view('location', constraint_id, `${who} ${note}`, [resource_id], { note });
+  return view('location', constraint_id, `${subject} ${note}`, [resource_id], { note });
 }
 
 function ruleText({ options, as_string }: Constraints['location'][number]['attributes']['rules'][number]): string {
@@ -104,7 +104,7 @@ function order({ attributes, ...constraint }: Constraints['order'][number]) {
   return view('order', attributes.constraint_id, text + optional, [first, then], { links });
 }
 
-/** @param between what stands between two sets */
+/** @param between the separator of the sets */
 const withSets = <Attributes extends { readonly constraint_id: string }>(
   kind: Kind,
   constraints: readonly WithSets<Attributes>[],
@@ -141,6 +141,6 @@ function setLinks(sets: readonly SetOfResources[], label: string): ConstraintLin
 const setText = ({ resources_ids, role }: SetOfResources): string => named(resources_ids.join(' '), role);
 const named = (id: string, role: string | null): string => (role === null ? id : `${id} (${role.toLowerCase()})`);
 
-/** What is mandatory is said without a number. */
+/** Infinite scores are omitted. */
 const strength = (score: string | null): string =>
   score === null || /INFINITY$/i.test(score) ? '' : ` (${withoutSign(score)})`;

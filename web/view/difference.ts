@@ -2,13 +2,13 @@ import type { ClusterView, Entry } from './view.js';
 
 type Section = keyof ClusterView;
 
-/** What has changed in a list: its order, if that has, and the entries that are new or other than they were. */
+/** The changes to a list: its new order, if any, and the added or modified entries. */
 interface ListDifference {
   readonly order?: readonly string[];
   readonly entries?: readonly Entry[];
 }
 
-/** Leads from one view to another; sections in which nothing changed are left out. */
+/** The changes between two views. Unchanged sections are omitted. */
 export type Difference = { readonly [Name in Section]?: ListDifference };
 
 const idsOf = (list: readonly Entry[]): string[] => list.map(({ id }) => id);

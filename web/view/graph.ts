@@ -2,7 +2,7 @@
 import type { ClusterView, ConstraintLink, ResourceState } from './view.js';
 
 export interface Vertex {
-  /** Of a resource; or of a tag or template, which have no state. */
+  /** The ID of a resource, tag or template. Only resources have a state. */
   readonly id: string;
   readonly state: ResourceState | undefined;
   /** Where it runs, then its location and ticket constraints. */

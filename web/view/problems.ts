@@ -1,17 +1,17 @@
 import type { ClusterView, NodeView, ResourceView } from './view.js';
 
-/** Something that people should know of, the worst first. */
+/** A condition that needs the operator's attention. */
 export interface Problem {
   readonly level: 'critical' | 'warning' | 'notice';
   readonly text: string;
-  /** What is to be looked at. */
+  /** The affected node or resource. */
   readonly node?: string;
   readonly resource?: string;
 }
 
 const LEVELS = ['critical', 'warning', 'notice'] as const;
 
-/** What is wrong with a cluster, or out of the ordinary. */
+/** The cluster's problems, the most severe first. */
 export function problemsOf(view: ClusterView): Problem[] {
   const found = [...clusterProblems(view), ...view.nodes.flatMap(nodeProblems), ...resourceProblems(view)];
   return LEVELS.flatMap((level) => found.filter((problem) => problem.level === level));
@@ -53,7 +53,7 @@ function nodeProblems({ id, state, health, kind }: NodeView): Problem[] {
 }
 
 function* resourceProblems({ resources, failures }: ClusterView): IterableIterator<Problem> {
-  // Of a group or clone, what is inside says more.
+  // A group or clone is reported through its members.
   const parents = new Set(resources.map(({ parent }) => parent));
   for (const resource of resources) {
     if (resource.lacksPrimary)
@@ -62,8 +62,8 @@ function* resourceProblems({ resources, failures }: ClusterView): IterableIterat
     const problem = resourceProblem(resource);
     if (problem) yield { ...problem, resource: resource.id };
   }
-  const told = new Set(resources.filter(({ state }) => state === 'failed').map(({ id }) => id));
-  const older = new Set(failures.map(({ resource }) => resource).filter((id) => !told.has(id)));
+  const reported = new Set(resources.filter(({ state }) => state === 'failed').map(({ id }) => id));
+  const older = new Set(failures.map(({ resource }) => resource).filter((id) => !reported.has(id)));
   for (const id of older) yield { level: 'notice', text: `${id} has past failures`, resource: id };
 }
 

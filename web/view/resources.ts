@@ -8,10 +8,7 @@ import { hasReachedThreshold } from '../../lib/scheduler/assignment/criteria.js'
 import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
 import type { Place, ResourceState, ResourceView } from './view.js';
 
-/**
- * Resources as rows: what is configured is one row, however many instances it has, and a clone of one primitive
- * is one with it.
- */
+/** One row for each configured resource, however many instances it has. A cloned primitive shares its clone's row. */
 export function rowsOf(cluster: Cluster): ResourceView[] {
   const { unpromoted } = existingOutages(cluster, placementOf(cluster));
   return cluster.resources
@@ -26,27 +23,27 @@ function rows(instances: readonly Resource[], depth: number, parent: string | un
   const id = first.xml.id ?? first.id;
   const base = { id, depth, ...(parent !== undefined && { parent }) };
   if (isPrimitive(first)) return [{ ...base, kind: first.kind, agent: agentText(first), ...conditionOf(instances) }];
-  const inside = partsOf(instances).flatMap((part) => rows(part, depth + 1, id));
-  const [only, ...others] = inside;
-  // A clone, or bundle, of one primitive: people think of it as one thing.
+  const children = partsOf(instances).flatMap((part) => rows(part, depth + 1, id));
+  const [only, ...others] = children;
+  // Users think of a cloned primitive as one resource.
   if (only?.agent !== undefined && others.length === 0 && isClone(first)) {
     const { agent, state, places, flags, excluded } = only;
     return [{ ...base, kind: first.kind, agent, child: only.id, state, places, flags, ...(excluded && { excluded }) }];
   }
-  const direct = inside.filter((row) => row.parent === id);
+  const direct = children.filter((row) => row.parent === id);
   return [
     { ...base, kind: first.kind, ...(isGroup(first) && { takesMembers: true }), ...summaryOf(direct) },
-    ...inside,
+    ...children,
   ];
 }
 
-/** What is inside, the instances of each configured resource together. */
+/** The children, grouped by configured resource. */
 function partsOf(instances: readonly Resource[]): Resource[][] {
   const parts = new Map<unknown, Resource[]>();
   for (const instance of instances) {
-    const inside = instancesOf(instance);
-    for (const each of [...inside, ...inside.flatMap((container) => contentOf(container) ?? [])]) {
-      // Containers are made by the bundle, and have no configuration in common.
+    const children = instancesOf(instance);
+    for (const each of [...children, ...children.flatMap((container) => contentOf(container) ?? [])]) {
+      // A bundle generates its containers, so they share no configured ID.
       const key = each.isReplicaContainer ? 'container' : (each.xml.id ?? each.id);
       const known = parts.get(key);
       if (known) known.push(each);
@@ -63,7 +60,7 @@ function conditionOf(instances: readonly Resource[]): Condition {
   const places = primitives.flatMap((each) => placesOf(each));
   const flags = [...new Set(primitives.flatMap((each) => [...flagsOf(each, undefined, {}), ...removedFlag(each)]))];
   const description = primitives[0]?.xml.get('description');
-  const isWanted = primitives.some((each) => !isDisabled(each) && !each.removed);
+  const isEnabled = primitives.some((each) => !isDisabled(each) && !each.removed);
   const state: ResourceState = primitives.some((each) => each.failed || (each.blocked && each.activeNodes.length > 0))
     ? 'failed'
     : places.some((place) => place.state === 'busy')
@@ -72,7 +69,7 @@ function conditionOf(instances: readonly Resource[]): Condition {
         ? places.every((place) => place.state === 'unknown')
           ? 'unknown'
           : 'running'
-        : isWanted
+        : isEnabled
           ? 'stopped'
           : 'off';
   const [first] = primitives;
@@ -99,23 +96,24 @@ function placesOf(resource: Resource & { kind: 'primitive' }): Place[] {
   });
 }
 
-/** How urgently a state asks for attention. */
-const WORST: readonly ResourceState[] = ['failed', 'stopped', 'unknown', 'busy', 'running', 'off'];
+/** The most severe first. */
+const BY_SEVERITY: readonly ResourceState[] = ['failed', 'stopped', 'unknown', 'busy', 'running', 'off'];
 
-/** Of a group, clone or bundle, by what is in it. */
-function summaryOf(inside: readonly ResourceView[]): Condition {
-  const state = WORST.find((each) => inside.some((row) => row.state === each)) ?? 'off';
+/** The condition of a group, clone or bundle, derived from its children. */
+function summaryOf(children: readonly ResourceView[]): Condition {
+  const state = BY_SEVERITY.find((each) => children.some((row) => row.state === each)) ?? 'off';
   const nodes = new Map<string, Place[]>();
-  for (const place of inside.flatMap(({ places }) => places)) {
+  for (const place of children.flatMap(({ places }) => places)) {
     nodes.set(place.node, [...(nodes.get(place.node) ?? []), place]);
   }
   const places = [...nodes].map(([node, found]): Place => {
     const [first] = found;
     const worst = found.find((place) => ['failed', 'unknown', 'busy'].includes(place.state));
     if (worst) return worst;
-    if (found.length < inside.length) return { node, state: 'partial', text: `${found.length} of ${inside.length}` };
+    if (found.length < children.length)
+      return { node, state: 'partial', text: `${found.length} of ${children.length}` };
     return first as Place;
   });
-  const common = inside[0]?.flags.filter((flag) => inside.every(({ flags }) => flags.includes(flag))) ?? [];
+  const common = children[0]?.flags.filter((flag) => children.every(({ flags }) => flags.includes(flag))) ?? [];
   return { state, places, flags: common };
 }

@@ -1,7 +1,7 @@
 import type { Difference } from './difference.js';
 import type { ClusterView } from './view.js';
 
-/** What the page is told: a view as a whole, how it has changed, or why there is none. */
+/** A message to the browser: a whole view, a difference, or the reason why there is no view. */
 export type Update = State | { readonly kind: 'change'; readonly version: string; readonly change: Difference };
 
 export type State =

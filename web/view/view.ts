@@ -1,12 +1,12 @@
 /**
- * What the page shows of a cluster: plain data, made here and drawn in the browser. Lists have entries with ids, so
- * that a difference between two views is small.
+ * The cluster as plain data, built by the server and rendered in the browser. List entries have IDs, which keeps the
+ * difference between two views small.
  */
 export interface ClusterView {
   /** One entry. */
   readonly summary: readonly Summary[];
   readonly nodes: readonly NodeView[];
-  /** In the order of the configuration; what is inside of another comes after it. */
+  /** In configuration order, with children after their parent. */
   readonly resources: readonly ResourceView[];
   readonly failures: readonly FailureView[];
   readonly constraints: readonly ConstraintView[];
@@ -24,13 +24,13 @@ export interface Entry {
 
 export interface Summary extends Entry {
   readonly name: string;
-  /** Node that coordinates; absent during an election. */
+  /** Absent during an election. */
   readonly dc?: string;
   readonly quorum: boolean;
   readonly maintenance: boolean;
-  /** All resources are to be stopped. */
+  /** `stop-all-resources` is set. */
   readonly stopAll: boolean;
-  /** Whether nodes that are lost can be fenced: not wanted, or no device is there. */
+  /** Whether lost nodes can be fenced. */
   readonly fencing: 'ready' | 'disabled' | 'no device';
   /** `admin_epoch.epoch` of the configuration. */
   readonly revision: string;
@@ -43,7 +43,7 @@ export interface Summary extends Entry {
 export interface Pair {
   readonly name: string;
   readonly value: string;
-  /** What there is to say to it. */
+  /** A warning about the value. */
   readonly note?: string;
 }
 
@@ -52,7 +52,7 @@ export type NodeState = 'online' | 'standby' | 'maintenance' | 'pending' | 'offl
 export interface NodeView extends Entry {
   readonly kind: 'cluster' | 'remote' | 'guest';
   readonly state: NodeState;
-  /** The state in the words of `crm_mon`. */
+  /** The state as `crm_mon` prints it. */
   readonly text: string;
   readonly isDc: boolean;
   readonly standby: boolean;
@@ -64,22 +64,22 @@ export interface NodeView extends Entry {
 
 export type ResourceState =
   | 'running'
-  /** Something is being done with it. */
+  /** An action is pending. */
   | 'busy'
   | 'failed'
   /** It was on a node that is lost. */
   | 'unknown'
   /** It should run, and does not. */
   | 'stopped'
-  /** It does not run, and is not meant to. */
+  /** It is disabled. */
   | 'off';
 
 export interface ResourceView extends Entry {
   readonly kind: 'primitive' | 'group' | 'clone' | 'bundle';
-  /** What it is inside of. */
+  /** The ID of its group, clone or bundle. */
   readonly parent?: string;
   readonly depth: number;
-  /** What runs it, or of which it has instances: `ocf:heartbeat:IPaddr2`. */
+  /** The agent of a primitive or cloned primitive, such as `ocf:heartbeat:IPaddr2`. */
   readonly agent?: string;
   readonly state: ResourceState;
   readonly places: readonly Place[];
@@ -89,14 +89,14 @@ export interface ResourceView extends Entry {
   readonly flags: readonly string[];
   /** It runs and should be promoted, but no instance is. */
   readonly lacksPrimary?: boolean;
-  /** Others can be put into it. */
+  /** It is a group. */
   readonly takesMembers?: boolean;
-  /** Of a clone of one primitive: the id of that. */
+  /** For a cloned primitive, the primitive's ID. */
   readonly child?: string;
   readonly description?: string;
 }
 
-/** What a resource is on a node. */
+/** A resource's state on one node. */
 export interface Place {
   readonly node: string;
   readonly state: 'started' | 'promoted' | 'unpromoted' | 'partial' | 'busy' | 'failed' | 'unknown';
@@ -117,13 +117,13 @@ export interface FailureView extends Entry {
 export interface ConstraintView extends Entry {
   readonly kind: 'location' | 'colocation' | 'order' | 'ticket';
   readonly text: string;
-  /** Resources that it is about. */
+  /** The resources that it names. */
   readonly resources: readonly string[];
-  /** A command made it to move or ban something, and it stays until it is cleared. */
+  /** Created by a move or ban, and in effect until it is cleared. */
   readonly temporary: boolean;
-  /** Of an order or colocation. Like `note`, absent from the view of an older pcsd. */
+  /** For orders and colocations. Like `note`, absent from the view of an older pcsd. */
   readonly links?: readonly ConstraintLink[];
-  /** Of a location or ticket constraint: what it says about each of its resources. */
+  /** For location and ticket constraints: the text shown on each resource in the graph. */
   readonly note?: string;
 }
 
@@ -139,7 +139,7 @@ export interface FencingView extends Entry {
   readonly state: 'pending' | 'success' | 'failed';
   readonly text: string;
   readonly time?: number;
-  /** A later attempt has done it. */
+  /** A later attempt succeeded. */
   readonly settled: boolean;
 }
 

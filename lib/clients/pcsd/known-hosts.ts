@@ -1,16 +1,16 @@
 import { checkStoreFormat } from '../../os/versions.js';
 
-/** `known-hosts`: whose pcsd this host may speak to, with the tokens for it. */
+/** An entry of `known-hosts`: the addresses of a host's pcsd, and the token for it. */
 export interface KnownHost {
   readonly dest_list: readonly { readonly addr: string; readonly port: number }[];
   readonly token: string;
-  /** Of the accepted certificates. Absent for hosts that another pcs or an older release has authenticated. */
+  /** The pinned certificates. Absent if upstream pcs or an older release authenticated the host. */
   readonly fingerprints?: readonly string[] | undefined;
 }
 
 export interface KnownHosts {
   readonly format_version: number;
-  /** Higher where it is newer. */
+  /** Incremented by each change. */
   readonly data_version: number;
   readonly known_hosts: Readonly<Record<string, KnownHost>>;
 }
@@ -37,7 +37,7 @@ export const isKnownHost = (value: unknown): value is KnownHost => {
   );
 };
 
-/** The file after a change, one version on. */
+/** Adds and removes hosts, and increments the version. */
 export function changedHosts(
   before: KnownHosts,
   added: Readonly<Record<string, KnownHost>>,

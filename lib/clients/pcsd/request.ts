@@ -15,11 +15,11 @@ export type Reply =
   | { readonly kind: 'answered'; readonly status: number; readonly body: string; readonly fingerprint?: string }
   | { readonly kind: 'timeout' | 'unreachable' | 'untrusted'; readonly reason: string };
 
-/** A host sends no more than its configuration. */
-const LARGEST = 16 * 1024 * 1024;
+/** The largest responses contain configuration files. */
+const MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
 const LONGEST_TIMER_MS = 0x7fff_ffff;
 
-/** Fields by name; bytes for what is no text. */
+/** Form fields by name. Binary values are byte arrays. */
 export type Form = Readonly<Record<string, string | Uint8Array>>;
 
 const encoded = (value: string | Uint8Array): string =>
@@ -32,7 +32,7 @@ export async function ask(
   form: Form,
   { token, fingerprints, seconds }: Partial<KnownHost> & { readonly seconds: number },
 ): Promise<Reply> {
-  // What is in an area of its own has its path, and takes JSON.
+  // API requests have a full path and a JSON body.
   const isApi = action.startsWith('api/');
   const content = isApi
     ? String(form['json'])
@@ -72,13 +72,13 @@ async function readBody(response: IncomingMessage): Promise<string> {
   let size = 0;
   for await (const chunk of response) {
     size += chunk.length;
-    if (size > LARGEST) throw new Error('response too large');
+    if (size > MAX_RESPONSE_BYTES) throw new Error('response too large');
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');
 }
 
-/** What went wrong with a request; undefined if nothing did. */
+/** Undefined if the request succeeded. */
 export function errorOf(name: string, reply: Reply): CibError | undefined {
   const onHost = (reason: string) => new HostError('ENOTCONN', name, reason);
   if (reply.kind === 'untrusted')

@@ -6,7 +6,7 @@ import type { PcsdHost } from '../host.js';
 import { userOf } from '../remote.js';
 import { type CommandOutcome, failed, runCommand } from './run.js';
 
-/** `/api/v1/acl-create-role/v1` and `/api/v2/task/…`: commands that take and give JSON. */
+/** The JSON API: `/api/v1/COMMAND/v1` and `/api/v2/task/…`. */
 
 const answer = (status: number, value: unknown): Answer => ({
   ...{ status, body: JSON.stringify(value), headers: { 'Content-Type': 'application/json' } },
@@ -14,7 +14,7 @@ const answer = (status: number, value: unknown): Answer => ({
 
 export const api = (exchange: Exchange): Promise<Answer> => answerApi(exchange, exchange.path, userOf(exchange));
 
-/** @param path `v1/acl-create-role/v1`; what comes before it is the caller's */
+/** @param path relative to the API's root, such as `v1/acl-create-role/v1` */
 export async function answerApi(exchange: Exchange, path: string, user: User | undefined): Promise<Answer> {
   const [version = '', ...rest] = path.split('/');
   if (version !== 'v1' && version !== 'v2') return answer(404, { error: 'Not found' });
@@ -32,7 +32,7 @@ export async function answerApi(exchange: Exchange, path: string, user: User | u
 }
 
 /** Paths that do not follow from the command's name. A second version replaces the first. */
-const NAMES: Readonly<Record<string, string>> = {
+const IRREGULAR_PATHS: Readonly<Record<string, string>> = {
   'node-maintenance-unmaintenance/v1': 'node.maintenance_unmaintenance_list',
   'node-standby-unstandby/v1': 'node.standby_unstandby_list',
   'scsi-unfence-node/v2': 'scsi.unfence_node',
@@ -41,33 +41,35 @@ const NAMES: Readonly<Record<string, string>> = {
   'cluster-property-set-properties/v1': 'cluster_property.set_properties',
 };
 
-/** Parts of names that have more than one word, by which the path cannot be told apart. */
-const ROOMS = ['fencing_topology', 'resource_agent', 'stonith_agent'];
-const KINDS = ['constraint.colocation', 'constraint.order', 'constraint.ticket'];
+/** Namespaces of more than one word. A path does not show where they end. */
+const NAMESPACES = ['fencing_topology', 'resource_agent', 'stonith_agent'];
+const CONSTRAINT_NAMESPACES = ['constraint.colocation', 'constraint.order', 'constraint.ticket'];
 
 /** `acl-create-role/v1` is `acl.create_role`. */
 function nameOf([path = '', version]: readonly string[]): string {
-  const known = NAMES[`${path}/${version}`];
+  const known = IRREGULAR_PATHS[`${path}/${version}`];
   if (known !== undefined || version !== 'v1') return known ?? '';
   const whole = path.replaceAll('-', '_');
-  const room = [...ROOMS, ...KINDS].find((each) => whole.startsWith(`${each.replace('.', '_')}_`));
-  return room === undefined ? whole.replace('_', '.') : `${room}.${whole.slice(room.length + 1)}`;
+  const namespace = [...NAMESPACES, ...CONSTRAINT_NAMESPACES].find((each) =>
+    whole.startsWith(`${each.replace('.', '_')}_`),
+  );
+  return namespace === undefined ? whole.replace('_', '.') : `${namespace}.${whole.slice(namespace.length + 1)}`;
 }
 
 type Data = Readonly<Record<string, unknown>> | undefined;
 
 /** @param path name and version: `acl-create-role`, `v1` */
 export async function answerCommand(host: PcsdHost, user: User, path: readonly string[], data: Data): Promise<Answer> {
-  const say = (status: string, text: string | null, done?: CommandOutcome): Answer =>
+  const respond = (status: string, text: string | null, done?: CommandOutcome): Answer =>
     answer(200, { status, status_msg: text, report_list: done?.reports ?? [], data: done?.result ?? null });
-  if (!data) return say('input_error', 'Input is not valid JSON object');
+  if (!data) return respond('input_error', 'Input is not valid JSON object');
   try {
     const done = await runCommand(host, user, nameOf(path), data);
-    if (!done) return say('unknown_cmd', `Unknown command '${path.join('/')}'`);
-    if (done.reports[0]?.message.code === 'NOT_AUTHORIZED') return say('not_authorized', 'Not authorized');
-    return say(done.isDone ? 'success' : 'error', null, done);
+    if (!done) return respond('unknown_cmd', `Unknown command '${path.join('/')}'`);
+    if (done.reports[0]?.message.code === 'NOT_AUTHORIZED') return respond('not_authorized', 'Not authorized');
+    return respond(done.isDone ? 'success' : 'error', null, done);
   } catch (error) {
-    if (error instanceof BadRequest) return say('input_error', error.message);
+    if (error instanceof BadRequest) return respond('input_error', error.message);
     throw error;
   }
 }
@@ -79,8 +81,8 @@ interface Task {
   outcome?: CommandOutcome | undefined;
 }
 
-/** Tasks that are kept: whoever has started more loses the result of the oldest. */
-const MOST = 100;
+/** Beyond this limit, the oldest task's result is discarded. */
+const MAX_TASKS = 100;
 const tasks = new Map<string, Task>();
 
 const taskData = ({ ident, command, outcome }: Task) => ({
@@ -109,7 +111,7 @@ async function task({ host, query }: Exchange, user: User, path: string, data: D
     const found = find(ident);
     return found ? answer(200, taskData(found)) : NO_TASK;
   }
-  // What a command has begun is not undone by ending it: it goes on, and nobody hears of it.
+  // Killing the command would not undo its changes, so it runs to completion and its result is discarded.
   if (path === 'task/kill') {
     const found = find(data?.['task_ident']);
     if (found) tasks.delete(found.ident);
@@ -120,22 +122,22 @@ async function task({ host, query }: Exchange, user: User, path: string, data: D
   if (typeof name !== 'string' || typeof params !== 'object' || params === null || typeof options !== 'object') {
     return problem(400, 'Request body is missing, has wrong format or wrong/missing headers.');
   }
-  const made: Task = { user: user.name, command: { command_name: name, params, options }, ident: randomUUID() };
-  const running = finish(host, user, name, params as Readonly<Record<string, unknown>>).then((outcome) => {
-    made.outcome = outcome;
+  const created: Task = { user: user.name, command: { command_name: name, params, options }, ident: randomUUID() };
+  const running = runTask(host, user, name, params as Readonly<Record<string, unknown>>).then((outcome) => {
+    created.outcome = outcome;
   });
   if (path === 'task/run') {
     await running;
-    return answer(200, taskData(made));
+    return answer(200, taskData(created));
   }
-  tasks.set(made.ident, made);
+  tasks.set(created.ident, created);
   const [oldest] = tasks.keys();
-  if (tasks.size > MOST && oldest !== undefined) tasks.delete(oldest);
-  return answer(200, { task_ident: made.ident });
+  if (tasks.size > MAX_TASKS && oldest !== undefined) tasks.delete(oldest);
+  return answer(200, { task_ident: created.ident });
 }
 
-/** The outcome of a command, whatever comes: nobody waits for it who could be told otherwise. */
-async function finish(host: PcsdHost, user: User, name: string, given: Readonly<Record<string, unknown>>) {
+/** Never rejects: a task may have no waiting client, so errors become its outcome. */
+async function runTask(host: PcsdHost, user: User, name: string, given: Readonly<Record<string, unknown>>) {
   try {
     return (await runCommand(host, user, name, given)) ?? failed(`Unknown command '${name}'`, 'COMMAND_UNKNOWN');
   } catch (error) {

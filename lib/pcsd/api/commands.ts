@@ -4,7 +4,7 @@ import type { PcsdHost } from '../host.js';
 import type { Parameters } from './parameters.js';
 import { unfence } from './scsi.js';
 
-/** Commands of the API, and the line of `pcs` that does the same. */
+/** The API's commands, each with its equivalent `pcs` command line. */
 
 interface Line {
   readonly words: readonly string[];
@@ -15,11 +15,11 @@ export interface PcsLine {
   readonly needs: Need;
   /** @throws BadRequest */
   line(given: Parameters): Line;
-  /** What the output of `pcs` is to the client; nothing if there is no such function. */
+  /** Converts the output of `pcs` to the result. Without it, the result is null. */
   result?(output: string): unknown;
 }
 
-/** Has no line of `pcs`. */
+/** A command without an equivalent in `pcs`. */
 export interface OwnCommand {
   readonly needs: Need;
   /** @throws BadRequest before anything is done, CibError if it cannot be done */
@@ -38,8 +38,8 @@ const optional = (name: string, value: string | undefined): string[] =>
   value === undefined ? [] : [`${name}=${value}`];
 const linesOf = (output: string): string[] => output.split('\n').filter(Boolean);
 
-/** `wait` is false, true, or for how long. */
-function waiting(given: Parameters): string[] {
+/** `wait` is a boolean or a timeout. */
+function waitOption(given: Parameters): string[] {
   try {
     return option('wait', given.flag('wait'));
   } catch {
@@ -47,13 +47,13 @@ function waiting(given: Parameters): string[] {
   }
 }
 
-const forced = (given: Parameters): string[] => {
+const forceOptions = (given: Parameters): string[] => {
   const flags = given.list('force_flags');
   return [...option('force', flags.includes('FORCE')), ...option('skip-offline', flags.includes('SKIP_OFFLINE_NODES'))];
 };
 
-/** Objections that were overridden one by one. */
-const overridden = (given: Parameters, ...names: readonly string[]): string[] =>
+/** The API has a flag for each forceable error. Any of them maps to --force. */
+const forceIfAny = (given: Parameters, ...names: readonly string[]): string[] =>
   option('force', names.map((name) => given.flag(name)).some(Boolean));
 
 /** `read xpath /cib` for each permission. */
@@ -67,8 +67,8 @@ const CREATION_OVERRIDES = [
   'allow_not_suitable_command',
 ];
 
-/** What all ways to create a resource share. */
-function created(given: Parameters, noun: 'resource' | 'stonith', more: readonly string[]): Line {
+/** The common part of the commands that create a resource. */
+function createLine(given: Parameters, noun: 'resource' | 'stonith', more: readonly string[]): Line {
   const isResource = noun === 'resource';
   const id = given.text(isResource ? 'resource_id' : 'stonith_id');
   const agent = given.text(isResource ? 'resource_agent_name' : 'stonith_agent_name');
@@ -79,11 +79,11 @@ function created(given: Parameters, noun: 'resource' | 'stonith', more: readonly
   const options = [
     // Without it, `group` is not a keyword, and `meta` after `clone` applies to the primitive.
     ...option('future', isResource),
-    ...overridden(given, ...CREATION_OVERRIDES),
+    ...forceIfAny(given, ...CREATION_OVERRIDES),
     ...option('agent-validation', given.flag('enable_agent_self_validation')),
     ...(given.flag('use_default_operations', true) ? [] : ['--no-default-ops']),
     ...option('disabled', given.flag('ensure_disabled')),
-    ...waiting(given),
+    ...waitOption(given),
   ];
   const words = [
     ...[noun, 'create', id, agent, ...given.pairs('instance_attributes')],
@@ -92,30 +92,30 @@ function created(given: Parameters, noun: 'resource' | 'stonith', more: readonly
   return { words, options };
 }
 
-const switched =
+const enableLine =
   (noun: readonly string[], name: string) =>
   (given: Parameters): Line => ({
     words: [...noun, ...given.list(name)],
-    options: waiting(given),
+    options: waitOption(given),
   });
 
-const managed =
+const manageLine =
   (verb: string) =>
   (given: Parameters): Line => ({
     words: ['resource', verb, ...given.list('resource_or_tag_ids')],
     options: option('monitor', given.flag('with_monitor')),
   });
 
-const moved =
+const moveLine =
   (verb: string) =>
   (given: Parameters): Line => {
     const node = given.optional('node');
     const words = ['resource', verb, given.text('resource_id'), ...(node === undefined ? [] : [node])];
-    const options = [...option('promoted', given.flag('master')), ...waiting(given)];
+    const options = [...option('promoted', given.flag('master')), ...waitOption(given)];
     return { words: [...words, ...optional('lifetime', given.optional('lifetime'))], options };
   };
 
-const nodes =
+const nodeModeLine =
   (flag: 'maintenance' | 'standby', all: boolean) =>
   (given: Parameters): Line => {
     const names = all ? [] : given.list('node_names');
@@ -123,11 +123,11 @@ const nodes =
     if (!all && names.length === 0) throw new BadRequest("'node_names' must name at least one node");
     return {
       words: ['node', given.requiredFlag(flag) ? flag : `un${flag}`, ...names],
-      options: [...option('all', all), ...waiting(given)],
+      options: [...option('all', all), ...waitOption(given)],
     };
   };
 
-const sets =
+const setConstraintLine =
   (kind: string) =>
   (given: Parameters): Line => ({
     words: [
@@ -135,7 +135,7 @@ const sets =
       ...given.objects('resource_set_list').flatMap((set) => ['set', ...set.list('ids'), ...set.pairs('options')]),
       ...keyword('setoptions', given.pairs('constraint_options')),
     ],
-    options: overridden(given, 'resource_in_clone_alowed', 'duplication_alowed'),
+    options: forceIfAny(given, 'resource_in_clone_alowed', 'duplication_alowed'),
   });
 
 const alertWords = (given: Parameters): string[] => [
@@ -151,9 +151,9 @@ const nodeWords = (given: Parameters): string[] =>
     return [node.text('name'), ...addresses, ...optional('watchdog', node.optional('watchdog')), ...devices];
   });
 
-const started = (given: Parameters): string[] => [
-  ...[...option('start', given.flag('start')), ...option('enable', given.flag('enable')), ...waiting(given)],
-  ...[...option('no-watchdog-validation', given.flag('no_watchdog_validation')), ...forced(given)],
+const startOptions = (given: Parameters): string[] => [
+  ...[...option('start', given.flag('start')), ...option('enable', given.flag('enable')), ...waitOption(given)],
+  ...[...option('no-watchdog-validation', given.flag('no_watchdog_validation')), ...forceOptions(given)],
 ];
 
 export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
@@ -198,7 +198,7 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
       ...['alert', 'recipient', 'add', given.text('alert_id'), `value=${given.text('recipient_value')}`],
       ...[...optional('id', given.optional('recipient_id')), ...alertWords(given)],
     ],
-    options: overridden(given, 'allow_same_value'),
+    options: forceIfAny(given, 'allow_same_value'),
   })),
   'alert.create_alert': write((given) => ({
     words: [
@@ -224,86 +224,89 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
       ...['alert', 'recipient', 'update', given.text('recipient_id')],
       ...[...optional('value', given.optional('recipient_value')), ...alertWords(given)],
     ],
-    options: overridden(given, 'allow_same_value'),
+    options: forceIfAny(given, 'allow_same_value'),
   })),
   'cluster.add_nodes': {
     needs: 'full',
-    line: (given) => ({ words: ['cluster', 'node', 'add', ...nodeWords(given)], options: started(given) }),
+    line: (given) => ({ words: ['cluster', 'node', 'add', ...nodeWords(given)], options: startOptions(given) }),
   },
   'cluster.node_clear': write((given) => ({
     words: ['cluster', 'node', 'clear', given.text('node_name')],
-    options: overridden(given, 'allow_clear_cluster_node'),
+    options: forceIfAny(given, 'allow_clear_cluster_node'),
   })),
   'cluster.remove_nodes': {
     needs: 'full',
-    line: (given) => ({ words: ['cluster', 'node', 'remove', ...given.list('node_list')], options: forced(given) }),
+    line: (given) => ({
+      words: ['cluster', 'node', 'remove', ...given.list('node_list')],
+      options: forceOptions(given),
+    }),
   },
   'cluster_property.set_properties': write((given) => ({
     words: ['property', 'set', ...given.pairs('cluster_properties')],
-    options: forced(given),
+    options: forceOptions(given),
   })),
-  'constraint.colocation.create_with_set': write(sets('colocation')),
-  'constraint.order.create_with_set': write(sets('order')),
+  'constraint.colocation.create_with_set': write(setConstraintLine('colocation')),
+  'constraint.order.create_with_set': write(setConstraintLine('order')),
   'constraint.ticket.create': write((given) => {
     const options = given.object('options');
     const role = options.optional('rsc-role');
     const resource = [...(role ? [role] : []), given.text('resource_id')];
     return {
       words: ['constraint', 'ticket', 'add', given.text('ticket_key'), ...resource, ...options.rest()],
-      options: overridden(given, 'resource_in_clone_alowed', 'duplication_alowed'),
+      options: forceIfAny(given, 'resource_in_clone_alowed', 'duplication_alowed'),
     };
   }),
-  'constraint.ticket.create_with_set': write(sets('ticket')),
+  'constraint.ticket.create_with_set': write(setConstraintLine('ticket')),
   'constraint.ticket.remove': write((given) => ({
     words: ['constraint', 'ticket', 'remove', given.text('ticket_key'), given.text('resource_id')],
   })),
   'fencing_topology.add_level': write((given) => ({
     words: ['stonith', 'level', 'add', given.text('level'), levelTarget(given), ...given.list('devices')],
-    options: overridden(given, 'force_device', 'force_node'),
+    options: forceIfAny(given, 'force_device', 'force_node'),
   })),
   'fencing_topology.remove_all_levels': write(() => ({ words: ['stonith', 'level', 'clear'] })),
   'fencing_topology.verify': write(() => ({ words: ['stonith', 'level', 'verify'] })),
-  'node.maintenance_unmaintenance_all': write(nodes('maintenance', true)),
-  'node.maintenance_unmaintenance_list': write(nodes('maintenance', false)),
-  'node.standby_unstandby_all': write(nodes('standby', true)),
-  'node.standby_unstandby_list': write(nodes('standby', false)),
-  'resource.ban': write(moved('ban')),
-  'resource.create': write((given) => created(given, 'resource', [])),
+  'node.maintenance_unmaintenance_all': write(nodeModeLine('maintenance', true)),
+  'node.maintenance_unmaintenance_list': write(nodeModeLine('maintenance', false)),
+  'node.standby_unstandby_all': write(nodeModeLine('standby', true)),
+  'node.standby_unstandby_list': write(nodeModeLine('standby', false)),
+  'resource.ban': write(moveLine('ban')),
+  'resource.create': write((given) => createLine(given, 'resource', [])),
   'resource.create_as_clone': write((given) => {
     const id = given.optional('clone_id');
     const options = given.pairs('clone_meta_options');
-    return created(given, 'resource', ['clone', ...(id === undefined ? [] : [id]), ...keyword('meta', options)]);
+    return createLine(given, 'resource', ['clone', ...(id === undefined ? [] : [id]), ...keyword('meta', options)]);
   }),
   'resource.create_in_group': write((given) => {
-    const beside = given.optional('adjacent_resource_id');
+    const adjacent = given.optional('adjacent_resource_id');
     const side = given.flag('put_after_adjacent') ? 'after' : 'before';
-    const place = beside === undefined ? [] : [side, beside];
-    return created(given, 'resource', ['group', given.text('group_id'), ...place]);
+    const place = adjacent === undefined ? [] : [side, adjacent];
+    return createLine(given, 'resource', ['group', given.text('group_id'), ...place]);
   }),
-  'resource.disable': write(switched(['resource', 'disable'], 'resource_or_tag_ids')),
+  'resource.disable': write(enableLine(['resource', 'disable'], 'resource_or_tag_ids')),
   'resource.disable_safe': write((given) => ({
     words: ['resource', 'disable', ...given.list('resource_or_tag_ids')],
-    options: ['--safe', ...option('no-strict', !given.flag('strict')), ...waiting(given)],
+    options: ['--safe', ...option('no-strict', !given.flag('strict')), ...waitOption(given)],
   })),
-  'resource.enable': write(switched(['resource', 'enable'], 'resource_or_tag_ids')),
+  'resource.enable': write(enableLine(['resource', 'enable'], 'resource_or_tag_ids')),
   'resource.group_add': write((given) => {
-    const beside = given.optional('adjacent_resource_id');
+    const adjacent = given.optional('adjacent_resource_id');
     const side = given.flag('put_after_adjacent', true) ? 'after' : 'before';
     return {
       words: ['resource', 'group', 'add', given.text('group_id'), ...given.list('resource_id_list')],
-      options: [...(beside === undefined ? [] : [`--${side}=${beside}`]), ...waiting(given)],
+      options: [...(adjacent === undefined ? [] : [`--${side}=${adjacent}`]), ...waitOption(given)],
     };
   }),
-  'resource.manage': write(managed('manage')),
-  'resource.move': write(moved('move-with-constraint')),
-  'resource.unmanage': write(managed('unmanage')),
+  'resource.manage': write(manageLine('manage')),
+  'resource.move': write(moveLine('move-with-constraint')),
+  'resource.unmanage': write(manageLine('unmanage')),
   'resource.unmove_unban': write((given) => {
     const node = given.optional('node');
     return {
       words: ['resource', 'clear', given.text('resource_id'), ...(node === undefined ? [] : [node])],
       options: [
         ...[...option('promoted', given.flag('master')), ...option('expired', given.flag('expired'))],
-        ...waiting(given),
+        ...waitOption(given),
       ],
     };
   }),
@@ -347,7 +350,7 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
     }),
     (output) => output.trimEnd(),
   ),
-  'stonith.create': write((given) => created(given, 'stonith', [])),
+  'stonith.create': write((given) => createLine(given, 'stonith', [])),
   'stonith_agent.describe_agent': read(
     (given) => ({ words: ['stonith', 'get_fence_agent_info', `stonith:${given.text('agent_name')}`] }),
     JSON.parse,
@@ -355,7 +358,7 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
   'stonith_agent.list_agents': listedAgents('stonith'),
 };
 
-/** Agents by their names; what else there is to know of one is told by `describe_agent`. */
+/** Lists names and short descriptions. `describe_agent` returns the full metadata. */
 function listedAgents(noun: 'resource' | 'stonith') {
   return read(
     (given) => ({

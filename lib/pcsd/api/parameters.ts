@@ -1,15 +1,15 @@
 import { BadRequest } from '../files.js';
 
-/** What a command of the API was given. Each reader says of what kind a parameter has to be. @throws BadRequest */
+/** The parameters of an API command. Each accessor checks the type. @throws BadRequest */
 export class Parameters {
-  private readonly left: Set<string>;
+  private readonly unread: Set<string>;
 
   constructor(private readonly given: Readonly<Record<string, unknown>>) {
-    this.left = new Set(Object.keys(given));
+    this.unread = new Set(Object.keys(given));
   }
 
   private take<T>(name: string, kind: string, is: (value: unknown) => value is T): T | undefined {
-    this.left.delete(name);
+    this.unread.delete(name);
     const value = Object.hasOwn(this.given, name) ? this.given[name] : undefined;
     if (value === undefined || value === null) return undefined;
     if (!is(value)) throw new BadRequest(`'${name}' has to be ${kind}`);
@@ -27,7 +27,7 @@ export class Parameters {
     return this.take(name, 'a string', isText)?.toString();
   }
 
-  /** @param absent what it is if it was not given */
+  /** @param absent the default */
   flag(name: string, absent = false): boolean {
     return this.take(name, 'a boolean', (value): value is boolean => typeof value === 'boolean') ?? absent;
   }
@@ -58,7 +58,7 @@ export class Parameters {
     return (this.take(name, 'a list of objects', isList) ?? []).map((each) => new Parameters(each));
   }
 
-  /** Lists of words, one after the other. */
+  /** A list of lists, flattened. */
   lists(name: string): readonly string[] {
     const isLists = (value: unknown): value is string[][] =>
       Array.isArray(value) &&
@@ -66,16 +66,16 @@ export class Parameters {
     return (this.take(name, 'a list of lists', isLists) ?? []).flat();
   }
 
-  /** All that was not read yet, as pairs. */
+  /** The unread parameters, as `name=value`. */
   rest(): string[] {
-    const names = [...this.left];
-    this.left.clear();
+    const names = [...this.unread];
+    this.unread.clear();
     return pairsOf(Object.fromEntries(names.map((name) => [name, this.given[name]])));
   }
 
-  /** What nobody has read would be done without. @throws BadRequest */
+  /** Rejects unread parameters, which would otherwise be silently ignored. @throws BadRequest */
   end(): void {
-    if (this.left.size > 0) throw new BadRequest(`unknown parameters: ${[...this.left].join(', ')}`);
+    if (this.unread.size > 0) throw new BadRequest(`unknown parameters: ${[...this.unread].join(', ')}`);
   }
 }
 

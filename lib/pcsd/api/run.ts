@@ -5,7 +5,7 @@ import { runPcs } from '../routes/route.js';
 import { API_COMMANDS } from './commands.js';
 import { Parameters } from './parameters.js';
 
-/** What a command has to say, as clients of the API read it. */
+/** A command's message in the API's format. */
 export interface ReportData {
   readonly severity: { readonly level: string; readonly force_code: string | null };
   readonly message: { readonly code: string; readonly message: string; readonly payload: object };
@@ -33,7 +33,7 @@ export function report(level: string, text: string, code = 'GENERIC'): ReportDat
   };
 }
 
-/** A line that goes on from the one before has no label of its own. */
+/** Continuation lines have no severity label. */
 function reportsIn(text: string): ReportData[] {
   const lines = text.split('\n').filter(Boolean);
   return lines.map((line) => {
@@ -46,7 +46,7 @@ export const failed = (text: string, code?: string): CommandOutcome => ({
   ...{ isDone: false, reports: [report('ERROR', text, code)], result: null },
 });
 
-/** Carry out a command of the API for a user. @returns undefined if there is none of that name @throws BadRequest */
+/** Runs an API command as a user. @returns undefined for an unknown command @throws BadRequest */
 export async function runCommand(
   host: PcsdHost,
   user: User,

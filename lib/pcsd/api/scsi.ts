@@ -2,13 +2,13 @@ import { CibError } from '../../../cib/result/error.js';
 import type { PcsdHost } from '../host.js';
 import type { Parameters } from './parameters.js';
 
-/** `fence_scsi` says by it that a node is shut out of a disk. */
+/** The exit status of `fence_scsi` for a node that is fenced from a disk. */
 const OFF = 2;
 
 /**
- * Let this node write to disks that a fence device got while it runs. A node that is shut out of the others was
- * fenced, and stays out.
- * @param plug the parameter by which the agent knows the node
+ * Unfences this node on the disks that were added to a running fence device. A node that is fenced from an existing
+ * disk stays fenced.
+ * @param plug the parameter that identifies the node to the agent
  */
 export const unfence =
   (agent: 'fence_scsi' | 'fence_mpath', plug: 'node' | 'key') =>
@@ -17,16 +17,16 @@ export const unfence =
     given.end();
     const added = after.filter((disk) => !before.includes(disk)).sort();
     if (added.length === 0) return;
-    const ask = (action: string, disks: string) =>
+    const runAgent = (action: string, disks: string) =>
       host.run(agent, [`--action=${action}`, `--devices=${disks}`, `--plug=${name}`]);
     for (const disk of before.filter((each) => after.includes(each))) {
-      const { status, output } = await ask('status', disk);
+      const { status, output } = await runAgent('status', disk);
       if (status === OFF)
         return host.log('notice', `${name} is fenced from ${disk}; skipping unfencing of the other devices`);
       if (status !== 0) {
         throw new CibError('EIO', `Unfencing failed, unable to check status of device '${disk}': ${output.trim()}`);
       }
     }
-    const { status, output } = await ask('on', added.join(','));
+    const { status, output } = await runAgent('on', added.join(','));
     if (status !== 0) throw new CibError('EIO', `Unfencing failed:\n${output.trim()}`);
   };

@@ -3,9 +3,9 @@ import { BadRequest, type ItemResult, isFileName, putFiles } from '../files.js';
 import { PATHS, type PcsdHost } from '../host.js';
 import { dataOf, type Form, json, ok, type Routes, refused } from './route.js';
 
-/** Configurations of booth and their keys. They name programs that booth runs, and keys let in whoever has them. */
+/** Booth configurations and keys. They require `full`, because configurations name programs and keys are secret. */
 
-/** The configuration of a booth instance, and the key that it names if that lies beside it. */
+/** A booth instance's configuration, and its key if that is in the same directory. */
 function boothFiles(form: Form, host: PcsdHost): Answer {
   const name = form.get('name') || 'booth';
   if (!isFileName(name)) return refused('Invalid booth name');
@@ -20,7 +20,7 @@ function boothFiles(form: Form, host: PcsdHost): Answer {
 
 const isWritten = ({ code }: ItemResult): boolean => code === 'written' || code === 'rewritten';
 
-/** A configuration takes the place of the one that is there, and its key, too. */
+/** Overwrites a configuration and its key. */
 function setFiles(form: Form, host: PcsdHost): Answer {
   const { config, authfile } = dataOf(form) as Record<string, object | undefined>;
   if (typeof config !== 'object') throw new BadRequest("file (key: config): should be 'Hash'");
@@ -32,7 +32,7 @@ function setFiles(form: Form, host: PcsdHost): Answer {
   return refused(`Unable to save booth configuration: ${reasons.join(';')}`);
 }
 
-/** Several files at once; those that are there stay unless `rewrite_existing` is given. */
+/** Existing files are kept unless `rewrite_existing` is given. */
 function saveFiles(form: Form, host: PcsdHost): Answer {
   let list: unknown;
   try {

@@ -5,7 +5,7 @@ import { BadRequest, type ItemResult, result } from '../files.js';
 import { PATHS, type PcsdHost, type ServiceName } from '../host.js';
 import { type Form, itemsOf, json, type Routes, ran, refused, results } from './route.js';
 
-/** The cluster's services on this host, and whether it can become part of one. */
+/** Routes that query and control the cluster services on this host. */
 
 const CHECKED: readonly ServiceName[] = [
   'pacemaker',
@@ -17,7 +17,7 @@ const CHECKED: readonly ServiceName[] = [
   'booth',
 ];
 
-/** What stands against making this host part of a new cluster. */
+/** The facts from which pcs decides whether this host can join a cluster. */
 async function checkHost(host: PcsdHost): Promise<Answer> {
   const services: Record<string, unknown> = {};
   for (const name of CHECKED) {

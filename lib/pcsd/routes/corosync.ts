@@ -6,12 +6,12 @@ import { result } from '../files.js';
 import { PATHS, type PcsdHost } from '../host.js';
 import { type Form, json, ok, type Routes, refused } from './route.js';
 
-/** corosync.conf of this host, and what Corosync says of the cluster. */
+/** Routes for corosync.conf and the quorum status. */
 
 function setCorosync(form: Form, host: PcsdHost): Answer {
   const text = form.get('corosync_conf') ?? '';
   if (text.trim() === '') return refused('Failed');
-  // What Corosync could not read would keep this host from coming back.
+  // An invalid corosync.conf would prevent this node from restarting.
   parseDocument(text);
   host.write(PATHS.corosync, text, 0o644);
   return ok('Succeeded');

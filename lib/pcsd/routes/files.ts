@@ -8,11 +8,11 @@ import {
 } from '../../clients/pcsd/known-hosts.js';
 import { keyPairProblem } from '../certificate.js';
 import type { Answer } from '../exchange.js';
-import { BadRequest, putFiles, removeFiles, settleFiles, stageFiles } from '../files.js';
+import { BadRequest, finishStaging, putFiles, removeFiles, stageFiles } from '../files.js';
 import { accessTo, PATHS, type PcsdHost } from '../host.js';
 import { dataOf, type Form, itemsOf, json, ok, type Routes, refused, results } from './route.js';
 
-/** Files that hosts of a cluster give each other: keys, configurations, certificates, and whom they know. */
+/** Routes that distribute keys, configurations, certificates and known hosts. */
 
 function changeKnownHosts(form: Form, host: PcsdHost): Answer {
   const { known_hosts_add: added = {}, known_hosts_remove: removed = [] } = dataOf(form);
@@ -25,7 +25,7 @@ function changeKnownHosts(form: Form, host: PcsdHost): Answer {
   return ok();
 }
 
-/** What makes a host a node, as `pcs config backup` has saved it. */
+/** Restores this node from an archive of `pcs config backup`. */
 async function restore(form: Form, host: PcsdHost): Promise<Answer> {
   const archive = Buffer.from(form.get('tarball') ?? '', 'latin1');
   if (archive.length === 0) return refused('Error: Invalid tarball');
@@ -47,10 +47,10 @@ export const FILE_ROUTES: Routes = {
     run: (_, host) => json(parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8')).known_hosts),
   },
   known_hosts_change: { needs: 'full', run: changeKnownHosts },
-  // A file is stored on all hosts before any of them takes it up.
+  // A file is staged on all hosts before any of them installs it.
   stage_files: { needs: 'full', run: (form, host) => results('files', stageFiles(host, itemsOf(form))) },
-  take_files: { needs: 'full', run: (form, host) => results('files', settleFiles(host, itemsOf(form), true)) },
-  discard_files: { needs: 'full', run: (form, host) => results('files', settleFiles(host, itemsOf(form), false)) },
+  take_files: { needs: 'full', run: (form, host) => results('files', finishStaging(host, itemsOf(form), true)) },
+  discard_files: { needs: 'full', run: (form, host) => results('files', finishStaging(host, itemsOf(form), false)) },
   put_file: { needs: 'full', run: (form, host) => results('files', putFiles(host, itemsOf(form))) },
   put_shared_file: { needs: 'full', run: putSharedFile },
   remove_file: { needs: 'full', run: (form, host) => results('files', removeFiles(host, itemsOf(form))) },

@@ -4,7 +4,7 @@ import { BadRequest, result } from '../files.js';
 import type { PcsdHost } from '../host.js';
 import { dataOf, type Form, json, ok, type Routes, refused, runPcs } from './route.js';
 
-/** What Pacemaker on this host says, and what it is to forget. */
+/** Routes for Pacemaker's status and for node removal. */
 
 async function clusterStatus(form: Form, host: PcsdHost, user: User): Promise<Answer> {
   const { hide_inactive_resources: isShort, verbose } = dataOf(form);
@@ -13,7 +13,7 @@ async function clusterStatus(form: Form, host: PcsdHost, user: User): Promise<An
   return json(status === 0 ? { status: 'success', data: output } : { status: 'error', status_msg: output, data: null });
 }
 
-/** Whether Pacemaker on this host takes part: `pcs cluster start --wait` asks again and again. */
+/** This node's status, which `pcs cluster start --wait` polls. */
 async function pacemakerStatus(host: PcsdHost): Promise<Answer> {
   const { status, output, answer = output } = await host.run('crm_node', ['--name']);
   const name = answer.trim();
@@ -49,7 +49,7 @@ async function pacemakerStatus(host: PcsdHost): Promise<Answer> {
   });
 }
 
-/** The cluster forgets nodes that were removed. */
+/** Purges removed nodes from the CIB and the daemons' caches. */
 async function removeNodes(form: Form, host: PcsdHost): Promise<Answer> {
   const { node_list: names } = dataOf(form);
   if (!Array.isArray(names) || names.some((name) => typeof name !== 'string' || !/^[^-]/.test(name))) {

@@ -2,7 +2,7 @@ import { AUTHORITY, handleCertificate, type RemoteAction } from '../../clients/n
 import { accessTo } from '../host.js';
 import { decoded, ok, type Routes, refused } from './route.js';
 
-/** Certificates by which a cluster and its quorum device know each other, and the service that speaks to the device. */
+/** Routes for the quorum device's certificates and the corosync-qdevice service. */
 
 const NO_DEVICE =
   'Unable to read certificate: no quorum device is set up on this host, run "pcs qdevice setup model net"';
@@ -10,7 +10,7 @@ const NO_DEVICE =
 const control = (verb: 'start' | 'stop' | 'enable' | 'disable'): Routes[string] => ({
   needs: 'write',
   async run(_, host) {
-    // The service requires Corosync, and would bring it up on a node that is meant to stay out.
+    // The service requires Corosync, and would start it on a node that should stay stopped.
     const { running, enabled } = await host.state('corosync');
     if (verb === 'start' && !running) return ok('corosync is not running, skipping');
     if (verb === 'enable' && !enabled) return ok('corosync is not enabled, skipping');
@@ -21,7 +21,7 @@ const control = (verb: 'start' | 'stop' | 'enable' | 'disable'): Routes[string] 
   },
 });
 
-/** @param field of the form, which holds the input */
+/** @param field the form field that holds the input */
 function certificate(action: RemoteAction, field?: string): Routes[string] {
   const isOnServer = action === 'authority' || action === 'sign';
   return {

@@ -6,14 +6,14 @@ import type { PcsdHost, Ran } from '../host.js';
 
 export type Form = ReadonlyMap<string, string>;
 
-/** What one host may ask another for. */
+/** A request under `/remote`. */
 export interface Route {
   readonly needs: Need;
-  /** @param user who asks: programs that work on the configuration are run for him */
+  /** @param user the caller, whose ACLs apply to programs that access the CIB */
   run(form: Form, host: PcsdHost, user: User): Promise<Answer> | Answer;
 }
 
-/** By the last part of their paths: `/remote/check_host`. */
+/** Routes by name: `check_host` for `/remote/check_host`. */
 export type Routes = Readonly<Record<string, Route>>;
 
 export const ok = (body = ''): Answer => ({ status: 200, body });
@@ -21,11 +21,11 @@ export const json = (value: unknown): Answer => ok(JSON.stringify(value));
 export const refused = (body: string): Answer => ({ status: 400, body });
 export const ran = ({ status, output }: Ran): Answer => ({ status: status === 0 ? 200 : 400, body: output });
 
-/** Run `pcs` for a user, who may do with the configuration what its ACLs say. */
+/** Runs `pcs` under a user's ACLs. */
 export const runPcs = (host: PcsdHost, { name }: User, args: readonly string[]): Promise<Ran> =>
   host.run('pcs', args, name === SUPERUSER ? {} : { user: name });
 
-/** @throws BadRequest if `data_json` is no object */
+/** @throws BadRequest unless `data_json` is an object */
 export function dataOf(form: Form): Readonly<Record<string, unknown>> {
   let data: unknown;
   try {
@@ -48,14 +48,14 @@ export function itemsOf(form: Form): ReadonlyMap<string, Readonly<Record<string,
 export const results = (key: string, items: ReadonlyMap<string, ItemResult>): Answer =>
   json({ [key]: Object.fromEntries(items) });
 
-/** What a field of a form holds in base64. @throws BadRequest */
+/** Decodes a base64 form field. @throws BadRequest */
 export function decoded(form: Form, name: string): Buffer {
   const text = (form.get(name) ?? '').replace(/\s/g, '');
   if (text === '' || !/^[A-Za-z0-9+/]+={0,2}$/.test(text)) throw new BadRequest(`'${name}' is not valid base64`);
   return Buffer.from(text, 'base64');
 }
 
-/** Carry out a request of somebody who may make it. */
+/** Runs an authorized request, and turns expected errors into status 400. */
 export async function carryOut(route: Route, form: Form, host: PcsdHost, user: User): Promise<Answer> {
   try {
     return await route.run(form, host, user);

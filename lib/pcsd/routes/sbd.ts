@@ -3,7 +3,7 @@ import { BadRequest } from '../files.js';
 import { accessTo, type PcsdHost } from '../host.js';
 import { type Form, json, ok, type Route, type Routes, refused, runPcs } from './route.js';
 
-/** SBD of this host: its watchdog and disks, settings, and whether it starts with the cluster. */
+/** Routes for SBD: its watchdog, disks, configuration and service. */
 
 /** Watchdogs that `sbd` finds. */
 async function watchdogsOf(host: PcsdHost): Promise<string[]> {
@@ -62,7 +62,7 @@ export const SBD_ROUTES: Routes = {
   sbd_disable: link('disable'),
   sbd_enable: link('enable'),
   set_sbd_config: {
-    // Its options are those of a program that runs as root.
+    // The file sets options for a program that runs as root.
     needs: 'full',
     async run(form, host) {
       const config = form.get('config');

@@ -7,7 +7,7 @@ import { QDEVICE_ROUTES } from './qdevice.js';
 import { json, type Routes } from './route.js';
 import { SBD_ROUTES } from './sbd.js';
 
-/** What hosts may ask each other for: set clusters up, start and stop them. */
+/** All routes under `/remote`. */
 export const ROUTES: Routes = {
   check_auth: { needs: 'read', run: () => json({ success: true }) },
   ...BOOTH_ROUTES,

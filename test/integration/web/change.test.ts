@@ -1,4 +1,4 @@
-/** Changes as the page asks for them: what would come of them, and that only what was agreed to is done. */
+/** Previewing and applying changes in the web UI. */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { openCib } from '../../../lib/clients/cib/open.js';
-import { carryOut, plan } from '../../../web/change/plan.js';
+import { applyChange, plan } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
 import { type ChangeRequest, isChangeRequest } from '../../../web/change/request.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
@@ -24,7 +24,7 @@ const CIB = cibWith({
   status: state(1) + state(2),
 }).replace('<cib ', '<cib have-quorum="1" dc-uuid="1" ');
 
-/** A file in the place of a cluster. */
+/** A CIB file instead of a live cluster. */
 async function cluster(t: Tap): Promise<LiveClient> {
   const file = `${t.testdir({ 'cib.xml': CIB })}/cib.xml`;
   return (await openCib({ CIB_file: file }, 'test')) as LiveClient;
@@ -51,7 +51,7 @@ function useAgent(t: Tap, name: string, parameters = ''): string {
 
 const commands = (...lines: readonly string[]): ChangeRequest => ({ kind: 'commands', lines });
 
-/** A command, and what it would do, or why it cannot. */
+/** A command with its predicted effects or its error. */
 const CASES: readonly (readonly [line: string, effects: readonly string[], problem?: RegExp])[] = [
   ['resource enable g', ['Start a', 'Start b']],
   ["resource meta g priority='5'", []],
@@ -82,15 +82,15 @@ for (const [line, effects, problem] of CASES) {
   });
 }
 
-t.test('only what was agreed to is done', async (t) => {
+t.test('only the approved plan is applied', async (t) => {
   const client = await cluster(t);
   const configuration = () => client.queryText({ operation: 'query' });
   const request = commands('resource enable g', 'property set no-quorum-policy=freeze');
   const { digest } = await plan(client, request, planner);
-  const other = await carryOut(client, request, { digest: 'another' }, planner);
+  const other = await applyChange(client, request, { digest: 'another' }, planner);
   t.equal(other.plan?.digest, digest, 'the plan is shown again');
   t.match(await configuration(), 'Stopped');
-  t.match(await carryOut(client, request, { digest }, planner), { revision: /^\d+\.\d+\.0$/ });
+  t.match(await applyChange(client, request, { digest }, planner), { revision: /^\d+\.\d+\.0$/ });
   t.notMatch(await configuration(), 'Stopped');
   t.match(await configuration(), 'freeze');
 });
@@ -98,13 +98,13 @@ t.test('only what was agreed to is done', async (t) => {
 /** Commit commands as another user of the page would. */
 async function apply(client: LiveClient, request: ChangeRequest, force = false): Promise<void> {
   const { digest, problem } = await plan(client, request, planner);
-  if (problem !== undefined || (await carryOut(client, request, { digest, force }, planner)).plan)
+  if (problem !== undefined || (await applyChange(client, request, { digest, force }, planner)).plan)
     throw new Error(problem);
 }
 
 const ADDRESS = (id: string): string => `resource create ${id} ocf:test:Address ip=10.0.0.1 --force`;
 
-/** What the verification objects to, and the commands that lead to it. */
+/** Verification errors, and the commands that cause them. */
 const OBJECTIONS: readonly (readonly [error: RegExp, ...lines: string[]])[] = [
   [/cycle/, 'resource enable g', 'constraint order power then g', 'constraint order g then power'],
   [/unique/, ADDRESS('one'), ADDRESS('two')],
@@ -120,7 +120,7 @@ t.test('the errors of the verification are shown, and stop a change unless it is
     const { errors, needsForce, digest } = await plan(client, commands(...lines), planner);
     t.match(errors?.join('\n'), error);
     t.ok(needsForce, `${error}`);
-    await t.rejects(carryOut(client, commands(...lines), { digest }, planner), /Verification failed/);
+    await t.rejects(applyChange(client, commands(...lines), { digest }, planner), /Verification failed/);
     t.equal(await client.queryText({ operation: 'query' }), before);
     await apply(client, commands(...lines), true);
     t.not(await client.queryText({ operation: 'query' }), before);
@@ -132,7 +132,7 @@ t.test('the previewed edits are merged with later changes', async (t) => {
   const later = async (mine: string, theirs: string) => {
     const { digest } = await plan(client, commands(mine), planner);
     await apply(client, commands(theirs));
-    return (await carryOut(client, commands(mine), { digest }, planner)).plan;
+    return (await applyChange(client, commands(mine), { digest }, planner)).plan;
   };
   t.equal(await later('resource meta g priority=1', 'resource meta g resource-stickiness=2'), undefined);
   t.match(await client.queryText({ operation: 'query' }), /resource-stickiness.*priority/s);
@@ -167,13 +167,13 @@ t.test('an undo is verified like any other change', async (t) => {
   t.notMatch(await client.queryText({ operation: 'query' }), 'id="a"');
 });
 
-t.test('fencing a node is foreseen with what moves away', async (t) => {
+t.test('the preview of fencing a node lists its effects', async (t) => {
   const made = await plan(await cluster(t), { kind: 'operation', name: 'fence', subject: 'n2' }, planner);
   t.same(made.commands, ['pcs stonith fence n2']);
   t.match(made.effects, [{ what: /Fence/, subject: 'n2' }]);
 });
 
-t.test('who sees no nodes cannot fence them either', async (t) => {
+t.test('a user who cannot read the nodes cannot fence them', async (t) => {
   const cib = cibWith({
     crm_config: pairs('cluster_property_set', 'options', { 'enable-acl': 'true' }),
     nodes: '<node id="1" uname="n1"/>',
@@ -185,14 +185,14 @@ t.test('who sees no nodes cannot fence them either', async (t) => {
   t.match(made.problem, /Permission denied/);
 });
 
-t.test('no agent is run with parameters that somebody has only typed', async (t) => {
+t.test('a preview runs no agent with the entered parameters', async (t) => {
   const folder = useAgent(t, 'Spy');
   const client = await cluster(t);
   t.equal((await plan(client, commands('resource create s ocf:test:Spy'), planner)).problem, undefined);
   t.notOk(existsSync(`${folder}/resource.d/test/Spy.ran`));
 });
 
-t.test('what is no change is none', async (t) => {
+t.test('malformed change requests are rejected', async (t) => {
   const nonsense = [
     undefined,
     {},
@@ -212,7 +212,7 @@ t.test("changing ACLs needs pcsd's grant permission", async (t) => {
   const request = commands('acl role create r write id b');
   t.match((await plan(client, request, writer)).problem, /grant permission/);
   const consent = { digest: (await plan(client, request, planner)).digest, force: true };
-  await t.rejects(carryOut(client, request, consent, writer), /grant permission/);
-  t.ok((await carryOut(client, request, consent, planner)).revision);
+  await t.rejects(applyChange(client, request, consent, writer), /grant permission/);
+  t.ok((await applyChange(client, request, consent, planner)).revision);
   t.equal((await plan(client, commands('resource delete b'), writer)).problem, undefined);
 });

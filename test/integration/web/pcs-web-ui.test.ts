@@ -1,10 +1,10 @@
-/** What pcs-web-ui asks pcsd for, in the forms that it takes. */
+/** The requests and response formats of pcs-web-ui. */
 import t from 'tap';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import type { Answer, Exchange } from '../../../lib/pcsd/exchange.js';
-import { type Door, pcsWebUi } from '../../../web/pcs-web-ui/areas.js';
+import { pcsWebUi, type SiteServices } from '../../../web/pcs-web-ui/areas.js';
 import { clusterStatus } from '../../../web/pcs-web-ui/status.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
 
@@ -57,15 +57,15 @@ t.test('the status of a cluster', async (t) => {
   });
 });
 
-t.test('it is told to who has logged in', async (t) => {
-  const door: Door = {
+t.test('the status requires a session', async (t) => {
+  const services: SiteServices = {
     userOf: ({ request }) => (request.headers.cookie === 'good' ? { name: 'alice', groups: [] } : undefined),
     logIn: async (form) => (form.get('password') === 'right' ? { cookie: 'good' } : { status: 403, body: '' }),
     logOut: () => 'none',
     cib: async () => ({ call: async () => ({ output: parseXml(CIB) }), async close() {} }) as unknown as LiveClient,
     now: () => NOW,
   };
-  const areas = pcsWebUi(door, t.testdir({ 'index.html': '<p>pcs</p>', 'main.js': 'run()' }));
+  const areas = pcsWebUi(services, t.testdir({ 'index.html': '<p>pcs</p>', 'main.js': 'run()' }));
   const ask = async (area: string, path: string, headers: object, body?: string): Promise<Answer> => {
     const request = { method: body === undefined ? 'GET' : 'POST', headers };
     return (await areas[area]?.({ request, path, body: async () => body } as unknown as Exchange)) as Answer;

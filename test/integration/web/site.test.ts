@@ -1,4 +1,4 @@
-/** Requests of browsers to the page of a cluster that is made up: who gets in, what is shown, what other sites can't do. */
+/** The web UI on a fake cluster: login, permissions, updates and cross-site protection. */
 import { once } from 'node:events';
 import { ClientRequest, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -6,7 +6,7 @@ import t from 'tap';
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { answering, servePcsd } from '../../../daemon/pcsd/server.js';
+import { requestListener, servePcsd } from '../../../daemon/pcsd/server.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { type Clock, systemClock } from '../../../lib/os/time/clock.js';
 import { selfSigned } from '../../../lib/pcsd/certificate.js';
@@ -18,7 +18,7 @@ import type { Update } from '../../../web/view/update.js';
 import { cibWith, meta, pairs, primitive, type Sections } from '../../harness/cib.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 
-/** What the cluster is, and who hears of changes. */
+/** The fake cluster's state and its subscriber. */
 let resources = primitive('web');
 let sections: Sections = {};
 let trial: string | undefined;
@@ -51,7 +51,7 @@ const access: ClusterAccess = {
   },
 };
 
-/** What is to happen later must not keep the test. */
+/** Pending timers must not keep the process alive. */
 const clock: Clock = {
   ...systemClock,
   after(delay, callback) {
@@ -73,7 +73,7 @@ const options: SiteOptions = {
   start: async (node) => ({ status: node === 'node2' ? 0 : 1, output: 'not known here' }),
 };
 const host = new FakeHost();
-const server = createServer(answering(host, async () => ({ kind: 'refused' }), siteOf(options)));
+const server = createServer(requestListener(host, async () => ({ kind: 'refused' }), siteOf(options)));
 let origin = '';
 
 t.before(async () => {
@@ -100,13 +100,13 @@ async function logIn(user = 'hacluster'): Promise<{ cookie: string; body: { user
   return { cookie: cookie.split(';')[0] as string, body: (await response.json()) as { user: string; update: Update } };
 }
 
-/** What is in the document for the page's script. */
+/** The initial state that is embedded in the document. */
 async function stateIn(cookie = ''): Promise<{ user?: string }> {
   const text = await (await fetch(origin, { headers: { cookie } })).text();
   return JSON.parse(/id="state">(.*)<\/script>/.exec(text)?.[1] ?? '');
 }
 
-t.test('who has not logged in sees nothing', async (t) => {
+t.test('requests without a session are refused', async (t) => {
   t.same(await stateIn(), {});
   t.same(await stateIn('session=guessed'), {});
   for (const path of ['events', 'logout', 'nonsense', 'constructor']) {
@@ -116,7 +116,7 @@ t.test('who has not logged in sees nothing', async (t) => {
   t.equal((await post('login', { user: 'hacluster', password: 'wrong' })).status, 403);
 });
 
-t.test('a log-in brings the first picture, and the cookie brings it with the document', async (t) => {
+t.test('the login response and the document contain the initial state', async (t) => {
   const { cookie, body } = await logIn();
   t.match(body, {
     user: 'hacluster',
@@ -144,7 +144,7 @@ t.test('a writer confirms the commit that the page shows, and no other', async (
   t.same(await trials(), []);
 });
 
-t.test('changes are told as they happen', async (t) => {
+t.test('changes are streamed as events', async (t) => {
   const { cookie, body } = await logIn();
   const { version } = body.update as { version: string };
   const response = await fetch(`${origin}/page/events?since=${version}`, { headers: { cookie } });
@@ -160,7 +160,7 @@ t.test('changes are told as they happen', async (t) => {
   await reader.cancel();
 });
 
-t.test('other sites can do nothing, and nothing of others runs here', async (t) => {
+t.test('cross-site requests and third-party scripts are refused', async (t) => {
   const { cookie } = await logIn();
   t.equal((await post('logout', {}, { cookie, Origin: 'http://evil.example' })).status, 403);
   t.equal((await post('logout', {}, { cookie, 'Content-Type': 'text/plain' })).status, 403);
@@ -183,7 +183,7 @@ t.test('a build without the page says so', async (t) => {
   t.match(answer, { status: 503, body: /npm run build/ });
 });
 
-t.test('no text of the cluster ends the element that it is in', async (t) => {
+t.test('text from the CIB cannot close the script element', async (t) => {
   resources = primitive('web', '', 'description="&lt;/script&gt;&lt;b&gt;"');
   changed();
   const { cookie } = await logIn();
@@ -224,7 +224,7 @@ t.test('another cluster is seen through one of its hosts, as the same user', asy
   t.same(timeouts.args()[0], [1_800_000], 'a slow request has as long as a node has to stop');
 });
 
-t.test('who may not look is not shown the cluster at the door', async (t) => {
+t.test('the login response has no cluster state without the read permission', async (t) => {
   t.equal((await logIn('outsider')).body.update.kind, 'lost');
 });
 

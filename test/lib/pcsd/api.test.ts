@@ -62,7 +62,7 @@ const CASES: readonly (readonly [name: string, given: object, cib: RegExp])[] = 
 for (const [name, given, expected] of CASES) {
   t.test(`${name} ${JSON.stringify(given)}`, async (t) => {
     const outcome = await call(name, given);
-    t.ok(outcome?.isDone, outcome?.reports.at(-1)?.message.message);
+    t.ok(outcome?.isDone, outcome?.reports.at(-1)?.message.message ?? name);
     t.ok(expected.test(cib.text), String(expected));
   });
 }

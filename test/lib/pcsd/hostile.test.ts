@@ -1,4 +1,4 @@
-/** Requests of people who may not, or mean no good: nothing changes, nothing is told, and others are answered. */
+/** Unauthorized and malformed requests change nothing, leak nothing and do not block other clients. */
 
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -18,7 +18,7 @@ import { scaled } from '../../harness/scale.js';
 
 const SECRET = 'unspeakable';
 
-/** A host with a cluster, that writes down whatever is done to it. */
+/** A configured host that records every action. */
 class WatchedHost extends FakeHost {
   readonly done: string[] = [];
 
@@ -29,7 +29,7 @@ class WatchedHost extends FakeHost {
     }
     const tokens = ['nobody', 'hacluster'].map((username) => ({ token: username, username, creation_date: '' }));
     this.files.set(PATHS.tokens, JSON.stringify(tokens));
-    // Damaged settings allow nobody anything but hacluster.
+    // Corrupt settings admit only hacluster.
     this.files.set(PATHS.settings, SECRET);
     const [write, remove, control] = [this.write, this.remove, this.control];
     Object.assign(this, {
@@ -113,7 +113,7 @@ async function ask(host: PcsdHost, name: string, body: string, cookie: string): 
 
 const STRANGERS = ['', 'token=guessed', 'token=', 'token=nobody', 'token=hacluster; CIB_user=x; CIB_user_groups=eA=='];
 
-t.test('who has no right changes nothing, runs nothing and learns nothing', async () => {
+t.test('an unauthorized user changes nothing, runs nothing and reads nothing', async () => {
   const host = new WatchedHost();
   const before = JSON.stringify([...host.files]);
   await fc.assert(
@@ -128,7 +128,7 @@ t.test('who has no right changes nothing, runs nothing and learns nothing', asyn
   t.equal(JSON.stringify([...host.files]), before);
 });
 
-t.test('nonsense of an administrator harms no other files, and is answered', async () => {
+t.test('malformed requests from an administrator get a response and damage no other files', async () => {
   const places = [...Object.values(PATHS), '/etc/corosync/', '/etc/pacemaker/'];
   await fc.assert(
     fc.asyncProperty(sent, async ({ name, body }) => {
@@ -143,7 +143,7 @@ t.test('nonsense of an administrator harms no other files, and is answered', asy
   );
 });
 
-t.test('two hundred who say nothing keep nobody else out', async (t) => {
+t.test('two hundred idle connections do not block other clients', async (t) => {
   const server = servePcsd(new FakeHost() as PcsdHost, async () => false, await selfSigned('n1', NOW));
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');

@@ -1,6 +1,6 @@
 /**
- * `pcs` and pcsd of both makers, in all four pairs, on both engines: machines become a cluster, get another node,
- * and are none any more. Only ours are tried by default, as the others take minutes:
+ * Our `pcs` and pcsd with upstream's, in all four pairs and on both engines: set up a cluster, add a node and destroy
+ * it. Only our own pair runs by default, because the others take minutes:
  *
  *     PAIRS=all npm run test:system -- pcsd/pairs
  *     PAIRS=theirs/ours/theirs npm run test:system -- pcsd/pairs     # pcs/pcsd/Corosync

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Machines, type Ran } from '../../harness/machines.js';
 
-/** Whose program it is: this project's, or that of the host's packages. */
+/** Our program, or upstream's from the host's packages. */
 export type Maker = 'ours' | 'theirs';
 
 export interface Pair {
@@ -23,7 +23,7 @@ export const needs = ({ pcs, pcsd, corosync }: Pair): string[] => [
   ...(corosync === 'theirs' ? ['corosync'] : []),
 ];
 
-/** A service manager as small as can be, where pcsd knows no other than systemd. */
+/** A minimal service manager, because pcsd supports only systemd. */
 const SYSTEMCTL = `#!/bin/sh
 verb=$1
 for last; do :; done
@@ -51,7 +51,7 @@ case $verb in
 esac
 `;
 
-/** Three hosts are made a cluster, get a fourth, and are none any more: each step by what people type. */
+/** Sets up a cluster of three hosts, adds a fourth and destroys it, with an operator's commands. */
 export class PairedCluster {
   private readonly machines = new Machines(HOSTS);
 
@@ -66,7 +66,7 @@ export class PairedCluster {
     const commands = new Map(
       readdirSync(this.commands)
         .filter((name) => {
-          // A pcsd runs the `pcs` of its host: it is theirs that goes with theirs.
+          // pcsd runs its host's `pcs`, so upstream's pcsd needs upstream's pcs.
           if (name === 'pcs') return pair.pcs === 'ours' && pair.pcsd === 'ours';
           if (name === 'pcsd') return pair.pcsd === 'ours';
           if (name.startsWith('corosync')) return pair.corosync === 'ours';
@@ -79,7 +79,7 @@ export class PairedCluster {
     await Promise.all(NODES.map((name) => this.machines.boot(name, { commands, files })));
     for (const name of NODES) {
       if (pair.pcsd === 'theirs') this.machines.start(name, ['/usr/share/pcsd/pcsd']);
-      // Theirs would have ten processes on each machine, which take a minute to start.
+      // By default upstream's pcsd runs ten processes on each host, which take a minute to start.
       this.machines.start(name, ['env', 'PCSD_WORKER_COUNT=1', 'pcsd']);
     }
   }

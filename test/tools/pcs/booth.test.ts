@@ -1,4 +1,4 @@
-/** Configurations of booth: who takes part, and tickets. */
+/** Booth configurations: sites, arbitrators and tickets. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -34,7 +34,7 @@ for (const [line, [stderr, after]] of Object.entries(CASES)) {
   });
 }
 
-/** As a resource of a cluster, one line after the other. */
+/** Commands for booth's cluster resources, run in this order. */
 const STEPS: readonly (readonly [line: string, ids: readonly string[], says?: string])[] = [
   ['create ip 10.0.0.9', ['booth-booth-group', 'booth-booth-ip', 'booth-booth-service']],
   [

@@ -1,4 +1,4 @@
-/** What pcsd keeps: certificates and tokens; and log-ins of users other than root. */
+/** The local pcsd's certificate and tokens, and logins of non-root users. */
 
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import t from 'tap';
 import { AREAS } from '../../../daemon/pcsd/areas.js';
-import { answering } from '../../../daemon/pcsd/server.js';
+import { requestListener } from '../../../daemon/pcsd/server.js';
 import { selfSigned } from '../../../lib/pcsd/certificate.js';
 import type { LogIn } from '../../../lib/pcsd/login.js';
 import { pcs } from '../../harness/pcs.js';
@@ -28,7 +28,7 @@ t.beforeEach(() => writeFileSync(at('tokens'), JSON.stringify([token('t1'), toke
 const tokens = (): string[] =>
   JSON.parse(readFileSync(at('tokens'), 'utf8')).map((each: { token: string }) => each.token);
 
-/** In this order, what follows `pcs pcsd`. */
+/** The arguments of `pcs pcsd`, run in this order. */
 const CASES: Readonly<Record<string, readonly [stderr: RegExp, tokens?: readonly string[]]>> = {
   [`certkey ${at('a.crt')} ${at('b.key')}`]: [/Error: SSL certificate does not match the key/],
   [`certkey ${at('a.crt')} ${at('a.key')}`]: [/Certificate and key updated/, ['t1', 't2']],
@@ -62,7 +62,7 @@ t.test('pcs client local-auth', async (t) => {
   // The real log-in needs the account on this machine.
   const logIn: LogIn = async (name, password) =>
     password === 'right' ? { kind: 'accepted', user: { name, groups: ['haclient'] } } : { kind: 'refused' };
-  const server = createServer({ cert: own.certificate, key: own.key }, answering(new FakeHost(), logIn, AREAS));
+  const server = createServer({ cert: own.certificate, key: own.key }, requestListener(new FakeHost(), logIn, AREAS));
   t.teardown(() => server.close());
   server.listen(0, 'localhost');
   await once(server, 'listening');

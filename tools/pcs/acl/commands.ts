@@ -10,7 +10,7 @@ import { setProperties } from '../property/edit.js';
 import { PROPERTIES } from '../property/parameters.js';
 import { Acls, type Permission } from './edit.js';
 
-/** Edit the access control lists, and write them if nothing was wrong. */
+/** Edits the ACLs, and commits them unless an error was reported. */
 async function change(context: PcsContext, edit: (acls: Acls) => void): Promise<void> {
   const workspace = await context.workspace();
   workspace.edit((editor) => {
@@ -121,12 +121,12 @@ const deleteRole: PcsCommand = {
   async run(words, context) {
     const [id, ...more] = words;
     if (id === undefined || more.length > 0) throw new CommandLineError();
-    const emptyToo = warnOfAutodelete(context);
-    await change(context, (acls) => acls.removeRole(id, emptyToo));
+    const autodelete = warnOfAutodelete(context);
+    await change(context, (acls) => acls.removeRole(id, autodelete));
   },
 };
 
-/** Elements of users and groups; both where it is not said which is meant. */
+/** The element names for each keyword. */
 const HOLDERS: Readonly<Record<string, readonly string[]>> = { user: ['acl_target'], group: ['acl_group'] };
 
 /** `<role> [to] [user|group] <name>` */
@@ -159,13 +159,13 @@ const unassign: PcsCommand = {
   help: 'Unassign a role from a user or group.',
   options: ['f', 'autodelete'],
   async run(words, context) {
-    const emptyToo = warnOfAutodelete(context);
+    const autodelete = warnOfAutodelete(context);
     const { role, kinds, name } = roleAndHolder(context, words, 'from');
-    await change(context, (acls) => acls.unassign(role, acls.holder(name, kinds), emptyToo));
+    await change(context, (acls) => acls.unassign(role, acls.holder(name, kinds), autodelete));
   },
 };
 
-/** Commands of users or of groups. */
+/** The subcommands of `pcs acl user` or `pcs acl group`. */
 function holders(kind: string, placeholder: string, help: string): Noun {
   const remove = withOne(placeholder, `Remove an ACL ${kind}.`, (acls, id) =>
     acls.removeHolder(id, HOLDERS[kind] ?? []),

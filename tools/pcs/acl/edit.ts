@@ -8,7 +8,7 @@ import type { Reports } from '../output/reports.js';
 export interface Permission {
   /** `read`, `write` or `deny` */
   readonly kind: string;
-  /** `xpath` or `id`: what the value is. */
+  /** The value's type: `xpath` or `id`. */
   readonly scope: string;
   readonly value: string;
 }
@@ -16,7 +16,7 @@ export interface Permission {
 const KINDS = ['read', 'write', 'deny'];
 const SCOPES: Readonly<Record<string, string>> = { xpath: 'xpath', id: 'reference' };
 
-/** The access control lists of a configuration that is being edited. What cannot be done is reported. */
+/** Edits the ACLs of a configuration. Errors go to `reports`. */
 export class Acls {
   constructor(
     private readonly editor: ConfigurationEditor,
@@ -27,7 +27,7 @@ export class Acls {
     return this.editor.section('acls');
   }
 
-  /** An element of one of these names; if there is none, that is reported. */
+  /** Finds an element with one of these names, or reports an error. */
   private find(id: string, names: readonly string[], inside = this.section): Element | undefined {
     for (const name of names) {
       const found = [...inside.walk()].find((element) => element.name === name && element.id === id);
@@ -43,7 +43,7 @@ export class Acls {
   }
 
   createHolder(id: string, name: string, roles: readonly string[]): void {
-    // The name of a user is no id: it may be that of something else
+    // A user name is not an XML ID, so it may equal another element's ID.
     const problems = name === 'acl_target' ? [] : idProblems(id, 'ACL group').slice(0, 1);
     const isTaken = name === 'acl_target' ? this.section.child(name, id) : findElement(this.editor.cib, id);
     if (isTaken) problems.push(taken(id));
@@ -65,13 +65,13 @@ export class Acls {
     else holder.append(new Element('role', { id }));
   }
 
-  /** @param emptyToo whether a user or group without roles goes, too */
-  unassign(id: string, holder: Element | undefined, emptyToo: boolean): void {
+  /** @param autodelete also delete a user or group that has no role left */
+  unassign(id: string, holder: Element | undefined, autodelete: boolean): void {
     if (!holder) return;
     const role = holder.child('role', id);
     if (role) role.remove();
     else this.reports.error(`Role '${id}' is not assigned to '${holder.id}'`);
-    if (emptyToo && !holder.child('role')) holder.remove();
+    if (autodelete && !holder.child('role')) holder.remove();
   }
 
   createRole(id: string, permissions: readonly Permission[], description?: string): void {
@@ -81,11 +81,11 @@ export class Acls {
     this.grant(this.newRole(id, description), permissions);
   }
 
-  removeRole(id: string, emptyToo: boolean): void {
+  removeRole(id: string, autodelete: boolean): void {
     const role = this.find(id, ['acl_role']);
     if (!role) return;
     role.remove();
-    for (const holder of this.section.elements()) if (holder.child('role', id)) this.unassign(id, holder, emptyToo);
+    for (const holder of this.section.elements()) if (holder.child('role', id)) this.unassign(id, holder, autodelete);
   }
 
   addPermissions(id: string, permissions: readonly Permission[]): void {

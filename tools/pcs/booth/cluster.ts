@@ -16,7 +16,7 @@ import { placeOf } from '../system/settings.js';
 import { installedName } from './configure.js';
 import { authfileOf, type BoothFiles, boothFiles, boothText, checkKeyDirectory } from './files.js';
 
-/** Booth as a resource of this cluster: a site, with the address by which others reach it. */
+/** The cluster resources of a booth site: the daemon and its IP address. */
 
 /** Resources that run an instance of booth. */
 export const boothResources = (cib: Element, { config }: BoothFiles): Element[] =>
@@ -27,8 +27,8 @@ export const boothResources = (cib: Element, { config }: BoothFiles): Element[] 
       valueIn(element, 'instance_attributes', 'config') === config,
   );
 
-/** Report that there is none, or that there are several. @throws Refused */
-export function foundBooth(context: PcsContext, cib: Element): readonly Element[] {
+/** The instance's resources. @throws Refused if there is none, or several without --force */
+export function requireBoothResources(context: PcsContext, cib: Element): readonly Element[] {
   const files = boothFiles(context);
   const found = boothResources(cib, files);
   if (found.length === 0) context.reports.error(`booth instance '${files.name}' not found in cib`);
@@ -37,13 +37,13 @@ export function foundBooth(context: PcsContext, cib: Element): readonly Element[
   return found;
 }
 
-/** The address that is in a group with a resource of booth, and with nothing else. */
+/** The IP address resource, if it is the only other member of the booth resource's group. */
 function addressOf({ parent }: Element): Element | undefined {
   const members = parent?.name === 'group' ? parent.elements('primitive') : [];
   return members.length === 2 ? members.find((member) => member.get('type') === 'IPaddr2') : undefined;
 }
 
-/** The IP address of the site that this cluster is. @throws Refused if it has none or several, or no cluster runs here */
+/** The local site's IP address. @throws Refused if it has none or several, or the cluster is not running */
 export async function siteAddress(context: PcsContext): Promise<string> {
   const unknown = new Refused('cannot determine local site ip, please specify site parameter');
   const { cib } = await context.workspace().catch((error: unknown) => {
@@ -92,16 +92,18 @@ export async function createResource(words: readonly string[], context: PcsConte
   await context.commit(workspace);
 }
 
-/** `pcs booth remove`: the address goes, too, if it serves nothing else. */
+/** `pcs booth remove`: also removes the IP address, unless its group has other members. */
 export async function removeResource(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   installedName(context);
   const { cib } = await context.workspace();
-  const ids = foundBooth(context, cib).flatMap((booth) => [addressOf(booth)?.id ?? [], booth.id ?? []].flat());
+  const ids = requireBoothResources(context, cib).flatMap((booth) =>
+    [addressOf(booth)?.id ?? [], booth.id ?? []].flat(),
+  );
   await remove(ids, context);
 }
 
-/** `pcs booth destroy`: the configuration and key of an instance that nothing uses. */
+/** `pcs booth destroy`: deletes the configuration and key of an unused instance. */
 export async function destroy(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const name = installedName(context);
@@ -123,7 +125,7 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
   rmSync(files.config, { force: true });
 }
 
-/** The key that a configuration names. With --force one that cannot be read names none. */
+/** The key's path. With --force, an unreadable configuration counts as having no key. */
 function keyOf(context: PcsContext, files: BoothFiles): string | undefined {
   try {
     const key = authfileOf(files);

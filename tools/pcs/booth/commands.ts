@@ -2,7 +2,7 @@ import type { Noun, PcsCommand } from '../cli/command.js';
 import type { OptionName } from '../cli/options.js';
 import { createResource, destroy, removeResource } from './cluster.js';
 import { addTicket, removeTicket, setup, switchAuthfile } from './configure.js';
-import { cleanup, hand, restart, service, stand, status } from './operate.js';
+import { cleanup, grantOrRevoke, restart, service, setStandby, status } from './operate.js';
 import { pull, show, sync } from './transfer.js';
 
 const FILES: readonly OptionName[] = ['booth-conf', 'booth-key', 'name'];
@@ -73,16 +73,20 @@ export const BOOTH: Noun = {
           syntax: '<ticket> [<site address>]',
           help: 'Grant a ticket to this site, or to another.',
           options: ['name'],
-          run: hand('grant'),
+          run: grantOrRevoke('grant'),
         },
         revoke: {
           syntax: '<ticket> [<site address>]',
           help: 'Revoke a ticket from this site, or from another.',
           options: ['name'],
-          run: hand('revoke'),
+          run: grantOrRevoke('revoke'),
         },
-        standby: { syntax: '<ticket>', help: 'Put a ticket in standby at this site.', run: stand('standby') },
-        unstandby: { syntax: '<ticket>', help: 'Take a ticket out of standby at this site.', run: stand('unstandby') },
+        standby: { syntax: '<ticket>', help: 'Put a ticket in standby at this site.', run: setStandby('standby') },
+        unstandby: {
+          syntax: '<ticket>',
+          help: 'Take a ticket out of standby at this site.',
+          run: setStandby('unstandby'),
+        },
       },
     },
     start: run('start', 'Start booth on this host.'),

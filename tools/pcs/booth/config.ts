@@ -1,4 +1,4 @@
-/** booth.conf(5): who takes part, and the tickets. */
+/** An entry of booth.conf(5). */
 export interface BoothLine {
   readonly key: string;
   readonly value: string;
@@ -52,7 +52,7 @@ export const writeBooth = (lines: readonly BoothLine[], indent = ''): string =>
 export const hasTicket = (lines: readonly BoothLine[], name: string): boolean =>
   lines.some(({ key, value }) => key === 'ticket' && value === name);
 
-/** Set a global option, an empty one to remove it. */
+/** Sets a global option. An empty value removes it. */
 export const withOption = (lines: readonly BoothLine[], key: string, value: string): BoothLine[] => [
   ...(value === '' ? [] : [{ key, value }]),
   ...lines.filter((line) => line.key !== key),

@@ -61,7 +61,7 @@ export function addTicket(words: readonly string[], context: PcsContext): void {
 function checkTicketOptions({ reports }: PcsContext, options: ReadonlyMap<string, string>): void {
   const others = [...options.keys()].filter((name) => !TICKET_OPTIONS.includes(name));
   const about = (names: readonly string[]): string => unknownOptions(names, TICKET_OPTIONS, 'booth ticket');
-  // Options of the whole configuration would be taken as such: no force makes them options of a ticket.
+  // booth reads a global option as global even after a ticket, so this error is not forceable.
   const [global, unknown] = [others.filter(isGlobal), others.filter((name) => !isGlobal(name))];
   if (unknown.length > 0) reports.objection(about(unknown));
   if (global.length > 0) reports.error(about(global));
@@ -88,7 +88,7 @@ export function removeTicket(words: readonly string[], context: PcsContext): voi
   );
 }
 
-/** `pcs booth enable-authfile`, and `clean-enable-authfile`, which takes that back. */
+/** `pcs booth enable-authfile` and `clean-enable-authfile` */
 export const switchAuthfile =
   (value: 'yes' | '') =>
   (words: readonly string[], context: PcsContext): void => {
@@ -97,7 +97,7 @@ export const switchAuthfile =
     saveBooth(files, withOption(readBooth(files), 'enable-authfile', value));
   };
 
-/** Of an instance that is installed here. @throws Refused if files are named in its place */
+/** The instance's name. @throws Refused if --booth-conf and --booth-key are given */
 export function installedName(context: PcsContext): string {
   const { name, installed } = boothFiles(context);
   if (!installed) throw new Refused("This command does not support passing '--booth-conf', '--booth-key'");

@@ -17,13 +17,13 @@ export interface BoothFiles {
   readonly name: string;
   readonly config: string;
   readonly key: string;
-  /** They are on this host where booth looks for them. */
+  /** The files are in booth's configuration directory. */
   readonly installed: boolean;
 }
 
 const KEY_BYTES = 64;
 
-/** @throws Refused if one of the files is named without the other, or the instance cannot be called that */
+/** @throws Refused if only one of the files is given, or the instance name is invalid */
 export function boothFiles(context: PcsContext): BoothFiles {
   const [config, key] = [context.value('booth-conf'), context.value('booth-key')];
   if (config !== undefined && key === undefined) {
@@ -48,7 +48,7 @@ function installedAs(context: PcsContext, name: string): BoothFiles {
   return { name, config: `${stem}.conf`, key: `${stem}.key`, installed: true };
 }
 
-/** @param role how messages call the file @throws Refused */
+/** @param role the file's description in errors @throws Refused */
 export function read(path: string, role: string): Buffer {
   try {
     return readWhole(path);
@@ -74,7 +74,7 @@ export function saveBooth({ config }: BoothFiles, lines: readonly BoothLine[]): 
   write(config, 'Booth configuration', writeBooth(lines), 0o644);
 }
 
-/** Write a new configuration and a new key. @throws Refused if that is not possible, or they are there already */
+/** Writes a new configuration and key. @throws Refused if that fails, or they already exist */
 export function createBooth(context: PcsContext, files: BoothFiles, lines: readonly BoothLine[]): void {
   const { config, key, installed } = files;
   if (installed) {
@@ -91,7 +91,7 @@ export function createBooth(context: PcsContext, files: BoothFiles, lines: reado
   saveBooth(files, lines);
 }
 
-/** @param role how messages call the file @throws Refused */
+/** @param role the file's description in errors @throws Refused */
 export function write(path: string, role: string, content: string | Uint8Array, mode: number): void {
   try {
     mkdirSync(dirname(path), { recursive: true });

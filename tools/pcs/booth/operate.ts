@@ -5,12 +5,12 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { joinOutputs } from '../output/text.js';
 import { localRunner, localServices } from '../system/services.js';
 import { runTool } from '../system/tool.js';
-import { foundBooth, siteAddress } from './cluster.js';
+import { requireBoothResources, siteAddress } from './cluster.js';
 import { hasTicket } from './config.js';
 import { installedName } from './configure.js';
 import { boothFiles, readBooth } from './files.js';
 
-/** What is done with a running booth, and with tickets. */
+/** Commands that control the booth service and its tickets. */
 
 /** `pcs booth start` and the like. */
 export const service =
@@ -23,7 +23,7 @@ export const service =
     context.reports.info(`${unit} ${done}`);
   };
 
-/** `booth status` exits with it on all nodes of a site but the one that runs booth. */
+/** The exit status of `booth status` on a node that does not run booth. */
 const NOT_RUNNING = 7;
 
 /** `pcs booth status` */
@@ -42,14 +42,14 @@ export async function status(words: readonly string[], context: PcsContext): Pro
   return { text: () => [...tickets, ...peers, ...daemon] };
 }
 
-/** `pcs booth ticket grant` and `revoke`: booth is asked, so that all sites agree. */
-export const hand =
+/** `pcs booth ticket grant` and `revoke`. They go through booth, so that all sites agree. */
+export const grantOrRevoke =
   (operation: 'grant' | 'revoke') =>
   async (words: readonly string[], context: PcsContext): Promise<void> => {
     const [ticket, named] = words;
     if (ticket === undefined || words.length > 2) throw new CommandLineError();
     const name = installedName(context);
-    // Left to itself booth takes the address that is most like this host's, which may be another site's.
+    // By default booth picks the address closest to this host's, which may be another site's.
     const site = named ?? (await siteAddress(context));
     const argv = ['booth', operation, '-s', site, '-c', name, ticket];
     const { status: code, stdout, stderr } = await localRunner(context).run(undefined, argv);
@@ -59,8 +59,8 @@ export const hand =
     );
   };
 
-/** `pcs booth ticket standby` and `unstandby`: this site does without the ticket for a time. */
-export const stand =
+/** `pcs booth ticket standby` and `unstandby` */
+export const setStandby =
   (operation: 'standby' | 'unstandby') =>
   async (words: readonly string[], context: PcsContext): Promise<void> => {
     const [ticket] = words;
@@ -92,7 +92,7 @@ async function perform(context: PcsContext, ticket: string, operation: string, o
   throw new Refused(`unable to ${operation} booth ticket '${ticket}', reason: ${joinOutputs(complaints, output)}`);
 }
 
-/** `pcs booth ticket cleanup`: forget a ticket. It stands by first, so that its loss does not fence nodes. */
+/** `pcs booth ticket cleanup`. The ticket is put in standby first, so that its loss does not fence nodes. */
 export async function cleanup([named, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
   if (named !== undefined) await checkKnown(context, named);
@@ -103,7 +103,7 @@ export async function cleanup([named, ...others]: readonly string[], context: Pc
   }
 }
 
-/** Tickets that an instance has marked as its own in the CIB, and that its configuration does not have any more. */
+/** The instance's tickets that are in the CIB, but no longer in its configuration. */
 async function removedTickets(context: PcsContext): Promise<string[]> {
   const files = boothFiles(context);
   const lines = readBooth(files);
@@ -111,12 +111,12 @@ async function removedTickets(context: PcsContext): Promise<string[]> {
   return own.map(({ id = '' }) => id).filter((ticket) => !hasTicket(lines, ticket));
 }
 
-/** `pcs booth restart`: the resource that runs booth, wherever it does. */
+/** `pcs booth restart` */
 export async function restart(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   installedName(context);
   const { cib } = await context.workspace();
-  for (const { id = '' } of foundBooth(context, cib)) {
+  for (const { id = '' } of requireBoothResources(context, cib)) {
     const {
       status: code,
       complaints,

@@ -11,9 +11,9 @@ import { sendFiles } from '../pcsd/files.js';
 import { installedName } from './configure.js';
 import { authfileOf, type BoothFiles, boothFiles, boothText, checkKeyDirectory, read, write } from './files.js';
 
-/** Configurations of booth and their keys, on their way between hosts. */
+/** Copies booth configurations and keys between hosts. */
 
-/** `pcs booth sync`: all nodes get the configuration and the key of this one. */
+/** `pcs booth sync` */
 export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   await send(context, boothFiles(context), nodeNames(readCorosync(context)));
@@ -22,7 +22,7 @@ export async function sync(words: readonly string[], context: PcsContext): Promi
 async function send(context: PcsContext, files: BoothFiles, nodes: readonly string[]): Promise<void> {
   const key = authfileOf(files);
   const config = { type: 'booth_config', name: `${files.name}.conf`, data: boothText(files), rewrite_existing: true };
-  // The key goes first: a configuration that names it would not work without.
+  // Send the key first, because the configuration depends on it.
   if (key !== undefined && (!files.installed || checkKeyDirectory(context, files, key))) {
     const data = read(files.installed ? key : files.key, 'Booth key').toString('base64');
     const file = { type: 'booth_authfile', name: basename(key), data, rewrite_existing: true };
@@ -38,7 +38,7 @@ export async function show([node, ...others]: readonly string[], context: PcsCon
   return { text: () => [text.trimEnd()] };
 }
 
-/** `pcs booth pull`: this host gets the configuration and the key of another. */
+/** `pcs booth pull` */
 export async function pull([node, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (node === undefined || others.length > 0) throw new CommandLineError();
   const { name, config } = boothFiles(context);
@@ -50,28 +50,28 @@ export async function pull([node, ...others]: readonly string[], context: PcsCon
   if (!existsSync(directory)) {
     throw new Refused(`Configuration directory for booth '${directory}' is missing. Is booth installed?`);
   }
-  // The key goes first: a configuration that names it would not work without.
+  // Write the key first, because the configuration depends on it.
   if (key) write(join(directory, key.name), 'Booth key', key.data, 0o600);
   write(config, 'Booth configuration', text, 0o644);
   reports.info(`Booth config${which} saved`);
 }
 
 /** @throws Refused */
-async function fetchFrom(context: PcsContext, node: string): Promise<Pulled> {
+async function fetchFrom(context: PcsContext, node: string): Promise<RemoteFiles> {
   const [body] = (await demand(context, [node], 'booth_get_config', { name: installedName(context) })).values();
   context.reports.check('');
-  const answer = pulled(body ?? '');
+  const answer = parseResponse(body ?? '');
   if (!answer) throw new Refused(`${node}: Invalid format of response`);
   return answer;
 }
 
-interface Pulled {
+interface RemoteFiles {
   readonly text: string;
   readonly key?: { readonly name: string; readonly data: Buffer };
 }
 
-/** What another host sent; undefined if that is no configuration, or its key would lie elsewhere. */
-function pulled(body: string): Pulled | undefined {
+/** Undefined if the response is malformed, or the key's name is not a plain file name. */
+function parseResponse(body: string): RemoteFiles | undefined {
   let answer: { config?: { data?: unknown }; authfile?: { name?: unknown; data?: unknown } };
   try {
     answer = JSON.parse(body);

@@ -11,7 +11,7 @@ import { askHosts, demand } from '../pcsd/client.js';
 import { sendFiles } from '../pcsd/files.js';
 import { placeOf } from '../system/settings.js';
 
-/** Two clusters, of which one takes over when the site of the other is lost: each knows the nodes of both. */
+/** Disaster recovery: a primary and a recovery cluster, each of which records the other's nodes. */
 
 type Role = 'PRIMARY' | 'RECOVERY';
 
@@ -53,7 +53,7 @@ export function showSites(words: readonly string[], context: PcsContext): Answer
   return { text: () => ['Local site:', ...site(local.role, []), ...remote] };
 }
 
-/** `pcs dr set-recovery-site`: this cluster is the primary site, that of the node the other. */
+/** `pcs dr set-recovery-site` */
 export async function setRecoverySite([node, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (node === undefined || others.length > 0) throw new CommandLineError();
   const { reports } = context;
@@ -74,7 +74,7 @@ export async function setRecoverySite([node, ...others]: readonly string[], cont
   await send(local, 'PRIMARY', 'RECOVERY', remote);
 }
 
-/** `pcs dr destroy`: both clusters forget each other, and go on as they are. */
+/** `pcs dr destroy` */
 export async function destroy(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const { reports } = context;
@@ -92,7 +92,7 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
   reports.check('');
 }
 
-/** `pcs dr status`: of each site, by the first of its nodes that answers. */
+/** `pcs dr status`: each site's status comes from its first responding node. */
 export async function siteStatus(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
   const { local, remote_sites: others } = readSites(context);

@@ -49,19 +49,19 @@ function destinationIn(text: string): Destination {
 export async function auth(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length === 0) throw new CommandLineError('No host specified');
   const hosts = hostsIn(words);
-  if (labOf(context)) return sayKnown(context, [...hosts.keys()]);
+  if (labOf(context)) return skipLabAuth(context, [...hosts.keys()]);
   const file = context.value('token');
   const added = file === undefined ? await logIn(context, hosts) : withToken(hosts, file);
   if (Object.keys(added).length > 0) {
     writeKnownHosts(context, changedHosts(readKnownHosts(context), added, []));
-    if (file === undefined) await tellMembers(context, added);
+    if (file === undefined) await shareKnownHosts(context, added);
   }
-  // What went wrong was said of each host.
+  // Each host's error has already been reported.
   context.reports.check('');
 }
 
-/** Guides begin with a log-in. */
-async function sayKnown(context: PcsContext, names: readonly string[]): Promise<void> {
+/** A lab needs no authentication, but guides begin with this command. */
+async function skipLabAuth(context: PcsContext, names: readonly string[]): Promise<void> {
   await askHosts(context, names, 'check_auth');
   context.reports.info('Lab nodes are already authenticated; continue with the next step');
 }
@@ -97,8 +97,8 @@ async function logIn(context: PcsContext, hosts: ReadonlyMap<string, Destination
   return added;
 }
 
-/** The other hosts of this cluster get to know them, too. */
-export async function tellMembers(context: PcsContext, added: Readonly<Record<string, KnownHost>>): Promise<void> {
+/** Sends new known-hosts entries to the nodes of this cluster. */
+export async function shareKnownHosts(context: PcsContext, added: Readonly<Record<string, KnownHost>>): Promise<void> {
   if (!hasConfiguration(context)) return;
   const { known_hosts: known } = readKnownHosts(context);
   const members = localNodeNames(context);
@@ -107,7 +107,7 @@ export async function tellMembers(context: PcsContext, added: Readonly<Record<st
   await demand(context, reachable, 'known_hosts_change', { data_json: JSON.stringify(change) });
 }
 
-/** As given by -u and -p, or asked for. */
+/** From -u and -p, or else from stdin or a prompt. */
 async function credentials(context: PcsContext): Promise<readonly [string, string]> {
   let [user, password] = [context.value('u'), context.value('p')];
   if (user !== undefined && password !== undefined) return [user, password];
@@ -143,7 +143,7 @@ async function question(text: string, output: NodeJS.WritableStream): Promise<st
   }
 }
 
-/** `pcs cluster auth`: hosts that are named, as in older guides, or all nodes of this cluster. */
+/** `pcs cluster auth`: authenticates all nodes, or the named hosts as in older guides. */
 export async function authMembers(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) {
     context.reports.deprecation("Use 'pcs host auth' to authenticate hosts.");
@@ -165,7 +165,7 @@ export async function authMembers(words: readonly string[], context: PcsContext)
       context,
     );
   // The nodes that were not authorized may also lack the others' tokens.
-  if (members.length < all.length) await tellMembers(context, authorized);
+  if (members.length < all.length) await shareKnownHosts(context, authorized);
   context.reports.check('');
 }
 
@@ -181,7 +181,7 @@ async function authorizedOf(context: PcsContext, names: readonly string[]): Prom
   return Object.fromEntries(known.filter(([name]) => working.includes(name)));
 }
 
-/** `pcs client local-auth`: users other than root keep hosts that they know in their home. */
+/** `pcs client local-auth`: stores a non-root user's token in their home directory. */
 export async function authLocally([port = String(PORT), ...others]: readonly string[], context: PcsContext) {
   if (process.getuid?.() === 0) throw new Refused('This command cannot be run as superuser');
   if (others.length > 0 || !isPort(port)) throw new CommandLineError();
@@ -190,7 +190,7 @@ export async function authLocally([port = String(PORT), ...others]: readonly str
   writeKnownHosts(context, changedHosts(readKnownHosts(context), added, []));
 }
 
-/** `pcs host deauth`: forget hosts, all of them if none is named. */
+/** `pcs host deauth` */
 export function deauth(words: readonly string[], context: PcsContext): void {
   const hosts = readKnownHosts(context);
   const known = Object.keys(hosts.known_hosts);

@@ -11,7 +11,7 @@ import { askNode, labOf } from './lab.js';
 
 /** The default of --request-timeout. A request may also have to wait for a membership change. */
 const REQUEST_TIMEOUT_SECONDS = 60;
-/** @throws Refused if --request-timeout is no number */
+/** @throws Refused unless --request-timeout is a positive integer */
 export function requestTimeoutOf(context: PcsContext, seconds = REQUEST_TIMEOUT_SECONDS): number {
   const given = context.value('request-timeout');
   if (given === undefined) return seconds + Math.ceil(longestStallMs(context.env) / 1000);
@@ -22,10 +22,10 @@ export function requestTimeoutOf(context: PcsContext, seconds = REQUEST_TIMEOUT_
 }
 
 /**
- * Ask hosts for the same, all at once.
+ * Sends a request to several hosts in parallel.
  * @param defaultSeconds the timeout of each request, unless --request-timeout is given
- * @returns their replies by name, in the order of the names
- * @throws Refused if one is not known here
+ * @returns the replies, in the order of the names
+ * @throws Refused if a host is not in known-hosts
  */
 export async function askHosts(
   context: PcsContext,
@@ -51,7 +51,6 @@ export async function askHosts(
   return new Map(await Promise.all(replies));
 }
 
-/** The same of nodes of a lab. */
 async function askLab(
   context: PcsContext,
   lab: LabLayout,
@@ -64,10 +63,7 @@ async function askLab(
   return new Map(await Promise.all(replies));
 }
 
-/**
- * Ask hosts for the same, and report who does not do it.
- * @returns what those said that did
- */
+/** Like `askHosts`, but reports each failure. @returns the bodies of the successful replies */
 export async function demand(
   context: PcsContext,
   names: readonly string[],
@@ -97,7 +93,7 @@ interface ApiAnswer {
   readonly report_list?: readonly { readonly message?: { readonly message?: string } }[];
 }
 
-/** Have a host carry out a command of its API, and report what went wrong. @param command its name and version */
+/** Runs an API command on a host, and reports its errors. @param command its name and version */
 export async function askApi(context: PcsContext, name: string, command: string, parameters: object): Promise<void> {
   const [body] = (await demand(context, [name], `api/v1/${command}`, { json: JSON.stringify(parameters) })).values();
   if (body === undefined) return;

@@ -1,4 +1,4 @@
-/** The host engine over pcsd. Progress is reported request by request, in the words of pcs. */
+/** The host engine over pcsd. Progress is reported for each request, with pcs's messages. */
 
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -37,7 +37,7 @@ export interface Targets {
 
 const STOPS_RESOURCES: ReadonlySet<string> = new Set(['cluster_stop', 'cluster_destroy']);
 
-/** Newer releases of pcs's pcsd use the second form. */
+/** Newer releases of upstream's pcsd use the second form. */
 const NO_CONFIGURATION = /^Unable to read corosync|Unable to read Corosync configuration.*No such file/;
 
 /** @returns undefined if pcsd does not know the request */
@@ -157,14 +157,14 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
         services: Record<string, ReportedService>;
       };
       if (unit !== QDEVICE) return services[unit] ?? {};
-      // The pcsd of pcs looks for a unit named `qdevice`, and never finds it.
+      // Upstream's pcsd looks for a unit named `qdevice`, and never finds it.
       return services['qdevice']?.installed ? services['qdevice'] : {};
     },
     start: async (node) => void (await request(node, 'cluster_start')),
     stop: async (node, component) => void (await request(node, 'cluster_stop', { component, force: '1' })),
     controlDevice: async (node, verb) => reports.info(`${node}: ${await request(node, `qdevice_client_${verb}`)}`),
     ...pcsdNodeFiles(context, request, optional),
-    // The pcsd of pcs, and ours up to release 0.4.0, have no lock.
+    // Upstream's pcsd, and ours up to release 0.4.0, have no lock.
     swapLock: async (node, from, to) =>
       JSON.parse((await optional(node, 'cluster_lock', { from, to })) ?? 'null') ?? to,
     async isRunning({ host, pid, startTime: start }) {

@@ -4,12 +4,11 @@ import { listed } from '../output/text.js';
 import { askHosts, demand } from './client.js';
 
 /**
- * Files go to hosts in two steps: all store them beside those that they use, and only when all have done so do
- * they take them up. Who fails in the first step leaves every host as it was. A pcsd that does not know the steps
- * gets its files in the second one.
+ * Distributes files in two phases: all hosts stage them, then all install them. A failure in the first phase changes no
+ * host. A pcsd without staging receives its files in the second phase.
  */
 
-/** As pcsd names it, with its content. */
+/** A file in pcsd's request format. */
 export interface SentFile {
   readonly type: string;
   readonly data: string;
@@ -17,19 +16,16 @@ export interface SentFile {
   readonly rewrite_existing?: boolean;
 }
 
-/** By what messages call them. */
+/** Keyed by their titles in messages. */
 export type SentFiles = Readonly<Record<string, SentFile>>;
 
-const DONE = ['written', 'rewritten', 'same_content'];
-const UNKNOWN = 404;
+const SUCCESS_CODES = ['written', 'rewritten', 'same_content'];
+const NOT_FOUND = 404;
 
 type Results = Readonly<Record<string, { readonly code: string; readonly message: string } | undefined>>;
 const resultsIn = (body: string): Results => (JSON.parse(body) as { files?: Results }).files ?? {};
 
-/**
- * @returns the names of those that have them
- * @throws Refused if a host cannot store them; then none has taken them up
- */
+/** @returns the hosts that installed the files @throws Refused on failure; if staging failed, no host has changed */
 export async function distribute(context: PcsContext, names: readonly string[], files: SentFiles): Promise<string[]> {
   const { reports } = context;
   const form = { data_json: JSON.stringify(files) };
@@ -37,7 +33,7 @@ export async function distribute(context: PcsContext, names: readonly string[], 
   const older: string[] = [];
   for (const [name, reply] of await askHosts(context, names, 'stage_files', form)) {
     const problem = problemOf(name, reply);
-    if (reply.kind === 'answered' && reply.status === UNKNOWN) older.push(name);
+    if (reply.kind === 'answered' && reply.status === NOT_FOUND) older.push(name);
     else if (problem === undefined && reply.kind === 'answered') {
       if (reportFailures(context, name, files, reply.body)) ready.push(name);
     } else if (context.has('skip-offline') && reply.kind !== 'answered') reports.warning(problem ?? '');
@@ -45,19 +41,19 @@ export async function distribute(context: PcsContext, names: readonly string[], 
   }
   if (reports.failed) await demand(context, ready, 'discard_files', form);
   reports.check();
-  const taken = [
+  const installed = [
     ...(await demand(context, ready, 'take_files', form)),
     ...(await demand(context, older, 'put_file', form)),
   ];
-  for (const [name, body] of taken) reportFailures(context, name, files, body);
+  for (const [name, body] of installed) reportFailures(context, name, files, body);
   reports.check();
-  return names.filter((name) => taken.some(([other]) => other === name));
+  return names.filter((name) => installed.some(([other]) => other === name));
 }
 
-/** @returns whether there were none */
+/** @returns true if all files succeeded */
 function reportFailures({ reports }: PcsContext, name: string, files: SentFiles, body: string): boolean {
   const results = resultsIn(body);
-  const failed = Object.keys(files).filter((title) => !DONE.includes(results[title]?.code ?? ''));
+  const failed = Object.keys(files).filter((title) => !SUCCESS_CODES.includes(results[title]?.code ?? ''));
   for (const title of failed) {
     const { code = 'unexpected', message = '' } = results[title] ?? {};
     reports.error(`${name}: unable to distribute file '${title}': ${message || code}`);
@@ -65,7 +61,7 @@ function reportFailures({ reports }: PcsContext, name: string, files: SentFiles,
   return failed.length === 0;
 }
 
-/** The same, and say which files went where. */
+/** Like `distribute`, with progress messages. */
 export async function sendFiles(context: PcsContext, names: readonly string[], files: SentFiles): Promise<void> {
   const { reports } = context;
   const titles = Object.keys(files);

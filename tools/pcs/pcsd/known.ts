@@ -8,7 +8,7 @@ import { Refused } from '../cli/errors.js';
 import { listed, plural } from '../output/text.js';
 import { checkNodes, labOf } from './lab.js';
 
-/** By which address a host is known, if it is. @throws Refused if a lab has no such node */
+/** A known host's first address. @throws Refused if a lab has no such node */
 export const knownAddress = (context: PcsContext, name: string): string | undefined => {
   const lab = labOf(context);
   if (lab) {
@@ -18,7 +18,7 @@ export const knownAddress = (context: PcsContext, name: string): string | undefi
   return readKnownHosts(context).known_hosts[name]?.dest_list[0]?.addr;
 };
 
-/** Whether it can be asked for anything. */
+/** Whether the host is in known-hosts, or in the lab. */
 export const isKnown = (context: PcsContext, name: string): boolean =>
   labOf(context)?.settings.nodes.includes(name) ?? Object.hasOwn(readKnownHosts(context).known_hosts, name);
 

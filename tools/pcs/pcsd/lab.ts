@@ -8,18 +8,18 @@ import { Refused } from '../cli/errors.js';
 import { listed, plural } from '../output/text.js';
 
 /**
- * The nodes of a lab on loopback need neither pcsd nor a log-in: what is asked of them is done in this process. Who can
- * write to the files of a lab may do anything there.
+ * The nodes of a loopback lab need neither pcsd nor a login: their requests run in this process. Write access to a
+ * lab's files gives full control of it.
  */
 
-/** The lab that this process is part of; undefined if there is none, or its nodes are machines of their own. */
+/** The current loopback lab. Undefined outside a lab, or if its nodes are separate hosts. */
 export function labOf({ env }: Pick<PcsContext, 'env'>): LabLayout | undefined {
   const directory = env['METRONOME_LAB'];
   const layout = directory && isLab(env) ? new LabLayout(directory) : undefined;
   return layout?.exists ? layout : undefined;
 }
 
-/** @throws Refused if some are not there */
+/** @throws Refused if a node is not in the lab */
 export function checkNodes({ settings }: LabLayout, names: readonly string[]): void {
   const unknown = names.filter((name) => !settings.nodes.includes(name));
   if (unknown.length === 0) return;
@@ -27,10 +27,10 @@ export function checkNodes({ settings }: LabLayout, names: readonly string[]): v
 }
 
 const textOf = (value: string | Uint8Array): string =>
-  // Bytes that are no text come as pcsd gets them: a character for each
+  // Binary values are decoded as Latin-1, as in pcsd.
   typeof value === 'string' ? value : Buffer.from(value).toString(isUtf8(value) ? 'utf8' : 'latin1');
 
-/** Have a node do what its pcsd would. @param seconds that it may take */
+/** Runs a pcsd request on a lab node. @param seconds the timeout */
 export async function askNode(
   context: PcsContext,
   layout: LabLayout,
@@ -40,18 +40,18 @@ export async function askNode(
   seconds: number,
 ): Promise<Reply> {
   let timer: NodeJS.Timeout | undefined;
-  const silence = new Promise<Reply>((resolve) => {
+  const timeout = new Promise<Reply>((resolve) => {
     const reason = `Operation timed out after ${seconds * 1000} milliseconds`;
     timer = setTimeout(() => resolve({ kind: 'timeout', reason }), seconds * 1000);
   });
   try {
-    return await Promise.race([silence, carriedOut(context, layout, node, action, form)]);
+    return await Promise.race([timeout, runRequest(context, layout, node, action, form)]);
   } finally {
     clearTimeout(timer);
   }
 }
 
-async function carriedOut(
+async function runRequest(
   { world }: PcsContext,
   layout: LabLayout,
   node: string,

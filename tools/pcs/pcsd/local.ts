@@ -3,9 +3,9 @@ import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 
 /**
- * What pcsd does for others, done on this host without it. The pcsd of pcs runs `pcs` for these, and scripts
- * have learned that from it.
- * @returns what there is to print @throws Refused
+ * Runs a pcsd route in this process, for the internal `pcs` commands that upstream's pcsd and scripts call.
+ * @returns the text to print
+ * @throws Refused
  */
 export async function onThisHost(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
   const { status, body } = await askThisHost(context, name, form);
@@ -13,7 +13,7 @@ export async function onThisHost(context: PcsContext, name: string, form: Readon
   return body.trimEnd();
 }
 
-/** The same, with the reply that pcsd would give. */
+/** Like `onThisHost`, but returns pcsd's reply. */
 export async function askThisHost(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
   const [{ carryOut }, { ROUTES }, host] = await Promise.all([
     import('../../../lib/pcsd/routes/route.js'),

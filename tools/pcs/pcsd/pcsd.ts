@@ -15,11 +15,11 @@ import { readBytes, readCorosync, reasonOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { placeOf } from '../system/settings.js';
-import { tellMembers } from './auth.js';
+import { shareKnownHosts } from './auth.js';
 import { demand } from './client.js';
 import { writeKnownHosts } from './known.js';
 
-/** What pcsd of this host keeps: its certificate and key, and the tokens of those who have logged in. */
+/** The local pcsd's files. */
 const filesOf = ({ env }: PcsContext) => ({
   certificate: placeOf(env, 'pcsd_cert_location', PATHS.certificate),
   key: placeOf(env, 'pcsd_key_location', PATHS.key),
@@ -37,7 +37,7 @@ function write(path: string, content: string | Uint8Array): void {
 
 const DEPRECATED = 'This command is deprecated and might be removed in a future release';
 
-/** `pcs pcsd certkey`: a certificate that somebody else has signed. */
+/** `pcs pcsd certkey` */
 export function useCertificate(words: readonly string[], context: PcsContext): void {
   context.reports.deprecation(DEPRECATED);
   const [from, keyFrom] = words;
@@ -48,7 +48,7 @@ export function useCertificate(words: readonly string[], context: PcsContext): v
   replaceCertificate(context, certificate, key);
 }
 
-/** `pcs client cert-key-gen`, as older guides have it: a new one that the host signs itself. */
+/** `pcs client cert-key-gen`, which older guides use. */
 export async function makeCertificate(words: readonly string[], context: PcsContext): Promise<void> {
   context.reports.deprecation("This command has been replaced by 'pcs pcsd certkey <certificate file> <key file>'.");
   if (words.length > 0) throw new CommandLineError();
@@ -56,7 +56,7 @@ export async function makeCertificate(words: readonly string[], context: PcsCont
   replaceCertificate(context, certificate, key);
 }
 
-/** @throws Refused if there is one and nobody forces it */
+/** @throws Refused if a certificate or key exists, unless --force is given */
 function replaceCertificate(context: PcsContext, certificate: string | Uint8Array, key: string | Uint8Array): void {
   const files = filesOf(context);
   if (!context.has('force') && (existsSync(files.certificate) || existsSync(files.key))) {
@@ -68,7 +68,7 @@ function replaceCertificate(context: PcsContext, certificate: string | Uint8Arra
   context.reports.info('Certificate and key updated, you may need to restart pcsd for new settings to take effect');
 }
 
-/** `pcs pcsd sync-certificates`: browsers that follow an address from node to node see one certificate. */
+/** `pcs pcsd sync-certificates`: browsers then see the same certificate when a floating IP address moves. */
 export async function syncCertificates(words: readonly string[], context: PcsContext): Promise<void> {
   const { reports } = context;
   reports.deprecation(DEPRECATED);
@@ -83,7 +83,7 @@ export async function syncCertificates(words: readonly string[], context: PcsCon
   const updated = [...(await demand(context, nodes, 'set_certs', form)).keys()];
   for (const name of updated) reports.info(`${name}: Success`);
   const repinned = pinAlso(context, updated, form.ssl_cert);
-  if (Object.keys(repinned).length > 0) await tellMembers(context, repinned);
+  if (Object.keys(repinned).length > 0) await shareKnownHosts(context, repinned);
   reports.check('');
 }
 
@@ -113,7 +113,7 @@ function readTokens(context: PcsContext): Token[] {
   return existsSync(tokens) ? parseTokens(readBytes(tokens).toString('utf8')) : [];
 }
 
-/** `pcs pcsd deauth`: who has these tokens has to log in again; everybody if none is named. */
+/** `pcs pcsd deauth` */
 export function revokeTokens(words: readonly string[], context: PcsContext): void {
   const tokens = words.length > 0 ? readTokens(context) : [];
   const unknown = words.filter((word) => !tokens.some(({ token }) => token === word));
@@ -124,14 +124,14 @@ export function revokeTokens(words: readonly string[], context: PcsContext): voi
   );
 }
 
-const LONGEST_TOKEN = 256;
+const MAX_TOKEN_BYTES = 256;
 
 /** `pcs pcsd accept_token`: hosts that are given the same file need no password: `pcs host auth --token`. */
 export function acceptToken([path, ...others]: readonly string[], context: PcsContext): void {
   if (path === undefined || others.length > 0) throw new CommandLineError('1 argument required');
   const content = readBytes(path);
   if (content.length === 0) throw new Refused(`File '${path}' is empty`);
-  if (content.length > LONGEST_TOKEN) throw new Refused(`Maximal token size of ${LONGEST_TOKEN} bytes exceeded`);
+  if (content.length > MAX_TOKEN_BYTES) throw new Refused(`Maximal token size of ${MAX_TOKEN_BYTES} bytes exceeded`);
   const accepted = { ...newToken('hacluster', context.world.now().getTime()), token: content.toString('base64') };
   saveTokens(context, [...readTokens(context), accepted]);
 }

@@ -22,7 +22,7 @@ export function pcsdSbd(context: PcsContext, request: PcsdEngine['request'], opt
     async readSbd(node, disks = []) {
       const body = await optional(node, 'get_sbd_state', { device_list: JSON.stringify(disks) });
       if (body !== undefined) return JSON.parse(body);
-      // The pcsd of pcs, and our older builds.
+      // Fallback for upstream's pcsd and our older releases.
       const { enabled, running } = (await check(node)).sbd;
       const text = enabled || running ? await request(node, 'get_sbd_config') : '';
       const [configured, started] = [enabled, running].map((isOn) => (isOn ? setupIn(text) : undefined));

@@ -1,4 +1,4 @@
-/** Steps of the host engine that report each node's result in the words of pcs. */
+/** Steps of the host engine that report each node's result with pcs's messages. */
 
 import type { Step } from '../../../lib/hosts/driver.js';
 import { isUnreachable, onEach } from '../../../lib/hosts/fanout.js';

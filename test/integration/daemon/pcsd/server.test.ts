@@ -1,11 +1,11 @@
-/** Requests to pcsd over TLS, on a host that is made up: who may do what, and that nothing else changes it. */
+/** pcsd's authentication, permissions and routes, over TLS on a fake host. */
 import { X509Certificate } from 'node:crypto';
 import { on, once } from 'node:events';
 import { request } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
 import t from 'tap';
 import { MAX_CONNECTIONS_PER_ADDRESS, servePcsd } from '../../../../daemon/pcsd/server.js';
-import { type Attempts, failed, waitOf } from '../../../../lib/pcsd/attempts.js';
+import { type Attempts, recordFailure, retryDelaySeconds } from '../../../../lib/pcsd/attempts.js';
 import { selfSigned } from '../../../../lib/pcsd/certificate.js';
 import { PATHS, type PcsdHost } from '../../../../lib/pcsd/host.js';
 import { ROUTES } from '../../../../lib/pcsd/routes/table.js';
@@ -52,7 +52,7 @@ async function ask(
   return [response.statusCode, body];
 }
 
-t.test('a certificate names the host and is signed by itself', async (t) => {
+t.test('the certificate is self-signed and names the host', async (t) => {
   const certificate = new X509Certificate(made.certificate);
   t.equal(certificate.subjectAltName, 'DNS:node1');
   t.equal(certificate.subject, 'CN=node1');
@@ -60,28 +60,28 @@ t.test('a certificate names the host and is signed by itself', async (t) => {
   t.ok(Date.parse(certificate.validTo) > NOW);
 });
 
-t.test('a password gets a token, which others do not', async (t) => {
+t.test('a wrong password gets no token', async (t) => {
   t.same(await ask('auth', { username: 'hacluster', password: 'wrong' }), [200, '']);
   t.equal(host.files.get(PATHS.tokens), TOKENS);
 });
 
-t.test('who guesses passwords waits longer and longer, others do not', async (t) => {
+t.test('failed logins back off exponentially for each address', async (t) => {
   let attempts: Attempts = new Map();
-  const wait = (address: string, now: number) => waitOf(attempts, address, now);
-  for (let count = 0; count < 5; count++) attempts = failed(attempts, '2001:db8::1', NOW);
+  const wait = (address: string, now: number) => retryDelaySeconds(attempts, address, now);
+  for (let count = 0; count < 5; count++) attempts = recordFailure(attempts, '2001:db8::1', NOW);
   t.equal(wait('2001:db8::1', NOW), 0, 'people mistype');
-  attempts = failed(attempts, '2001:db8::2', NOW);
-  attempts = failed(attempts, '2001:db8::3', NOW);
+  attempts = recordFailure(attempts, '2001:db8::2', NOW);
+  attempts = recordFailure(attempts, '2001:db8::3', NOW);
   t.equal(wait('2001:db8:0:0:1::', NOW), 2, 'a network is one source');
   t.equal(wait('2001:db8:0:1::', NOW), 0);
   t.equal(wait('2001:db8::1', NOW + 2000), 0);
-  for (let count = 0; count < 20; count++) attempts = failed(attempts, '2001:db8::1', NOW);
+  for (let count = 0; count < 20; count++) attempts = recordFailure(attempts, '2001:db8::1', NOW);
   t.equal(wait('2001:db8::1', NOW), 300);
-  attempts = failed(attempts, '::ffff:192.0.2.1', NOW + 600_000);
+  attempts = recordFailure(attempts, '::ffff:192.0.2.1', NOW + 600_000);
   t.same([...attempts.keys()], ['192.0.2.1'], 'what is long past is forgotten');
 });
 
-t.test('who may not do it changes nothing and learns nothing', async (t) => {
+t.test('unauthorized requests are refused and change nothing', async (t) => {
   host.files.set(PATHS.corosync, 'totem {\n}\n');
   const before = JSON.stringify([...host.files]);
   const forms = [
@@ -95,14 +95,14 @@ t.test('who may not do it changes nothing and learns nothing', async (t) => {
       t.equal((await ask(name, form, 'token=guessed'))[0], 401, name);
       const [status] = await ask(name, form, 'token=nobody');
       t.ok(status === 403 || status === 404, name);
-      // A host asks for somebody who may not do it himself.
+      // A request forwarded for a user without the permission.
       t.match(String((await ask(name, form, 'token=super; CIB_user=x; CIB_user_groups=eA=='))[0]), /403|404/, name);
     }
   }
   t.equal(JSON.stringify([...host.files]), before);
 });
 
-t.test('files go to their places only, and all of a request or none', async (t) => {
+t.test('one invalid file name rejects the whole request', async (t) => {
   const put = (files: unknown) => ask('put_file', { data_json: JSON.stringify(files) }, 'token=super');
   const conf = { type: 'corosync_conf', data: 'totem {\n}\n' };
   t.equal((await put({ a: conf, b: { type: 'booth_config', name: '../passwd', data: 'x' } }))[0], 400);
@@ -112,7 +112,7 @@ t.test('files go to their places only, and all of a request or none', async (t) 
   t.equal(host.files.get(PATHS.corosync), conf.data);
 });
 
-t.test('files are stored first, and taken up when all hosts have them', async (t) => {
+t.test('staged files take effect only when they are installed', async (t) => {
   const [before, after] = ['totem {\n}\n', 'quorum {\n}\n'];
   host.files.set(PATHS.corosync, before);
   const form = { data_json: JSON.stringify({ a: { type: 'corosync_conf', data: after, rewrite_existing: true } }) };

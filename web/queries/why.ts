@@ -6,8 +6,8 @@ import type { Explanation } from '../../lib/scheduler/explain/explanation.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
 import { pcsArguments, pcsCommand } from '../../tools/pcs/resource/why.js';
 
-/** Why a resource is where it is; what would alter that is told in commands of `pcs`. @throws CibError */
-export async function explained(client: CibClient, resource: string, now: number): Promise<Explanation> {
+/** Explains a resource's placement, with suggestions as `pcs` commands. @throws CibError */
+export async function explainPlacement(client: CibClient, resource: string, now: number): Promise<Explanation> {
   const { output } = await client.call({ operation: 'query' });
   if (!output) throw new CibError('EACCES', 'permission denied: cannot read the configuration');
   const { root } = await upgradeConfigured(output);

@@ -5,7 +5,7 @@ import { agentName, agentText } from '../../lib/agents/name.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/editing/crm-conf.js';
 
-/** How a resource is configured, as far as a form can change it. */
+/** The parts of a resource's configuration that the form can edit. */
 export interface Configured {
   readonly agent?: string;
   readonly parameters: Readonly<Record<string, string>>;
@@ -27,7 +27,7 @@ export async function configured(client: CibClient, id: string): Promise<Configu
   };
 }
 
-/** Of the first set, which is the one that commands change. */
+/** Reads only the first set, which is the one that commands change. */
 const pairsIn = (element: Element, block: string, secret: RegExp): Record<string, string> =>
   Object.fromEntries(
     element

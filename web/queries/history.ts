@@ -11,7 +11,7 @@ export interface PastChange {
   readonly user: string;
   readonly command: string;
   readonly node?: string;
-  /** Ids of what was changed, the first of them. */
+  /** The IDs of the first few changed elements. */
   readonly ids: readonly string[];
   /** Such as `created primitive web`. Absent where the history cannot be rewound, and from an older pcsd. */
   readonly objects?: readonly string[];
@@ -19,20 +19,19 @@ export interface PastChange {
   readonly canUndo: boolean;
 }
 
-/** Changes that are listed, and ids of each. */
-const MOST = 100;
-const MOST_IDS = 6;
+const MAX_CHANGES = 100;
+const MAX_IDS = 6;
 
-/** What was changed last, newest first. */
+/** The latest changes, newest first. */
 export async function historyOf(client: LiveClient): Promise<PastChange[]> {
-  return [...pastChanges(await readJournal(client, { last: MOST, configuration: true }))].map(pastChange);
+  return [...pastChanges(await readJournal(client, { last: MAX_CHANGES, configuration: true }))].map(pastChange);
 }
 
 const VERBS = { create: 'created', update: 'changed', delete: 'deleted' } as const;
 
 function objectTexts(objects: NonNullable<JournalChange['objects']>): string[] {
-  const texts = objects.slice(0, MOST_IDS).map(({ change, kind, id }) => `${VERBS[change]} ${kind.name} ${id}`);
-  return objects.length > MOST_IDS ? [...texts, `and ${objects.length - MOST_IDS} more`] : texts;
+  const texts = objects.slice(0, MAX_IDS).map(({ change, kind, id }) => `${VERBS[change]} ${kind.name} ${id}`);
+  return objects.length > MAX_IDS ? [...texts, `and ${objects.length - MAX_IDS} more`] : texts;
 }
 
 function pastChange({ entry, objects }: JournalChange): PastChange {
@@ -43,7 +42,7 @@ function pastChange({ entry, objects }: JournalChange): PastChange {
     user,
     command: command ?? client,
     ...(node !== undefined && { node }),
-    ids: [...changedIds(entry)].slice(0, MOST_IDS),
+    ids: [...changedIds(entry)].slice(0, MAX_IDS),
     ...(objects && { objects: objectTexts(objects) }),
     ...(comment !== undefined && { comment }),
     canUndo: undo !== undefined,

@@ -5,12 +5,12 @@ import { readAgent } from '../../lib/agents/read.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { parseAgent } from '../../tools/pcs/agents/name.js';
 
-/** An agent as the form for a new resource needs it. */
+/** An agent's metadata for the resource forms. */
 export interface AgentDescription {
   readonly name: string;
   readonly short: string;
   readonly long: string;
-  /** Those that are rarely right to use come last. */
+  /** Advanced parameters come last. */
   readonly parameters: readonly ParameterDescription[];
   readonly promotable: boolean;
 }
@@ -34,7 +34,7 @@ export const agentNames = (env: Environment): string[] =>
     ),
   );
 
-/** @throws CibError if there is no such agent, or it gives no answer */
+/** @throws CibError if the agent does not exist or returns no metadata */
 export async function describeAgent(text: string, env: Environment): Promise<AgentDescription> {
   const name = parseAgent(text);
   if (!name) throw new CibError('EINVAL', `invalid agent name '${text}': choose one from the list`);
