@@ -7,11 +7,14 @@ import type { Edits } from '../../lib/editing/commit/conflicts.js';
  * @throws CibError `EACCES` if the edits change the ACLs
  */
 export function refuseAclChanges({ base, cib }: Edits): void {
-  const remaining = new Set([...(cib.child('configuration')?.walk() ?? [])].map(({ id }) => id));
+  const idsOf = (root: Element): string[] =>
+    [...(root.child('configuration')?.walk() ?? [])].flatMap(({ id }) => id ?? []);
+  const remaining = new Set(idsOf(cib));
+  const deleted = new Set(idsOf(base).filter((id) => !remaining.has(id)));
   const aclsOf = (root: Element): string =>
     JSON.stringify(
       [...(root.child('configuration')?.child('acls')?.walk() ?? [])]
-        .filter((element) => element.get('reference') === undefined || remaining.has(element.get('reference')))
+        .filter((element) => !deleted.has(element.get('reference') ?? ''))
         .map((element) => [element.name, ...element.attributes()]),
     );
   if (aclsOf(base) !== aclsOf(cib)) throw new CibError('EACCES', "Changing ACLs requires pcsd's grant permission");

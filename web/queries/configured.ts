@@ -17,10 +17,11 @@ export async function configured(client: CibClient, id: string): Promise<Configu
   const { output } = await client.call({ operation: 'query', section: 'resources' });
   const found = [...(output?.walk() ?? [])].find((element) => element.id === id);
   if (!found) throw new CibError('ENXIO', `resource ${id} not found`);
-  const standard = found.get('class');
+  const definition = output?.child('template', found.get('template') ?? id) ?? found;
+  const standard = definition.get('class');
   return {
     ...(standard !== undefined && {
-      agent: agentText(agentName(standard, found.get('provider'), found.get('type') ?? '')),
+      agent: agentText(agentName(standard, definition.get('provider'), definition.get('type') ?? '')),
     }),
     parameters: pairsIn(found, 'instance_attributes', configuredSecrets()),
     meta: pairsIn(found, 'meta_attributes', configuredSecrets()),

@@ -63,7 +63,10 @@ function* resourceProblems({ resources, failures }: ClusterView): IterableIterat
     if (problem) yield { ...problem, resource: resource.id };
   }
   const reported = new Set(resources.filter(({ state }) => state === 'failed').map(({ id }) => id));
-  const older = new Set(failures.map(({ resource }) => resource).filter((id) => !reported.has(id)));
+  const clones = new Map(resources.map(({ id, child }) => [child, id]));
+  const older = new Set(
+    failures.map(({ resource }) => clones.get(resource) ?? resource).filter((id) => !reported.has(id)),
+  );
   for (const id of older) yield { level: 'notice', text: `${id} has past failures`, resource: id };
 }
 

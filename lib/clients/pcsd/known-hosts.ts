@@ -33,7 +33,7 @@ export const isKnownHost = (value: unknown): value is KnownHost => {
     typeof token === 'string' &&
     Array.isArray(fingerprints) &&
     Array.isArray(list) &&
-    list.every(({ addr, port }) => typeof addr === 'string' && Number.isInteger(Number(port)))
+    list.every((each) => typeof each?.addr === 'string' && Number.isInteger(Number(each.port)))
   );
 };
 

@@ -16,8 +16,9 @@ import { dataOf, type Form, itemsOf, json, ok, type Routes, refused, results } f
 
 function changeKnownHosts(form: Form, host: PcsdHost): Answer {
   const { known_hosts_add: added = {}, known_hosts_remove: removed = [] } = dataOf(form);
-  const hosts = Object.entries(added as object) as [string, KnownHost][];
-  if (!hosts.every(([, each]) => isKnownHost(each))) throw new BadRequest('Incorrect format of request data');
+  const hosts = Object.entries(added ?? {}) as [string, KnownHost][];
+  if (added === null || removed === null || !hosts.every(([, each]) => isKnownHost(each)))
+    throw new BadRequest('Incorrect format of request data');
   // Older clients send the names alone.
   const names = Array.isArray(removed) ? removed.map(String) : Object.keys(removed as object);
   const before = parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8'));

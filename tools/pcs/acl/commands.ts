@@ -134,7 +134,7 @@ function roleAndHolder({ reports }: PcsContext, words: readonly string[], prepos
   const [role = '', ...rest] = words;
   const named = rest.length > 1 && rest[0] === preposition ? rest.slice(1) : rest;
   const [kind, name] = named.length === 1 ? [undefined, named[0]] : named;
-  const kinds = kind === undefined ? ['acl_target', 'acl_group'] : HOLDERS[kind];
+  const kinds = kind === undefined ? ['acl_target', 'acl_group'] : Object.hasOwn(HOLDERS, kind) && HOLDERS[kind];
   if (name === undefined || named.length > 2 || !kinds) throw new CommandLineError();
   if (kind === undefined) {
     reports.deprecation(

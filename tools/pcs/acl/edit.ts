@@ -117,7 +117,7 @@ export class Acls {
   private checkPermissions(permissions: readonly Permission[]): void {
     for (const { kind, scope, value } of permissions) {
       if (!KINDS.includes(kind)) this.reports.error(wrongValue('permission', kind, KINDS));
-      if (!(scope in SCOPES)) this.reports.error(wrongValue('scope type', scope, Object.keys(SCOPES)));
+      if (!Object.hasOwn(SCOPES, scope)) this.reports.error(wrongValue('scope type', scope, Object.keys(SCOPES)));
       if (scope === 'id' && !findElement(this.editor.cib, value)) this.reports.error(notThere(value, 'id'));
     }
   }

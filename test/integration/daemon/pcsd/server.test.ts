@@ -172,3 +172,9 @@ t.test('unescaped UTF-8 in a form and a question mark in a query are preserved',
   await ask('set_corosync_conf?corosync_conf=%23a?b', {}, 'token=super');
   t.equal(host.files.get(PATHS.corosync), '#a?b');
 });
+
+t.test('a malformed known-hosts change is a client error', async (t) => {
+  const broken = { n: { token: '', dest_list: [null] } };
+  for (const change of [{ known_hosts_add: null }, { known_hosts_remove: null }, { known_hosts_add: broken }])
+    t.equal((await ask('known_hosts_change', { data_json: JSON.stringify(change) }, 'token=super'))[0], 400);
+});
