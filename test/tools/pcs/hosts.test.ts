@@ -85,7 +85,7 @@ t.test('hosts and a cluster of them', async (t) => {
   t.match(await pcs('dr config', site), { code: 1, stderr: 'Error: Disaster-recovery is not configured\n' });
   t.match(await pcs('dr set-recovery-site n1', site), { code: 1, stderr: /'n1' is part of local cluster/ });
   t.equal((await pcs('dr set-recovery-site n2', site)).code, 0);
-  t.match(JSON.parse(hosts[1].files.get(PATHS.recovery) ?? ''), { local: { role: 'recovery' } });
+  t.match(JSON.parse(hosts[1].files.get(PATHS.recovery) ?? ''), { local: { role: 'RECOVERY' } });
   writeFileSync(join(sites, 'dr'), hosts[0].files.get(PATHS.recovery) ?? '');
   t.match(await pcs('dr config', site), {
     stdout: 'Local site:\n  Role: Primary\nRemote site:\n  Role: Recovery\n  Nodes:\n    n2\n',
