@@ -17,3 +17,6 @@ export function switchoverCaveat(type: string, parameter: Parameter): string | u
 /** Whether the agent promotes a replica after a crash of the primary, instead of restarting that in place. */
 export const switchesAfterCrash = (type: string, parameter: Parameter): boolean =>
   type === 'pgsql' || (isHana(type) && isTrue(parameter('PREFER_SITE_TAKEOVER') ?? 'true'));
+
+/** Their `on` action is required before a node runs resources, and works only on that node. */
+export const UNFENCING_AGENTS: readonly string[] = ['fence_scsi', 'fence_mpath'];

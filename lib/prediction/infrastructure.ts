@@ -1,6 +1,8 @@
 /** Answers a prediction's questions about fencing from the description of the cluster's protection. */
+import { UNFENCING_AGENTS } from '../../cib/cluster/agent-caveats.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
+import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import type { Configuration } from '../fencing/configuration.js';
 import { hostCheck, listsStatically, makeDevice, UNKNOWN_AGENT, unfences } from '../fencing/device.js';
@@ -56,7 +58,10 @@ export function infrastructureOf(
     },
     unfencingDevices(target) {
       const devices = membersOf(cluster)
-        .flatMap(({ name }) => fencerOf(name).devices)
+        .flatMap(({ name }) =>
+          fencerOf(name).devices.filter(({ agent }) => name === target || !UNFENCING_AGENTS.includes(agent)),
+        )
+        .filter(({ id }) => id !== WATCHDOG_ID)
         .map((device) => makeDevice(device, UNKNOWN_AGENT))
         .filter((device) => hostCheck(device) !== 'static-list' || listsStatically(device, target));
       // Without `provides`, the agents' metadata decides, so any device may be required.

@@ -77,7 +77,10 @@ export function fencingPlan(protection: Fencers, target: string, broken: readonl
   return {
     target,
     levels,
-    effective: levels.find((level) => level.some(({ device }) => isolates(device))),
+    effective: levels.find(
+      (level) =>
+        level.some(({ device }) => isolates(device)) && level.every(({ device }) => device.agent !== KDUMP_AGENT),
+    ),
     hasTopology: configured !== undefined,
     watchdog: watchdog && includesName(watchdog.nodes, target) ? watchdog.timeout / 1000 : undefined,
     lastLevelFails: obstacle !== undefined && isOffered(obstacle),

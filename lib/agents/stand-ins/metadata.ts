@@ -1,4 +1,5 @@
 /** Metadata for an agent that no snapshot describes. A copy never asks an installed agent. */
+import { UNFENCING_AGENTS } from '../../../cib/cluster/agent-caveats.js';
 import { Element, Text } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import type { AgentName } from '../name.js';
@@ -7,7 +8,6 @@ export const STAND_IN_DESCRIPTION = 'Stand-in for an agent whose metadata was no
 
 const RESOURCE_ACTIONS = 'start stop monitor promote demote notify migrate_to migrate_from validate-all meta-data';
 const FENCE_ACTIONS = 'on off reboot monitor start stop validate-all metadata';
-const UNFENCING_AGENTS = ['fence_scsi', 'fence_mpath'];
 
 /** @param parameters the names that the configuration uses */
 export function standInMetadata({ standard, type }: AgentName, parameters: Iterable<string> = []): string {

@@ -26,7 +26,12 @@ function fencingOf(
 }
 
 function canUnfence({ infrastructure, works, assumptions }: World, { name }: Node): boolean {
-  const broken = infrastructure.unfencingDevices(name).find((device) => !works(device, name));
+  const devices = infrastructure.unfencingDevices(name);
+  if (devices.length === 0) {
+    assumptions.add(`${name} cannot be unfenced: no enabled device has it as a target and may run there`);
+    return false;
+  }
+  const broken = devices.find((device) => !works(device, name));
   if (broken !== undefined) assumptions.add(`${name} cannot be unfenced while ${broken} does not work`);
   return broken === undefined;
 }

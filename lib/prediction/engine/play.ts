@@ -63,8 +63,8 @@ export function play(world: World, origin: Cluster, cluster: Cluster): PlayedTra
 }
 
 /**
- * A live migration that an abort has interrupted completes if the scheduler keeps its target. Otherwise the resource
- * stays recorded on both nodes, so the next transition restarts it.
+ * A live migration that an abort has interrupted completes if the scheduler keeps its target, and neither node is to
+ * be fenced. Otherwise the resource stays recorded on both nodes, so the next transition restarts it.
  */
 function resumeMigrations(world: World, origin: Cluster, played: PlayedTransition): void {
   const { operations } = played;
@@ -77,9 +77,15 @@ function resumeMigrations(world: World, origin: Cluster, played: PlayedTransitio
   for (const action of interrupted.flatMap((each) => remaining(each, 'migrate_from')))
     perform(world, origin, action, played);
   const next = primitivesOf(world.schedule());
-  const keepsTarget = ({ id, assigned }: Primitive): boolean =>
-    next.some((each) => each.id === id && !each.failed && each.assigned?.name === assigned?.name);
-  for (const stop of interrupted.filter(keepsTarget).flatMap((each) => remaining(each, 'stop')))
+  const completes = ({ id, assigned }: Primitive): boolean =>
+    next.some(
+      (each) =>
+        each.id === id &&
+        !each.failed &&
+        each.assigned?.name === assigned?.name &&
+        !each.activeNodes.some(({ unclean }) => unclean),
+    );
+  for (const stop of interrupted.filter(completes).flatMap((each) => remaining(each, 'stop')))
     perform(world, origin, stop, played);
 }
 
@@ -117,6 +123,9 @@ function faultOf({ facts }: World, { primitive, node, task, intervalMs }: Operat
     const isDown = task === 'monitor' && facts.crashed.has(instanceKey(primitive, node));
     return isDown ? { resource: primitive.id, task, node: node.name } : undefined;
   }
+  // With `on-fail=demote`, the cluster promotes a crashed instance without restarting it.
+  if (task === 'promote' && facts.crashed.has(instanceKey(primitive, node)))
+    return { resource: primitive.id, task, node: node.name };
   const starts = task === 'start' || task === 'migrate_from';
   if (starts && primitive.isRemoteConnection && facts.off.has(primitive.id))
     return { resource: primitive.id, task, node: undefined };
@@ -127,21 +136,22 @@ function faultOf({ facts }: World, { primitive, node, task, intervalMs }: Operat
   );
 }
 
-function fail(world: World, given: Operation, { exit = Exit.error }: Fault): void {
+function fail(world: World, given: Operation, fault: Fault): void {
   const operation = given.task === 'migrate_from' ? { ...given, task: 'start' } : given;
   const { task, primitive, node } = operation;
   const { migrationThreshold, cluster } = primitive;
-  record(world, operation, exit, 0);
+  record(world, operation, fault.exit ?? Exit.error, 0);
   if (task === 'start') world.facts.crashed.add(instanceKey(primitive, node));
   if (task === 'stop') keepUnstopped(world, primitive, node);
   // Endless attempts to start a connection or a fence device keep no service down.
   const isFatal =
     task === 'stop' || (task === 'start' && (cluster.options.startFailureIsFatal || !servesClients(primitive)));
   // Each retry would fail too, until the threshold is reached.
+  const repeats = world.facts.faults.includes(fault);
   raiseFailCount(
     world,
     operation,
-    isFatal ? INFINITY_SCORE : task !== 'monitor' && migrationThreshold < INFINITY_SCORE ? migrationThreshold : 1,
+    isFatal ? INFINITY_SCORE : repeats && migrationThreshold < INFINITY_SCORE ? migrationThreshold : 1,
   );
 }
 

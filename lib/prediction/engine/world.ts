@@ -38,7 +38,7 @@ export interface Infrastructure {
     survivors: readonly string[],
     works: (device: string, node: string) => boolean,
   ): FencingAnswer;
-  /** The IDs of the devices that must all succeed to unfence a node. */
+  /** The IDs of the devices that must all succeed to unfence a node. Without any, unfencing fails. */
   unfencingDevices(target: string): string[];
   /** The model after the fencers have read a changed configuration. */
   reconfigured(cib: Element): Infrastructure;

@@ -147,7 +147,7 @@ t.test('an agent in a promotable group sets its attribute', async (t) => {
   await check(t, on, 'expect web stopped');
 });
 
-t.test('an interrupted migration is a restart only if its target changes', async (t) => {
+t.test('an interrupted migration is a restart if its target changes', async (t) => {
   const vm = [service('vm', 'meta allow-migrate=true'), 'location home vm 50: node1'];
   await check(t, await running([POWER, DATABASE, ...vm]), 'shutdown node1; return node1; expect vm not restarted');
   const failing = [service('web'), 'location l web 50: node2', 'colocation c inf: vm web'];
@@ -200,5 +200,47 @@ t.test('maintenance mode is not reported as a missing device', async (t) => {
     await running([POWER, ...WEB]),
     'maintenance on; fail node1; expect web started',
     'no resource is managed',
+  );
+});
+
+t.test('the fencing of its source interrupts a migration', async (t) => {
+  const on = await running([
+    POWER,
+    ...WEB,
+    service('vm', 'meta allow-migrate=true'),
+    'location home vm 50: node1',
+    'location next vm 20: node2',
+  ]);
+  await check(t, on, 'fail stop of web; standby node1; expect vm restarted; expect no resource active twice');
+});
+
+t.test('a level that includes fence_kdump does not fence a node without power', async (t) => {
+  const withLevels = (levels: string) =>
+    running([POWER, ...WEB, 'primitive dump stonith:fence_kdump', `fencing_topology ${levels}`]);
+  await check(t, await withLevels('dump,power'), 'fail node1; expect web started', 'cannot be fenced');
+  await check(t, await withLevels('dump,power power'), 'fail node1; expect web started');
+});
+
+t.test('unfencing needs a device that the node can use', async (t) => {
+  const disk = 'primitive disk stonith:fence_scsi params pcmk_host_list="node1 node2" meta provides=unfencing';
+  await check(
+    t,
+    await running([disk, ...WEB]),
+    'standby node1 and node2; expect web started',
+    'node3 cannot be unfenced',
+  );
+  const on = await running([disk, ...WEB], 2);
+  await check(t, on, 'fail node1; return node1; expect web started on node1');
+  for (const event of ['stop disk', 'ban disk from node1'])
+    await check(t, on, `fail node1; ${event}; return node1; expect web started on node1`, 'node1 cannot be unfenced');
+});
+
+t.test('with on-fail=demote, a crashed primary restarts after its promotion fails', async (t) => {
+  const db = service('db', 'op monitor interval=9s role=Promoted on-fail=demote meta migration-threshold=5');
+  const on = await running([POWER, db, 'clone dbs db meta promotable=true']);
+  await check(
+    t,
+    on,
+    'fail monitor of db:Promoted; expect db promoted; expect db restarted; expect db started instances 3',
   );
 });
