@@ -196,6 +196,7 @@ function writeScript(path: string, mode: number, bytes: number, original: string
     `file=${shellLine([path])}`,
     // Another user's link is replaced, since it could point anywhere.
     'if [ -L "$file" ] && [ "$(stat -c %u "$file")" = "$(id -u)" ]; then file=$(readlink -m "$file"); fi',
+    'if [ -e "$file" ] && [ ! -f "$file" ]; then echo "$file is not a regular file" >&2; exit 1; fi',
     // The nodes of a lab share some files.
     'part=$file.part$$',
     `trap 'rm -f "$part"' EXIT`,
@@ -221,7 +222,8 @@ function writeLocal(path: string, content: string | Uint8Array, mode: number): v
   try {
     mkdirSync(dirname(path), { recursive: true });
     writeDurably(path, content, mode);
-    chmodSync(path, mode);
+    // The path may be a link to /dev/null.
+    if (statSync(path).isFile()) chmodSync(path, mode);
   } catch (error) {
     throw fromSystemError(error, `${path}: ${(error as Error).message}`);
   }

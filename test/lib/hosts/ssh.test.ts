@@ -1,4 +1,15 @@
-import { chmodSync, chownSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  closeSync,
+  constants,
+  existsSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { type SshSettings, sshRunner } from '../../../lib/hosts/ssh.js';
@@ -162,4 +173,14 @@ t.test("a copy's new directory is as accessible as the original's", async (t) =>
     await at.copy('other', from, join(directory, `${mode}/file`));
     t.equal(statSync(join(directory, `${mode}`)).mode & 0o777, mode);
   }
+});
+
+t.test('a write preserves the special file behind a link, such as that of a masked unit', async (t) => {
+  const directory = t.testdir({ link: t.fixture('symlink', 'pipe') });
+  const { at } = runner(directory);
+  await at.run(undefined, ['mkfifo', '-m666', join(directory, 'pipe')]);
+  await t.rejects(at.write('other', join(directory, 'link'), 'new'), /not a regular file/);
+  const reader = openSync(join(directory, 'pipe'), 'r+');
+  await at.write(undefined, join(directory, 'link'), 'new', 0o600).finally(() => closeSync(reader));
+  t.equal(statSync(join(directory, 'pipe')).mode, constants.S_IFIFO | 0o666);
 });
