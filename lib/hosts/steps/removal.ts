@@ -1,5 +1,6 @@
 /** Steps that remove nodes from a cluster. */
 
+import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import { isSampleConfiguration } from '../../clients/node/wipe.js';
 import { parseDocument, parseLeniently } from '../../corosync/document.js';
@@ -9,7 +10,7 @@ import type { HostEngine } from '../hosts.js';
 import { namesIn } from '../members.js';
 import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../quorum.js';
 import { refuseUnlessForced } from '../refusal.js';
-import { liveNode } from '../running.js';
+import { currentCib, liveNode, nodesRunning } from '../running.js';
 import { configurationStep } from './configuration.js';
 import { withRaceDelays } from './race.js';
 import { leaveSteps } from './stack.js';
@@ -40,6 +41,7 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
     );
   for (const node of leaving) await checkSameCluster(engine, node, removal.configuration);
   if (!engine.isForced) refuseLoss(engine, await lossByStopping(engine, leaving));
+  if (!engine.isForced && remaining.length > 0) await checkManaged(engine, leaving);
   if (remaining.length === 1) await checkLastNode(engine, remaining[0] as string);
   const destroy = (node: string): Step => ({
     name: 'destroy',
@@ -89,6 +91,20 @@ async function unreachableNodes(
     onUnreachable(node, error);
     return [node];
   });
+}
+
+/** A shutdown leaves unmanaged resources running. Once their node is removed, the cluster would start them again. */
+async function checkManaged(engine: HostEngine, leaving: readonly string[]): Promise<void> {
+  const { cib } = await currentCib(engine, await nodesRunning(engine, leaving, 'pacemaker'));
+  if (!cib) return;
+  const unmanaged = unpack(cib.clone(), { now: engine.context.now().getTime() })
+    .nodes.filter(({ name }) => leaving.includes(name))
+    .flatMap(({ name, running }) =>
+      running.flatMap(({ id, managed, fenceDevice }) => (managed || fenceDevice ? [] : `${id} on ${name}`)),
+    );
+  if (unmanaged.length === 0) return;
+  const problem = `Unmanaged resources would keep running, and could start a second time (${unmanaged.join(', ')})`;
+  refuseUnlessForced(engine, problem, 'end maintenance mode or manage them first');
 }
 
 /** Until the reload, the remaining node of a pair has only the quorum of `two_node`, which sbd distrusts. */

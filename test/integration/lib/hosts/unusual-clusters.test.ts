@@ -1,6 +1,8 @@
 /** Host commands on clusters that differ from those that `init` creates. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
+import { primitive } from '../../../harness/cib.js';
 import type { Program } from '../../../lib/hosts/fake.js';
 import { NAMES, SBD_FILE, Site } from '../../../lib/hosts/site.js';
 import { CIB, CONF } from '../../../shell/levels/cluster/nodes.js';
@@ -179,4 +181,24 @@ t.test("the crash test does not take one of sbd's other processes for a restart"
   const { step } = new Site(directory, { members: PAIR, hasSbd: true }, { program }).shell;
   t.match(await step('cluster crash_test --kill-sbd --force'), { ok: false, said: /not restarted/ });
   t.same(pids, []);
+});
+
+t.test('a node is not removed while its resources would keep running', async (t) => {
+  const status = `<status><node_state id="3" uname="gamma" in_ccm="true" crmd="online" join="member" expected="member">
+    <lrm><lrm_resources><lrm_resource id="web" class="ocf" provider="pacemaker" type="Dummy">
+      <lrm_rsc_op id="web_last_0" operation="start" interval="0" call-id="1" op-status="0" rc-code="0"/>
+    </lrm_resource></lrm_resources></lrm></node_state></status>`;
+  const cib = CIB.replace('<status/>', status).replace('<resources/>', `<resources>${primitive('web')}</resources>`);
+  for (const [line, undo] of [
+    ['maintenance on', 'maintenance off'],
+    ['node maintenance gamma', 'node ready gamma'],
+    ['resource unmanage web', 'resource manage web'],
+  ] as const) {
+    const site = new PcsdSite(directory, { members: NAMES }, { cib });
+    const { step } = site.shell;
+    t.match(await step(line), { ok: true });
+    t.match(await step('cluster remove -y gamma'), { ok: false, said: /web on gamma/ });
+    t.match(await site.pcs('cluster node remove gamma'), { code: 1, stderr: /web on gamma/ });
+    for (const each of [undo, 'cluster remove -y gamma']) t.match(await step(each), { ok: true }, each);
+  }
 });
