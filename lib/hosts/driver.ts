@@ -1,6 +1,7 @@
 /** Runs an operation on hosts: the lock, progress, --dry-run, deadlines and rollback. See docs/design/hosts.md. */
 
 import { CibError } from '../../cib/result/error.js';
+import { copyInUse } from '../command/live-notice.js';
 import type { ProtectionCode } from '../protection/findings.js';
 import { longestStallMs } from './corosync/timing.js';
 import { isUnreachable } from './fanout.js';
@@ -53,6 +54,12 @@ export interface HostOperation {
 
 /** @throws CibError with the failed step and the outcome of the rollback */
 export async function runOperation(engine: HostEngine, operation: HostOperation): Promise<void> {
+  // The checks would read the copy, and it would get the edits that make the change of the hosts safe.
+  const copy = operation.nodes.length > 0 && (await copyInUse(engine.context.env, operation.name));
+  if (copy)
+    throw new CibError('ENOTSUP', `This command needs the live CIB, but ${copy} is in use`, {}, [
+      "Run 'cib use live' in crm, or unset CIB_shadow and CIB_file",
+    ]);
   const lock = new ClusterLock(engine, operation.name, operation.ownNode);
   if (engine.isDryRun) {
     if (!operation.lockTimeoutSeconds) await lock.checkFree(operation.nodes);
