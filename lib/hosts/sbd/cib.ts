@@ -1,10 +1,12 @@
 /** Makes the fence devices and properties fit the nodes' SBD. */
+
 import { configuredOptions } from '../../../cib/options/read.js';
 import { watchdogOption } from '../../../cib/options/self-fencing.js';
 import {
   fencingTimeoutFor,
   fencingWatchdogSeconds,
   selfFencingTime,
+  WATCHDOG_AGENT,
   watchdogSeconds,
   withMargin,
 } from '../../../cib/options/watchdog.js';
@@ -80,7 +82,7 @@ export function fitCib(cib: Element, change: SbdChange, fit: SbdFit): void {
   if (change.fences === false) {
     remove(
       new ConfigurationEditor(cib),
-      devices.flatMap(({ id }) => id ?? []),
+      fenceDevices(cib, [...SBD_AGENTS, WATCHDOG_AGENT]).flatMap(({ id }) => id ?? []),
       () => {},
     );
     if (fenceDevices(cib).length === 0) set('enabled', 'false');

@@ -1,6 +1,5 @@
 import { msgwaitFor } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
 import { DEFAULTS, type SbdReport, setupIn } from '../../../lib/clients/sbd/node.js';
 import { crashdumpSeconds, devicesOf } from '../../../lib/clients/sbd/sysconfig.js';
 import { checkDiskList, usesDisk } from '../../../lib/hosts/sbd/disks.js';
@@ -28,8 +27,13 @@ export const DEVICE = command({
           throw new CibError('EINVAL', 'Only works for disk-based SBD', {}, [
             'Please use `cluster init sbd -s <dev1> [-s <dev2> [-s <dev3>]]` to configure the disk-based SBD first',
           ]);
-        if (given.input.action === 'add') return add(session, await hosts.readSbd(session.host, named), named);
-        return remove(local, await hosts.readCib(session.host, local.running !== undefined), named);
+        const written = async () => fencingDisks(await hosts.readCib(session.host, local.running !== undefined));
+        if (given.input.action === 'remove') return remove(local, await written(), named);
+        // A second run, after the restart, gives the fence device the disks that it still lacks.
+        const current = named.every((device) => devicesOf(local).includes(device)) ? await written() : [];
+        if (current.length > 0 && named.some((device) => !current.includes(device)))
+          return withDevices(devicesOf(local));
+        return add(session, await hosts.readSbd(session.host, named), named);
       },
     });
   },
@@ -51,8 +55,8 @@ async function add(session: Session, local: SbdReport, named: readonly string[])
 }
 
 /** A disk that only the fence device still names can be removed again, which finishes its removal. */
-function remove(local: SbdReport, cib: Element | undefined, named: readonly string[]): SbdRecord {
-  const unknown = named.find((device) => ![...devicesOf(local), ...fencingDisks(cib)].includes(device));
+function remove(local: SbdReport, written: readonly string[], named: readonly string[]): SbdRecord {
+  const unknown = named.find((device) => ![...devicesOf(local), ...written].includes(device));
   if (unknown !== undefined) throw new CibError('ENXIO', `Device ${unknown} is not in config`);
   const left = devicesOf(local).filter((device) => !named.includes(device));
   if (left.length === 0) throw new CibError('EINVAL', 'Not allowed to remove all devices');

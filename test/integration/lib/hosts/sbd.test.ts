@@ -443,3 +443,26 @@ t.test('a change follows the newer names of the fencing properties', async (t) =
   t.match(await cluster.attempt('sbd configure watchdog-timeout=60'), { ok: true });
   t.equal(cluster.value('fencing-watchdog-timeout'), '120s');
 });
+
+t.test('a second run finishes the addition of two disks', async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  const line = `${ADD} /dev/c`;
+  t.match(await cluster.run(line), 'Run this command again');
+  t.notMatch(await cluster.run(...ROLLING, line), 'Initializing');
+  t.equal(cluster.value('devices'), '/dev/a,/dev/b,/dev/c');
+});
+
+t.test('hosts do not change while a shadow copy would get the edits of the CIB', async (t) => {
+  const cluster = new SbdCluster([]);
+  await cluster.run('cib new draft');
+  for (const line of ['sbd configure watchdog-timeout=60 --force', 'cluster remove -y gamma'])
+    t.match(await cluster.attempt(line), { ok: false, said: /needs the live CIB, but shadow copy draft/ });
+  await cluster.run('cluster restart beta', 'cib use live', 'sbd configure watchdog-timeout=60 --force');
+});
+
+t.test('purge removes the watchdog device, which cannot fence without sbd', async (t) => {
+  const cluster = new SbdCluster([]);
+  await cluster.run('configure primitive watchdog stonith:fence_watchdog', 'sbd purge --force');
+  t.notMatch(cluster.site.shell.saved(), 'fence_watchdog');
+  t.equal(cluster.value('stonith-enabled'), 'false');
+});
