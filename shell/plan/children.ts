@@ -23,8 +23,7 @@ export function childrenOf(element: Element | undefined): Map<string, Node> {
   return children;
 }
 
-/** Of two orders of the same things, is one what the other is? */
-export const sameOrder = (a: readonly string[], b: readonly string[]): boolean =>
+export const sameOrder = <T>(a: readonly T[], b: readonly T[]): boolean =>
   a.length === b.length && a.every((key, i) => key === b[i]);
 
 /** Put the keys of another order that are missing in one behind what they follow there. */

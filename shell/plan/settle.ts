@@ -29,11 +29,11 @@ export function settle(before: Element, after: Element): void {
     const was = old.get(key);
     if (node.kind === 'element' && was?.kind === 'element') settle(was, node);
   }
-  if (ORDERED.has(after.name) && !inOrder(old, made)) return;
   const order = interleaved([...old.keys()], [...made.keys()], new Set(made.keys())).map(
     (key) => made.get(key) as Node,
   );
   if (order.every((node, at) => node === after.children[at]) || changesPrecedence(after, order)) return;
+  if (ORDERED.has(after.name) && !sameOrder(membersAmong(order), membersAmong(after.children))) return;
   after.children.splice(0, after.children.length, ...order);
 }
 
@@ -45,11 +45,5 @@ function changesPrecedence(parent: Element, order: readonly Node[]): boolean {
   });
 }
 
-/** Members that both have follow one another in the same way; what is no member stands anywhere. */
-function inOrder(old: ReadonlyMap<string, Node>, made: ReadonlyMap<string, Node>): boolean {
-  const common = (from: ReadonlyMap<string, Node>, other: ReadonlyMap<string, Node>) =>
-    [...from].flatMap(([key, node]) =>
-      other.has(key) && node.kind === 'element' && !ATTRIBUTE_SETS.has(node.name) ? [key] : [],
-    );
-  return sameOrder(common(old, made), common(made, old));
-}
+const membersAmong = (nodes: readonly Node[]): Node[] =>
+  nodes.filter((node) => node.kind === 'element' && !ATTRIBUTE_SETS.has(node.name));

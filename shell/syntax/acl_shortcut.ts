@@ -1,56 +1,43 @@
-/**
- * Short names for xpaths that roles often name. Each is a list of steps; a step with `@` takes one
- * value, and later steps may be left out.
- */
+const withPair = (set: string, at: number): string[] => [set, `${set}/nvpair[@name='%${at}']`];
+
+/** Short names for common XPaths in ACL roles. Each has one XPath for each number of values (`%0`, `%1`). */
 const SHORTCUTS: Readonly<Record<string, readonly string[]>> = {
-  meta: ["//primitive[@id='@@']/meta_attributes", "/nvpair[@name='@@']"],
-  params: ["//primitive[@id='@@']/instance_attributes", "/nvpair[@name='@@']"],
-  utilization: ["//primitive[@id='@@']/utilization"],
-  location: ["//rsc_location[@id='cli-prefer-@@' and @rsc='@@']"],
-  property: ['//crm_config/cluster_property_set', "/nvpair[@name='@@']"],
-  nodeattr: ['//nodes/node/instance_attributes', "/nvpair[@name='@@']"],
-  nodeutil: ['//nodes/node/utilization', "[@uname='@@']"],
-  node: ['//nodes/node', "[@uname='@@']"],
+  meta: withPair("//primitive[@id='%0']/meta_attributes", 1),
+  params: withPair("//primitive[@id='%0']/instance_attributes", 1),
+  utilization: ["//primitive[@id='%0']/utilization"],
+  location: ["//rsc_location[@id='cli-prefer-%0' and @rsc='%0']"],
+  property: withPair('//crm_config/cluster_property_set', 0),
+  nodeattr: withPair('//nodes/node/instance_attributes', 0),
+  nodeutil: ['//nodes/node/utilization', "//nodes/node[@uname='%0']/utilization"],
+  node: ['//nodes/node', "//nodes/node[@uname='%0']"],
   status: ['/cib/status'],
   cib: ['/cib'],
 };
 
-const PLACE = '@@';
+const PLACEHOLDER = /%(\d)/g;
+
+const valueCount = (template: string): number => new Set(template.match(PLACEHOLDER)).size;
 
 export const isShortcut = (name: string): boolean => Object.hasOwn(SHORTCUTS, name);
 
-/** The xpath; undefined if values are missing or too many. */
+/** The XPath; undefined if a value is empty, or there are too few or too many. */
 export function expandShortcut(name: string, value: string | undefined): string | undefined {
-  const steps = SHORTCUTS[name] as readonly string[];
-  const [first = ''] = steps;
-  if (value === undefined) return first.includes(PLACE) ? undefined : first;
-  let xpath = '';
-  let at = 0;
-  for (const part of value.split(':')) {
-    const step = steps[at];
-    if (step !== undefined && !step.includes(PLACE)) {
-      xpath += step;
-      at++;
-    }
-    const next = steps[at++];
-    if (next === undefined) return undefined;
-    xpath += next.replaceAll(PLACE, part);
-  }
-  return xpath;
+  const values = value?.split(':') ?? [];
+  const template = SHORTCUTS[name]?.find((each) => valueCount(each) === values.length);
+  return values.includes('') ? undefined : template?.replace(PLACEHOLDER, (_, at) => values[at] as string);
 }
 
 export function shortcutOf(xpath: string): { readonly name: string; readonly values: readonly string[] } | undefined {
-  for (const [name, steps] of Object.entries(SHORTCUTS)) {
-    for (let used = 1; used <= steps.length; used++) {
-      const match = patternOf(steps.slice(0, used)).exec(xpath);
-      // As many values as steps are shown, whether or not the first step takes one.
-      if (match) return { name, values: match.slice(1, used + 1) };
+  for (const [name, templates] of Object.entries(SHORTCUTS)) {
+    for (const template of templates) {
+      const match = patternOf(template).exec(xpath);
+      if (match) return { name, values: match.slice(1, valueCount(template) + 1) };
     }
   }
   return undefined;
 }
 
-function patternOf(steps: readonly string[]): RegExp {
-  const escaped = steps.join('').replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-  return new RegExp(`^${escaped.replaceAll(PLACE, '([a-zA-Z_][a-zA-Z0-9_.-]*)')}$`);
+function patternOf(template: string): RegExp {
+  const escaped = template.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  return new RegExp(`^${escaped.replace(PLACEHOLDER, '([a-zA-Z_][a-zA-Z0-9_.-]*)')}$`);
 }

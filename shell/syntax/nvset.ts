@@ -122,6 +122,8 @@ function respellRole(pair: Element, { vocabulary }: ParseContext): void {
 
 function readPair(reader: Reader, filled: boolean, bare: boolean): Element | undefined {
   const next = reader.next as string;
+  // Otherwise the words of the comment would become attributes.
+  if (next === '#') reader.fail('A comment needs a line of its own, before the statement');
   const [first] = next;
   if (first === '@') {
     const match = reader.take(REFERENCE_PAIR, NOTHING);

@@ -1,10 +1,12 @@
 import type { Element } from '../../cib/xml/element.js';
 import type { Reader } from '../grammar/reader.js';
 
+export const isOptionName = (name: string): boolean => /^[a-z_][\w.-]*$/i.test(name);
+
 /** Store `name=value` as an XML attribute. A second value would silently replace the first, so it is refused. */
 export function setOption(reader: Reader, element: Element, name: string, value: string): void {
   const earlier = element.get(name);
-  if (!/^[a-z_][\w.-]*$/i.test(name)) reader.fail(`Invalid option name '${name}'`, reader.at - 1);
+  if (!isOptionName(name)) reader.fail(`Invalid option name '${name}'`, reader.at - 1);
   if (earlier !== undefined && earlier !== value) reader.fail(givenTwice(name, earlier, value), reader.at - 1);
   element.set(name, value);
 }

@@ -1,5 +1,5 @@
 import { Element } from '../../cib/xml/element.js';
-import { type Expectation, free, literal, oneOf } from '../grammar/expectation.js';
+import { type Expectation, free, oneOf } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { ParseContext } from './kind.js';
 import { setOption } from './option.js';
@@ -121,9 +121,14 @@ function readRule(reader: Reader, reading: ParseContext): Element {
 
 const rolesOf = ({ vocabulary }: ParseContext) => vocabulary.roles.map((role) => ({ text: `$role=${role}` }));
 
+const NAMED_SCORES = new Map([
+  ['advisory', '0'],
+  ['mandatory', 'INFINITY'],
+]);
+
 /** The attribute a score is kept in: `score`, or `score-attribute` if it names one. */
 export function scoreAttribute(score: string): [name: string, value: string] {
-  const advice = { advisory: '0', mandatory: 'INFINITY' }[score.toLowerCase()];
+  const advice = NAMED_SCORES.get(score.toLowerCase());
   return advice !== undefined ? ['score', advice] : (numericScore(score) ?? ['score-attribute', score]);
 }
 
@@ -217,5 +222,3 @@ function setDate(expression: Element, inner: string, pairs: readonly [string, st
   for (const [name, value] of pairs) (DATE_BOUNDS.includes(name) ? expression : holder)?.set(name, value);
   return expression;
 }
-
-export const RULE_WORD = literal('rule');

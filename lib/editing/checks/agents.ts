@@ -153,7 +153,7 @@ const defaultTimeout = (workspace: Workspace): string | undefined =>
   workspace.ofKind('op_defaults').flatMap(({ element }) => valueIn(element, 'timeout') ?? [])[0];
 
 /** The value of a cluster option, in the first set that has it. */
-export function optionOf(workspace: Workspace, name: string): string | undefined {
+function optionOf(workspace: Workspace, name: string): string | undefined {
   for (const { element } of workspace.ofKind('property')) {
     const value = valueIn(element, name);
     if (value !== undefined) return value;

@@ -1,5 +1,8 @@
 /** Which of the sets of a resource, node or section define a name, and in which order the cluster reads them. */
+
 import { parseScore } from '../../../cib/number/score.js';
+import type { RuleContext } from '../../../cib/rules/context.js';
+import { unpackNvpairs } from '../../../cib/rules/nvpairs.js';
 import { resolveReference } from '../../../cib/rules/reference.js';
 import type { Element } from '../../../cib/xml/element.js';
 
@@ -57,4 +60,12 @@ export const definitionsOf = (
 export function reachableDefinitions(owner: Element, kind: string, name: string, sets?: Element[]): Definition[] {
   const all = definitionsOf(owner, kind, name, sets);
   return all.slice(0, all.findIndex(({ set }) => !hasRule(set)) + 1 || undefined);
+}
+
+/** The values that apply in a context, with rules evaluated and references resolved. */
+export function effectiveValues(owner: Element, kind: string, context: RuleContext): Map<string, string> {
+  const holder = owner.cloneShallow();
+  // The sets keep their parents, through which their references are resolved.
+  holder.children.push(...rankedSets(owner, kind).reverse());
+  return unpackNvpairs(holder, kind, context, { firstId: 'cib-bootstrap-options' }).values;
 }

@@ -99,3 +99,9 @@ export function freeId(wanted: string, used: TakenIds): string {
 /** Whether a resource is a promotable clone, by its own settings. */
 export const isPromotable = (resource: Element): boolean =>
   resource.name === 'master' || isTrue(ownPairs(resource, 'promotable')[0]?.get('value'));
+
+/** Whether a primitive is in a promotable clone, directly or through its group. */
+export function isInPromotable({ parent }: Element): boolean {
+  const clone = parent?.name === 'group' ? parent.parent : parent;
+  return !!clone && isPromotable(clone);
+}

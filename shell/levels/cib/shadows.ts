@@ -29,11 +29,11 @@ export const NEW = command({
   async run(words: string[], session) {
     const [name, ...more] = words.filter((text) => !OPTIONS.includes(text));
     if (more.length > 0) throw new CibError('EINVAL', `Unexpected argument(s): ${more.join(' ')}`);
-    const force = session.options.force || words.some((text) => text.endsWith('force')) || name === undefined;
+    const force = session.options.force || words.includes('force') || words.includes('--force') || name === undefined;
     const shadow = name === undefined ? `crmsh_${process.pid}_${session.now().getTime()}` : checkNewName(name);
     const how = words.includes('empty') ? '--create-empty' : '--create';
     await crmShadow(session, [how, shadow, ...(force ? ['--force'] : [])], `failed to create ${shadow} shadow CIB`);
-    await session.useShadow(shadow);
+    await leaveFor(session, shadow);
     session.temporaryShadow = name === undefined;
     return info(session, `${shadow} shadow CIB created`);
   },
@@ -104,7 +104,7 @@ export const IMPORT = command({
       );
     }
     await store.write(serializePretty(cib), undefined);
-    await session.useShadow(shadow);
+    await leaveFor(session, shadow);
     session.temporaryShadow = false;
     return undefined;
   },

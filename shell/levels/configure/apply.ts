@@ -15,7 +15,7 @@ import { maskAsInSnapshot, secretNames } from '../secrets.js';
 import { refuseEmpty } from './excerpt.js';
 import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf, draftsIn } from './load.js';
-import { SELECTOR, select } from './selection.js';
+import { SELECTOR, selectExisting } from './selection.js';
 
 interface Apply {
   readonly file: string;
@@ -102,7 +102,7 @@ async function applied(session: Session, { file, plan, test, selectors }: Apply)
   await maskAsInSnapshot(session, workspace.base, drafts);
   refuseEmpty(session, drafts, file);
   const { declare } = await import('../../plan/declare.js');
-  declare(workspace, drafts, selectors.length === 0 ? workspace.objects : existing(session, selectors));
+  declare(workspace, drafts, selectExisting(workspace, selectors));
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
   const gate = await testGateFor(session, test);
   if (!changed) {
@@ -148,17 +148,4 @@ async function committed(
     throw error;
   }
   return { value: { changes, applied: true } };
-}
-
-/** What selectors name now; they may name what the file is about to make. */
-function existing(session: Session, selectors: readonly string[]) {
-  const workspace = session.openWorkspace;
-  return selectors.flatMap((selector) => {
-    try {
-      return workspace ? select(workspace, [selector]) : [];
-    } catch (error) {
-      if (error instanceof CibError) return [];
-      throw error;
-    }
-  });
 }

@@ -1,11 +1,15 @@
-import { Element } from '../../../cib/xml/element.js';
+import { Element, equal } from '../../../cib/xml/element.js';
 import { type AgentMetadata, advised } from '../../../lib/agents/metadata.js';
 import { agentText } from '../../../lib/agents/name.js';
+import { isYes } from '../../../lib/editing/boolean.js';
 import { agentOf, metadataOf } from '../../../lib/editing/checks/agents.js';
-import { makeId } from '../../../lib/editing/identity.js';
+import { assignIds, makeId } from '../../../lib/editing/identity.js';
 import { noSuchObject } from '../../../lib/editing/objects.js';
+import { reachableDefinitions } from '../../../lib/editing/settings/precedence.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { isPromotable } from '../../../lib/editing/workspace/meta.js';
+import { isInPromotable } from '../../../lib/editing/workspace/meta.js';
+import { dropTemplateCopies, ownOperations } from '../../../lib/editing/workspace/operations.js';
+import type { Remark } from '../../../lib/editing/workspace/remove.js';
 import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
@@ -43,8 +47,9 @@ export const DEFAULT_TIMEOUTS = command({
       }
     }
     if (advice.size > 0) {
-      workspace.editInPlace((editor) =>
-        [...advice].flatMap(([id, metadata]) => (takeAdvice(editor, id, metadata) ? [id] : [])),
+      const remark = (text: string): void => session.say('info', text);
+      workspace.edit((editor) =>
+        [...advice].flatMap(([id, metadata]) => (setTimeouts(editor, id, metadata, remark) ? [id] : [])),
       );
     }
     return { messages, failed: messages.length > 0 };
@@ -52,40 +57,34 @@ export const DEFAULT_TIMEOUTS = command({
 });
 
 /** @returns whether anything was changed */
-function takeAdvice(editor: ConfigurationEditor, id: string, metadata: AgentMetadata): boolean {
+function setTimeouts(editor: ConfigurationEditor, id: string, metadata: AgentMetadata, remark: Remark): boolean {
   const primitive = editor.findResource(id)?.element;
   if (!primitive) throw noSuchObject(id);
+  const before = primitive.clone();
   const needed = new Set(neededOperations(primitive));
-  let changed = false;
-  const own = primitive.child('operations');
-  for (const op of own?.elements('op') ?? []) {
+  const operations = ownOperations(editor, primitive, undefined, remark);
+  const inherited = operations.elements('op').filter((op) => op.id === undefined);
+  for (const op of operations.elements('op')) {
     const name = op.get('name') ?? '';
     if (!needed.delete(name) && name !== 'monitor') continue;
     const timeout = advised(metadata, name, 'timeout', { role: op.get('role') }) ?? advised(metadata, name, 'timeout');
-    if (timeout === undefined || op.get('timeout') === timeout) continue;
-    editor.set(op, 'timeout', timeout);
-    changed = true;
+    if (timeout !== undefined) op.set('timeout', timeout);
   }
   for (const name of needed) {
     const timeout = advised(metadata, name, 'timeout');
     if (timeout === undefined) continue;
     const op = new Element('op', { name, timeout, interval: '0' });
     op.flat.unshift('id', makeId(op, id, editor.ids));
-    editor.insert(editor.childOf(primitive, 'operations'), op);
-    changed = true;
+    operations.append(op);
   }
-  return changed;
+  dropTemplateCopies(editor, primitive, inherited);
+  if (operations.children.length === 0 && !before.child('operations')) operations.remove();
+  assignIds(primitive, undefined, editor.ids);
+  return !equal(before, primitive);
 }
 
-const metaOf = (resource: Element, name: string): string | undefined =>
-  [...resource.elements('meta_attributes')]
-    .flatMap((set) => [...set.elements('nvpair')])
-    .find((pair) => pair.get('name') === name)
-    ?.get('value');
-
 function neededOperations(primitive: Element): string[] {
-  const { parent } = primitive;
-  const promotable = parent !== null && isPromotable(parent);
-  const migratable = metaOf(primitive, 'allow-migrate') === 'true';
-  return [...ALWAYS, ...(promotable ? PROMOTABLE : []), ...(migratable ? MIGRATABLE : [])];
+  const settings = reachableDefinitions(primitive, 'meta_attributes', 'allow-migrate');
+  const migratable = settings.some(({ pair }) => isYes(pair.get('value') ?? ''));
+  return [...ALWAYS, ...(isInPromotable(primitive) ? PROMOTABLE : []), ...(migratable ? MIGRATABLE : [])];
 }

@@ -1,7 +1,8 @@
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
+import { localTime } from '../../../cib/time/local.js';
 import { isYes } from '../../../lib/editing/boolean.js';
-import { optionOf } from '../../../lib/editing/checks/agents.js';
+import { effectiveValues } from '../../../lib/editing/settings/precedence.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -30,10 +31,12 @@ export const GET_PROPERTY = command({
       const known = CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, ...(alias ? [alias] : [])]);
       return { value: known.sort().map((name) => ({ name })) };
     }
-    const workspace = await session.workspace();
+    const section = (await session.workspace()).cib.child('configuration')?.child('crm_config');
+    const values = section && effectiveValues(section, 'cluster_property_set', { now: localTime(session.now()) });
     const value = names.map((name) => {
       const option = CLUSTER_OPTIONS.options.find((known) => known.name === name || known.alias === name);
-      const found = optionOf(workspace, name) ?? option?.default;
+      const otherName = option?.name === name ? option.alias : option?.name;
+      const found = values?.get(name) ?? values?.get(otherName ?? name) ?? option?.default;
       if (found === undefined && !truth) throw new CibError('ENXIO', `${name}: Property not set`);
       return { name, value: truth ? canonical(found) : found };
     });

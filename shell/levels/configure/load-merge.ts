@@ -97,7 +97,8 @@ async function editsOf({ loadInto, isPartial }: SavedLoad, base: Element, presen
 }
 
 /** Name the changes since a file was saved that the staged edits discard. Restoring a deleted object discards nothing. */
-export function warnOfOverwritten(session: Session, file: string, { base }: SavedFile, staged: Workspace): void {
+export function warnOfOverwritten(session: Session, file: string, saved: SavedFile, staged: Workspace): void {
+  const base = (saved.hasCommitted && saved.staged) || saved.base;
   const existing = new Set(objectsOf(staged.base).map(objectName));
   const names = overwrittenBy(staged.cib, base, staged.base).filter((name) => existing.has(name));
   if (names.length > 0)

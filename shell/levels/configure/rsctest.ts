@@ -1,8 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { RESOURCES } from '../../../lib/editing/elements.js';
-import { isPromotable } from '../../../lib/editing/workspace/meta.js';
+import { isInPromotable } from '../../../lib/editing/workspace/meta.js';
+import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { definitionOn } from '../../agents/definition.js';
 import { canTry, tryOperation } from '../../agents/trial.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
@@ -49,7 +51,8 @@ function named(workspace: Workspace, ids: readonly string[]): { resources: Eleme
     else resources.push(...[...found.element.walk()].filter(({ name }) => name === 'primitive'));
   }
   if (resources.length === 0) throw new CibError('EINVAL', 'specify at least one resource');
-  return { resources, nodes };
+  if (workspace.nodes.length === 0) throw new CibError('ENXIO', 'cannot test resources: no node is configured');
+  return { resources: resources.map((resource) => withTemplate(workspace, resource) ?? resource), nodes };
 }
 
 class Trier {
@@ -61,7 +64,7 @@ class Trier {
   private async attempt(node: string, resource: Element, action: string) {
     const runner = await this.session.runner();
     const host = node === this.session.host ? undefined : node;
-    return tryOperation(runner, host, resource, action, this.session.env);
+    return tryOperation(runner, host, await definitionOn(this.session, resource, node), action, this.session.env);
   }
 
   private complain(node: string, resource: Element, text: string, said: string): void {
@@ -116,9 +119,4 @@ class Trier {
     this.complain(node, resource, 'resource failed to stop, clean it up!', stdout + stderr);
     return false;
   }
-}
-
-function isInPromotable({ parent }: Element): boolean {
-  const clone = parent?.name === 'group' ? parent.parent : parent;
-  return !!clone && isPromotable(clone);
 }

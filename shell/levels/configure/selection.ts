@@ -37,12 +37,17 @@ export const select = (workspace: Workspace, selectors: readonly string[]): read
 export const selectShown = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
   selectBy(workspace, selectors, (element, name) => (workspace.find(name) ? isAgent : isLikeAgent)(element, name));
 
+/** As `select`, but an id or pattern may match nothing. */
+export const selectExisting = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
+  selectBy(workspace, selectors, isAgent, false);
+
 type AgentTest = (resource: Element, name: string) => boolean;
 
 function selectBy(
   workspace: Workspace,
   selectors: readonly string[],
   hasAgent: AgentTest,
+  mustExist = true,
 ): readonly ConfiguredObject[] {
   if (selectors.length === 0) return workspace.objects;
   let found = new Set<ConfiguredObject>();
@@ -54,7 +59,7 @@ function selectBy(
       found = new Set();
       continue;
     }
-    for (const object of matches(workspace, selector, hasAgent)) found.add(object);
+    for (const object of matches(workspace, selector, hasAgent, mustExist)) found.add(object);
     if (!both) continue;
     found = new Set([...found].filter((object) => both?.has(object)));
     both = undefined;
@@ -62,7 +67,12 @@ function selectBy(
   return [...found];
 }
 
-function matches(workspace: Workspace, selector: string, hasAgent: AgentTest): readonly ConfiguredObject[] {
+function matches(
+  workspace: Workspace,
+  selector: string,
+  hasAgent: AgentTest,
+  mustExist: boolean,
+): readonly ConfiguredObject[] {
   const { objects } = workspace;
   const [prefix, ...rest] = selector.split(':');
   const name = rest.join(':');
@@ -85,7 +95,7 @@ function matches(workspace: Workspace, selector: string, hasAgent: AgentTest): r
     throw new CibError('EINVAL', 'cannot redirect output with >: use `save FILE`, or at the prompt `| cat > FILE`');
   }
   const found = byPattern(workspace, selector);
-  if (found.length === 0) throw noSuchObject(selector);
+  if (mustExist && found.length === 0) throw noSuchObject(selector);
   return found;
 }
 

@@ -2,10 +2,12 @@ import { HIDDEN, hasMaskedPart } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { sameInterval } from '../../../lib/editing/interval.js';
+import { ownerOf } from '../../../lib/editing/workspace/hidden.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { type Candidate, type Expectation, free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
+import { isOptionName } from '../../syntax/option.js';
 
 const PATH: Expectation = {
   title: '<id>.[<operation>.][<interval>.]<name>',
@@ -40,30 +42,41 @@ export const SET = command({
   isStatement: true,
   skill: 'administrator',
   async run({ path, value }, session) {
-    const [id = '', ...rest] = path.split('.');
-    if (rest.length < 1 || rest.length > 3) {
-      throw new CibError('EINVAL', `Invalid path: "${path}"; Valid path: "id.[op_type.][interval.]name"`);
-    }
     if (value === HIDDEN || hasMaskedPart('', value))
       throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
     const workspace = await session.workspace();
     workspace.editInPlace((editor) => {
-      const object = editor.find(id);
+      const words = path.split('.');
+      // Ids and attribute names may contain dots.
+      const ids = words.slice(1).map((_, at) => words.slice(0, at + 1).join('.'));
+      const id = ids.findLast((each) => editor.find(each)) ?? words[0] ?? '';
+      const object = editor.find(id)?.element;
+      const name = path.slice(id.length + 1);
+      const pairs = object ? pairsNamed(object, name) : [];
+      const operation = name.split('.');
+      const option = operation.pop() as string;
+      if (pairs.length === 0 && (operation.length > 2 || !isOptionName(option))) {
+        throw new CibError('EINVAL', `Invalid path: "${path}"; Valid path: "id.[op_type.][interval.]name"`);
+      }
       if (!object) throw new CibError('ENXIO', `Object ${id} not found`);
-      const name = rest.at(-1) as string;
-      if (rest.length === 1) editor.set(attributeOf(object.element, name, path), 'value', value);
-      else editor.set(operationOf(object.element, id, rest.slice(0, -1)), name, value);
+      if (pairs.length > 1) throw new CibError('EINVAL', `Expected 1 attribute named ${name}, found ${pairs.length}`);
+      const [pair] = pairs;
+      if (pair) editor.set(pair, 'value', value);
+      else if (operation.length > 0) editor.set(operationOf(object, id, operation), option, value);
+      else throw new CibError('ENXIO', `Attribute not found: ${path}`);
+      const owner = pair ? ownerOf(pair) : object;
+      if (owner !== object) session.say('info', `${id} has no ${name}; changed that of its member ${owner.id}`);
       return [id];
     });
     return undefined;
   },
 });
 
-function attributeOf(object: Element, name: string, path: string): Element {
-  const found = [...object.walk()].filter((element) => element.name === 'nvpair' && element.get('name') === name);
-  if (found.length === 0) throw new CibError('ENXIO', `Attribute not found: ${path}`);
-  if (found.length > 1) throw new CibError('EINVAL', `Expected 1 attribute named ${name}, found ${found.length}`);
-  return found[0] as Element;
+/** The object's own pairs of that name, or else those of its members. */
+function pairsNamed(object: Element, name: string): Element[] {
+  const all = [...object.walk()].filter((element) => element.name === 'nvpair' && element.get('name') === name);
+  const own = all.filter((pair) => ownerOf(pair) === object);
+  return own.length > 0 ? own : all;
 }
 
 function operationOf(object: Element, id: string, [operation = '', interval]: readonly string[]): Element {

@@ -1,11 +1,11 @@
-import { spawnSync } from 'node:child_process';
-import { dirname } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { agentFile, ocfDirectory } from '../../../lib/agents/list.js';
+import { agentFile } from '../../../lib/agents/list.js';
 import { agentText } from '../../../lib/agents/name.js';
-import { agentOf, metadataOf, parametersOf } from '../../../lib/editing/checks/agents.js';
-import { withTemplate } from '../../../lib/editing/workspace/template.js';
+import { runAgent } from '../../../lib/agents/run.js';
+import { agentOf, metadataOf } from '../../../lib/editing/checks/agents.js';
 import { isCopy } from '../../../lib/os/lab.js';
+import { definitionOn } from '../../agents/definition.js';
+import { agentParameters } from '../../agents/trial.js';
 import { word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
@@ -29,8 +29,7 @@ export const VALIDATE_ALL = command({
     const found = workspace.findResource(id);
     if (!found) throw new CibError('ENXIO', `Not found: ${id}`);
     if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `Not a primitive: ${id}`);
-    const resource = withTemplate(workspace, found.element);
-    if (!resource) throw new CibError('ENXIO', `No resource template ${found.element.get('template')} for ${id}`);
+    const resource = await definitionOn(session, found.element, session.host);
     if (isCopy(session.env)) return { messages: messageOf(`${id}: a stand-in accepts any parameters`) };
     const agent = agentOf(resource);
     const metadata = agent.standard === 'ocf' ? await metadataOf(agent, session.env) : undefined;
@@ -38,14 +37,9 @@ export const VALIDATE_ALL = command({
     if (!file || !metadata?.actions.some(({ name }) => name === 'validate-all')) {
       throw new CibError('ENOTSUP', `${id}: Cannot run validate-all for agent: ${agentText(agent)}`);
     }
-    const env: NodeJS.ProcessEnv = { ...session.env, OCF_ROOT: dirname(ocfDirectory(session.env)) };
-    for (const pair of parametersOf(resource)) {
-      const [name, value] = [pair.get('name'), pair.get('value')];
-      if (name === undefined || value === undefined) throw new CibError('ENOTSUP', `Primitive too complex: ${id}`);
-      env[`OCF_RESKEY_${name}`] = value;
-    }
-    const { status, stdout, stderr } = spawnSync(file, ['validate-all'], { env, encoding: 'utf8' });
-    return { messages: `${stdout ?? ''}${stderr ?? ''}`.split('\n').flatMap(messageOf), failed: status !== 0 };
+    const parameters = agentParameters(resource, 'validate-all');
+    const { status, lines } = await runAgent(agent, 'validate-all', parameters, session.env, { instance: id });
+    return { messages: lines.flatMap(messageOf), failed: status !== 0 };
   },
 });
 

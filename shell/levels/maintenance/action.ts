@@ -3,6 +3,7 @@ import { type AgentName, agentName, agentText } from '../../../lib/agents/name.j
 import { readAgent } from '../../../lib/agents/read.js';
 import { runAgent } from '../../../lib/agents/run.js';
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
+import { definitionOn } from '../../agents/definition.js';
 import { agentParameters, canTry, type TrialState, timeoutOf, tryOperation } from '../../agents/trial.js';
 import type { CommandResult, Message } from '../../level.js';
 import { failure } from '../../result.js';
@@ -34,7 +35,8 @@ export async function runAction(
   if (!(await knows(agent, action, session))) return failure(`action '${action}' not supported by ${agentText(agent)}`);
   if (agent.standard !== 'ocf') return runEverywhere(resource, action, session, [session.host]);
   const options = { instance: resource.id ?? '', timeoutMs: Math.max(MIN_TIMEOUT_MS, timeoutOf(resource, action)) };
-  const { status, lines } = await runAgent(agent, action, agentParameters(resource, action), session.env, options);
+  const parameters = agentParameters(await definitionOn(session, resource, session.host), action);
+  const { status, lines } = await runAgent(agent, action, parameters, session.env, options);
   const state = status === 0 ? 'ok' : action === 'monitor' ? STATES[status] : undefined;
   const value = { ...(state === undefined ? {} : { state }), status, lines };
   if (state === undefined) return { ...failure(`${action} failed with rc=${status} on ${session.host}`), value };
@@ -62,8 +64,14 @@ export async function runEverywhere(
   const agent = agentOf(resource);
   if (!(await knows(agent, action, session))) return failure(`action '${action}' not supported by ${agentText(agent)}`);
   const runner = await session.runner();
-  const results = await onEach(nodes, (node) =>
-    tryOperation(runner, node === session.host ? undefined : node, resource, action, session.env),
+  const results = await onEach(nodes, async (node) =>
+    tryOperation(
+      runner,
+      node === session.host ? undefined : node,
+      await definitionOn(session, resource, node),
+      action,
+      session.env,
+    ),
   );
   const isWell = (state: TrialState) => state === 'ok' || (action === 'monitor' && state !== 'failed');
   const messages = results.map((result): Message => {

@@ -93,7 +93,7 @@ export const ALERT_SYNTAX: ObjectSyntax = {
         });
         const text = reader.take(DESCRIPTION, free('description=<text>'));
         if (text) recipient.set('description', text[1] as string);
-        const until = ['attributes', 'meta', 'to', ...(braces ? ['}'] : [])];
+        const until = ['attributes', 'meta', 'to', 'select', ...(braces ? ['}'] : [])];
         readArguments(reader, reading, recipient, ALERT_SETS, { until });
         if (braces && !reader.keyword('}')) reader.fail('Expected }');
         alert.append(recipient);

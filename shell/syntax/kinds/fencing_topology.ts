@@ -1,5 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { FENCING_TOPOLOGY } from '../../../lib/editing/kinds.js';
+import { HIGHEST_LEVEL } from '../../../lib/fencing/topology.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import type { ObjectSyntax } from '../kind.js';
 
@@ -87,12 +88,22 @@ function targetFrom([, attribute, value = '', pattern, node = '']: RegExpExecArr
   return { target: { target: node }, counted: node };
 }
 
-function topologyOf(levels: readonly Level[]): Element {
+function indexesBy(levels: readonly Level[], keyOf: (level: Level) => string): number[] {
   const counts = new Map<string, number>();
-  const elements = levels.map(({ target, counted, devices }) => {
-    const index = (counts.get(counted) ?? 0) + 1;
-    counts.set(counted, index);
-    return new Element('fencing-level', { ...target, index: String(index), devices });
+  return levels.map(keyOf).map((key) => {
+    const index = (counts.get(key) ?? 0) + 1;
+    counts.set(key, index);
+    return index;
   });
+}
+
+/** crmsh uses one counter for all values of an attribute. Existing CIBs have that numbering, so keep it if valid. */
+function topologyOf(levels: readonly Level[]): Element {
+  let indexes = indexesBy(levels, ({ counted }) => counted);
+  if (indexes.some((index) => index > HIGHEST_LEVEL))
+    indexes = indexesBy(levels, ({ target }) => JSON.stringify(target));
+  const elements = levels.map(
+    ({ target, devices }, at) => new Element('fencing-level', { ...target, index: String(indexes[at]), devices }),
+  );
   return new Element('fencing-topology', {}, elements);
 }

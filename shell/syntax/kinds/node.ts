@@ -30,7 +30,7 @@ export const NODE_SYNTAX: ObjectSyntax = {
       fromWorld('<name>[:<type>]', (world) => world.nodes()),
     );
     node.set('uname', name);
-    if (type) node.set('type', type);
+    if (type) node.set('type', type.toLowerCase());
     const about = reader.take(DESCRIPTION, free('description=<text>'));
     if (about) node.set('description', about[1] as string);
     readArguments(reader, reading, node, NODE_SETS, { implicit: 'attributes' });

@@ -191,3 +191,30 @@ t.test('a cluster has a history', async (t) => {
     t.same(await step('commit'), [true, '']);
   });
 });
+
+t.test('undo and redo resolve conflicts, record comments and can be forced', async (t) => {
+  const home = mkdtempSync(join(tmpdir(), 'metronome-live-'));
+  t.teardown(() => rmSync(home, { recursive: true, force: true }));
+  const directory = join(home, 'daemon');
+  mkdirSync(directory);
+  const daemon = await DaemonProcess.start(directory);
+  t.teardown(() => daemon.kill('SIGTERM'));
+  const { run, output, session } = bench(home, { env: { CIB_file: '', METRONOME_DIR: directory } });
+  t.teardown(() => session.disconnect());
+  await run('configure property stonith-enabled=false', 'configure primitive a Dummy x=1');
+  await run('configure set a.x 2', 'configure set a.x 3');
+  for (const [line, expected] of [
+    ['cib undo 0.3.0 theirs', /params x=3/],
+    ['cib redo 0.3.0 theirs', /params x=3/],
+    ['cib redo 0.3.0 mine comment again', /params x=2\n.*# again/],
+    ['configure set a.x 4', /params x=4/],
+    ['cib undo 0.3.0 mine comment back', /params x=1\n.*# back/],
+  ] as const) {
+    t.ok(await run(line), `${line}: ${output()}`);
+    await run('configure show a', 'cib log 1');
+    t.match(output(), expected);
+  }
+  await run('cib undo 0.2.0 mine', 'configure property stonith-enabled=true');
+  t.notOk(await run('cib redo 0.2.0'), 'a resource without fencing fails verification');
+  t.ok(await run('cib redo 0.2.0 force', 'configure show a'));
+});

@@ -1,0 +1,39 @@
+import { CibError } from '../../cib/result/error.js';
+import { localTime } from '../../cib/time/local.js';
+import { Element } from '../../cib/xml/element.js';
+import { RESOURCES } from '../../lib/editing/elements.js';
+import { noSuchObject } from '../../lib/editing/objects.js';
+import { effectiveValues } from '../../lib/editing/settings/precedence.js';
+import { withTemplate } from '../../lib/editing/workspace/template.js';
+import type { Session } from '../session.js';
+
+const PARAMETERS = 'instance_attributes';
+
+/**
+ * A copy of a primitive, with its template expanded and a single set of the parameters that apply on a node now.
+ * Rules see the node's permanent attributes only.
+ */
+export async function definitionOn(session: Session, { id = '' }: Element, nodeName: string): Promise<Element> {
+  const workspace = await session.workspace();
+  const primitive = workspace.findResource(id)?.element;
+  if (!primitive) throw noSuchObject(id);
+  const definition = withTemplate(workspace, primitive)?.clone();
+  if (!definition) throw new CibError('ENXIO', `No resource template ${primitive.get('template')} for ${id}`);
+  const now = localTime(session.now());
+  const node = workspace.findNode(nodeName)?.element;
+  const nodeAttributes = new Map([
+    ['#uname', nodeName],
+    ['#id', node?.id ?? nodeName],
+    ['#kind', node?.get('type') === 'remote' ? 'remote' : 'cluster'],
+    ...(node ? effectiveValues(node, PARAMETERS, { now }) : []),
+  ]);
+  const inherited = (resource: Element | null): [string, string][] =>
+    resource && RESOURCES.has(resource.name)
+      ? [...inherited(resource.parent), ...effectiveValues(resource, PARAMETERS, { now, nodeAttributes })]
+      : [];
+  const pairs = [...new Map(inherited(primitive))].map(([name, value]) => new Element('nvpair', { name, value }));
+  for (const set of definition.elements(PARAMETERS)) set.remove();
+  definition.append(new Element(PARAMETERS, {}, pairs));
+  definition.parent = primitive.parent;
+  return definition;
+}
