@@ -111,7 +111,7 @@ export class Session implements SetupContext {
   private space: Workspace | undefined;
   private lastConflict: StagedConflict | undefined;
   private following: Promise<unknown> = Promise.resolve();
-  private readingFor: ((workspace: Workspace) => ParseContext) | undefined;
+  private parseContextFor: ((workspace: Workspace) => ParseContext) | undefined;
   private chosen: Promise<Preferences> | undefined;
 
   constructor(
@@ -255,7 +255,7 @@ export class Session implements SetupContext {
     if (!this.space) {
       const [client, { Workspace }] = await Promise.all([this.cib(), import('../lib/editing/workspace/workspace.js')]);
       this.space = await Workspace.open(client);
-      await this.readingOf(this.space);
+      await this.parseContextOf(this.space);
     }
     return this.space;
   }
@@ -281,27 +281,27 @@ export class Session implements SetupContext {
 
   /** How to read crm syntax for the configuration being edited; undefined if none is. */
   get reading(): ParseContext | undefined {
-    return this.space && this.readingFor?.(this.space);
+    return this.space && this.parseContextFor?.(this.space);
   }
 
   /** How to read crm syntax for a configuration, as the user's options say. */
-  async readingOf(workspace: Workspace): Promise<ParseContext> {
-    if (this.readingFor) return this.readingFor(workspace);
-    const [{ readingFor }, { providerOf }, preferences] = await Promise.all([
+  async parseContextOf(workspace: Workspace): Promise<ParseContext> {
+    if (this.parseContextFor) return this.parseContextFor(workspace);
+    const [{ parseContextFor }, { providerOf }, preferences] = await Promise.all([
       import('./syntax/reading.js'),
       import('./complete/agents.js'),
       this.preferences(),
     ]);
     const modern = preferences.isOn('core.OCF_1_1_SUPPORT');
-    this.readingFor = (of) => readingFor(of, (type) => providerOf(type, this.env), modern);
-    return this.readingFor(workspace);
+    this.parseContextFor = (of) => parseContextFor(of, (type) => providerOf(type, this.env), modern);
+    return this.parseContextFor(workspace);
   }
 
   /** Take up edits that were made before. */
   async resume({ base, cib, changed, renames }: Draft): Promise<void> {
     const { Workspace } = await import('../lib/editing/workspace/workspace.js');
     this.space = Workspace.resumed(base, cib, changed, renames);
-    await this.readingOf(this.space);
+    await this.parseContextOf(this.space);
     for (const { level, text } of await this.follow()) this.say(level, text);
   }
 

@@ -1,4 +1,4 @@
-/** A user's permissions, in all of the user's roles, mean something only together. */
+/** Checks that a merge does not widen access. The permissions in all of a user's roles are evaluated together. */
 import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { differs, VALUE } from './aspects.js';
@@ -75,7 +75,7 @@ const covers = (permissions: readonly Permission[], grant: Permission): boolean 
 const restricts = ({ kind }: Permission, others: readonly Permission[]): boolean =>
   others.some((other) => RANKS[other.kind] > RANKS[kind]);
 
-/** Another permission has taken its place, so nothing further up applies there. */
+/** Whether another permission replaced this one, so that no ancestor's permission applies to its scope. */
 const isRaised = ({ kind, scope }: Permission, merged: readonly Permission[]): boolean =>
   kind === 'read' && merged.some((each) => each.scope === scope);
 
@@ -96,7 +96,7 @@ const rolesOf = ({ alignment }: Decisions, assignments: readonly Unit[], version
 const permissionsOfRoles = (decisions: Decisions, roles: readonly Unit[], version: Version): Permission[] =>
   roles.flatMap((role) => role.childrenIn([version])).flatMap((unit) => permissionOf(decisions, unit, version) ?? []);
 
-/** Those that still apply to something: a restriction is not lifted if it goes with all that it covered. */
+/** The permissions whose targets still exist. Deleting a restriction together with its target does not widen access. */
 function permissionsIn(decisions: Decisions, draft: Draft, subject: Unit, version: Version): Permission[] {
   const survives = (unit: Unit): boolean => draft.nodes.has(unit) || unit.members(version).some(survives);
   return rolesOf(decisions, subject.childrenIn([version]), version)

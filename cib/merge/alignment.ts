@@ -21,7 +21,7 @@ export const eachVersion = <T>(read: (version: Version) => T): Versions<T> => ({
   theirs: read('theirs'),
 });
 
-/** The units of three versions of a configuration: which element of one version is which of the others. */
+/** Matches the corresponding elements in three versions of a configuration. Each match is a unit. */
 export class Alignment {
   readonly root: Unit;
   /** Objects, each container before its members in the base, and then all other units. */
@@ -37,7 +37,7 @@ export class Alignment {
   private readonly owners: Partial<Record<Version, Map<string, Unit>>> = {};
   private readonly referrers: Partial<Record<Version, Map<Unit, Set<Unit>>>> = {};
 
-  /** @param guesses settle doubts by the likelier reading, so that they cause no conflicts */
+  /** @param guesses resolve uncertain matches by the likelier interpretation, so that they cause no conflicts */
   constructor(
     roots: Versions<Element>,
     private readonly recorded: Recorded = {},
@@ -53,12 +53,12 @@ export class Alignment {
     for (const unit of [this.root, ...this.objects]) this.alignChildren(unit);
   }
 
-  /** The unit that a node of a version is, unless it is only a part of one. */
+  /** The unit of an XML node; undefined if the node is only part of a unit. */
   unitOf(version: Version, node: Node): Unit | undefined {
     return this.unitsByNode[version].get(node);
   }
 
-  /** Equal in these two versions even in its ids, which refer to the same objects. */
+  /** Whether the unit is equal in both versions, including its ids and the objects that they refer to. */
   isIdentical(unit: Unit, a: Version, b: Version): boolean {
     if (unit.isUntouched) return true;
     const left = unit[a]?.node;
@@ -140,7 +140,7 @@ export class Alignment {
     }
   }
 
-  /** A resource with another agent, or a set with another rule, has little in common with its former self. */
+  /** A resource with a different agent, or a set with a different rule, may be a new object under the old name. */
   private doubtIfRedefined(unit: Unit): void {
     const identity = (version: Version): string | undefined => {
       const element = unit.element(version);
@@ -177,7 +177,7 @@ export class Alignment {
     for (const child of created) this.alignChildren(child);
   }
 
-  /** Most objects are, so this keeps the cost of a merge close to that of comparing the trees. */
+  /** Most objects are untouched. Skipping them keeps the cost of a merge close to that of comparing the trees. */
   private markIfUntouched(unit: Unit): void {
     const base = unit.element('base');
     if (!base || unit.rule.members || unit.rule.unit === 'holder' || ACCESS.has(base.name)) return;
@@ -189,14 +189,14 @@ export class Alignment {
     if (unit.isUntouched) unit.isWhole = true;
   }
 
-  /** Make the units of some siblings. @param matchAdded pairs what both sides added, theirs with mine */
+  /** Create the units for a list of siblings. @param matchAdded pairs the nodes that both sides added */
   private link(
     nodes: Versions<readonly Node[]>,
     matches: Matches,
     matchAdded: (mine: Node[], theirs: Node[]) => Map<Node, Match<Node>>,
   ): Unit[] {
     const first = this.units.length;
-    if (this.guesses) settleDoubts(matches);
+    if (this.guesses) resolveDoubts(matches);
     for (const node of nodes.base) this.place(this.create(node), 'base', node);
     for (const party of PARTIES) {
       for (const [node, { earlier, doubt }] of matches[party]) {
@@ -243,10 +243,11 @@ export function ownElements(unit: Unit, version: Version): Element[] {
 }
 
 /**
- * A likely pair is taken for certain, and a merely possible one for a deletion and a creation. So is a likely one
- * of theirs that I deleted: their new element would be lost. What both sides replaced stays one doubtful unit.
+ * Treat a likely match as certain, and a possible one as a deletion and a creation. A likely match of theirs is split
+ * too if my side deleted the element, or their new one would be lost. An element that both sides replaced stays one
+ * doubtful unit.
  */
-function settleDoubts(matches: Matches): void {
+function resolveDoubts(matches: Matches): void {
   const doubtsIn = (party: Party): Map<Node, Doubt | undefined> =>
     new Map([...matches[party].values()].map(({ earlier, doubt }) => [earlier, doubt]));
   if (PARTIES.every((party) => [...matches[party].values()].every(({ doubt }) => !doubt))) return;

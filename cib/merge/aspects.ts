@@ -9,7 +9,7 @@ import { type Unit, VERSIONS, type Version } from './unit.js';
 export const NAME = '#name';
 export const PLACE = '#place';
 export const ELEMENT = '#element';
-/** All of a whole unit but its name and place. */
+/** The content of a unit that is merged whole, excluding its name and parent. */
 export const VALUE = '#value';
 
 /** A resource that a container can hold. */
@@ -18,7 +18,7 @@ export const isMovable = (unit: Unit): boolean => {
   return node.kind === 'element' && (node.name === 'primitive' || node.name === 'group');
 };
 
-/** A generated id is no aspect: changing it changes nothing. */
+/** Excludes generated ids, because changing them has no effect. */
 export function aspectsOf(unit: Unit): string[] {
   const aspects = unit.isObject ? [NAME] : [];
   if (isMovable(unit)) aspects.push(PLACE);
@@ -75,8 +75,8 @@ export function sequencesOf(unit: Unit, version: Version): Unit[][] {
 }
 
 /**
- * Does a unit mean something else in one version than in another? Its place and its members' content aside.
- * @param ignored a further aspect of the unit that does not count, or entries in it that do not
+ * Whether a unit differs in meaning between two versions, ignoring its parent and its members' content.
+ * @param ignored another aspect, or entries, to ignore
  */
 export function differs(
   alignment: Alignment,

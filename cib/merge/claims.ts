@@ -11,7 +11,7 @@ import { groupBy } from './pairing.js';
 import { isHolder, nameOf } from './table.js';
 import { otherParty, PARTIES, type Unit, type Version } from './unit.js';
 
-/** Something that only one unit can be, have or set; undefined if a side's version of the unit claims nothing. */
+/** A name, identity or setting that must be unique; undefined if that version of the unit has none. */
 type Claim = (decisions: Decisions, unit: Unit, side: Version) => string | undefined;
 
 const nameClaim: Claim = (_, unit, side) => {
@@ -19,7 +19,7 @@ const nameClaim: Claim = (_, unit, side) => {
   return element && `${unit.rule.namespace} ${nameOf(element)}`;
 };
 
-/** All of an object's sets of one element name, as the place where a pair defines a setting. */
+/** Identifies a pair's scope: all sets of the same element name in the same object. */
 const setsAround = (pair: Unit, side: Version): string =>
   `${pair[side]?.parent?.[side]?.parent?.key} ${pair.element(side)?.parent?.name}`;
 

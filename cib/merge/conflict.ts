@@ -20,18 +20,18 @@ export type ConflictKind =
   /** Together, the sides' ACL changes may give a user access that neither side gave. */
   | 'access';
 
-/** A place that both sides changed, each in its own way. */
+/** A part of the configuration that the two sides changed differently. */
 export interface Conflict extends Versions<Side> {
   readonly kind: ConflictKind;
   /** My version of the element, or theirs if I deleted it. */
   readonly element: Element;
-  /** What a person calls it: `primitive a: attribute x`. Empty for the root. */
+  /** Its name in messages: `primitive a: attribute x`. Empty for the root. */
   readonly subject: string;
-  /** The element, by the names and ids on the way to it. */
+  /** The element's XPath. */
   readonly path: string;
-  /** Id of the element, or of the nearest one around it that has one. */
+  /** The id of the element, or of its nearest ancestor that has one. */
   readonly id: string | undefined;
-  /** The object that it is in, or else the section, in each version that has that. */
+  /** The enclosing object, or else section, in each version. */
   readonly owners: Versions<Element | undefined>;
   /** The attribute; the element as a whole, or its place, if absent. */
   readonly attribute?: string;
@@ -39,7 +39,7 @@ export interface Conflict extends Versions<Side> {
   readonly referrer?: Element;
 }
 
-/** What one side has there: a value, an element, a list of members or permissions; undefined if nothing. */
+/** One side of a conflict: a value, an element, or a list of members or permissions; undefined if absent. */
 export type Side = string | Element | readonly string[] | undefined;
 
 export function nearestId(element: Element): string | undefined {

@@ -20,7 +20,7 @@ const membersIn = (constraint: Element): Element[] =>
 export const fewestResources = ({ name }: Element): number =>
   name === 'rsc_order' || name === 'rsc_colocation' ? 2 : 1;
 
-/** Take a member out of its set. The set goes with its last member. */
+/** Remove a member from its set, and the set too if that leaves it empty. */
 export function removeMember(member: Element): void {
   const set = member.parent as Element;
   member.remove();

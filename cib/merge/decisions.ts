@@ -9,7 +9,7 @@ export type Resolver = (conflict: Conflict) => Party;
 
 /**
  * - `undo`: my side reverts an earlier change, so its author never saw theirs.
- * - `rollback`: an undo in which nobody can be asked. It guesses where it is in doubt, and drops what cannot exist.
+ * - `rollback`: an undo that cannot prompt. It guesses doubtful matches, and drops units whose dependencies are gone.
  */
 export type Purpose = 'merge' | 'undo' | 'rollback';
 
@@ -48,7 +48,7 @@ export class Decisions {
   readonly agreed = new Map<Unit, boolean>();
   /** Entries that a side deleted, and that the result has in another set or place. */
   readonly repeated = new Map<Unit, Party>();
-  /** Units whose members, references or access were repaired once. If that was not enough, they lose the rest. */
+  /** Units whose members, references or access were repaired once. A second repair drops the offending parts. */
   readonly contested = new Set<Unit>();
   /** Counts the decisions, so that a step can tell whether it made one. */
   revision = 0;
@@ -66,7 +66,7 @@ export class Decisions {
     return this.purpose === 'rollback';
   }
 
-  /** A conflict has settled whether it exists. */
+  /** Whether the resolution of a conflict has decided that the unit exists or not. */
   isDecided(unit: Unit): boolean {
     return this.presence.has(unit);
   }
@@ -75,7 +75,7 @@ export class Decisions {
     return this.taken.get(unit);
   }
 
-  /** Its parent aside. A holder that is not wanted still stays while anything is in it. */
+  /** Whether the result should have the unit, regardless of its parent. An unwanted holder stays until it is empty. */
   isWanted(unit: Unit): boolean {
     const { base, mine, theirs } = unit;
     return this.presence.get(unit) ?? (base ? !!mine && !!theirs : true);
@@ -105,7 +105,7 @@ export class Decisions {
     this.revision++;
   }
 
-  /** Make a unit, its entries and its list of members what one side has. */
+  /** Use one side's version of a unit, its entries and its list of members. */
   take(unit: Unit, party: Party): void {
     if (this.taken.get(unit) === party) return;
     this.taken.set(unit, party);

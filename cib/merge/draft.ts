@@ -27,7 +27,7 @@ export interface BrokenReference extends Reference {
 /** The tree that the decisions so far yield. It may still be inconsistent. */
 export class Draft {
   readonly root: Element;
-  /** The units that it has. */
+  /** The merged node of each unit in the tree. */
   readonly nodes = new Map<Unit, Node>();
   readonly broken: BrokenReference[] = [];
   private readonly references: Reference[] = [];
@@ -127,7 +127,7 @@ export class Draft {
     return side;
   }
 
-  /** Both sides may have generated the same id for different elements. Objects keep theirs, then the cluster's. */
+  /** Both sides may have generated the same id. An object has priority, then the element that has it in the cluster. */
   private separateIds(): void {
     const taken = new Set<string>();
     const repeated = new Set<string>();

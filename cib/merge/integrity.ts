@@ -54,7 +54,7 @@ export function checkReferences(decisions: Decisions, draft: Draft): void {
   for (const reference of withdrawn.values()) withdraw(decisions, draft, reference);
 }
 
-/** The target itself, or the entry or object that it went with. */
+/** The target, or the enclosing entry or object that was deleted with it. */
 function outermostMissing(draft: Draft, target: Unit, side: Party): Unit {
   const parent = target.isObject ? undefined : target[side]?.parent;
   return parent && !draft.nodes.has(parent) ? outermostMissing(draft, parent, side) : target;

@@ -1,4 +1,4 @@
-/** What an object can be recognised by, apart from its name. */
+/** Features that identify an object across a rename. */
 import { ownId, referenceAttributes, targetsOf } from '../references/targets.js';
 import type { Element } from '../xml/element.js';
 import { isObject, objectKeyOf } from './objects.js';
@@ -23,7 +23,7 @@ export const membersOf = (object: Element, reader: Reader): string[] =>
 
 /** Marks a feature that many unrelated objects have, such as a score. */
 const COMMONPLACE = '\u0004';
-export const isTelling = (feature: string): boolean => !feature.endsWith(COMMONPLACE);
+export const isDistinctive = (feature: string): boolean => !feature.endsWith(COMMONPLACE);
 
 /** A constraint's resources and attributes, or another object's members and innermost entries. */
 export function featuresOf(object: Element, reader: Reader): Set<string> {

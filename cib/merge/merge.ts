@@ -67,7 +67,7 @@ export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): M
   return { cib: draft.root, conflicts: decisions.conflicts, discarded, renames };
 }
 
-/** What has become of one of my renames or deletions, by their ids. */
+/** Translate one of my renames or deletions into a change from their version to the result. */
 function carriedOver(decisions: Decisions, draft: Draft, [before, after]: Rename): Rename[] {
   if (before === undefined) return [[before, after]];
   const unit = decisions.alignment.ownerOf('base', before);

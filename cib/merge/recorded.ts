@@ -35,8 +35,8 @@ export function chainRenames(changes: Iterable<Renames>): Renames {
 /** The record of the change that reverts this one. */
 export const invertRenames = (renames: Renames): Renames => renames.map(([before, after]) => [after, before]);
 
-/** Characters of a stored record. A longer one is left out. */
-export const LONGEST_RENAMES = 100_000;
+/** Maximum length of a stored record. A longer one is omitted. */
+export const MAX_RENAMES_LENGTH = 100_000;
 
 /** The stored form: `old>new deleted> >created`. Undefined if there is nothing to store. */
 export function formatRenames(renames: Renames = []): string | undefined {
@@ -44,10 +44,10 @@ export function formatRenames(renames: Renames = []): string | undefined {
     .filter((ids) => ids.every((id) => id === undefined || /^[^\s>]+$/.test(id)))
     .map(([before = '', after = '']) => `${before}>${after}`)
     .join(' ');
-  return text === '' || text.length > LONGEST_RENAMES ? undefined : text;
+  return text === '' || text.length > MAX_RENAMES_LENGTH ? undefined : text;
 }
 
-/** Reads the stored form. A word that does not have it is skipped. */
+/** Parse the stored form, skipping malformed words. */
 export function parseRenames(text: unknown): Renames {
   if (typeof text !== 'string') return [];
   return text.split(' ').flatMap((word): Rename[] => {

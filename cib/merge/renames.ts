@@ -5,8 +5,8 @@ import {
   featuresOf,
   identityOf,
   innerIds,
+  isDistinctive,
   isSimilar,
-  isTelling,
   membersOf,
   referencesIn,
   referrersOf,
@@ -23,7 +23,7 @@ export interface MatchedObjects {
   readonly objects: readonly Element[];
   /** The earlier version of each object that has one. */
   readonly matches: Map<Element, Match<Element>>;
-  /** Objects that are recorded as deleted or as new, so they are not part of a rename. */
+  /** Objects that are recorded as deleted or new, and so cannot be part of a rename. */
   readonly settled: ReadonlySet<Element>;
 }
 
@@ -62,8 +62,8 @@ function followRecord(pairing: Pairing<Element>, recorded: Renames): Set<Element
 }
 
 /**
- * A rename together with an edit can leave no trace. That matters if the other side has touched the object or a
- * reference to it: it would return, or exist twice. So there, any new object of its kind may be it.
+ * A rename combined with an edit can be undetectable. If the other side has touched the object or a reference to it,
+ * the merge would restore or duplicate it. In that case, any new object of the same kind is a possible match.
  */
 export function suspectRenames(base: readonly Element[], own: MatchedObjects, other: MatchedObjects): void {
   const { objects, matches, settled } = own;
@@ -183,7 +183,7 @@ class Inference {
     const owners = groupBy(uses, ({ feature }) => feature);
     for (const [object, features] of featured(pairing.added, readers.after)) {
       const candidates = [...features]
-        .filter(isTelling)
+        .filter(isDistinctive)
         .flatMap((feature) => (owners.get(feature)?.length === 1 ? (owners.get(feature) ?? []) : []));
       const earlier = candidates.find((each) => isSimilar(removed.get(each.object), features))?.object;
       if (!earlier) continue;

@@ -14,7 +14,7 @@ import type { Unit } from './unit.js';
 export interface Reverted {
   /** The current CIB without the change, and with an empty status. */
   readonly cib: Element;
-  /** Later changes that went too, because they cannot exist without it. A line each. */
+  /** Later changes that were removed because they depend on it, one per line. */
   readonly removed: readonly string[];
   /** Parts of the change that were not reverted, because a later change overrode them. A line each. */
   readonly kept: readonly string[];
@@ -23,7 +23,7 @@ export interface Reverted {
 }
 
 /**
- * Revert a change without asking anybody. Later changes stay, unless they cannot exist without it.
+ * Revert a change without prompting. Later changes stay, unless they cannot exist without it.
  * @param before the CIB before the change
  * @param after the CIB just after it
  */

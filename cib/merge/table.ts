@@ -24,14 +24,14 @@ export interface ElementRule {
    *   delete it with its last, so neither is a change of its own.
    */
   readonly unit: 'whole' | 'parts' | 'holder';
-  /** Makes it an object, identified by its name wherever it is: the namespace of that name. */
+  /** The namespace of its name. Set for objects, which are identified by name regardless of their position. */
   readonly namespace?: 'id' | 'node' | 'user';
   /** The attribute that holds an object's name; `id` by default. */
   readonly name?: string;
-  /** What messages call it; the element's name by default. Objects with different labels are never the same. */
+  /** Its type in messages; the element's name by default. Objects with different labels never match. */
   readonly label?: string;
   /**
-   * What tells an entry from the siblings of its element name; without it, there is only one. An object whose
+   * Distinguishes an entry from siblings with the same element name; absent if there can be only one. An object whose
    * identity changes may have been replaced by another of the same name.
    */
   readonly identity?: Read;
@@ -83,7 +83,7 @@ const schedule = (op: Element): string => `${op.get('name')} ${canonicalValue(op
 /** pcs and the move and ban commands derive a constraint's id from its content, and replace it by that content. */
 export const hasDerivedId = ({ id = '' }: Element): boolean => /^(?:cli|location|colocation|order|ticket)-/.test(id);
 
-/** What a constraint is about, if its id does not identify it. */
+/** Identifies a constraint with a derived id by its resources and options. */
 const subject =
   (resources: readonly string[], others: (constraint: Element) => (string | undefined)[]): Claim =>
   (constraint, reader) => {
@@ -238,7 +238,7 @@ export const labelOf = (node: Node): string =>
 /** An object's name. */
 export const nameOf = (object: Element): string => object.get(ruleOf(object).name ?? 'id') ?? '';
 
-/** An element that only holds others. A set with a rule, a score or a reference says something itself. */
+/** Whether an element only groups its children. A set with a rule, score or reference has a meaning of its own. */
 export const isHolder = (node: Node): boolean =>
   node.kind === 'element' && ruleOf(node).unit === 'holder' && isUnconditional(node);
 

@@ -23,7 +23,7 @@ export class Unit {
   base: Appearance | undefined = undefined;
   mine: Appearance | undefined = undefined;
   theirs: Appearance | undefined = undefined;
-  /** Sides on which this may be something else than in the base. */
+  /** The sides that may have replaced the base's element with a different one. */
   doubts: Partial<Record<Party, Doubt>> | undefined = undefined;
   /** An object that is the same in all versions, in the same place, and refers to the same objects. */
   isUntouched = false;
@@ -85,7 +85,7 @@ export class Unit {
   }
 }
 
-/** Attributes that tell a person which entry is meant, and hold no secret. */
+/** Attributes that identify an entry in messages and hold no secret. */
 const NAMING = [
   'name',
   'interval',

@@ -10,12 +10,12 @@ import type { Ran, Runner } from '../../lib/hosts/runner.js';
 import { isCopy } from '../../lib/os/lab.js';
 import type { Environment } from '../session.js';
 
-/** Operations of a primitive's agent, run by hand on one node or another. */
+/** Runs a primitive's agent directly, on this or another node. */
 
 /** What an exit status means for the state of the resource. */
 export type TrialState = 'ok' | 'stopped' | 'promoted' | 'failed';
 
-/** A class of agents: the words that run an operation, what it reads, and what its exit statuses mean. */
+/** An agent class: the command line and stdin for an operation, and the meaning of its exit statuses. */
 interface Standard {
   argv(resource: Element, action: string, env: Environment): readonly string[];
   input?(resource: Element, action: string): string;
@@ -55,7 +55,7 @@ const SYSTEMD: Standard = {
   states: INIT_STATES,
 };
 
-/** Fence agents are started with each operation: there is nothing of them that runs. */
+/** A fence agent runs only for the duration of an operation, so it has no stopped state. */
 const STONITH: Standard = {
   argv: (resource) => [resource.get('type') ?? ''],
   input: (resource, action) =>
@@ -67,7 +67,7 @@ const STONITH: Standard = {
 
 const STANDARDS: Readonly<Record<string, Standard>> = { ocf: OCF, lsb: LSB, systemd: SYSTEMD, stonith: STONITH };
 
-/** Whether operations of it can be run by hand. */
+/** Whether the resource's agent can be run directly. */
 export const canTry = (resource: Element): boolean =>
   resource.name === 'primitive' && (resource.get('class') ?? '') in STANDARDS;
 
@@ -75,7 +75,7 @@ export interface Trial extends Ran {
   readonly state: TrialState;
 }
 
-/** @throws CibError `ENOTSUP` if it is no primitive, or of a class whose operations cannot be run; those of Runner */
+/** @throws CibError `ENOTSUP` unless `canTry` accepts the resource, or an error from the runner */
 export async function tryOperation(
   runner: Runner,
   host: string | undefined,

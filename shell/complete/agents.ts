@@ -4,7 +4,7 @@ import type { Environment } from '../../lib/os/environment.js';
 
 const directory = (env: Environment): string => `${env['OCF_ROOT'] ?? '/usr/lib/ocf'}/resource.d`;
 
-/** The provider meant by `type` alone: heartbeat if it has such an agent or nobody has, then pacemaker, then any. */
+/** The default provider for an agent type: heartbeat, pacemaker, then any that has it; heartbeat if none does. */
 export function providerOf(type: string, env: Environment): string {
   if (!/^[\w.-]+$/.test(type)) return 'heartbeat';
   const found = list(directory(env)).filter((name) => existsSync(`${directory(env)}/${name}/${type}`));
@@ -20,7 +20,7 @@ function list(path: string): string[] {
   }
 }
 
-/** Agents of this host as `class:provider:type`, or what comes before the next colon. */
+/** Complete a local agent's `class:provider:type`, up to the next colon. */
 export function agentsFor(partial: string, env: Environment): string[] {
   const [standard = '', provider, type] = partial.split(':');
   if (provider === undefined) {

@@ -9,30 +9,27 @@ import type { Session } from '../session.js';
 import { completionSources } from './sources.js';
 
 export interface Completion {
-  /** What may stand in the place of the word at the cursor. */
+  /** Replacements for the word at the cursor. */
   readonly candidates: readonly Candidate[];
-  /** That word, as far as it is typed. */
+  /** The part of that word that has been typed. */
   readonly word: string;
   /** The command whose arguments are being typed. */
   readonly command?: Command | undefined;
-  /** What its grammar takes at the cursor, by the names in its usage. */
+  /** The arguments expected at the cursor, as named in the command's usage. */
   readonly expected: readonly string[];
 }
 
-/** What may follow some words, whatever is typed of the next one. */
+/** The completions for a position, before filtering by the typed prefix. */
 export type Offer = Omit<Completion, 'word'>;
 
-/**
- * What can follow a line. The grammar of the command is run over the words before the cursor; what
- * it would accept next are the candidates.
- */
+/** Complete a line: run the command's grammar on the words before the cursor, and collect what it would accept next. */
 export async function complete(session: Session, line: string, level = session.level): Promise<Completion> {
   const words = await wordsOf(level, line);
   const last = words.at(-1);
   const typing = last !== undefined && last.end === line.length;
   const word = typing ? last.text : '';
   const offer = await offerAfter(session, level, typing ? words.slice(0, -1) : words, word);
-  // What cannot be typed would only steer the terminal.
+  // Control characters would be interpreted by the terminal.
   const candidates = unique(offer.candidates.filter(({ text }) => text.startsWith(word) && !/\p{C}/u.test(text)));
   return { ...offer, candidates, word };
 }
@@ -68,7 +65,7 @@ export async function offerAfter(
   return { candidates: namesAt(level, partial), expected: ['<command>'] };
 }
 
-/** Names of what is in a level, or in one below it that words lead to. */
+/** The commands of a level, or of the sublevel that the words name. */
 async function namesBelow(level: Level, words: readonly Word[], partial: string): Promise<Candidate[]> {
   let place = level;
   for (const { text } of words) {
@@ -79,7 +76,7 @@ async function namesBelow(level: Level, words: readonly Word[], partial: string)
   return namesAt(place, partial);
 }
 
-/** Names of commands; internal ones and aliases only if their beginning is typed. */
+/** Command names, except hidden ones. Aliases are offered only if no name matches. */
 function namesAt(level: Level, partial: string): Candidate[] {
   const entries = level.entries.filter((entry) => !('hidden' in entry && entry.hidden));
   const names = entries.map(({ name, summary }) => ({ text: name, about: summary }));
@@ -92,20 +89,20 @@ async function topics(): Promise<Candidate[]> {
   return TOPICS.map(({ name, summary }) => ({ text: name, about: summary }));
 }
 
-/** Levels as `cd` names them, each step followed by a slash if it leads further. */
-async function placesFrom(stack: readonly Level[], partial: string): Promise<Candidate[]> {
+/** Complete a path of levels for `cd`. */
+async function levelPaths(stack: readonly Level[], partial: string): Promise<Candidate[]> {
   const steps = partial.split('/').slice(0, -1);
-  const way = partial.startsWith('/') ? stack.slice(0, 1) : [...stack];
+  const path = partial.startsWith('/') ? stack.slice(0, 1) : [...stack];
   for (const step of steps) {
-    if (step === '..') way.pop();
-    const entry = step === '' || step.startsWith('.') ? undefined : entryOf(way.at(-1) as Level, step);
-    if (entry && isLevel(entry)) way.push(await entry.load());
-    if (way.length === 0) return [];
+    if (step === '..') path.pop();
+    const entry = step === '' || step.startsWith('.') ? undefined : entryOf(path.at(-1) as Level, step);
+    if (entry && isLevel(entry)) path.push(await entry.load());
+    if (path.length === 0) return [];
   }
   const before = steps.map((step) => `${step}/`).join('');
-  const below = (way.at(-1) as Level).entries.filter(isLevel);
+  const below = (path.at(-1) as Level).entries.filter(isLevel);
   return [
-    ...(way.length > 1 && steps.every((step) => step === '..')
+    ...(path.length > 1 && steps.every((step) => step === '..')
       ? [{ text: `${before}..`, open: true, about: 'The parent level' }]
       : []),
     ...below.map(({ name, summary }) => ({ text: before + name, open: true, about: summary })),
@@ -125,9 +122,9 @@ async function argumentsAfter(
     return { candidates, expected: ['<subject>'] };
   }
   if (entry === CD && words.length === 1) {
-    return { candidates: await placesFrom(session.stack, partial), expected: ['<path>'] };
+    return { candidates: await levelPaths(session.stack, partial), expected: ['<path>'] };
   }
-  const world = await completionSources(session, words);
+  const sources = await completionSources(session, words);
   const reader = new Reader(words);
   reader.any({ title: entry.name });
   try {
@@ -137,8 +134,8 @@ async function argumentsAfter(
   }
   // A grammar may try the same thing several times.
   const expectations = [...new Set(reader.expected)];
-  const found = await Promise.all(expectations.map(({ find }) => find?.(world, partial).catch(noCandidates) ?? []));
-  const all = [...expectations.flatMap(({ complete }) => complete?.(world, partial) ?? []), ...found.flat()];
+  const found = await Promise.all(expectations.map(({ find }) => find?.(sources, partial).catch(noCandidates) ?? []));
+  const all = [...expectations.flatMap(({ complete }) => complete?.(sources, partial) ?? []), ...found.flat()];
   // `--all` stands for every node, once.
   const candidates = words.some(({ text }) => text === '--all')
     ? all.filter(({ text }) => text.startsWith('-') && text !== '--all')

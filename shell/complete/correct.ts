@@ -1,4 +1,4 @@
-/** "Did you mean" for the arguments of any command: its grammar knows what could have stood at each word. */
+/** "Did you mean" suggestions for the arguments of any command, based on its completions. */
 import { nearestQualified } from '../../lib/command/suggest.js';
 import type { Level } from '../level.js';
 import type { Session } from '../session.js';
@@ -10,9 +10,11 @@ const MAX_WORDS = 40;
 /** After a line has failed: suggest a correction for the first word that an error names and that is nearly valid. */
 export async function correct(session: Session, level: Level, line: string): Promise<void> {
   // The errors are read as text, because they can include the stderr of external programs: ssh, agents, Corosync's tools.
-  const said = session.errors.join('\n');
-  if (/did you mean|No such command/.test(said)) return;
-  const named = new Set(said.split(/[\s'"<>,()=]+/).flatMap((word) => [word.replace(/[.:]$/, ''), ...word.split(':')]));
+  const errors = session.errors.join('\n');
+  if (/did you mean|No such command/.test(errors)) return;
+  const named = new Set(
+    errors.split(/[\s'"<>,()=]+/).flatMap((word) => [word.replace(/[.:]$/, ''), ...word.split(':')]),
+  );
   const words = (await wordsOf(level, line)).slice(0, MAX_WORDS);
   for (const [at, { text }] of words.entries()) {
     // A name may have a value, a role or a path after it.

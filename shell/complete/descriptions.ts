@@ -1,4 +1,4 @@
-/** What a menu says about candidates that bring no description of their own. */
+/** Default descriptions for the completion menu. */
 import { agentName, agentText } from '../../lib/agents/name.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Candidate } from '../grammar/expectation.js';

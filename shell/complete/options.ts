@@ -4,7 +4,7 @@ import type { Option } from '../../cib/options/option.js';
 import { PRIMITIVE_META } from '../../cib/options/primitive.js';
 import type { Word } from '../grammar/words.js';
 
-const own = (name: string, short: string, values?: readonly string[]): Option => ({
+const option = (name: string, short: string, values?: readonly string[]): Option => ({
   name,
   short,
   type: values ? 'select' : 'string',
@@ -12,10 +12,10 @@ const own = (name: string, short: string, values?: readonly string[]): Option =>
 });
 
 const OPERATION: readonly Option[] = [
-  own('interval', 'interval of a recurring operation; 0 runs it once'),
-  own('timeout', 'operation timeout'),
-  own('start-delay', 'delay before the first run'),
-  own('on-fail', 'recovery action on failure', [
+  option('interval', 'interval of a recurring operation; 0 runs it once'),
+  option('timeout', 'operation timeout'),
+  option('start-delay', 'delay before the first run'),
+  option('on-fail', 'recovery action on failure', [
     'ignore',
     'block',
     'demote',
@@ -25,67 +25,67 @@ const OPERATION: readonly Option[] = [
     'standby',
     'restart-container',
   ]),
-  own('role', 'role to which the operation applies', ['Started', 'Stopped', 'Promoted', 'Unpromoted']),
-  own('enabled', 'whether the operation is enabled', ['true', 'false']),
-  own('record-pending', 'record the operation while it is pending', ['true', 'false']),
+  option('role', 'role to which the operation applies', ['Started', 'Stopped', 'Promoted', 'Unpromoted']),
+  option('enabled', 'whether the operation is enabled', ['true', 'false']),
+  option('record-pending', 'record the operation while it is pending', ['true', 'false']),
 ];
 const NODE: readonly Option[] = [
-  own('standby', 'standby mode', ['on', 'off']),
-  own('maintenance', 'maintenance mode', ['true', 'false']),
+  option('standby', 'standby mode', ['on', 'off']),
+  option('maintenance', 'maintenance mode', ['true', 'false']),
 ];
 const CLONE_KINDS: readonly (string | undefined)[] = ['clone', 'ms', 'master'];
 const CLONE: readonly Option[] = [
-  own('clone-max', 'maximum number of instances'),
-  own('clone-node-max', 'maximum instances per node'),
-  own('clone-min', 'minimum running instances before dependent resources start'),
-  own('notify', 'send notifications to the instances', ['true', 'false']),
-  own('globally-unique', 'instances are unique instead of anonymous', ['true', 'false']),
-  own('ordered', 'start instances sequentially', ['true', 'false']),
-  own('interleave', 'order only against instances on the same node', ['true', 'false']),
-  own('promotable', 'instances can be promoted', ['true', 'false']),
-  own('promoted-max', 'maximum number of promoted instances'),
-  own('promoted-node-max', 'maximum promoted instances per node'),
+  option('clone-max', 'maximum number of instances'),
+  option('clone-node-max', 'maximum instances per node'),
+  option('clone-min', 'minimum running instances before dependent resources start'),
+  option('notify', 'send notifications to the instances', ['true', 'false']),
+  option('globally-unique', 'instances are unique instead of anonymous', ['true', 'false']),
+  option('ordered', 'start instances sequentially', ['true', 'false']),
+  option('interleave', 'order only against instances on the same node', ['true', 'false']),
+  option('promotable', 'instances can be promoted', ['true', 'false']),
+  option('promoted-max', 'maximum number of promoted instances'),
+  option('promoted-node-max', 'maximum promoted instances per node'),
 ];
 const ALERT: readonly Option[] = [
-  own('enabled', 'whether the alert is sent', ['true', 'false']),
-  own('timeout', 'timeout of the alert agent'),
-  own('timestamp-format', 'format of the time that the agent gets'),
+  option('enabled', 'whether the alert is sent', ['true', 'false']),
+  option('timeout', 'timeout of the alert agent'),
+  option('timestamp-format', 'format of the time that the agent gets'),
 ];
 
 const CONTAINER: readonly Option[] = [
-  own('image', 'container image'),
-  own('replicas', 'number of replicas'),
-  own('replicas-per-host', 'maximum replicas per node'),
-  own('promoted-max', 'maximum number of promoted instances'),
-  own('network', 'network option for the container engine'),
-  own('options', 'extra options for the container engine'),
-  own('run-command', 'command to run in the container'),
+  option('image', 'container image'),
+  option('replicas', 'number of replicas'),
+  option('replicas-per-host', 'maximum replicas per node'),
+  option('promoted-max', 'maximum number of promoted instances'),
+  option('network', 'network option for the container engine'),
+  option('options', 'extra options for the container engine'),
+  option('run-command', 'command to run in the container'),
 ];
 const NETWORK: readonly Option[] = [
-  own('ip-range-start', 'first IP address of the range assigned to replicas'),
-  own('host-netmask', 'CIDR prefix length of the replica addresses'),
-  own('host-interface', 'host interface for the replica addresses'),
-  own('control-port', 'Pacemaker Remote port in the container'),
-  own('add-host', 'add the replica addresses to /etc/hosts in each container', ['true', 'false']),
+  option('ip-range-start', 'first IP address of the range assigned to replicas'),
+  option('host-netmask', 'CIDR prefix length of the replica addresses'),
+  option('host-interface', 'host interface for the replica addresses'),
+  option('control-port', 'Pacemaker Remote port in the container'),
+  option('add-host', 'add the replica addresses to /etc/hosts in each container', ['true', 'false']),
 ];
 const PORT_MAPPING: readonly Option[] = [
-  own('id', 'name of the mapping'),
-  own('port', 'port on the node'),
-  own('internal-port', 'port in the container'),
-  own('range', 'port range, first-last'),
+  option('id', 'name of the mapping'),
+  option('port', 'port on the node'),
+  option('internal-port', 'port in the container'),
+  option('range', 'port range, first-last'),
 ];
 const STORAGE_MAPPING: readonly Option[] = [
-  own('id', 'name of the mapping'),
-  own('source-dir', 'directory on the node'),
-  own('source-dir-root', 'host directory with one subdirectory per replica'),
-  own('target-dir', 'mount point in the container'),
-  own('options', 'mount options'),
+  option('id', 'name of the mapping'),
+  option('source-dir', 'directory on the node'),
+  option('source-dir-root', 'host directory with one subdirectory per replica'),
+  option('target-dir', 'mount point in the container'),
+  option('options', 'mount options'),
 ];
 
 /**
- * Options that a set of attributes may hold, as far as they are known.
- * @param words of the command, which say what the set belongs to
- * @param kind of the object that has the set
+ * The known options for a kind of attribute set.
+ * @param words the command so far, which determines the set's owner
+ * @param kind the owner's object type
  */
 export function optionsFor(set: string, words: readonly Word[], kind: string | undefined): readonly Option[] {
   switch (set) {

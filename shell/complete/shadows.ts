@@ -5,7 +5,7 @@ import { shadowFile } from '../../lib/clients/cib/shadow.js';
 
 const PREFIX = 'shadow.';
 
-/** Names of the shadow copies there are, sorted. */
+/** The sorted names of all shadow copies. */
 export function shadowNames(env: ClientEnvironment): string[] {
   try {
     const names = readdirSync(dirname(shadowFile('x', env)));

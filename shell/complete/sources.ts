@@ -15,11 +15,11 @@ import { optionsFor } from './options.js';
 import { shadowNames } from './shadows.js';
 
 /**
- * What can be known for completion. Without a CIB there are no ids, but everything else is there.
- * @param words of the command so far: parameters and operations are those of the agent they are about
+ * The data for completion. Without a CIB, only the ids are missing.
+ * @param words the command so far, which determines the agent whose parameters and operations are offered
  */
 export async function completionSources(session: Session, words: readonly Word[] = []): Promise<CompletionSources> {
-  const workspace = await glance(session);
+  const workspace = await workspaceIfReadable(session);
   const { subjectOf } = await import('./subject.js');
   const subject = await subjectOf(session, workspace, words);
   const objects = workspace?.objects ?? [];
@@ -34,10 +34,10 @@ export async function completionSources(session: Session, words: readonly Word[]
     idsWhere: (wanted) => idsOf(objects, ({ element }) => wanted(element)),
     nodes: () => workspace?.allNodes ?? [],
     devices: () => idsOf(objects, ({ element }) => element.get('class') === 'stonith'),
-    nodeAttributes: (set) => named(workspace, ['nodes'], set),
+    nodeAttributes: (set) => attributeNames(workspace, ['nodes'], set),
     tickets: () => [...new Set(objects.flatMap(({ element }) => element.get('ticket') ?? []))],
     attributes: (set) => {
-      if (set === 'utilization') return plain(named(workspace, ['nodes', 'resources'], set));
+      if (set === 'utilization') return plain(attributeNames(workspace, ['nodes', 'resources'], set));
       if (set !== 'instance_attributes' || !subject) return optionsFor(set, words, kind).flatMap(namesOf);
       if (subject.operation !== undefined)
         return [{ text: 'OCF_CHECK_LEVEL', about: 'depth of the check', rank: 'rare' }];
@@ -58,7 +58,7 @@ export async function completionSources(session: Session, words: readonly Word[]
   };
 }
 
-async function glance(session: Session): Promise<Workspace | undefined> {
+async function workspaceIfReadable(session: Session): Promise<Workspace | undefined> {
   try {
     return await session.workspace();
   } catch (error) {
@@ -71,7 +71,7 @@ const idsOf = (objects: readonly ConfiguredObject[], wanted: (object: Configured
   objects.filter(wanted).map(({ kind, id, element }) => (kind.name === 'node' ? (element.get('uname') ?? id) : id));
 
 /** Names of the attributes in all sets of a kind. */
-function named(workspace: Workspace | undefined, sections: readonly string[], set: string): string[] {
+function attributeNames(workspace: Workspace | undefined, sections: readonly string[], set: string): string[] {
   const names = new Set<string>();
   for (const section of sections) {
     for (const element of workspace?.cib.child('configuration')?.child(section)?.walk() ?? []) {

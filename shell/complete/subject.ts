@@ -9,11 +9,11 @@ import type { Candidate } from '../grammar/expectation.js';
 import type { Word } from '../grammar/words.js';
 import type { Session } from '../session.js';
 
-/** The agent that a line is about: what it says of its parameters and operations. */
+/** Completions from the metadata of the agent that a command refers to. */
 export class Subject {
   constructor(
     private readonly metadata: AgentMetadata,
-    /** It fences nodes, and has the parameters of all that do. */
+    /** Whether it is a fence agent, which also takes the common fencing parameters. */
     readonly fencing: boolean,
     /** Operation whose attributes are being typed, if any. */
     readonly operation: string | undefined,
@@ -33,7 +33,7 @@ export class Subject {
     return operation === 'monitor' || this.metadata.actions.some(({ name }) => name === operation);
   }
 
-  /** Values of a parameter, if they can be listed: the default, or what it may be. */
+  /** A parameter's allowed values, or else its default. */
   valuesOf(name: string): Candidate[] {
     const parameter = this.metadata.parameters.find((each) => each.name === name);
     if (!parameter) return [];
@@ -41,7 +41,7 @@ export class Subject {
     return values.map((text) => (text === parameter.default ? { text, about: 'default' } : { text }));
   }
 
-  /** The time that is advised for the operation being typed. */
+  /** The advised timeout or interval for the operation being typed. */
   advice(attribute: string): Candidate[] {
     if (this.operation === undefined) return [];
     const value = advised(this.metadata, this.operation, attribute);
@@ -52,7 +52,7 @@ export class Subject {
 const plainValues = ({ type, default: initial }: Parameter): string[] =>
   type === 'boolean' ? ['true', 'false'] : initial === undefined || /\s/.test(initial) ? [] : [initial];
 
-/** The agent that a line is about, if it is about one that is here. */
+/** The agent that a command refers to; undefined if there is none, or it is not installed. */
 export async function subjectOf(
   session: Session,
   workspace: Workspace | undefined,
@@ -87,7 +87,7 @@ function agentIn(workspace: Workspace | undefined, id: string): AgentName | unde
   return agentName(element.get('class') ?? '', element.get('provider'), element.get('type') ?? '');
 }
 
-/** The operation after the last `op`, as long as nothing else has begun since. */
+/** The operation named by the last `op`, unless an attribute list has started since. */
 function operationIn(words: readonly Word[]): string | undefined {
   const texts = words.map(({ text }) => text);
   const at = texts.lastIndexOf('op');

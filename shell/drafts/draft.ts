@@ -11,11 +11,11 @@ import { writeDurably } from '../../lib/os/fs/write.js';
 import { checkStoreFormat, STORE_FORMAT } from '../../lib/os/versions.js';
 import type { Environment } from '../session.js';
 
-/** Edits that were left without being committed. */
+/** Uncommitted edits, saved on leaving the configure level. */
 export interface Draft {
   /** Milliseconds since 1970-01-01 UTC. */
   readonly time: number;
-  /** The CIB they were made of, and what it became. */
+  /** The CIB before the edits; `cib` is the result. */
   readonly base: Element;
   readonly cib: Element;
   readonly changed: readonly string[];
@@ -30,8 +30,8 @@ export function stateFile(directory: string, key: string, env: Environment): str
 }
 
 /**
- * Where edits of a CIB are kept: one draft for each CIB, readable by its user alone.
- * @param location of the CIB, as its client names it
+ * The draft file. Each user has one private draft per CIB.
+ * @param location the CIB's location, as reported by its client
  */
 const fileFor = (location: string, env: Environment): string | undefined => stateFile('drafts', location, env);
 
@@ -52,8 +52,8 @@ export function checkDraftFormat(location: string, env: Environment): void {
   if (file !== undefined) checkStoreFormat(formatOf(file), file);
 }
 
-/** Keep edits. @returns false if there is no place to keep them */
-export function keepDraft(location: string, env: Environment, workspace: Workspace, now: Date): boolean {
+/** Save the edits as a draft. @returns false if that failed */
+export function saveDraft(location: string, env: Environment, workspace: Workspace, now: Date): boolean {
   const file = fileFor(location, env);
   if (file === undefined || isNewer(file)) return false;
   const { base, cib, changed } = workspace;
@@ -75,7 +75,7 @@ export function keepDraft(location: string, env: Environment, workspace: Workspa
   }
 }
 
-/** The edits that are kept; undefined if there are none, or none that can be read. */
+/** The saved draft; undefined if it is missing or unreadable. */
 export function findDraft(location: string, env: Environment): Draft | undefined {
   const file = fileFor(location, env);
   let text: string;

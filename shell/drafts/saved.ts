@@ -24,7 +24,7 @@ export interface SavedFile {
   readonly staged?: Element | undefined;
   /** The session that staged them went on to commit, although it may have reverted some of them first. */
   readonly hasCommitted?: boolean | undefined;
-  /** Of the text as it was saved; absent once an edited version has been loaded. */
+  /** The digest of the saved text; absent once an edited version has been loaded. */
   readonly digest?: string | undefined;
 }
 

@@ -3,10 +3,7 @@ import { type Expectation, except } from './expectation.js';
 import type { OptionTable } from './options.js';
 import type { Reader } from './reader.js';
 
-/**
- * What a command takes, as a value: it reads the words, says what may follow at each of them (so
- * that Tab can offer it) and how it is written in a usage line.
- */
+/** A parser for a command's arguments, which also provides their completions and usage line. */
 export interface Grammar<T> {
   readonly usage: string;
   /** The options that `[<option> ...]` in the usage stands for. */
@@ -24,7 +21,7 @@ export const word = (expectation: Expectation): Grammar<string> => ({
   },
 });
 
-/** One of some words. */
+/** One of the given keywords. */
 export const choice = <const W extends string>(...words: readonly W[]): Grammar<W> => {
   const usage = words.length === 1 ? (words[0] as string) : `{${words.join('|')}}`;
   return {
@@ -33,7 +30,7 @@ export const choice = <const W extends string>(...words: readonly W[]): Grammar<
   };
 };
 
-/** It may be left out, if it is last. */
+/** An optional trailing argument. */
 export const optional = <T>(grammar: Grammar<T>): Grammar<T | undefined> => ({
   usage: `[${grammar.usage}]`,
   read(reader, session) {
@@ -44,13 +41,13 @@ export const optional = <T>(grammar: Grammar<T>): Grammar<T | undefined> => ({
   },
 });
 
-/** Any number, up to the end of the line; at least one if asked for. */
-export const many = <T>(grammar: Grammar<T>, least: 0 | 1 = 0): Grammar<T[]> => ({
-  usage: least === 0 ? `[${grammar.usage} ...]` : `${grammar.usage} [${grammar.usage} ...]`,
+/** A repeated argument, up to the end of the line. */
+export const many = <T>(grammar: Grammar<T>, min: 0 | 1 = 0): Grammar<T[]> => ({
+  usage: min === 0 ? `[${grammar.usage} ...]` : `${grammar.usage} [${grammar.usage} ...]`,
   read(reader, session) {
     const values: T[] = [];
     const { at, expected } = reader;
-    while (!reader.done || values.length < least) values.push(grammar.read(reader, session));
+    while (!reader.done || values.length < min) values.push(grammar.read(reader, session));
     const [known, given] = [expected.length, reader.words.slice(at).map(({ text }) => text)];
     hint(grammar, reader, session);
     expected.push(...expected.splice(known).map((expectation) => except(expectation, given)));
@@ -58,7 +55,7 @@ export const many = <T>(grammar: Grammar<T>, least: 0 | 1 = 0): Grammar<T[]> => 
   },
 });
 
-/** These words in any order, each at most once, wherever they are. */
+/** Optional keywords in any order, each at most once. */
 export const flags = <const W extends string>(...words: readonly W[]): Grammar<ReadonlySet<W>> => ({
   usage: words.map((name) => `[${name}]`).join(' '),
   read(reader) {
@@ -71,7 +68,7 @@ export const flags = <const W extends string>(...words: readonly W[]): Grammar<R
   },
 });
 
-/** One after the other, as a record. */
+/** Consecutive arguments, returned as a record. */
 export const sequence = <T extends Record<string, unknown>>(
   parts: { readonly [K in keyof T]: Grammar<T[K]> },
 ): Grammar<T> => ({
@@ -85,7 +82,7 @@ export const sequence = <T extends Record<string, unknown>>(
   },
 });
 
-/** What a grammar reads, made into something else. @param make throws CibError if it cannot be */
+/** Convert a grammar's result. @param make throws CibError for an invalid value */
 export const made = <A, B>(grammar: Grammar<A>, make: (value: A) => B): Grammar<B> => ({
   ...grammar,
   read: (reader, session) => make(grammar.read(reader, session)),
@@ -93,12 +90,12 @@ export const made = <A, B>(grammar: Grammar<A>, make: (value: A) => B): Grammar<
 
 export const nothing: Grammar<undefined> = { usage: '', read: () => undefined };
 
-/** Let a grammar say what it would take here, where it is not needed. */
+/** Record the completions of an optional grammar at the end of the line. */
 function hint(grammar: Grammar<unknown>, reader: Reader, session: Session): void {
   if (!reader.done) return;
   try {
     grammar.read(reader, session);
   } catch {
-    // It found nothing to read, which is the point.
+    // The failure is expected, since no words are left.
   }
 }

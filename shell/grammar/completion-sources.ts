@@ -2,20 +2,19 @@ import type { Element } from '../../cib/xml/element.js';
 import type { Session } from '../session.js';
 import type { Candidate } from './expectation.js';
 
-/** What completion may know: the CIB at hand, agents, files. Each answer is computed only if asked for. */
+/** The data for completion: the current CIB, agents and files. Each list is computed on demand. */
 export interface CompletionSources {
-  /** Whose line it is. */
   readonly session: Session;
   /** Ids of configured objects; of one kind (`primitive`, `location` …) or all. */
   ids(...kinds: readonly string[]): readonly string[];
   /** Resources of any kind; `free` ones are in no group, clone or bundle. */
   resources(free?: boolean): readonly string[];
-  /** Ids of the objects whose elements are as wanted; of nodes, their names. */
+  /** The ids of the objects that match a predicate; for nodes, their names. */
   idsWhere(wanted: (element: Element) => boolean): readonly string[];
   nodes(): readonly string[];
-  /** Resources that fence. */
+  /** Fence devices. */
   devices(): readonly string[];
-  /** Names that nodes, or their utilization, have attributes of. */
+  /** The names of node attributes or utilization attributes. */
   nodeAttributes(set: 'instance_attributes' | 'utilization'): readonly string[];
   /** Tickets that constraints name. */
   tickets(): readonly string[];
@@ -23,11 +22,11 @@ export interface CompletionSources {
   attributes(set: string): readonly Candidate[];
   /** Values an attribute may take, if they can be listed. */
   values(set: string, name: string): readonly Candidate[];
-  /** Operations of the agent that the line is about. */
+  /** The operations of the agent that the command refers to. */
   operations(): readonly Candidate[];
   /** Resource agents, `class:provider:type`. */
   agents(partial: string): readonly string[];
   shadows(): readonly string[];
-  /** Paths that go on from `partial`; directories end in a slash. */
+  /** Paths that may complete `partial`; directories end in a slash. */
   files(partial: string): readonly string[];
 }

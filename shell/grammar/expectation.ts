@@ -1,11 +1,11 @@
 import type { CompletionSources } from './completion-sources.js';
 
-/** One way to go on at the cursor. */
+/** A completion candidate. */
 export interface Candidate {
   readonly text: string;
-  /** One line about it. */
+  /** A one-line description. */
   readonly about?: string;
-  /** More belongs to the same word (`name=`): no blank after it. */
+  /** The word is incomplete (`name=`), so no space is appended. */
   readonly open?: boolean;
   /** The rest of its description. */
   readonly detail?: string;
@@ -13,14 +13,14 @@ export interface Candidate {
   readonly rank?: 'required' | 'rare' | 'keyword';
 }
 
-/** What a reader would accept at a position: named in usage and errors, listed by completion. */
+/** An argument that is valid at a position, for usage, errors and completion. */
 export interface Expectation {
   /** Placeholder, or the literal word. */
   readonly title: string;
-  /** Candidates; `partial` is what stands before the cursor in this word. */
-  readonly complete?: (world: CompletionSources, partial: string) => readonly Candidate[];
-  /** More of them, which are not at hand: in files, or asked of somebody. */
-  readonly find?: (world: CompletionSources, partial: string) => Promise<readonly Candidate[]>;
+  /** `partial` is the part of the word before the cursor. */
+  readonly complete?: (sources: CompletionSources, partial: string) => readonly Candidate[];
+  /** Further candidates that need I/O, such as reading a file or querying a daemon. */
+  readonly find?: (sources: CompletionSources, partial: string) => Promise<readonly Candidate[]>;
 }
 
 export const literal = (text: string, about?: string): Expectation => ({
@@ -28,11 +28,11 @@ export const literal = (text: string, about?: string): Expectation => ({
   complete: () => [{ text, rank: 'keyword', ...(about !== undefined && { about }) }],
 });
 
-/** The same, without the words that the line already has. */
+/** Exclude the words that the line already has. */
 export const except = (expectation: Expectation, given: readonly string[]): Expectation => ({
   ...expectation,
-  complete: (world, partial) =>
-    expectation.complete?.(world, partial).filter(({ text }) => !given.includes(text)) ?? [],
+  complete: (sources, partial) =>
+    expectation.complete?.(sources, partial).filter(({ text }) => !given.includes(text)) ?? [],
 });
 
 export const oneOf = (title: string, texts: readonly string[]): Expectation => ({
@@ -42,18 +42,21 @@ export const oneOf = (title: string, texts: readonly string[]): Expectation => (
 
 export const free = (title: string): Expectation => ({ title });
 
-export const fromWorld = (title: string, list: (world: CompletionSources) => readonly string[]): Expectation => ({
+export const fromSources = (title: string, list: (sources: CompletionSources) => readonly string[]): Expectation => ({
   title,
-  complete: (world) => list(world).map((text) => ({ text })),
+  complete: (sources) => list(sources).map((text) => ({ text })),
 });
 
-/** As `fromWorld`, for what is not at hand. */
-export const found = (title: string, list: (world: CompletionSources) => Promise<readonly string[]>): Expectation => ({
+/** As `fromSources`, for an asynchronous list. */
+export const found = (
+  title: string,
+  list: (sources: CompletionSources) => Promise<readonly string[]>,
+): Expectation => ({
   title,
-  find: async (world) => (await list(world)).map((text) => ({ text })),
+  find: async (sources) => (await list(sources)).map((text) => ({ text })),
 });
 
-/** `name=value`: names, and behind the `=` the values that can be listed. */
+/** `name=value`: completes the names, and after `=` the known values. */
 export const assignments = (values: Readonly<Record<string, readonly string[]>>): Expectation => ({
   title: '<attribute>=<value>',
   complete(_, partial) {
@@ -66,5 +69,5 @@ export const assignments = (values: Readonly<Record<string, readonly string[]>>)
 
 export const FILE: Expectation = {
   title: '<file>',
-  complete: (world, partial) => world.files(partial).map((text) => ({ text, open: text.endsWith('/') })),
+  complete: (sources, partial) => sources.files(partial).map((text) => ({ text, open: text.endsWith('/') })),
 };

@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { LogicalLine, Word } from './words.js';
 
-/** A command line that cannot be understood: what is wrong, and at which word. */
+/** A syntax error in a command, with the position of the offending word. */
 export class SyntaxFault extends CibError {
   constructor(
     /** What was expected, or what is wrong. */
@@ -9,7 +9,7 @@ export class SyntaxFault extends CibError {
     readonly words: readonly Word[],
     /** Index of the word at fault; `words.length` if the line ended too early. */
     readonly at: number,
-    /** What was being read; the command itself unless said otherwise. */
+    /** The construct being parsed; the command's name by default. */
     readonly context: string = words[0]?.text ?? '',
   ) {
     super('EINVAL', describe(problem, words, at, context));
@@ -28,7 +28,7 @@ function describe(problem: string, words: readonly Word[], at: number, context: 
   return `syntax${context ? ` in ${context}` : ''}: ${problem}${near ? ` near <${near}>` : ''} parsing '${line}'`;
 }
 
-/** An error about a line, with its place in the file. */
+/** Add the file, line and column to an error. */
 export function located(error: CibError, line: LogicalLine, file: string | undefined): CibError {
   const offset = error instanceof SyntaxFault ? error.offset : (error.place.column ?? 1) - 1;
   return new CibError(

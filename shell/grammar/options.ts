@@ -3,25 +3,24 @@ import { type Expectation, free, literal } from './expectation.js';
 import type { Reader } from './reader.js';
 
 /**
- * Options of the shell's commands. Programs have theirs from `lib/os/arguments/`; here, too, a table
- * gives them, but they are read by a grammar, since a line may end anywhere: what could come next is
- * offered, and what is wrong is shown in its place.
+ * Options of the shell's commands. They are table-driven like those in `lib/os/arguments/`, but parsed by a grammar,
+ * so that a partial line can be completed and an error has a position.
  */
 
-/** An option of a command, in the manner of programs: `-y`, `--name NAME`. */
+/** A command-line option: `-y`, `--name NAME`. */
 export interface OptionRow {
   readonly flags: readonly string[];
   readonly summary: string;
-  /** What its value is called, if it takes one. */
+  /** The placeholder for its value, if it takes one. */
   readonly value?: string;
-  /** It may be given again, and every value counts. */
+  /** Repeatable: all values are collected. */
   readonly many?: boolean;
-  /** Values that it may have. */
+  /** The allowed values. */
   readonly choices?: readonly string[];
   /** Values are whole numbers. */
   readonly number?: boolean;
   readonly nonEmpty?: boolean;
-  /** Taken from scripts that still give it. */
+  /** Deprecated: accepted, but omitted from help and completion. */
   readonly old?: boolean;
 }
 
@@ -35,15 +34,15 @@ type ValueOf<Row extends OptionRow> = Row extends { value: string }
 
 export interface GivenOptions<Table extends OptionTable> {
   readonly options: { readonly [Name in keyof Table]: ValueOf<Table[Name]> };
-  /** What else there is, in order. */
+  /** The positional arguments. */
   readonly words: readonly string[];
-  /** All of it, as it was written. */
+  /** All arguments, unparsed. */
   readonly line: readonly string[];
 }
 
 /**
- * Options and other words, in any order; after `--` there are no options.
- * @param words what the other words are; none are taken if absent
+ * Options and positional arguments in any order; `--` ends the options.
+ * @param words describes the positional arguments; without it, none are accepted
  */
 export const withOptions = <const Table extends OptionTable>(
   table: Table,
@@ -80,20 +79,26 @@ function readOption(reader: Reader, table: OptionTable, values: Map<string, stri
     const [flag, ...rest] = text.split('=');
     const [name, row] = need(flag as string);
     if (row.value === undefined && rest.length > 0) reader.fail(`${flag} takes no value`, at);
-    give(reader, name, row, { flag: flag as string, attached: rest.length > 0 ? rest.join('=') : undefined }, values);
+    storeValue(
+      reader,
+      name,
+      row,
+      { flag: flag as string, attached: rest.length > 0 ? rest.join('=') : undefined },
+      values,
+    );
     return;
   }
-  // Short ones may stand together, the last with its value right after it.
+  // Short options can be combined, and the last may have its value attached.
   for (let letter = 1; letter < text.length; letter++) {
     const flag = `-${text[letter]}`;
     const [name, row] = need(flag);
     const takesRest = row.value !== undefined && letter + 1 < text.length;
-    give(reader, name, row, { flag, attached: takesRest ? text.slice(letter + 1) : undefined }, values);
+    storeValue(reader, name, row, { flag, attached: takesRest ? text.slice(letter + 1) : undefined }, values);
     if (takesRest) return;
   }
 }
 
-/** By its flag, or the beginning of a long one if that means no other. */
+/** Find an option by its flag, or by an unambiguous prefix of a long flag. */
 function rowFor(table: OptionTable, flag: string): [string, OptionRow] | undefined {
   const rows = Object.entries(table);
   const exact = rows.find(([, { flags }]) => flags.includes(flag));
@@ -103,7 +108,7 @@ function rowFor(table: OptionTable, flag: string): [string, OptionRow] | undefin
 }
 
 /** @param attached value that came with the flag, in the same word */
-function give(
+function storeValue(
   reader: Reader,
   name: string,
   { value: title, choices, number, many, nonEmpty }: OptionRow,

@@ -5,7 +5,7 @@ import type { Word } from './words.js';
 
 const anchored = new WeakMap<RegExp, RegExp>();
 
-/** The same pattern, for a whole word. */
+/** Anchor a pattern so that it matches a whole word. */
 function whole(pattern: RegExp): RegExp {
   let found = anchored.get(pattern);
   if (!found) anchored.set(pattern, (found = new RegExp(`^(?:${pattern.source})$`, pattern.flags)));
@@ -13,13 +13,13 @@ function whole(pattern: RegExp): RegExp {
 }
 
 /**
- * Reads the words of one command. What a grammar tries to match at a position is recorded there, so
- * that the grammar itself says what may follow: the same code parses and completes.
+ * Reads the words of one command. It records what a grammar tries to match at the end of the line, so the same code
+ * both parses and completes.
  */
 export class Reader {
   private position = 0;
   private end: number;
-  /** What was tried at the position after the last word. */
+  /** The arguments that the grammar expected after the last word. */
   readonly expected: Expectation[] = [];
   /** An optional argument was left out, so the next word cannot be one of those after it. */
   hasGap = false;
@@ -46,7 +46,7 @@ export class Reader {
     return this.position < this.end ? this.words[this.position]?.text : undefined;
   }
 
-  /** Say what could stand here, without reading. */
+  /** Record an expected argument without consuming a word. */
   expect(expectation: Expectation): void {
     if (this.position >= this.end) this.expected.push(expectation);
   }
@@ -76,7 +76,7 @@ export class Reader {
     return lower;
   }
 
-  /** As `take`, but the word must be there. */
+  /** As `take`, but fails if the word does not match. */
   need(pattern: RegExp, problem: string, expectation: Expectation = free(problem)): RegExpExecArray {
     return this.take(pattern, expectation) ?? this.fail(problem);
   }
@@ -90,7 +90,7 @@ export class Reader {
     return next;
   }
 
-  /** Everything that is left. */
+  /** Consume all remaining words. */
   rest(): Word[] {
     const rest = this.words.slice(this.position, this.end);
     this.position = this.end;
@@ -113,7 +113,7 @@ export class Reader {
     throw new SyntaxFault(problem, this.words.slice(0, this.end), at, context ?? this.words[0]?.text);
   }
 
-  /** Nothing may be left. */
+  /** Fail if any word remains. */
   finish(): void {
     if (this.done) return;
     const rest = this.words.slice(this.position, this.end).map(({ text }) => text);

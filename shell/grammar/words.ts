@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { exceeds, hasMore } from '../../cib/xml/limits.js';
 
-/** A word of a command line, quotes removed, and where it stands in the line. */
+/** An unquoted word of a command line, with its position. */
 export interface Word {
   readonly text: string;
   readonly start: number;
@@ -22,12 +22,12 @@ export const plainWords = (texts: readonly string[]): Word[] => {
 
 /** Includes the no-break and other Unicode spaces that come with text from web pages. */
 const SPACE = /\s/;
-/** Characters that mean nothing but themselves. */
+/** Characters without a special meaning. */
 const PLAIN = /[^\s"'\\]+/y;
 
 /**
- * Split as a POSIX shell does, without expansions: blanks separate, quotes group, a backslash takes
- * the next character as it is (within double quotes only before `"` and `\`).
+ * Split as a POSIX shell does, without expansions: spaces separate, quotes group, and a backslash escapes the next
+ * character (within double quotes, only `"` and `\`).
  */
 export function scanWords(line: string): Word[] {
   const words: Word[] = [];
@@ -65,7 +65,7 @@ export function scanWords(line: string): Word[] {
   return words;
 }
 
-/** What XML cannot hold: most control characters, halves of characters. */
+/** Characters that are invalid in XML: most control characters, and unpaired surrogates. */
 const UNPRINTABLE = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
 
 /** @throws CibError if a quote is not closed, or there are characters that no configuration can hold */
@@ -165,5 +165,5 @@ function joined(parts: readonly Part[]): LogicalLine {
   };
 }
 
-/** A quote as web pages and text processors have it; it is a letter like others. */
+/** The first typographic quote in a text. The parser treats these as ordinary characters. */
 export const typographicQuote = (text: string): string | undefined => /[“”„‟«»‘’‚‛]/.exec(text)?.[0];

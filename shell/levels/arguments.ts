@@ -1,13 +1,13 @@
 import { CibError } from '../../cib/result/error.js';
 import { nearest } from '../../lib/command/suggest.js';
 import { word } from '../grammar/argument.js';
-import { type Expectation, fromWorld } from '../grammar/expectation.js';
+import { type Expectation, fromSources } from '../grammar/expectation.js';
 
 /** Arguments that many commands take. */
 
-export const RESOURCE: Expectation = fromWorld('<rsc>', (world) => world.resources());
-export const PRIMITIVE: Expectation = fromWorld('<rsc>', (world) => world.ids('primitive'));
-export const NODE: Expectation = fromWorld('<node>', (world) => world.nodes());
+export const RESOURCE: Expectation = fromSources('<rsc>', (sources) => sources.resources());
+export const PRIMITIVE: Expectation = fromSources('<rsc>', (sources) => sources.ids('primitive'));
+export const NODE: Expectation = fromSources('<node>', (sources) => sources.nodes());
 
 export const resource = word(RESOURCE);
 export const node = word(NODE);

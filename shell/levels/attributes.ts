@@ -41,7 +41,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
         const given = named.read(reader, session);
         const values: Expectation = {
           title: '<value>',
-          complete: (world) => (set && given.action === 'set' ? world.values(set, given.attribute) : []),
+          complete: (sources) => (set && given.action === 'set' ? sources.values(set, given.attribute) : []),
         };
         return { ...given, value: optional(word(values)).read(reader, session) };
       },

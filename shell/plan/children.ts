@@ -1,9 +1,9 @@
 import type { Element, Node } from '../../cib/xml/element.js';
 
-/** What tells a child from its siblings, in all versions of its parent. */
+/** A key that identifies a child among its siblings, in all versions of the parent. */
 function keyOf(node: Node, seen: Map<string, number>): string {
   const base = baseKey(node);
-  // Without an id, siblings of a name are told by their order.
+  // Siblings with the same name and no id are distinguished by position.
   const count = seen.get(base) ?? 0;
   seen.set(base, count + 1);
   return count === 0 ? base : `${count} ${base}`;
@@ -26,7 +26,7 @@ export function childrenOf(element: Element | undefined): Map<string, Node> {
 export const sameOrder = <T>(a: readonly T[], b: readonly T[]): boolean =>
   a.length === b.length && a.every((key, i) => key === b[i]);
 
-/** Put the keys of another order that are missing in one behind what they follow there. */
+/** Merge two orders: each key that only `other` has is inserted after its predecessor there. */
 export function interleaved(order: readonly string[], other: readonly string[], wanted: ReadonlySet<string>): string[] {
   const kept = order.filter((key) => wanted.has(key));
   const followers = new Map(kept.map((key): [string, string[]] => [key, []]));

@@ -4,18 +4,17 @@ import { Configuration } from '../../lib/editing/workspace/configuration.js';
 import type { Remark } from '../../lib/editing/workspace/remove.js';
 import { update } from '../../lib/editing/workspace/update.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { revertCosmeticChanges } from './cosmetic.js';
 import { hasMaintained, isAgentConstraint, keepMaintained, type Ownership, possibleState } from './maintained.js';
-import { settle } from './settle.js';
 
 /**
- * Make the configuration what drafts say it is to be. Nodes come and go with the cluster, so that
- * those no draft names stay.
- * @param part the objects that the drafts stand for
+ * Make the configuration match the drafts. Nodes are never deleted, because the cluster manages them.
+ * @param part the objects that the drafts replace
  */
 export function declare(workspace: Workspace, drafts: readonly PlacedDraft[], part: readonly ConfiguredObject[]): void {
   updateKeepingState(workspace, drafts, part, possibleState(workspace));
   workspace.edit((editor) => {
-    settle(workspace.base, editor.cib);
+    revertCosmeticChanges(workspace.base, editor.cib);
     return [];
   });
 }

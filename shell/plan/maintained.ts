@@ -59,7 +59,7 @@ export const isAgentConstraint = ({ name, id }: Element): boolean =>
  */
 type Owner = 'agent' | 'cluster' | 'shared';
 
-/** Who writes an attribute of a node, property set or primitive; undefined for the administrator alone. */
+/** The owner of an attribute of a node, property set or primitive; undefined if only administrators write it. */
 export type Ownership = (pair: Element) => Owner | undefined;
 
 const primitiveOf = ({ parent: set }: Element): Element | undefined =>
@@ -89,7 +89,7 @@ export function knownState(configuration: Configuration): Ownership {
 /** The properties that the cluster writes, such as its name. */
 export const clusterState: Ownership = (pair) => (CLUSTER_STATE.has(nameOf(pair)) ? 'shared' : undefined);
 
-/** Also the cluster's own, and what any other agent may have written with crm_attribute, judged by its place. */
+/** As `knownState`, plus the cluster's properties and attributes whose location suggests that an agent wrote them. */
 export function possibleState(configuration: Configuration): Ownership {
   const known = knownState(configuration);
   return (pair) => {

@@ -9,17 +9,17 @@ import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { sameOrder } from './children.js';
 
-/** What becomes of one object. */
+/** The planned change to one object. */
 export interface PlannedChange {
   readonly change: 'create' | 'update' | 'delete';
   readonly kind: string;
   readonly id: string;
   /** Its former id. */
   readonly renamedFrom?: string;
-  /** As crm syntax, or XML where that has no words for it. */
+  /** In crm syntax, or in XML if crm syntax cannot express it. */
   readonly before?: string;
   readonly after?: string;
-  /** The lines that go (`- …`) and come (`+ …`), in their order. */
+  /** The removed (`- …`) and added (`+ …`) lines, in order. */
   readonly lines: readonly string[];
 }
 
@@ -38,13 +38,13 @@ const MAX_DIFF_LINES = 200;
 
 /** The lines that only one side has; all lines, if the others do not keep their order. */
 function roughDiff(was: readonly string[], is: readonly string[]) {
-  const [old, made] = [new Set(was), new Set(is)];
+  const [old, current] = [new Set(was), new Set(is)];
   const isOrdered = sameOrder(
-    was.filter((line) => made.has(line)),
+    was.filter((line) => current.has(line)),
     is.filter((line) => old.has(line)),
   );
   return [
-    { added: false, removed: true, value: was.filter((line) => !isOrdered || !made.has(line)) },
+    { added: false, removed: true, value: was.filter((line) => !isOrdered || !current.has(line)) },
     { added: true, removed: false, value: is.filter((line) => !isOrdered || !old.has(line)) },
   ];
 }
@@ -58,15 +58,16 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
       added || removed ? value.map((line) => `${added ? '+' : '-'} ${line}`) : [],
     );
   };
-  const [old, made] = [new ConfigurationPrinter(before, secret), new ConfigurationPrinter(after, secret)];
+  const [old, current] = [new ConfigurationPrinter(before, secret), new ConfigurationPrinter(after, secret)];
   const known = new Map(old.objects.map((object) => [objectKey(object), object]));
-  const kept = new Set(made.objects.map(objectKey));
+  const kept = new Set(current.objects.map(objectKey));
   const isRenamePossible =
-    old.objects.some((each) => !kept.has(objectKey(each))) && made.objects.some((each) => !known.has(objectKey(each)));
+    old.objects.some((each) => !kept.has(objectKey(each))) &&
+    current.objects.some((each) => !known.has(objectKey(each)));
   const changes = isRenamePossible ? (await import('../../lib/editing/changes.js')).changedObjects(before, after) : [];
   const renames = renamesAmong(changes, known, kept);
   // A reference that follows a rename is no change of its own.
-  const meant = renames.size > 0 ? new Set(changes.map(objectKey)) : undefined;
+  const changedKeys = renames.size > 0 ? new Set(changes.map(objectKey)) : undefined;
   const renamed = new Set(renames.values());
   const gone = old.sorted(old.objects.filter((object) => !kept.has(objectKey(object)) && !renamed.has(object)));
   const planned = ({ kind, id }: ConfiguredObject, was: string | undefined, is: string | undefined): PlannedChange => ({
@@ -79,17 +80,17 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
   });
   return [
     ...gone.map((object) => planned(object, old.text(object), undefined)),
-    ...made.sorted().flatMap((object): PlannedChange[] => {
+    ...current.sorted().flatMap((object): PlannedChange[] => {
       const former = renames.get(objectKey(object));
-      if (former) return [{ ...planned(object, old.text(former), made.text(object)), renamedFrom: former.id }];
+      if (former) return [{ ...planned(object, old.text(former), current.text(object)), renamedFrom: former.id }];
       const was = known.get(objectKey(object));
-      if (was && (equal(was.element, object.element) || meant?.has(objectKey(object)) === false)) return [];
-      const [earlier, text] = [was && old.text(was), made.text(object)];
+      if (was && (equal(was.element, object.element) || changedKeys?.has(objectKey(object)) === false)) return [];
+      const [earlier, text] = [was && old.text(was), current.text(object)];
       const change = planned(object, earlier, text);
       const masked = was && secret ? changedSecrets(was, object, secret) : [];
       return earlier === text && masked.length === 0 ? [] : [{ ...change, lines: [...change.lines, ...masked] }];
     }),
-    ...made.competingSets.flatMap((sets) => reordering(old, sets)),
+    ...current.competingSets.flatMap((sets) => reordering(old, sets)),
   ];
 }
 
@@ -122,7 +123,7 @@ function reordering(old: ConfigurationPrinter, sets: readonly ConfiguredObject[]
   return id === undefined ? [] : [{ change: 'update', kind: (sets[0] as ConfiguredObject).kind.name, id, lines }];
 }
 
-/** By the key of a new object: the vanished one that it was. */
+/** Maps the key of each renamed object to its former version. */
 function renamesAmong(
   changes: readonly ObjectChange[],
   known: ReadonlyMap<string, ConfiguredObject>,
@@ -136,7 +137,7 @@ function renamesAmong(
   );
 }
 
-/** Without the backslash that joins a line to the next: it goes and comes with lines that stay. */
+/** Split into lines without continuation backslashes, which would make unchanged lines differ. */
 const linesOf = (text: string | undefined): string[] => text?.split(/ \\\n|\n/) ?? [];
 
 /** A created or deleted object is its statement, marked + or -. A changed one has a heading above its lines. */
@@ -153,7 +154,7 @@ export function planText(changes: readonly PlannedChange[], { state, id: heading
     .join('');
 }
 
-/** Without what the heading says, and without the first line if nothing else in it changed. */
+/** Remove the kind and id, which the heading shows, and the first line if nothing else in it changed. */
 function withoutNames(lines: readonly string[], kind: string, ids: ReadonlySet<string | undefined>): string[] {
   const parts = lines.map((line) => {
     const [, keyword, id, rest = ''] = /^. (\S+) (\S+?):?(?: (.*))?$/.exec(line) ?? [];

@@ -5,14 +5,14 @@ import { readSets, type SetWords } from './nvset.js';
 import { readOperations } from './operation.js';
 
 export interface ArgumentOptions {
-  /** Word that the first set may leave out. */
+  /** The keyword that may be omitted for the first set. */
   readonly implicit?: string;
   /** Operations are accepted too. */
   readonly operations?: boolean;
   readonly until?: readonly string[];
 }
 
-/** What most objects end in: attribute sets and operations, in any order. */
+/** Parse the end of most statements: attribute sets and operations, in any order. */
 export function readArguments(
   reader: Reader,
   reading: ParseContext,

@@ -2,24 +2,23 @@ import type { Element } from '../../cib/xml/element.js';
 import { ATTRIBUTE_SETS } from '../../lib/editing/elements.js';
 import { SET_WORDS } from './nvset.js';
 
-/** A word that no grammar has a meaning for, in the places where it is looked for here. */
+/** A name without a special meaning in the positions that are checked here. */
 const PLAIN_NAME = /^[A-Za-z_][A-Za-z0-9_.-]*$/;
-/** Nothing in it gets lost when it is quoted. */
+/** A value that survives quoting and parsing unchanged. */
 const PLAIN_VALUE = /^[^\\\n\r]*$/;
 
-/** Attributes that name something, and mean the same to crm syntax whatever they name. */
+/** Attributes that hold a name, whose value does not affect parsing. */
 const NAMING = new Set(['id', 'rsc', 'with-rsc', 'first', 'then', 'node', 'type']);
-/** Their values are spelt as the schema spells them. */
+/** The parser adapts the values of these attributes to the schema. */
 const ROLES = new Set(['role', 'target-role']);
-/** Objects of which there may be thousands, and what is in them. */
+/** Object types that can occur by the thousand. */
 const COMMON = new Set(['primitive', 'group', 'clone', 'rsc_location', 'rsc_colocation', 'rsc_order']);
 const CONTAINERS = new Set(['group', 'clone']);
 const INSIDE = new Set([...ATTRIBUTE_SETS, 'operations', 'op', 'nvpair']);
 
 /**
- * What an object's crm syntax depends on, apart from the names and values in it that are only passed
- * through: two objects that have it in common can both be said in crm syntax, or neither can.
- * Undefined for objects that are not that simple.
+ * A cache key for an object's structure, without names and values that are only passed through. Of two objects with
+ * the same key, crm syntax can express both or neither. Undefined for more complex objects.
  */
 export function equivalenceKey(object: Element): string | undefined {
   return COMMON.has(object.name) ? describe(object) : undefined;
@@ -31,7 +30,7 @@ function isMember({ name, parent, id = '' }: Element): boolean {
   return within && PLAIN_NAME.test(id) && !SET_WORDS.includes(id.toLowerCase());
 }
 
-/** Control characters, which no CIB holds, keep what is joined apart. */
+/** The separators are control characters, which a CIB cannot contain. */
 function describe(element: Element): string | undefined {
   const { flat, children } = element;
   let text = element.name;

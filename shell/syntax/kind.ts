@@ -4,35 +4,31 @@ import type { Reader } from '../grammar/reader.js';
 import type { PrintOptions } from './text.js';
 import type { Vocabulary } from './vocabulary.js';
 
-/** What reading crm syntax needs to know of the CIB and the host. */
+/** The information about the CIB and the host that the parser needs. */
 export interface ParseContext {
   readonly vocabulary: Vocabulary;
-  /** The provider meant by an OCF agent of that type when none is named. */
+  /** The default provider for an OCF agent type. */
   provider(type: string): string;
   /** Names of the configured nodes, sorted. */
   nodes(): readonly string[];
-  /** The object of this id, if there is one, belongs to the defaults of operations. */
+  /** Whether the id belongs to an existing set of operation defaults. */
   isOperationDefaults(id: string): boolean;
-  /** The primitive of this id, if there is one; to be looked at only. */
+  /** The existing primitive with this id. The caller must not modify it. */
   primitive?(id: string): Element | undefined;
   /** Gives the text of each object as it is configured now. */
   currentTexts?(): (kind: ObjectKind, id: string) => string | undefined;
-  /** Somebody types it as a command: options without a value are mistakes then. */
+  /** The statement is a command, not part of a file, so an option without a value is an error. */
   readonly typed?: boolean;
 }
 
-/** The way from a configured object to a command of crm syntax, and back. Its first word is the name of the kind. */
+/** The printer and parser for one kind of object. A statement starts with the kind's name. */
 export interface ObjectSyntax {
   readonly kind: ObjectKind;
-  /** Other words it may be read by. */
+  /** Alternative keywords. */
   readonly aliases?: readonly string[];
-  /** It takes at least so many words. */
-  readonly least: number;
-  /**
-   * The command as its parts: the head, then what stands on lines of its own. Undefined if crm
-   * syntax has no words for it.
-   */
+  readonly minArguments: number;
+  /** The statement's first line and continuation lines; undefined if crm syntax cannot express the element. */
   write(element: Element, writing: PrintOptions): string[] | undefined;
-  /** Read the words after the first. Resources that it holds come as elements named `REFERENCE`. */
+  /** Parse the words after the keyword. Members are returned as `REFERENCE` elements. */
   read(reader: Reader, reading: ParseContext): Element;
 }

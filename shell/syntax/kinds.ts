@@ -41,8 +41,7 @@ const byWord = new Map(
   SYNTAXES.flatMap((syntax) => [syntax.kind.name, ...(syntax.aliases ?? [])].map((word) => [word, syntax])),
 );
 
-/** What a command of crm syntax is about, by its first word. */
+/** The syntax for a statement's keyword. */
 export const syntaxOfWord = (word: string): ObjectSyntax | undefined => byWord.get(word);
 
-/** How objects of a kind are written and read. */
 export const syntaxOf = ({ name }: ObjectKind): ObjectSyntax => byWord.get(name) as ObjectSyntax;

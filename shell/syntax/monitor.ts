@@ -2,11 +2,11 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { sameInterval } from '../../lib/editing/interval.js';
 import type { Expectation } from '../grammar/expectation.js';
-import { free, fromWorld } from '../grammar/expectation.js';
+import { free, fromSources } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import { canonical, type Vocabulary } from './vocabulary.js';
 
-/** `monitor <resource>[:<role>] <interval>[:<timeout>]`: an operation of a resource that stands elsewhere. */
+/** `monitor <resource>[:<role>] <interval>[:<timeout>]`: adds an operation to a resource that is defined elsewhere. */
 export interface Monitor {
   readonly resource: string;
   readonly role?: string;
@@ -14,7 +14,7 @@ export interface Monitor {
   readonly timeout?: string;
 }
 
-const RESOURCE = fromWorld('<resource>[:<role>]', (world) => world.ids('primitive'));
+const RESOURCE = fromSources('<resource>[:<role>]', (sources) => sources.ids('primitive'));
 const INTERVAL = free('<interval>[:<timeout>]');
 
 function pair(reader: Reader, expectation: Expectation): [string, string | undefined] {

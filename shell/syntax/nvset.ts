@@ -20,7 +20,7 @@ export const SET_WORDS: readonly string[] = [
   'attributes',
 ];
 
-/** Which element each word of crm syntax stands for. */
+/** Maps keywords to XML element names. */
 export type SetWords = Readonly<Record<string, string>>;
 
 export const RESOURCE_SETS: SetWords = {
@@ -43,7 +43,7 @@ export function writePair(nvpair: Element, { paint, isReferredTo }: PrintOptions
   return name === undefined ? `@${reference}` : `@${reference}:${name}`;
 }
 
-/** What follows the word of a set: references, score, rules, pairs; each with a blank before it. */
+/** A set's references, score, rules and pairs, each with a leading space. */
 export function writeSetContent(set: Element, writing: PrintOptions): string {
   const { id = '' } = set;
   let text = writing.isReferredTo(id) ? ` ${pair('$id', id, writing.paint)}` : '';
@@ -64,11 +64,11 @@ export function writeSetContent(set: Element, writing: PrintOptions): string {
 export const writeSet = (word: string, set: Element, writing: PrintOptions): string =>
   writing.paint.keyword(word) + writeSetContent(set, writing);
 
-/** The word for an element, if it is one of these sets. */
+/** The keyword for an element, if it is one of these sets. */
 export const wordFor = (words: SetWords, element: string): string | undefined =>
   Object.keys(words).find((word) => words[word] === element);
 
-/** Parts for those children of an element that are sets. */
+/** One line for each of an element's attribute sets. */
 export function writeSets(element: Element, words: SetWords, writing: PrintOptions): string[] {
   return [...element.elements()].flatMap((child) => {
     const word = wordFor(words, child.name);
@@ -81,10 +81,10 @@ const ID_PAIR = /\$([^:=]+)(?::([^=]+))?=(.*)/s;
 const NAME_ONLY = /([^:=]+)/;
 
 export interface PairOptions {
-  /** Words that end the list; if there are none, a name without a value is no attribute. */
+  /** Keywords that end the list. If this is empty, every attribute needs a value. */
   readonly until?: readonly string[];
   /** A value must not be empty. */
-  readonly filled?: boolean;
+  readonly nonEmpty?: boolean;
 }
 
 /** Any number of `name=value`, `name`, `@id`, `@id:name`, `$id:name=value`, as nvpair elements. */
@@ -96,7 +96,7 @@ export function readPairs(reader: Reader, reading: ParseContext, set: string, op
     reader.expect(expectation);
     const { next } = reader;
     if (next === undefined || until.includes(next.toLowerCase())) return pairs;
-    const pair = readPair(reader, options.filled === true, until.length > 0);
+    const pair = readPair(reader, options.nonEmpty === true, until.length > 0);
     if (!pair) return pairs;
     if (ROLE_SETS.includes(set)) respellRole(pair, reading);
     pairs.push(pair);
@@ -111,7 +111,7 @@ function nvpair(attributes: Readonly<Record<string, string | undefined>>): Eleme
   return made;
 }
 
-/** Elsewhere, `role` is a parameter or node attribute, whose value is not ours to change. */
+/** In other sets, `role` is a parameter or node attribute, whose value must stay as written. */
 const ROLE_SETS = ['meta_attributes', 'op', 'rsc_defaults', 'op_defaults'];
 
 function respellRole(pair: Element, { vocabulary }: ParseContext): void {
@@ -120,7 +120,7 @@ function respellRole(pair: Element, { vocabulary }: ParseContext): void {
     pair.set('value', roleName(value, vocabulary));
 }
 
-function readPair(reader: Reader, filled: boolean, bare: boolean): Element | undefined {
+function readPair(reader: Reader, nonEmpty: boolean, bare: boolean): Element | undefined {
   const next = reader.next as string;
   // Otherwise the words of the comment would become attributes.
   if (next === '#') reader.fail('A comment needs a line of its own, before the statement');
@@ -137,7 +137,7 @@ function readPair(reader: Reader, filled: boolean, bare: boolean): Element | und
   if (equals > 0) {
     reader.any(NOTHING);
     const [name, value] = [next.slice(0, equals), next.slice(equals + 1)];
-    if (filled && value === '') reader.fail(`Empty value for ${name} is not allowed`, reader.at - 1);
+    if (nonEmpty && value === '') reader.fail(`Empty value for ${name} is not allowed`, reader.at - 1);
     return nvpair({ name, value });
   }
   const match = bare ? reader.take(NAME_ONLY, NOTHING) : undefined;
@@ -150,24 +150,24 @@ function readPair(reader: Reader, filled: boolean, bare: boolean): Element | und
  */
 export const attributeOf = (set: string, given: readonly Element[] = []): Expectation => ({
   title: '<attribute>=<value>',
-  complete(world, partial) {
+  complete(sources, partial) {
     const equals = partial.indexOf('=');
     if (equals < 0)
-      return world
+      return sources
         .attributes(set)
         .filter(({ text }) => !given.some((pair) => pair.get('name') === text))
         .map((name) => ({ ...name, text: `${name.text}=`, open: true }));
     const name = partial.slice(0, equals);
-    return world.values(set, name).map((value) => ({ ...value, text: `${name}=${value.text}` }));
+    return sources.values(set, name).map((value) => ({ ...value, text: `${name}=${value.text}` }));
   },
 });
 
-/** What follows the word of a set. With `orNothing`, an empty set is no set. */
+/** Parse a set after its keyword. With `omitEmpty`, returns undefined for an empty set. */
 export function readSetContent(
   reader: Reader,
   reading: ParseContext,
   element: string,
-  options: PairOptions & { readonly orNothing?: boolean } = {},
+  options: PairOptions & { readonly omitEmpty?: boolean } = {},
 ): Element | undefined {
   const set = new Element(element);
   const idspec = reader.next?.startsWith('$') ? reader.take(IDSPEC, NOTHING) : undefined;
@@ -179,13 +179,10 @@ export function readSetContent(
   if (score) set.set('score', numericScore(score[1] as string)?.[1] ?? (score[1] as string));
   for (const rule of readRules(reader, reading)) set.append(rule);
   for (const nvpair of readPairs(reader, reading, element, options)) set.append(nvpair);
-  return options.orNothing && set.flat.length === 0 && set.children.length === 0 ? undefined : set;
+  return options.omitEmpty && set.flat.length === 0 && set.children.length === 0 ? undefined : set;
 }
 
-/**
- * Sets, each after its word, appended to an element.
- * @param implicit word that may be left out of the first set
- */
+/** Parse attribute sets, and append them to an element. `implicit` is the keyword that the first set may omit. */
 export function readSets(
   reader: Reader,
   reading: ParseContext,
@@ -196,7 +193,7 @@ export function readSets(
   const names = Object.keys(words);
   const word = reader.keyword(...names);
   if (word === undefined && options.implicit !== undefined) {
-    const set = readSetContent(reader, reading, words[options.implicit] as string, { ...options, orNothing: true });
+    const set = readSetContent(reader, reading, words[options.implicit] as string, { ...options, omitEmpty: true });
     if (set) into.append(set);
   } else if (word !== undefined) {
     into.append(readSetContent(reader, reading, words[word] as string, options) as Element);

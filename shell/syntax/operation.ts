@@ -15,7 +15,6 @@ export function writeOperations(operations: Element, writing: PrintOptions): str
   if (reference) names += ` ${pair('$id-ref', reference, paint)}`;
   const lines = names ? [`${paint.keyword('operations')} ${names}`] : [];
   for (const child of operations.children) {
-    // A comment stands on its own line before the operation that it is in.
     if (child.kind === 'element') lines.push(...writeOperation(child, writing));
   }
   return lines;
@@ -30,7 +29,7 @@ function writeOperation(op: Element, writing: PrintOptions): string[] {
   return [words.join(' '), ...description(op, paint), ...writeSets(op, OPERATION_SETS, writing)];
 }
 
-const OPERATION_NAME: Expectation = { title: '<operation>', complete: (world) => world.operations() };
+const OPERATION_NAME: Expectation = { title: '<operation>', complete: (sources) => sources.operations() };
 
 /** `operations $id=…`, then any number of `op …`; all go into one `operations` element. */
 export function readOperations(reader: Reader, reading: ParseContext, into: Element): void {

@@ -1,4 +1,4 @@
-/** How parts of crm syntax, and of what else is shown, are marked on a terminal; plain text leaves them as they are. */
+/** Terminal highlighting for crm syntax, help and status. `PLAIN` leaves the text unchanged. */
 export interface Paint {
   keyword(text: string): string;
   id(text: string): string;
@@ -14,12 +14,12 @@ export interface Paint {
     /** The title. */
     topic(text: string): string;
     header(text: string): string;
-    /** A word that can be typed. */
+    /** Inline code. */
     keyword(text: string): string;
-    /** Whole lines that can be typed. */
+    /** A code block. */
     block(text: string): string;
   };
-  /** What is well, or is not. */
+  /** Colours by severity. */
   readonly state: {
     ok(text: string): string;
     warn(text: string): string;

@@ -1,4 +1,4 @@
-/** Shapes of words, each for the whole word. */
+/** Token patterns. The reader matches each against a whole word. */
 
 export const NAME = /([a-z0-9_#$-][^=]*)/i;
 export const RESOURCE = /([a-z_#$][^=]*)/i;

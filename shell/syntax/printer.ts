@@ -42,7 +42,7 @@ export class ConfigurationPrinter {
   private references: ReadonlySet<string> | undefined;
   private readonly reading: ParseContext;
   private readonly nodes: readonly string[];
-  /** Whether equivalent objects are what they were when written and read again. */
+  /** Results of the round-trip check, by equivalence key. */
   private readonly known = new Map<string, boolean>();
 
   constructor(
@@ -91,7 +91,7 @@ export class ConfigurationPrinter {
     return this.text(known?.kind === original.kind ? known : { ...original, element: normalized(original.element) });
   }
 
-  /** One command; XML where crm syntax cannot say all there is. */
+  /** An object's statement, in XML if crm syntax cannot express all of it. */
   text(object: ConfiguredObject, paint: Paint = PLAIN): string {
     if (secretFields(object.element, this.secret).length === 0) return this.written(object, object, paint);
     const element = maskedCopy(object.element, this.secret);
@@ -132,14 +132,14 @@ export class ConfigurationPrinter {
     return this.references;
   }
 
-  /** Those of one object, without its members. */
+  /** The referenced ids within one object, excluding its members. */
   private referredIn(element: Element): string[] {
     if (this.referredIds.size === 0) return [];
     const parts = element.elements().flatMap((child) => (MEMBERS.has(child.name) ? [] : [...child.walk()]));
     return parts.flatMap((part) => ownId(part) ?? []).filter((id) => this.referredIds.has(id));
   }
 
-  /** The parts of the command, if the object, written and read again, is what it was. */
+  /** The statement's lines, if parsing them yields the same object. */
   private expressibleParts(object: ConfiguredObject): string[] | undefined {
     const { kind, id, element } = object;
     const parts = this.parts(object, PLAIN);
@@ -159,7 +159,7 @@ export class ConfigurationPrinter {
     );
   }
 
-  /** Of objects that are alike, one is tried. */
+  /** Runs the round-trip check only once for each equivalence key. */
   private readsBackLikeEquivalents(object: ConfiguredObject, text: string): boolean {
     const key =
       this.isAmbiguous(object) || this.referredIn(object.element).length > 0
@@ -199,7 +199,7 @@ function collectReferences(element: Element, found: Set<string>): void {
   for (const child of element.children) if (child.kind === 'element') collectReferences(child, found);
 }
 
-/** The whole configuration, a command after the other, ending in a newline; '' if there is nothing. */
+/** The whole configuration in crm syntax, with a final newline unless it is empty. */
 export function showAll(cib: Element, secret?: RegExp, paint: Paint = PLAIN): string {
   const printer = new ConfigurationPrinter(cib, secret);
   return printer

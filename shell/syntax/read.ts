@@ -28,7 +28,7 @@ export function readObject(words: readonly Word[], reading: ParseContext): Draft
   if (!syntax) throw new SyntaxFault('Unknown command', words, 0, '');
   const reader = new Reader(words);
   reader.any({ title: keyword });
-  if (reader.left < syntax.least) reader.fail(`Expected at least ${syntax.least} arguments`, 0);
+  if (reader.left < syntax.minArguments) reader.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
   const element = syntax.read(reader, reading);
   reader.finish();
   return { kind: syntax.kind, element };
@@ -55,7 +55,7 @@ function readXml(words: readonly Word[], reading: ParseContext): DraftObject {
   }
 }
 
-/** Sets of defaults are shown without what they are in: it is told by what is there, or by the attributes. */
+/** Defaults are shown without their section, so infer it from the existing set or from the attribute names. */
 export function kindOfDefaults(
   set: Element,
   { isOperationDefaults, vocabulary }: ParseContext,
@@ -67,9 +67,9 @@ export function kindOfDefaults(
 }
 
 /**
- * Read a whole text of commands. Lines that start with `#` are comments on the command after them.
- * @param file names the text in errors
- * @throws CibError with line and column; what is wrong in other lines is in its details
+ * Parse a text of statements. A line that starts with `#` is a comment on the next statement.
+ * @param file the name to use in errors
+ * @throws CibError with line and column; its details list the errors in other lines
  */
 export function readText(text: string, reading: ParseContext, file?: string): PlacedDraft[] {
   const drafts: PlacedDraft[] = [];
@@ -124,7 +124,7 @@ function statementsIn(text: string): Statement[] {
   return statements;
 }
 
-/** Apart from indentation and continued lines. */
+/** Ignores indentation and line continuations. */
 function isSameText({ comments, line }: Statement, current: string | undefined): boolean {
   if (current === undefined) return false;
   const shown =
@@ -143,7 +143,7 @@ function nodesIn(statements: readonly Statement[], reading: ParseContext): strin
       const draft = /^(node|xml)\s/i.test(line.text) ? readObject(wordsOf(line.text), reading) : undefined;
       return (draft?.kind === NODE && draft.element.get('uname')) || [];
     } catch (error) {
-      // The statement is reported in its own turn.
+      // `readText` reports the error when it reaches this statement.
       if (error instanceof CibError) return [];
       throw error;
     }
@@ -171,7 +171,7 @@ function addMonitor(
   return element;
 }
 
-/** XML is one word: its quotes and spaces are its own. */
+/** XML is kept as one word, to preserve its quotes and spaces. */
 function wordsOf(line: string): Word[] {
   const start = /^xml\s+/i.exec(line)?.[0].length;
   if (start === undefined) return splitWords(line);

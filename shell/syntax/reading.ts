@@ -5,7 +5,7 @@ import { ConfigurationPrinter } from './printer.js';
 import { vocabularyOf } from './vocabulary.js';
 
 /** A text names the same few agents thousands of times, and each search reads directories. */
-function remembered(provider: (type: string) => string): (type: string) => string {
+function memoized(provider: (type: string) => string): (type: string) => string {
   const providers = new Map<string, string>();
   return (type) => {
     if (!providers.has(type)) providers.set(type, provider(type));
@@ -13,8 +13,8 @@ function remembered(provider: (type: string) => string): (type: string) => strin
   };
 }
 
-/** How to read what is to go into a configuration, as it is now. */
-export const readingFor = (
+/** The parse context for statements that are added to a workspace. */
+export const parseContextFor = (
   workspace: Workspace,
   /** Finds the provider of an OCF agent that was named by its type alone. */
   provider: (type: string) => string = () => 'heartbeat',
@@ -22,7 +22,7 @@ export const readingFor = (
   modern = false,
 ): ParseContext => ({
   vocabulary: vocabularyOf(workspace.cib.get('validate-with'), modern),
-  provider: remembered(provider),
+  provider: memoized(provider),
   nodes: () => workspace.nodes,
   primitive(id) {
     const found = workspace.findResource(id);

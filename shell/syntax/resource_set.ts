@@ -6,10 +6,10 @@ import type { ParseContext } from './kind.js';
 import { type PrintOptions, pair } from './text.js';
 import { canonical, roleName } from './vocabulary.js';
 
-/** What a resource in a set may be qualified with: `rsc:start` in orders, `rsc:Promoted` elsewhere. */
+/** The suffix of a resource in a set: `rsc:start` in orders, `rsc:Promoted` elsewhere. */
 export type Qualifier = 'action' | 'role';
 
-/** Not a set, but a mark: without it, two resources would be read as a plain constraint. */
+/** A marker that forces a set: without it, two resources would be parsed as a plain constraint. */
 const MARK = '_rsc_set_';
 const CLOSING: Record<string, string> = { '(': ')', '[': ']' };
 
@@ -18,7 +18,7 @@ export function writeResourceSets(
   constraint: Element,
   qualifier: Qualifier,
   writing: PrintOptions,
-  least: number,
+  maxPlainResources: number,
 ): string[] {
   const words: string[] = [];
   let count = 0;
@@ -38,10 +38,10 @@ export function writeResourceSets(
     if (open === '[' && sequential) words.push(pair('sequential', 'true', writing.paint));
     if (open) words.push(CLOSING[open] as string);
   }
-  return plain && count <= least ? [MARK, ...words] : words;
+  return plain && count <= maxPlainResources ? [MARK, ...words] : words;
 }
 
-/** Words to resource_set elements; a change of role or action starts a new set. */
+/** Parse words into resource_set elements. A change of role or action starts a new set. */
 export function readResourceSets(words: readonly Word[], qualifier: Qualifier, reading: ParseContext): Element[] {
   return new SetReader(separateBrackets(words), qualifier, reading).read();
 }

@@ -9,7 +9,7 @@ import { roleName } from './vocabulary.js';
 
 const OPERATORS = ['lt', 'gt', 'lte', 'gte', 'eq', 'ne'];
 const DATE_OPERATIONS = ['in_range', 'gt', 'lt', 'date_spec', 'spec', 'in'];
-/** How a date operation is written, and what it is called in the CIB. */
+/** Map date operations from the CIB's names to crm's keywords, and back. */
 const DATE_WORDS: Record<string, string> = { in_range: 'in', date_spec: 'spec' };
 const DATE_NAMES: Record<string, string> = { in: 'in_range', spec: 'date_spec' };
 /** `yearsdays` is how crmsh has always spelt it. */
@@ -77,11 +77,11 @@ const UNARY = /(defined|not_defined)/i;
 const ROLE = /\$?role=(.+)/i;
 const ATTRIBUTE: Expectation = {
   title: '<attribute>',
-  complete: (world) => [
+  complete: (sources) => [
     { text: '#uname', about: 'name of the node' },
     { text: '#kind', about: 'container or cluster' },
     { text: '#ra-version', about: 'version of the agent' },
-    ...world.nodeAttributes('instance_attributes').map((text) => ({ text })),
+    ...sources.nodeAttributes('instance_attributes').map((text) => ({ text })),
   ],
 };
 
@@ -137,7 +137,7 @@ export function numericScore(score: string): [name: 'score', value: string] | un
   return ['score', score.replace(/inf(inity)?/i, 'INFINITY')];
 }
 
-/** Where a score may stand, say so if the next word is one that lacks its colon, or the space after that. */
+/** Fail if the next word is a score that lacks its colon, or the space after it. */
 export function refuseBareScore(reader: Reader): void {
   const [score = '', ...rest] = reader.next?.split(':') ?? [];
   if (!numericScore(score) || rest[0] === '') return;
@@ -169,7 +169,7 @@ function readExpression(reader: Reader, reading: ParseContext): Element {
   if (match[2]) expression.set('type', match[2].toLowerCase());
   const value = reader.any({
     title: '<value>',
-    complete: (world) => (attribute === '#uname' ? world.nodes().map((text) => ({ text })) : []),
+    complete: (sources) => (attribute === '#uname' ? sources.nodes().map((text) => ({ text })) : []),
   });
   const indirect = /^([^\s{}]+)\{(\S+)\}$/.exec(value);
   expression.set('value', indirect?.[2] ?? value);

@@ -1,6 +1,6 @@
 import type { Element, Node } from '../../cib/xml/element.js';
 
-/** Finds the element that stands for another in a comparison; itself if none does. */
+/** Resolves a reference for a comparison, and returns any other element unchanged. */
 export type Resolve = (element: Element) => Element | undefined;
 
 /**
@@ -14,7 +14,7 @@ export function sameMeaning(a: Node, b: Node, resolve: Resolve): boolean {
   const left = resolved(a.children, resolve);
   const right = resolved(b.children, resolve);
   if (left.length !== right.length) return false;
-  // Nearly always the order is the same too, which is found out sooner than what belongs together.
+  // Fast path: the order is nearly always the same, so sorting is rarely needed.
   if (left.every((child, i) => sameMeaning(child, right[i] as Node, resolve))) return true;
   if (a.name === 'resource_set') return false;
   const [sortedLeft, sortedRight] = [sortedByKey(left), sortedByKey(right)];
@@ -29,7 +29,7 @@ function sameAttributes(a: Element, b: Element): boolean {
   return true;
 }
 
-/** The nodes themselves, unless one of them stands for another. */
+/** The nodes with references resolved. */
 function resolved(nodes: readonly Node[], resolve: Resolve): readonly Node[] {
   if (nodes.every((node) => node.kind !== 'element' || resolve(node) === node)) return nodes;
   return nodes.flatMap((node) => (node.kind === 'element' ? (resolve(node) ?? []) : node));

@@ -1,7 +1,7 @@
 import type { Element } from '../../cib/xml/element.js';
 import type { Paint } from './paint.js';
 
-/** What writing crm syntax needs to know beyond the element. */
+/** The context for printing an element in crm syntax. */
 export interface PrintOptions {
   readonly paint: Paint;
   /** Another element refers to this id, so that the id must be shown. */
@@ -10,7 +10,7 @@ export interface PrintOptions {
   readonly nodeCount: number;
 }
 
-/** Nearly every word is ASCII, for which the classes of Unicode need not be looked at. */
+/** Fast path: nearly every word is ASCII, which needs no Unicode classes. */
 const ASCII_BARE = /^[A-Za-z0-9_.-]+$/;
 const BARE = /^[\p{L}\p{N}_.-]+$/u;
 

@@ -10,9 +10,9 @@ export interface Vocabulary {
   readonly expressionTypes: readonly string[];
   /** Roles consist of acl_permission elements, users of acl_target. */
   readonly newAcls: boolean;
-  /** Promoted and Unpromoted are known. */
+  /** The schema has the roles Promoted and Unpromoted. */
   readonly promoted: boolean;
-  /** Where they are, their older names are not used any more. */
+  /** Replace Master and Slave with Promoted and Unpromoted. */
   readonly modern: boolean;
 }
 
@@ -51,7 +51,7 @@ export function vocabularyOf(schema: string | undefined, modern = false): Vocabu
   };
 }
 
-/** The listed spelling of a word, whatever its case. */
+/** Look up a word without regard to case, and return the listed spelling. */
 export const canonical = (word: string, list: readonly string[]): string | undefined =>
   list.find((known) => known.toLowerCase() === word.toLowerCase());
 

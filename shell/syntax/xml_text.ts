@@ -7,9 +7,8 @@ const escaped = (value: string): string =>
   value.replace(/[&<>"]|[^\u0020-\u007e]/gu, (char) => ENTITY[char] ?? `&#${char.codePointAt(0)};`);
 
 /**
- * Lines of an element in XML, indented by two blanks a level. crmsh prints what it has kept of the
- * document's white space, which is that after comments: an element that holds a comment is not
- * indented, but broken where the document is.
+ * An element as lines of XML, indented by two spaces per level. crmsh preserves the document's whitespace after
+ * comments, so an element that contains a comment is not indented, and has line breaks only there.
  */
 export function xmlLines(element: Element): string[] {
   let level = 0;

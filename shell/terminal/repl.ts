@@ -140,8 +140,8 @@ function stopPaste(session: Session, editor: Editor): void {
 
 /** Nobody can say any more what is to become of the edits: they are kept. */
 async function abandon(session: Session): Promise<number> {
-  const { keepEdits } = await import('../drafts/offer.js');
-  await keepEdits(session);
+  const { saveEdits } = await import('../drafts/offer.js');
+  await saveEdits(session);
   return HUNG_UP;
 }
 

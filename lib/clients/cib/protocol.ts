@@ -1,4 +1,4 @@
-import { LONGEST_RENAMES } from '../../../cib/merge/recorded.js';
+import { MAX_RENAMES_LENGTH } from '../../../cib/merge/recorded.js';
 import type { CallOptions, Note, Operation, Origin, Request, Version } from '../../../cib/operations/request.js';
 import { isPrivileged } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -129,7 +129,7 @@ function withNote(origin: Origin, header: unknown): Origin {
   const renames = isPrivileged(origin.user) ? optionalString(note, 'renames') : undefined;
   return {
     ...origin,
-    ...(renames && renames.length <= LONGEST_RENAMES && { renames }),
+    ...(renames && renames.length <= MAX_RENAMES_LENGTH && { renames }),
     ...(comment && { comment }),
     ...(shadow && { shadow }),
     ...(subcommand && { command: joinCommand(origin.command ?? origin.client, subcommand) }),

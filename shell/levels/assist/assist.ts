@@ -85,7 +85,7 @@ const WEAK_BOND = command({
       ['primitive', dummy, 'ocf:heartbeat:Dummy'],
       ['colocation', constraint, 'inf:', '(', ...ids, ')', dummy],
     ];
-    const reading = await session.readingOf(workspace);
+    const reading = await session.parseContextOf(workspace);
     workspace.edit((editor) => made.map((words) => create(editor, readObject(plainWords(words), reading))));
     return session.answer && { value: { constraint, dummy } };
   },

@@ -20,7 +20,7 @@ import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, checkCommitWords, commitWords, sayDeadline } from '../commit-words.js';
 import { cancelled, commitRequest, conflictPolicy, isInteractive, reviewerFor } from '../review.js';
-import { leaveFor, readShadow, SHADOW, withCluster } from './shadow.js';
+import { readShadow, SHADOW, switchCib, withCluster } from './shadow.js';
 
 /** An optional name of a copy, then options. A copy that is named like an option is still a copy. */
 function nameAnd(usage: string, options: readonly string[]): Grammar<CommitWords & { name: string | undefined }> {
@@ -72,7 +72,8 @@ export const COMMIT = command({
     }
     for (const warning of committed.warnings) session.say('warning', warning);
     // A rollback would leave the edits nowhere but in the journal.
-    if (session.temporaryShadow && isInUse(session, shadow) && !words.confirmWithin) await leaveFor(session, undefined);
+    if (session.temporaryShadow && isInUse(session, shadow) && !words.confirmWithin)
+      await switchCib(session, undefined);
     if (!session.openWorkspace?.isChanged) await session.useShadow(session.env['CIB_shadow']);
     session.say('info', `${session.command}: committed '${name}' shadow CIB to the cluster`);
     if (committed.revision !== undefined) sayDeadline(session, words);

@@ -1,11 +1,11 @@
-/** `cib log` for people and for scripts. */
+/** The text output of `cib log`. */
 import type { Session } from '../../session.js';
 import { table } from '../../terminal/table.js';
 import type { LoggedChange, LoggedObject } from './log.js';
 
 const MARKS = { create: '+', update: '~', delete: '-' } as const;
 
-/** Objects that are named before the rest is counted. */
+/** The maximum number of objects listed by name. */
 const NAMED_OBJECTS = 8;
 
 const objectText = ({ change, id, name = id, renamedFrom }: LoggedObject): string =>

@@ -8,7 +8,7 @@ import type { PastChange } from '../../../lib/editing/journal/objects.js';
 import { readJournal, revisionOf } from '../../../lib/editing/journal/past.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
-import { free, fromWorld } from '../../grammar/expectation.js';
+import { free, fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { loadTables } from '../../terminal/table.js';
@@ -16,33 +16,33 @@ import { secretNames } from '../secrets.js';
 import { logText } from './log-text.js';
 
 const DEFAULT_COUNT = 20;
-const OBJECT = fromWorld('<id>', (world) => world.ids());
+const OBJECT = fromSources('<id>', (sources) => sources.ids());
 
 export interface LoggedObject {
   readonly change: 'create' | 'update' | 'delete';
   readonly kind: string;
   readonly id: string;
-  /** Of a node, whose id is usually a number. */
+  /** A node's name, since its id is usually a number. */
   readonly name?: string;
   readonly renamedFrom?: string;
 }
 
 export interface LoggedChange {
-  /** Version it led to, `admin_epoch.epoch.num_updates`. */
+  /** The resulting version: `admin_epoch.epoch.num_updates`. */
   readonly revision: string;
   /** ISO 8601, UTC. */
   readonly time: string;
   readonly user: string;
   readonly client: string;
   readonly command?: string;
-  /** Where it was made. */
+  /** The node on which the change was made. */
   readonly node?: string;
   readonly comment?: string;
   readonly shadow?: string;
   readonly objects?: readonly LoggedObject[];
-  /** In one object's history: the lines that went and came. */
+  /** In one object's history: the removed and added lines. */
   readonly lines?: readonly string[];
-  /** Of a `commit confirm` that awaits confirmation: ISO 8601, UTC. */
+  /** The deadline of a pending `commit confirm`: ISO 8601, UTC. */
   readonly deadline?: string;
   /** Why its rollback failed, until that is dismissed. */
   readonly rollbackFailure?: string;

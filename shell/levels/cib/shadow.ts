@@ -3,17 +3,17 @@ import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { shadowFile } from '../../../lib/clients/cib/shadow.js';
 import type { Shadow } from '../../../lib/editing/shadow/store.js';
-import { fromWorld } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
 import { runTool } from '../../tool.js';
 
 /** Names that the prompt uses for other things. */
 const RESERVED = ['live', '@tmp@'];
 
-export const SHADOW = fromWorld('<shadow>', (world) => world.shadows());
-export const SHADOW_OR_LIVE = fromWorld('<shadow>|live', (world) => ['live', ...world.shadows()]);
+export const SHADOW = fromSources('<shadow>', (sources) => sources.shadows());
+export const SHADOW_OR_LIVE = fromSources('<shadow>|live', (sources) => ['live', ...sources.shadows()]);
 
-/** @throws CibError if a shadow copy cannot be called that */
+/** @throws CibError if the name is invalid for a shadow copy */
 export function checkName(name: string): string {
   if (!/^[^\s/'"`$&|;<>()*?[\]{}!~\\]+$/.test(name)) throw new CibError('EINVAL', `Bad filename: ${name}`);
   return name;
@@ -42,8 +42,8 @@ export async function readShadow(session: Session, name = session.env['CIB_shado
   return new ShadowStore(name, session.env).read();
 }
 
-/** Go over to another CIB. A copy without a name is of no use once it is left. */
-export async function leaveFor(session: Session, other: string | undefined): Promise<void> {
+/** Switch to another CIB, and delete the current shadow copy if it is temporary. */
+export async function switchCib(session: Session, other: string | undefined): Promise<void> {
   const name = session.env['CIB_shadow'];
   await session.useShadow(other);
   if (!session.temporaryShadow || !name || name === other) return;
@@ -59,7 +59,7 @@ export function mustExist(name: string, { env }: Session): void {
   }
 }
 
-/** Run `crm_shadow` in this process. @returns what it printed @throws CibError with what it complained of */
+/** Run `crm_shadow` in this process. @returns its stdout @throws CibError with its stderr */
 export async function crmShadow(session: Session, args: readonly string[], failure: string): Promise<string> {
   const { status, output, complaints } = await runTool(session, 'crm_shadow', ['--batch', ...args]);
   if (status !== 0 && !(args.includes('--diff') && status === 1)) {

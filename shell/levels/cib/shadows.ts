@@ -6,7 +6,7 @@ import { choice, many, optional, sequence, word } from '../../grammar/argument.j
 import { type Expectation, FILE, free } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
-import { checkName, checkNewName, crmShadow, leaveFor, mustExist, SHADOW, SHADOW_OR_LIVE } from './shadow.js';
+import { checkName, checkNewName, crmShadow, mustExist, SHADOW, SHADOW_OR_LIVE, switchCib } from './shadow.js';
 
 const info = ({ command }: Session, text: string): { messages: Message[] } => ({
   messages: [{ level: 'info', text: `${command}: ${text}` }],
@@ -33,7 +33,7 @@ export const NEW = command({
     const shadow = name === undefined ? `crmsh_${process.pid}_${session.now().getTime()}` : checkNewName(name);
     const how = words.includes('empty') ? '--create-empty' : '--create';
     await crmShadow(session, [how, shadow, ...(force ? ['--force'] : [])], `failed to create ${shadow} shadow CIB`);
-    await leaveFor(session, shadow);
+    await switchCib(session, shadow);
     session.temporaryShadow = name === undefined;
     return info(session, `${shadow} shadow CIB created`);
   },
@@ -48,7 +48,7 @@ export const USE = command({
   async run({ name }, session) {
     const shadow = name === 'live' ? undefined : name;
     if (shadow !== undefined) mustExist(checkName(shadow), session);
-    await leaveFor(session, shadow);
+    await switchCib(session, shadow);
     return undefined;
   },
 });
@@ -104,7 +104,7 @@ export const IMPORT = command({
       );
     }
     await store.write(serializePretty(cib), undefined);
-    await leaveFor(session, shadow);
+    await switchCib(session, shadow);
     session.temporaryShadow = false;
     return undefined;
   },

@@ -39,7 +39,7 @@ export const SHOW = command({
   render: { xml: (value) => (typeof value === 'string' ? [] : definitions(value)) },
 });
 
-/** A word that may stand before others. */
+/** An optional leading keyword. */
 function optionalWord(name: string) {
   const grammar = choice(name);
   return { usage: `[${name}]`, read: (reader: Parameters<typeof grammar.read>[0]) => reader.keyword(name) };

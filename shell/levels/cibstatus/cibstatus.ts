@@ -9,7 +9,7 @@ import { ELEMENT, Elements, elements } from '../../answer/elements.js';
 import { either, flag, list, object, text } from '../../answer/shape.js';
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
 import { choice, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
-import { type Expectation, FILE, fromWorld, oneOf } from '../../grammar/expectation.js';
+import { type Expectation, FILE, fromSources, oneOf } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
 import { isBoolean } from '../../preferences/preference.js';
 import { remarks, succeeded } from '../../result.js';
@@ -21,10 +21,10 @@ import { draftOf, inject, load, pathOf, QUORUM_CHANGE, readCib, setQuorum } from
 
 const SOURCE: Expectation = {
   title: '<file>|shadow:<cib>|live',
-  complete: (world, partial) => [
+  complete: (sources, partial) => [
     { text: 'live' },
-    ...world.shadows().map((name) => ({ text: `shadow:${name}` })),
-    ...(FILE.complete?.(world, partial) ?? []),
+    ...sources.shadows().map((name) => ({ text: `shadow:${name}` })),
+    ...(FILE.complete?.(sources, partial) ?? []),
   ],
 };
 
@@ -147,7 +147,7 @@ const TICKET = command({
   name: 'ticket',
   summary: 'Set the simulated state of a ticket',
   grammar: sequence({
-    ticket: word(fromWorld('<ticket>', (world) => world.tickets())),
+    ticket: word(fromSources('<ticket>', (sources) => sources.tickets())),
     state: choice('grant', 'revoke', 'standby', 'activate'),
   }),
   skill: 'expert',

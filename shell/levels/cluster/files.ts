@@ -83,7 +83,7 @@ export const COPY = command({
 
 const NODE_OR_CHECKSUM: Expectation = {
   title: '<node>',
-  complete: (world) => ['--checksum', ...world.nodes()].map((text) => ({ text })),
+  complete: (sources) => ['--checksum', ...sources.nodes()].map((text) => ({ text })),
 };
 
 /** `[--checksum] [<node> ...]` */

@@ -35,9 +35,9 @@ interface Applied {
 type Result = CommandResult<Applied>;
 
 /** Exit status of a plan that would change something. */
-const CHANGES = 2;
+const EXIT_CHANGES = 2;
 
-const APPLIED: Grammar<Apply> = {
+const GRAMMAR: Grammar<Apply> = {
   usage: '<file> [--plan] [--test <file>] [<selector> ...]',
   read(reader) {
     const words: string[] = [];
@@ -69,7 +69,7 @@ export const APPLY = command({
     '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if verification would refuse them. ' +
     'With --test, the result must also pass the failover tests in that file.',
   examples: ['apply cluster.crm', 'apply cluster.crm --plan', 'apply web.crm type:location'],
-  grammar: APPLIED,
+  grammar: GRAMMAR,
   skill: 'administrator',
   edits: (words) => !words.includes('--plan'),
   async run(request, session) {
@@ -98,7 +98,7 @@ async function applied(session: Session, { file, plan, test, selectors }: Apply)
   const workspace = await session.workspace();
   const text = await contentOf(file);
   const xml = /^\s*</.test(text);
-  const drafts = draftsIn(text, file, xml, await session.readingOf(workspace));
+  const drafts = draftsIn(text, file, xml, await session.parseContextOf(workspace));
   await maskAsInSnapshot(session, workspace.base, drafts);
   refuseEmpty(session, drafts, file);
   const { declare } = await import('../../plan/declare.js');
@@ -129,7 +129,9 @@ async function planned(
   if (errors.length > 0) return { value: { changes, applied: false }, messages, failed: true };
   if (accepted || session.options.force) await test?.(workspace.cib, client);
   const value = { changes, impact: await impactNow(session), applied: false };
-  return accepted || session.options.force ? { value, messages, status: CHANGES } : { value, messages, failed: true };
+  return accepted || session.options.force
+    ? { value, messages, status: EXIT_CHANGES }
+    : { value, messages, failed: true };
 }
 
 async function committed(

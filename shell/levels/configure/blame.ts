@@ -5,7 +5,7 @@ import { noSuchObject } from '../../../lib/editing/objects.js';
 import { Configuration } from '../../../lib/editing/workspace/configuration.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { word } from '../../grammar/argument.js';
-import { fromWorld } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { loadTables, table } from '../../terminal/table.js';
 import { journalOf } from '../cib/log.js';
@@ -16,7 +16,7 @@ export const BLAME = command({
   summary: 'Show the last change to each part of an object, with user and time',
   help: 'Shows the committed object, and follows it across renames. Limited to the changes that are still in the journal. `cib show` shows the configuration at a revision, and `cib undo` reverts its change.',
   examples: ['blame vip'],
-  grammar: word(fromWorld('<id>', (world) => world.ids())),
+  grammar: word(fromSources('<id>', (sources) => sources.ids())),
   async run(id, session) {
     const secret = await secretNames(session);
     const journal = await readJournal(await journalOf(session), {}, secret);

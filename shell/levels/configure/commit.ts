@@ -8,13 +8,13 @@ import { type CommitWords, checkCommitWords, commitWords, sayDeadline } from '..
 import { conflictPolicy, Declined, isInteractive, reviewerFor } from '../review.js';
 
 interface CommitRequest extends CommitWords {
-  /** Whatever it interrupts. */
+  /** The user has already accepted any interruption of resources. */
   readonly agreed?: boolean;
 }
 
 /**
- * Check the edits and write them. Errors stop it unless forced; on a terminal the user is asked.
- * @returns whether the CIB is now what was wanted
+ * Verify and commit the edits. Errors stop the commit unless it is forced, or confirmed on a terminal.
+ * @returns whether it succeeded
  */
 export async function commitEdits(session: Session, request: CommitRequest): Promise<boolean> {
   const workspace = await session.workspace({ showsConflicts: false });
@@ -38,7 +38,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
     });
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    await tell(session, error);
+    await reportFailure(session, error);
     return false;
   }
   for (const callback of session.onCommit.values()) callback();
@@ -51,11 +51,11 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
 }
 
 async function forgetDraft(session: Session): Promise<void> {
-  const { forgetEdits } = await import('../../drafts/offer.js');
-  await forgetEdits(session);
+  const { discardSavedEdits } = await import('../../drafts/offer.js');
+  await discardSavedEdits(session);
 }
 
-async function tell(session: Session, error: CibError): Promise<void> {
+async function reportFailure(session: Session, error: CibError): Promise<void> {
   if (error instanceof Declined) return;
   const { Conflicting } = await import('../../../lib/editing/workspace/merge-conflict.js');
   if (!(error instanceof Conflicting)) {

@@ -119,8 +119,8 @@ export const CONFIGURE = level({
       throw error;
     }
     if (session.canAsk && !session.openWorkspace?.isChanged) {
-      const { offerEdits } = await import('../../drafts/offer.js');
-      await offerEdits(session);
+      const { reportSavedEdits } = await import('../../drafts/offer.js');
+      await reportSavedEdits(session);
     }
   },
   leave,
@@ -139,10 +139,10 @@ async function leave(session: Session, passing: boolean, agreed = false): Promis
       ok = await commitEdits(session, { force: session.options.force, agreed });
       if (ok && session.options.wait) ok = await (await import('../../wait.js')).awaitGoals(session);
     }
-    // Not committed, whether on purpose or by mistake: nothing typed is lost.
+    // Save the edits as a draft, whether the commit was declined or failed.
     if (asks && session.openWorkspace?.isChanged) {
-      const { keepEdits } = await import('../../drafts/offer.js');
-      await keepEdits(session);
+      const { saveEdits } = await import('../../drafts/offer.js');
+      await saveEdits(session);
     }
   }
   session.dropWorkspace();

@@ -12,7 +12,7 @@ import { dropTemplateCopies, ownOperations } from '../../../lib/editing/workspac
 import type { Remark } from '../../../lib/editing/workspace/remove.js';
 import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import { many, word } from '../../grammar/argument.js';
-import { fromWorld } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 
 const ALWAYS = ['start', 'stop'];
@@ -25,7 +25,7 @@ export const DEFAULT_TIMEOUTS = command({
   summary: 'Set operation timeouts to the values that the agent advises',
   help: 'Missing operations are added with their advised timeouts.',
   examples: ['default-timeouts vip web'],
-  grammar: many(word(fromWorld('<primitive>', (world) => world.ids('primitive'))), 1),
+  grammar: many(word(fromSources('<primitive>', (sources) => sources.ids('primitive'))), 1),
   async run(ids, session) {
     const workspace = await session.workspace();
     const messages: Message[] = [];

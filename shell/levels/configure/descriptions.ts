@@ -1,4 +1,4 @@
-/** What help says of the commands that make objects, by their words. */
+/** Help texts for the commands that define objects, by keyword. */
 export interface Description {
   readonly summary: string;
   readonly usage: string;

@@ -15,7 +15,7 @@ export const EDIT = command({
     }
     const workspace = await session.workspace();
     const excerpt = await excerptOf(session, workspace, selectors);
-    // Values of passwords and the like are shown: what is not in the text would be lost.
+    // Secrets are not masked, because the edited text replaces the objects.
     return (await editExcerpt(session, excerpt)) ? undefined : { failed: true };
   },
 });

@@ -12,19 +12,19 @@ import { selectShown } from './selection.js';
 import { shownText } from './show.js';
 import { xmlOf } from './xml.js';
 
-/** A part of the configuration as text that can be changed and taken back. */
+/** A part of the configuration as editable text. */
 export interface Excerpt {
   readonly text: string;
   readonly xml: boolean;
-  /** Make the configuration say what the text, as changed, says. @throws CibError with line and column */
+  /** Stage the edited text. @throws CibError with line and column */
   take(changed: string): void;
 }
 
-/** @param words selectors, after `xml` if it is to be XML */
+/** @param words selectors, optionally preceded by `xml` */
 export async function excerptOf(session: Session, workspace: Workspace, words: readonly string[]): Promise<Excerpt> {
   const xml = words[0] === 'xml';
   const selectors = xml ? words.slice(1) : words;
-  const reading = await session.readingOf(workspace);
+  const reading = await session.parseContextOf(workspace);
   const text = xml ? xmlOf(workspace, selectors) : await shownText(session, workspace, selectors);
   const draftsOf = (version: string) => (xml ? draftsOfXml(version) : readText(version, reading));
   return {
@@ -64,7 +64,7 @@ function parsed(text: string, place: CibError['place']): Element {
   }
 }
 
-/** Objects of a CIB in XML, those inside others left in them. @throws CibError if it is no CIB */
+/** The top-level objects in a CIB's XML, with their members nested. @throws CibError if the root is not `cib` */
 export function draftsOfXml(text: string, place: CibError['place'] = {}): PlacedDraft[] {
   const root = parsed(text, place);
   if (root.name !== 'cib') throw new CibError('EINVAL', 'not a CIB', place);

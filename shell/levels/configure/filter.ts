@@ -24,9 +24,9 @@ export const FILTER = command({
       maxBuffer: MAX_INPUT_BYTES,
     });
     if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOBUFS') throw tooLarge(program);
-    // A program need not read what it gets.
-    const wrong = error && (error as NodeJS.ErrnoException).code !== 'EPIPE' ? `: ${error.message}` : '';
-    if (wrong || status !== 0) throw new CibError('error', `${program} failed${wrong}`);
+    // The program may exit without reading its input.
+    const reason = error && (error as NodeJS.ErrnoException).code !== 'EPIPE' ? `: ${error.message}` : '';
+    if (reason || status !== 0) throw new CibError('error', `${program} failed${reason}`);
     if (stdout !== excerpt.text) excerpt.take(stdout);
     return undefined;
   },

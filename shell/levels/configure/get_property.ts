@@ -8,7 +8,7 @@ import { many, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { isBoolean } from '../../preferences/preference.js';
 
-const TRUTH = ['-t', '--true'];
+const BOOLEAN_FLAGS = ['-t', '--true'];
 
 export const PROPERTY_LIST = {
   output: list('property', object({ name: text(), value: maybe(text('Absent when only listing properties')) })),
@@ -23,10 +23,10 @@ export const GET_PROPERTY = command({
     'Shows the default if the property is not set. -t normalizes the value to true or false (false if there is no ' +
     'value). Without a name, lists the properties.',
   examples: ['get_property stonith-enabled', 'get_property -t maintenance-mode'],
-  grammar: many(word({ title: '[-t] <option>', complete: (world) => world.attributes('property') })),
+  grammar: many(word({ title: '[-t] <option>', complete: (sources) => sources.attributes('property') })),
   async run(words, session) {
-    const names = words.filter((text) => !TRUTH.includes(text));
-    const truth = words.length > names.length;
+    const names = words.filter((text) => !BOOLEAN_FLAGS.includes(text));
+    const asBoolean = words.length > names.length;
     if (names.length === 0) {
       const known = CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, ...(alias ? [alias] : [])]);
       return { value: known.sort().map((name) => ({ name })) };
@@ -37,8 +37,8 @@ export const GET_PROPERTY = command({
       const option = CLUSTER_OPTIONS.options.find((known) => known.name === name || known.alias === name);
       const otherName = option?.name === name ? option.alias : option?.name;
       const found = values?.get(name) ?? values?.get(otherName ?? name) ?? option?.default;
-      if (found === undefined && !truth) throw new CibError('ENXIO', `${name}: Property not set`);
-      return { name, value: truth ? canonical(found) : found };
+      if (found === undefined && !asBoolean) throw new CibError('ENXIO', `${name}: Property not set`);
+      return { name, value: asBoolean ? canonical(found) : found };
     });
     return { value };
   },

@@ -16,7 +16,7 @@ export const EFFECT_OUTPUT: Shape = object({
   interrupts: flag('A running resource is interrupted'),
 });
 
-/** What a change would set going. */
+/** The actions that a change would cause. */
 export const IMPACT_OUTPUT: Shape = object({
   effects: list('effect', EFFECT_OUTPUT),
   interrupts: flag('A running resource is interrupted, or a node is fenced'),

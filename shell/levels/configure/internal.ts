@@ -4,11 +4,11 @@ import { many, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
 
-/** What crmsh has for its own tests: listed nowhere, and needed by scripts that drive it. */
+/** crmsh's hidden test commands, which some scripts depend on. */
 
 const words = many(word(free('<word>')));
 
-const inner = (name: string, summary: string, run: Command<string[]>['run']): Command<string[]> =>
+const hiddenCommand = (name: string, summary: string, run: Command<string[]>['run']): Command<string[]> =>
   command({
     name,
     summary,
@@ -20,13 +20,13 @@ const inner = (name: string, summary: string, run: Command<string[]>['run']): Co
   });
 
 export const INTERNAL: readonly Command[] = [
-  inner('_regtest', 'Internal command for regression tests', () => undefined),
-  inner('_test', 'Check the staged configuration for consistency', () => undefined),
-  inner('_objects', 'List the ids of objects', async (_, session) => {
+  hiddenCommand('_regtest', 'Internal command for regression tests', () => undefined),
+  hiddenCommand('_test', 'Check the staged configuration for consistency', () => undefined),
+  hiddenCommand('_objects', 'List the ids of objects', async (_, session) => {
     const workspace = await session.workspace();
     return { value: workspace.objects.map(({ id }) => id) };
   }),
-  inner('_keywords', 'List the object types', () => ({
+  hiddenCommand('_keywords', 'List the object types', () => ({
     value: OBJECT_KINDS.map(({ name }) => name).sort(),
   })),
 ];

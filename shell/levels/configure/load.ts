@@ -100,7 +100,7 @@ async function put(
   keepsState: boolean,
 ): Promise<void> {
   const { xml, method, file } = load;
-  const drafts = draftsIn(text, file, xml, await session.readingOf(workspace));
+  const drafts = draftsIn(text, file, xml, await session.parseContextOf(workspace));
   await maskAsInSnapshot(session, workspace.base, drafts);
   if (method !== 'update') refuseEmpty(session, drafts, file);
   const part = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
@@ -146,7 +146,7 @@ async function download(url: string): Promise<string> {
   return new TextDecoder().decode(Buffer.concat(chunks));
 }
 
-/** Objects that a text of crm syntax or XML is about. @throws CibError with the place in the file */
+/** Parse the objects in a text of crm syntax or XML. @throws CibError with the position in the file */
 export const draftsIn = (
   text: string,
   file: string,

@@ -10,7 +10,7 @@ import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { Session } from '../../session.js';
 import { checkSettings } from '../review.js';
 
-/** It is wrong whatever follows. */
+/** Whether no later statement can fix the finding. */
 const isMistake = ({ level, hint, isIncomplete }: CheckFinding): boolean =>
   !isIncomplete && (level === 'error' || hint !== undefined);
 

@@ -3,15 +3,15 @@ import { positionOf } from '../../../cib/xml/element.js';
 import { constraintsOn } from '../../../lib/editing/workspace/constraints.js';
 import { isOnlyMember } from '../../../lib/editing/workspace/remove.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
-import { type Expectation, fromWorld } from '../../grammar/expectation.js';
+import { type Expectation, fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 
-const GROUP = fromWorld('<group>', (world) => world.ids('group'));
-const FREE = fromWorld('<primitive>', (world) =>
-  world.idsWhere(({ name, parent }) => name === 'primitive' && parent?.name === 'resources'),
+const GROUP = fromSources('<group>', (sources) => sources.ids('group'));
+const FREE = fromSources('<primitive>', (sources) =>
+  sources.idsWhere(({ name, parent }) => name === 'primitive' && parent?.name === 'resources'),
 );
 const memberOf = (group: string): Expectation =>
-  fromWorld('<primitive>', (world) => world.idsWhere(({ parent }) => parent?.id === group));
+  fromSources('<primitive>', (sources) => sources.idsWhere(({ parent }) => parent?.id === group));
 
 const argumentsFor = (members: Expectation, primitives: Expectation) =>
   sequence({

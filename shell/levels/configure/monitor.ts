@@ -6,7 +6,7 @@ import { command } from '../../level.js';
 import { type Monitor, newMonitor, readMonitor } from '../../syntax/monitor.js';
 import { vocabularyOf } from '../../syntax/vocabulary.js';
 
-const MONITORED: Grammar<Monitor> = {
+const GRAMMAR: Grammar<Monitor> = {
   usage: '<resource>[:<role>] <interval>[:<timeout>]',
   read: (reader, session) => readMonitor(reader, vocabularyOf(session.openWorkspace?.cib.get('validate-with'))),
 };
@@ -16,7 +16,7 @@ export const MONITOR = command({
   summary: 'Add a monitor operation to a resource',
   help: 'The cluster checks the primitive at this interval, and recovers it if the check fails or times out.\n\nA monitor without a role does not check a promoted instance. Add one for Promoted, with a different interval.',
   examples: ['monitor vip 10s:20s', 'monitor drbd:Promoted 9s'],
-  grammar: MONITORED,
+  grammar: GRAMMAR,
   isStatement: true,
   async run(monitor, session) {
     const { resource } = monitor;

@@ -20,30 +20,30 @@ import { clearRedundant, type Redundant, redundantMaintenance } from '../redunda
 import { DESCRIPTIONS } from './descriptions.js';
 import { GET_PROPERTY, PROPERTY_LIST } from './get_property.js';
 
-/** The commands that make objects: one for each kind, read by the kind's own grammar. */
+/** The commands that define objects: one for each kind, parsed by that kind's grammar. */
 
-const NOWHERE: ParseContext = {
+const DEFAULT_CONTEXT: ParseContext = {
   vocabulary: vocabularyOf(undefined),
   provider: () => 'heartbeat',
   nodes: () => [],
   isOperationDefaults: () => false,
 };
 
-const readingOf = (session: Session): ParseContext => ({ ...(session.reading ?? NOWHERE), typed: true });
+const parseContextOf = (session: Session): ParseContext => ({ ...(session.reading ?? DEFAULT_CONTEXT), typed: true });
 
-interface Typed extends DraftObject {
+interface Statement extends DraftObject {
   /** The arguments. */
   readonly words: readonly string[];
 }
 
-const drafted = (syntax: ObjectSyntax, usage: string): Grammar<Typed> => ({
+const statementGrammar = (syntax: ObjectSyntax, usage: string): Grammar<Statement> => ({
   usage,
   read(reader, session) {
     const first = reader.next;
     const body = first?.startsWith('id=') ? withoutPrefix(reader) : reader;
-    const short = body.left < syntax.least;
+    const short = body.left < syntax.minArguments;
     const element = readWhole(body, syntax, session, short);
-    if (short) body.fail(`Expected at least ${syntax.least} arguments`, 0);
+    if (short) body.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
     if (body !== reader) {
       body.finish();
       reader.rest();
@@ -52,12 +52,12 @@ const drafted = (syntax: ObjectSyntax, usage: string): Grammar<Typed> => ({
   },
 });
 
-/** Too short a line is read all the same, so that completion learns what could follow; its fault is that it is short. */
+/** A line with too few words is still parsed, for its completions. Its error then reports the missing arguments. */
 function readWhole(reader: Reader, syntax: ObjectSyntax, session: Session, short: boolean): Element {
   try {
-    return syntax.read(reader, readingOf(session));
+    return syntax.read(reader, parseContextOf(session));
   } catch (error) {
-    if (short && error instanceof SyntaxFault) reader.fail(`Expected at least ${syntax.least} arguments`, 0);
+    if (short && error instanceof SyntaxFault) reader.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
     throw error;
   }
 }
@@ -78,9 +78,9 @@ const OBJECT_COMMANDS: readonly Command[] = SYNTAXES.map((syntax) => {
     name: kind.name,
     ...(aliases ? { aliases } : {}),
     ...about,
-    grammar: drafted(syntax, usage),
+    grammar: statementGrammar(syntax, usage),
     isStatement: true,
-    async run(draft: Typed, session: Session) {
+    async run(draft: Statement, session: Session) {
       if (kind === MASTER) session.say('warning', `"ms" is deprecated. Please use "clone ${asClone(draft.words)}"`);
       const { completeObject } = await import('../../agents/complete.js');
       await completeObject(draft.element, session, await session.workspace());
@@ -106,7 +106,7 @@ async function putDraft(typed: DraftObject, session: Session): Promise<undefined
   if (drafts.length > 1 && workspace.findResource(id))
     throw new CibError('EEXIST', `${id}: id is already in use`, { object: id });
   for (const draft of drafts) await checkSupport(draft, workspace);
-  const cleared = await overridden(typed, session, workspace);
+  const cleared = await conflictingMaintenance(typed, session, workspace);
   const createAll = (editor: ConfigurationEditor) =>
     drafts.map((draft) => {
       const pairs = isOptions(draft.kind) ? draft.element.elements('nvpair') : [];
@@ -121,8 +121,8 @@ async function putDraft(typed: DraftObject, session: Session): Promise<undefined
   return undefined;
 }
 
-/** Between them, these know all kinds that have come or gone. */
-const ERAS: readonly Version[] = ['1.2', '4.0'];
+/** Together, these schemas cover every object kind that was ever added or removed. */
+const REFERENCE_SCHEMAS: readonly Version[] = ['1.2', '4.0'];
 
 /** Not every schema knows every kind. @throws CibError `ENOTSUP` */
 async function checkSupport({ kind }: DraftObject, workspace: Workspace): Promise<void> {
@@ -130,13 +130,13 @@ async function checkSupport({ kind }: DraftObject, workspace: Workspace): Promis
   if (version === undefined) return;
   const { identifiersIn } = await import('../../../cib/schema/identifiers.js');
   const knownIn = (one: Version) => identifiersIn(one).has(kind.element);
-  if (!knownIn(version) && ERAS.some(knownIn)) {
+  if (!knownIn(version) && REFERENCE_SCHEMAS.some(knownIn)) {
     throw new CibError('ENOTSUP', `${kind.name} not supported by the RNG schema`, { object: kind.name });
   }
 }
 
-/** What nodes and resources say themselves is in the way of a maintenance of the whole cluster. */
-async function overridden(
+/** The maintenance settings of nodes and resources to remove, because they conflict with the cluster-wide mode. */
+async function conflictingMaintenance(
   { kind, element }: DraftObject,
   session: Session,
   workspace: Workspace,
@@ -156,7 +156,7 @@ const XML = command({
   grammar: {
     usage: '<xml>',
     read: (reader, session) =>
-      readObject(plainWords(['xml', ...reader.rest().map(({ text }) => text)]), readingOf(session)),
+      readObject(plainWords(['xml', ...reader.rest().map(({ text }) => text)]), parseContextOf(session)),
   },
   run: putDraft,
 });

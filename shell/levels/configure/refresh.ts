@@ -14,8 +14,8 @@ export const REFRESH = command({
     }
     session.dropWorkspace();
     if (isResumed) {
-      const { forgetEdits } = await import('../../drafts/offer.js');
-      await forgetEdits(session);
+      const { discardSavedEdits } = await import('../../drafts/offer.js');
+      await discardSavedEdits(session);
     }
     await session.workspace();
     return undefined;

@@ -7,7 +7,7 @@ import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { definitionOn } from '../../agents/definition.js';
 import { canTry, tryOperation } from '../../agents/trial.js';
 import { many, word } from '../../grammar/argument.js';
-import { fromWorld } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -18,28 +18,28 @@ export const RSCTEST = command({
   summary: 'Test resources before the cluster manages them',
   help: 'Checks that the resources are stopped everywhere, then starts them in order and stops them again, one node at a time. Defaults to all nodes. Other nodes are reached by ssh.',
   examples: ['rsctest vip', 'rsctest vip web alpha'],
-  grammar: many(word(fromWorld('<resource>|<node>', (world) => [...world.resources(), ...world.nodes()])), 1),
+  grammar: many(word(fromSources('<resource>|<node>', (sources) => [...sources.resources(), ...sources.nodes()])), 1),
   skill: 'expert',
   async run(ids, session): Promise<CommandResult<never>> {
     const workspace = await session.workspace();
-    const { resources, nodes } = named(workspace, ids);
-    const untried = resources.find((resource) => !canTry(resource));
-    if (untried)
+    const { resources, nodes } = parseTargets(workspace, ids);
+    const unsupported = resources.find((resource) => !canTry(resource));
+    if (unsupported)
       throw new CibError(
         'ENOTSUP',
-        `${untried.id}: agents of class ${untried.get('class')} cannot be executed directly`,
+        `${unsupported.id}: agents of class ${unsupported.get('class')} cannot be executed directly`,
       );
-    const trier = new Trier(session, resources);
-    if (!(await trier.areStopped(workspace.nodes))) return failure('Stop all resources before testing!');
+    const tester = new ResourceTester(session, resources);
+    if (!(await tester.areStopped(workspace.nodes))) return failure('Stop all resources before testing!');
     for (const node of nodes.length > 0 ? nodes : workspace.nodes) {
-      if (!(await trier.tryOn(node))) return { failed: true };
+      if (!(await tester.testOn(node))) return { failed: true };
     }
     return remarks(`${resources.map(({ id }) => id).join(', ')}: started and stopped on every node`);
   },
 });
 
 /** Resources first, then nodes. @throws CibError */
-function named(workspace: Workspace, ids: readonly string[]): { resources: Element[]; nodes: string[] } {
+function parseTargets(workspace: Workspace, ids: readonly string[]): { resources: Element[]; nodes: string[] } {
   const resources: Element[] = [];
   const nodes: string[] = [];
   for (const id of ids) {
@@ -55,7 +55,7 @@ function named(workspace: Workspace, ids: readonly string[]): { resources: Eleme
   return { resources: resources.map((resource) => withTemplate(workspace, resource) ?? resource), nodes };
 }
 
-class Trier {
+class ResourceTester {
   constructor(
     private readonly session: Session,
     private readonly resources: readonly Element[],
@@ -67,11 +67,11 @@ class Trier {
     return tryOperation(runner, host, await definitionOn(this.session, resource, node), action, this.session.env);
   }
 
-  private complain(node: string, resource: Element, text: string, said: string): void {
-    this.session.say('error', `${resource.id}: ${text} on ${node}${said.trim() === '' ? '' : `\n${said.trim()}`}`);
+  private reportFailure(node: string, resource: Element, text: string, output: string): void {
+    this.session.say('error', `${resource.id}: ${text} on ${node}${output.trim() === '' ? '' : `\n${output.trim()}`}`);
   }
 
-  /** What runs already is left alone. */
+  /** Resources that already run must not be tested. */
   async areStopped(nodes: readonly string[]): Promise<boolean> {
     let stopped = true;
     for (const resource of this.resources.filter((each) => each.get('class') !== 'stonith')) {
@@ -90,8 +90,8 @@ class Trier {
     return stopped;
   }
 
-  /** Start all of them, then stop them in the other order; those that were started are stopped in any case. */
-  async tryOn(node: string): Promise<boolean> {
+  /** Start the resources, then stop them in reverse order, even after a failure. */
+  async testOn(node: string): Promise<boolean> {
     this.session.say('info', `testing on ${node}: ${this.resources.map(({ id }) => id).join(' ')}`);
     const started: Element[] = [];
     let ok = true;
@@ -102,7 +102,7 @@ class Trier {
         const { state, status, stdout, stderr } = await this.attempt(node, resource, action);
         if (action === 'start') started.unshift(resource);
         if (state === 'ok') continue;
-        this.complain(node, resource, `${action} failed with rc=${status}`, stdout + stderr);
+        this.reportFailure(node, resource, `${action} failed with rc=${status}`, stdout + stderr);
         ok = false;
         break;
       }
@@ -116,7 +116,7 @@ class Trier {
     if (isInPromotable(resource)) await this.attempt(node, resource, 'demote');
     const { state, stdout, stderr } = await this.attempt(node, resource, 'stop');
     if (state === 'ok') return true;
-    this.complain(node, resource, 'resource failed to stop, clean it up!', stdout + stderr);
+    this.reportFailure(node, resource, 'resource failed to stop, clean it up!', stdout + stderr);
     return false;
   }
 }

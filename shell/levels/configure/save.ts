@@ -22,9 +22,9 @@ export const SAVE = command({
       const words = many(
         word({
           ...SELECTOR,
-          complete: (world, partial) => [
-            ...(SELECTOR.complete?.(world, partial) ?? []),
-            ...(FILE.complete?.(world, partial) ?? []),
+          complete: (sources, partial) => [
+            ...(SELECTOR.complete?.(sources, partial) ?? []),
+            ...(FILE.complete?.(sources, partial) ?? []),
           ],
         }),
         1,
@@ -33,7 +33,7 @@ export const SAVE = command({
     },
   },
   async run({ selectors, file }, session) {
-    const workspace = unheld(await session.workspace());
+    const workspace = withHoldsReleased(await session.workspace());
     const xml = selectors[0] === 'xml';
     const text = xml
       ? (await import('./xml.js')).xmlOf(workspace, selectors.slice(1))
@@ -55,7 +55,7 @@ export const SAVE = command({
 });
 
 /** In a file, the temporary stop of a restart or removal would become permanent. */
-function unheld(workspace: Workspace): Workspace {
+function withHoldsReleased(workspace: Workspace): Workspace {
   const cib = withoutHolds(workspace.cib, isHeld);
   if (cib === workspace.cib) return workspace;
   if (!workspace.isChanged) return new Workspace(cib);

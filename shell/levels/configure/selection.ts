@@ -8,24 +8,23 @@ import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 
-/** Which objects a command is about. */
+/** Selects the objects that a command works on. */
 export const SELECTOR: Expectation = {
   title: '<id>|type:<kind>|tag:<tag>|related:<id>|changed',
-  complete: (world, partial) => {
+  complete: (sources, partial) => {
     if (partial.startsWith('type:')) return OBJECT_KINDS.map(({ name }) => ({ text: `type:${name}` }));
-    if (partial.startsWith('tag:')) return world.ids('tag').map((id) => ({ text: `tag:${id}` }));
-    if (partial.startsWith('related:')) return world.resources().map((id) => ({ text: `related:${id}` }));
+    if (partial.startsWith('tag:')) return sources.ids('tag').map((id) => ({ text: `tag:${id}` }));
+    if (partial.startsWith('related:')) return sources.resources().map((id) => ({ text: `related:${id}` }));
     const prefixes = ['type:', 'tag:', 'related:'].map((text) => ({ text, open: true }));
-    return [{ text: 'changed' }, { text: 'xml' }, ...prefixes, ...world.ids().map((text) => ({ text }))];
+    return [{ text: 'changed' }, { text: 'xml' }, ...prefixes, ...sources.ids().map((text) => ({ text }))];
   },
 };
 
 export const SELECTORS = many(word(SELECTOR));
 
 /**
- * Objects that selectors name, each once; all of them if there are none. Selectors add up, and
- * `and` between two keeps what both name.
- * @throws CibError `ENXIO` if an id or pattern names nothing
+ * The objects that match any selector, or all objects if there is none. `and` intersects two selectors.
+ * @throws CibError `ENXIO` if an id or pattern matches nothing
  */
 export const select = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
   selectBy(workspace, selectors, isAgent);

@@ -11,12 +11,12 @@ import { isOptionName } from '../../syntax/option.js';
 
 const PATH: Expectation = {
   title: '<id>.[<operation>.][<interval>.]<name>',
-  complete: (world, partial) =>
-    partial.includes('.') ? [] : world.ids().map((id) => ({ text: `${id}.`, open: true })),
+  complete: (sources, partial) =>
+    partial.includes('.') ? [] : sources.ids().map((id) => ({ text: `${id}.`, open: true })),
   find: ({ session }, partial) => pathsIn(session, partial.slice(0, partial.indexOf('.'))),
 };
 
-/** What of an object can be set. */
+/** The paths of an object's settable values. */
 async function pathsIn(session: Session, id: string): Promise<Candidate[]> {
   const element = id === '' ? undefined : (await session.workspace()).find(id)?.element;
   const paths: string[] = [];

@@ -9,15 +9,15 @@ import { CONFIGURATION, type Described, definitions, described, describedCib } f
 import { secretNames } from '../secrets.js';
 import { SELECTORS, selectShown } from './selection.js';
 
-/** What to show: the printer, and the objects of it in the order that the user wants. */
-async function choice(session: Session, workspace: Workspace, selectors: readonly string[], secret?: RegExp) {
+/** The printer, and the selected objects in the user's preferred order. */
+async function selection(session: Session, workspace: Workspace, selectors: readonly string[], secret?: RegExp) {
   const sorted = (await session.preferences()).isOn('core.sort_elements');
   const printer = new ConfigurationPrinter(workspace.cib, secret);
   const chosen = chosenFrom(printer.objects, workspace, selectors);
   return { printer, objects: printer.sorted(chosen, sorted ? undefined : workspace.bySequence) };
 }
 
-/** Objects as crm syntax, a command after the other. */
+/** The selected objects in crm syntax. */
 export async function shownText(
   session: Session,
   workspace: Workspace,
@@ -25,7 +25,7 @@ export async function shownText(
   paint: Paint = PLAIN,
   secret?: RegExp,
 ): Promise<string> {
-  const { printer, objects } = await choice(session, workspace, selectors, secret);
+  const { printer, objects } = await selection(session, workspace, selectors, secret);
   return objects.map((object) => `${printer.text(object, paint)}\n`).join('');
 }
 
@@ -64,7 +64,7 @@ export const SHOW = command({
     if (!session.answer) {
       return { value: await shownText(session, workspace, selectors, session.console.paint, secret) };
     }
-    const { printer, objects } = await choice(session, workspace, selectors, secret);
+    const { printer, objects } = await selection(session, workspace, selectors, secret);
     return { value: described(printer, objects, secret) };
   },
   output: CONFIGURATION,

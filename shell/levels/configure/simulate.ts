@@ -28,7 +28,7 @@ export const SIMULATE = command({
     const args = ['-S', ...(verbosity ? [`-${verbosity.toUpperCase()}`] : [])];
     if (words.includes('scores')) args.push('-s');
     if (words.includes('utilization')) args.push('-U');
-    if (session.answer) return found(session, args, cib, words.includes('actions'));
+    if (session.answer) return structuredResult(session, args, cib, words.includes('actions'));
     const { status, output, complaints } = await simulate(session, args, cib);
     if (complaints !== '') session.console.err(complaints);
     if (status !== 0) throw new CibError('error', `Simulation was unsuccessful (RC=${status}).`);
@@ -37,7 +37,7 @@ export const SIMULATE = command({
   output: SIMULATION_OUTPUT,
 });
 
-/** By the program that the user has chosen, or else by the cluster's scheduler. */
+/** Simulate with the program in `core.ptest`, or else with the cluster's scheduler. */
 async function simulate(session: Session, options: readonly string[], cib: Element): Promise<ToolRun> {
   const [args, input] = [[...options, ...FROM_STDIN], serializePretty(cib)];
   const preferences = await session.preferences();
@@ -59,8 +59,8 @@ async function askScheduler(session: Session, args: readonly string[], cib: Elem
   return { status: 0, elements: result.elements().filter(({ name }) => name !== 'status'), complaints: [] };
 }
 
-/** The same, for programs. */
-async function found(
+/** The simulation's result for JSON and XML output. */
+async function structuredResult(
   session: Session,
   args: readonly string[],
   cib: Element,
@@ -72,7 +72,7 @@ async function found(
   return { value: new Elements(actions ? elements.filter(({ name }) => name === 'actions') : elements) };
 }
 
-/** The configuration as edited, with the status that counts. */
+/** The staged configuration, with the status from `cibstatus` or else the current one. */
 export async function simulated(session: Session): Promise<Element> {
   const workspace = await session.workspace();
   const whole = workspace.cib.cloneShallow();
@@ -84,7 +84,7 @@ export async function simulated(session: Session): Promise<Element> {
   return whole;
 }
 
-/** The lines of a simulation that say what is done. */
+/** The transition summary in a simulation's output. */
 function actionsIn(output: string): string {
   const summary = /^Transition Summary:\n((?:[ \t]+.*\n)*)/m.exec(output)?.[1] ?? '';
   return summary === '' ? 'No actions found.\n' : summary;

@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { nothing } from '../../grammar/argument.js';
 import { type Command, command } from '../../level.js';
 
-const stepping = (name: 'undo' | 'redo', summary: string): Command =>
+const stepCommand = (name: 'undo' | 'redo', summary: string): Command =>
   command({
     name,
     summary,
@@ -10,12 +10,12 @@ const stepping = (name: 'undo' | 'redo', summary: string): Command =>
     grammar: nothing,
     async run(_, session) {
       const label = (await session.workspace())[name]();
-      // The step is on the base that it was made on, where it may conflict with the cluster, or no longer do so.
+      // The step is restored with its original base, which can create or remove a conflict with the cluster.
       if (label !== undefined)
         return { messages: [{ level: 'info', text: `${name}: ${label}` }, ...(await session.follow())] };
       throw new CibError('ENXIO', `no staged edit to ${name}; for a committed change, use \`cib ${name} <revision>\``);
     },
   });
 
-export const UNDO = stepping('undo', 'Undo the last staged edit');
-export const REDO = stepping('redo', 'Redo the staged edit that was last undone');
+export const UNDO = stepCommand('undo', 'Undo the last staged edit');
+export const REDO = stepCommand('redo', 'Redo the staged edit that was last undone');

@@ -7,10 +7,10 @@ import { isCopy } from '../../../lib/os/lab.js';
 import { definitionOn } from '../../agents/definition.js';
 import { agentParameters } from '../../agents/trial.js';
 import { word } from '../../grammar/argument.js';
-import { fromWorld } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 
-/** How agents mark what they log. */
+/** The prefixes of agents' log lines. */
 const LEVELS: Readonly<Record<string, Message['level']>> = { ERROR: 'error', WARNING: 'warning', INFO: 'info' };
 
 export const VALIDATE_ALL = command({
@@ -22,7 +22,7 @@ export const VALIDATE_ALL = command({
     'Runs the validate-all action on this host with the staged parameters. Requires an OCF agent that supports the ' +
     'action.',
   examples: ['validate-all vip'],
-  grammar: word(fromWorld('<primitive>', (world) => world.ids('primitive'))),
+  grammar: word(fromSources('<primitive>', (sources) => sources.ids('primitive'))),
   skill: 'administrator',
   async run(id, session) {
     const workspace = await session.workspace();

@@ -8,13 +8,13 @@ import { selectShown } from './selection.js';
 /** Sections that every CIB has. */
 const SECTIONS = ['crm_config', 'nodes', 'resources', 'constraints'];
 
-/** A CIB with just the selected objects, each with all that it is in, as text. */
+/** The XML text of a CIB with only the selected objects and their containers. */
 export const xmlOf = (workspace: Workspace, selectors: readonly string[]): string =>
   textOf(partOf(workspace, selectors));
 
 export const textOf = (cib: Element): string => `<?xml version="1.0" ?>\n${xmlLines(cib).join('\n')}\n`;
 
-/** The same as a tree. @param secret names of attributes whose values are not shown */
+/** As `xmlOf`, but returns the tree. @param secret matches the names of attributes to mask */
 export function partOf(workspace: Workspace, selectors: readonly string[], secret?: RegExp): Element {
   const wanted = new Set(selectShown(workspace, selectors).map(objectKey));
   const objects = objectsOf(normalized(workspace.cib));

@@ -12,14 +12,14 @@ import {
 import { hasLink } from '../../../lib/hosts/steps/links.js';
 import { byName, number as integer, list, object, text } from '../../answer/shape.js';
 import { type Grammar, many, nothing, sequence, word } from '../../grammar/argument.js';
-import { free, fromWorld } from '../../grammar/expectation.js';
+import { free, fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { level } from '../define.js';
 import { changeLinks, checkAddresses, checkRedundant, isUnfinished } from './link-change.js';
 import { withDryRun } from './operation.js';
 
-const NUMBER = fromWorld('<linknumber>', ({ session }) => {
+const NUMBER = fromSources('<linknumber>', ({ session }) => {
   try {
     return linksOf(readConfiguration(session.env)).map(({ number }) => String(number));
   } catch {

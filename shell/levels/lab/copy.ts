@@ -18,7 +18,7 @@ async function readCib(session: Session, file: string): Promise<Element> {
   const text = await contentOf(file);
   if (text.trimStart().startsWith('<')) return inFile(file, () => parseXml(text));
   const workspace = new Workspace(emptyCib());
-  update(workspace, draftsIn(text, file, false, await session.readingOf(workspace)), [], () => {}, true);
+  update(workspace, draftsIn(text, file, false, await session.parseContextOf(workspace)), [], () => {}, true);
   return workspace.cib;
 }
 

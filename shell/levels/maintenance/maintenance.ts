@@ -24,7 +24,10 @@ async function switchAll(session: Session, value: string): Promise<boolean> {
     import('../../grammar/words.js'),
   ]);
   return editNow(session, async (workspace) => {
-    const draft = readObject(plainWords(['property', `maintenance-mode=${value}`]), await session.readingOf(workspace));
+    const draft = readObject(
+      plainWords(['property', `maintenance-mode=${value}`]),
+      await session.parseContextOf(workspace),
+    );
     workspace.edit((editor) => [create(editor, draft)]);
     const owner = workspace.cib.child('configuration')?.child('crm_config') as Element;
     const setting = { owner, kind: 'cluster_property_set', name: 'maintenance-mode', value };

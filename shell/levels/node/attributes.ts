@@ -1,4 +1,4 @@
-import { fromWorld } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import type { Command } from '../../level.js';
 import { NODE } from '../arguments.js';
 import { attributeCommand, type ToolLine } from '../attributes.js';
@@ -14,7 +14,7 @@ const nodeLines = (section: 'nodes' | 'status', ...kind: readonly string[]): Rec
 };
 
 const namesIn = (set: 'instance_attributes' | 'utilization') =>
-  fromWorld('<attr>', (world) => world.nodeAttributes(set));
+  fromSources('<attr>', (sources) => sources.nodeAttributes(set));
 const about = { owner: NODE, attribute: namesIn('instance_attributes'), tool: 'crm_attribute', waits: true };
 
 export const ATTRIBUTE: Command = attributeCommand({

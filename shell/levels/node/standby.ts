@@ -5,13 +5,13 @@ import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import { setAttribute } from '../../../lib/editing/workspace/meta.js';
 import { nodeNamed, nodeNamesIn, nodesOf, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
 import { many, word } from '../../grammar/argument.js';
-import { found, fromWorld } from '../../grammar/expectation.js';
+import { found, fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { nodeName } from './names.js';
 
-const NODE_OR_ALL = fromWorld('<node>', (world) => [...world.nodes(), '--all']);
+const NODE_OR_ALL = fromSources('<node>', (sources) => [...sources.nodes(), '--all']);
 const NODES = { ...many(word(NODE_OR_ALL)), usage: '[--all | <node> ...]' };
 const LIFETIMES = ['reboot', 'forever'];
 

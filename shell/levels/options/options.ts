@@ -49,7 +49,7 @@ const SHOW = command({
   grammar: optional(
     word({
       title: 'all|<option>',
-      complete: (world, partial) => [{ text: 'all' }, ...(OPTION.complete?.(world, partial) ?? [])],
+      complete: (sources, partial) => [{ text: 'all' }, ...(OPTION.complete?.(sources, partial) ?? [])],
     }),
   ),
   async run(which, session) {

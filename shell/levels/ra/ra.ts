@@ -5,22 +5,22 @@ import { AGENT_OUTPUT, type AgentDescription, agentDescription, describeAgent } 
 import { resolveAgent } from '../../agents/names.js';
 import { list, object, text } from '../../answer/shape.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
-import { type Expectation, fromWorld } from '../../grammar/expectation.js';
+import { type Expectation, fromSources } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
 import { level } from '../define.js';
 
 const AGENT: Expectation = {
   title: '[<class>:[<provider>:]]<type>',
-  complete: (world, partial) => world.agents(partial).map((text) => ({ text, open: text.endsWith(':') })),
+  complete: (sources, partial) => sources.agents(partial).map((text) => ({ text, open: text.endsWith(':') })),
 };
 
-const CLASS = fromWorld('<class>', ({ session }) => standards(session.env));
-const TYPE = fromWorld('<type>', ({ session }) => types('ocf', undefined, session.env));
+const CLASS = fromSources('<class>', ({ session }) => standards(session.env));
+const TYPE = fromSources('<type>', ({ session }) => types('ocf', undefined, session.env));
 const PARAMETER: Expectation = {
   title: '<param>=<value>',
-  complete: (world) =>
-    world.attributes('instance_attributes').map((one) => ({ ...one, text: `${one.text}=`, open: true })),
+  complete: (sources) =>
+    sources.attributes('instance_attributes').map((one) => ({ ...one, text: `${one.text}=`, open: true })),
 };
 
 const names = (list: readonly string[]): string => list.map((name) => `${name}\n`).join('');
@@ -72,7 +72,7 @@ const LIST = command({
   examples: ['list ocf', 'list ocf pacemaker', 'list systemd'],
   grammar: sequence({
     standard: word(CLASS),
-    provider: optional(word(fromWorld('<provider>', ({ session }) => providers(session.env)))),
+    provider: optional(word(fromSources('<provider>', ({ session }) => providers(session.env)))),
   }),
   skill: 'administrator',
   run({ standard, provider }, session) {

@@ -3,8 +3,8 @@ import type { Command } from '../../level.js';
 import { RESOURCE } from '../arguments.js';
 import { attributeCommand, type ToolLine } from '../attributes.js';
 
-const PARAMETER: Expectation = { title: '<param>', complete: (world) => world.attributes('instance_attributes') };
-const META_ATTRIBUTE: Expectation = { title: '<attr>', complete: (world) => world.attributes('meta_attributes') };
+const PARAMETER: Expectation = { title: '<param>', complete: (sources) => sources.attributes('instance_attributes') };
+const META_ATTRIBUTE: Expectation = { title: '<attr>', complete: (sources) => sources.attributes('meta_attributes') };
 
 /** Lines of crm_resource for a kind of attribute. */
 const resourceLines = (...kind: readonly string[]): Record<string, ToolLine> => ({
@@ -47,7 +47,7 @@ export const UTILIZATION: Command = attributeCommand({
   skill: 'administrator',
   waits: true,
   owner: RESOURCE,
-  attribute: { title: '<attr>', complete: (world) => world.attributes('utilization') },
+  attribute: { title: '<attr>', complete: (sources) => sources.attributes('utilization') },
   tool: 'crm_resource',
   lines: resourceLines('--utilization'),
 });

@@ -16,10 +16,10 @@ const LIFETIMES = ['PT1H', 'P1D', 'forever'];
 /** What can follow the words that are there: a node comes first, then a lifetime. */
 const targetAfter = (words: readonly string[]): Expectation => ({
   title: '<node>|<lifetime>|force',
-  complete(world) {
+  complete(sources) {
     const rest = words.filter((text) => text !== 'force');
     const [node] = rest;
-    const next = node === undefined ? world.nodes() : rest.length === 1 ? LIFETIMES : [];
+    const next = node === undefined ? sources.nodes() : rest.length === 1 ? LIFETIMES : [];
     return [...next, ...(words.includes('force') ? [] : ['force'])].map((text) => ({ text }));
   },
 });

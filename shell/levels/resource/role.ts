@@ -1,7 +1,7 @@
 import { isPromotable } from '../../../lib/editing/workspace/meta.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
-import { fromWorld } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -51,7 +51,7 @@ async function setRole(session: Session, id: string, role: string): Promise<Comm
   return { goals: [{ kind: role === 'Promoted' ? 'promote' : 'demote', id }] };
 }
 
-const promotable = word(fromWorld('<rsc>', (world) => world.idsWhere(isPromotable)));
+const promotable = word(fromSources('<rsc>', (sources) => sources.idsWhere(isPromotable)));
 
 export const PROMOTE = command({
   name: 'promote',

@@ -19,10 +19,10 @@ export const RUN = command({
   grammar: SCRIPT_ARGUMENTS,
   async run({ name, parameters }, session): Promise<CommandResult<ScriptRun> | undefined> {
     const script = await (await catalogOf(session)).load(name);
-    const world = await worldOf(session);
-    if (!session.answer) return succeeded(await runScript(script, givenBy(parameters), toPerson(session), world));
+    const sources = await worldOf(session);
+    if (!session.answer) return succeeded(await runScript(script, givenBy(parameters), toPerson(session), sources));
     const record = toRecord(session);
-    const ok = await runScript(script, givenBy(parameters), record, world);
+    const ok = await runScript(script, givenBy(parameters), record, sources);
     return { value: record.run, failed: !ok };
   },
   output: object({

@@ -72,7 +72,7 @@ async function tryOut(session: Session, actions: readonly Action[]): Promise<voi
     import('../../../lib/editing/workspace/verify.js'),
   ]);
   const workspace = await Workspace.open(await session.cib());
-  const drafts = readText(actions.map(commandsOf).join(''), await session.readingOf(workspace));
+  const drafts = readText(actions.map(commandsOf).join(''), await session.parseContextOf(workspace));
   workspace.edit((editor) => drafts.map((draft) => create(editor, draft)));
   const { errors, findings } = await verifyChange(
     workspace,

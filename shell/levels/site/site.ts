@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { ctime } from '../../../cib/time/ctime.js';
 import { flag, maybe, object, text } from '../../answer/shape.js';
 import { choice, sequence, word } from '../../grammar/argument.js';
-import { fromWorld } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -49,7 +49,7 @@ const TICKET = command({
   examples: ['ticket show ticketA', 'ticket standby ticketA'],
   grammar: sequence({
     action: choice('grant', 'revoke', 'delete', 'standby', 'activate', 'show', 'time'),
-    ticket: word(fromWorld('<ticket>', (world) => world.tickets())),
+    ticket: word(fromSources('<ticket>', (sources) => sources.tickets())),
   }),
   skill: 'administrator',
   output: object({

@@ -4,7 +4,7 @@ import { CibError, fromSystemError } from '../../../cib/result/error.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { choice, flags, many, optional, sequence, word } from '../../grammar/argument.js';
-import { found, fromWorld } from '../../grammar/expectation.js';
+import { found, fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -28,7 +28,7 @@ function entries(directory: string): string[] {
   }
 }
 
-const CONFIGURATION = fromWorld('<config>', ({ session }) => entries(directoryOf(session)));
+const CONFIGURATION = fromSources('<config>', ({ session }) => entries(directoryOf(session)));
 const TEMPLATE = found('<template>', async ({ session }) => entries(await templatesIn(session)));
 
 const pathOf = (session: Session, name: string): string => {
@@ -204,7 +204,7 @@ const APPLY = command({
     }
     const part = method === 'replace' ? workspace.objects.filter(({ kind }) => kind.name !== 'node') : [];
     const remark = (said: string) => session.say('info', said);
-    update(workspace, readText(text, await session.readingOf(workspace)), part, remark, method === 'update');
+    update(workspace, readText(text, await session.parseContextOf(workspace)), part, remark, method === 'update');
     return undefined;
   },
 });

@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import { ACL_GROUP, ACL_TARGET, type ObjectKind, ROLE, USER } from '../../../lib/editing/kinds.js';
 import { addTo } from '../../../lib/editing/lists.js';
-import { type Expectation, free, fromWorld, oneOf } from '../../grammar/expectation.js';
+import { type Expectation, free, fromSources, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { expandShortcut, isShortcut, shortcutOf } from '../acl_shortcut.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
@@ -32,7 +32,7 @@ const SPEC: Expectation = {
   complete: () => ['xpath:', 'ref:', 'type:', 'attr:'].map((text) => ({ text, open: true })),
 };
 
-/** `word:value`; an xpath that has a short name is written by that. */
+/** `word:value`, or an XPath's shortcut if it has one. */
 function writeTarget(word: string, value: string, { paint }: PrintOptions): string {
   if (word !== 'xpath') return `${paint.keyword(word)}:${paint.value(value)}`;
   const shortcut = shortcutOf(value);
@@ -76,7 +76,7 @@ const write = (keyword: string, element: Element, writing: PrintOptions): string
   ...[...element.elements()].flatMap((child) => writeChild(child, writing)),
 ];
 
-/** Specifications that exclude others: once one of these is read, the rest cannot follow. */
+/** The specifications that may still follow `taken`. */
 function remaining(specs: readonly string[], taken: string): string[] {
   const excluded = taken === 'xpath' ? ['xpath', 'ref', 'tag'] : taken === 'attribute' ? specs : [taken, 'xpath'];
   return specs.filter((spec) => !excluded.includes(spec));
@@ -145,7 +145,7 @@ const start = (reader: Reader, element: string): Element =>
 
 export const ROLE_SYNTAX: ObjectSyntax = {
   kind: ROLE,
-  least: 2,
+  minArguments: 2,
   write: (element, writing) => write('role', element, writing),
   read(reader, reading: ParseContext) {
     const role = start(reader, 'acl_role');
@@ -162,11 +162,11 @@ export const ROLE_SYNTAX: ObjectSyntax = {
 
 export const USER_SYNTAX: ObjectSyntax = {
   kind: USER,
-  least: 2,
+  minArguments: 2,
   write: (element, writing) => write('user', element, writing),
   read(reader) {
     const user = start(reader, 'acl_user');
-    const role = fromWorld('role:<role>', (world) => world.ids('role').map((id) => `role:${id}`));
+    const role = fromSources('role:<role>', (sources) => sources.ids('role').map((id) => `role:${id}`));
     while (!reader.done) {
       const reference = reader.take(/role:(.+)/i, role);
       user.append(reference ? new Element('role_ref', { id: reference[1] as string }) : readOldRule(reader));
@@ -179,11 +179,11 @@ export const USER_SYNTAX: ObjectSyntax = {
 
 const holder = (kind: ObjectKind): ObjectSyntax => ({
   kind,
-  least: 2,
+  minArguments: 2,
   write: (element, writing) => write(kind.name, element, writing),
   read(reader) {
     const target = start(reader, kind.name);
-    const role = fromWorld('<role>', (world) => world.ids('role'));
+    const role = fromSources('<role>', (sources) => sources.ids('role'));
     while (!reader.done) {
       target.append(new Element('role', { id: reader.need(NAME, 'Expected identifier', role)[0] }));
     }

@@ -59,7 +59,7 @@ function readSelect(reader: Reader, alert: Element): void {
 
 export const ALERT_SYNTAX: ObjectSyntax = {
   kind: ALERT,
-  least: 2,
+  minArguments: 2,
   write(alert, writing) {
     const { paint } = writing;
     const path = paint.value(quoted(alert.get('path') ?? ''));

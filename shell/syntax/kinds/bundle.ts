@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import { BUNDLE } from '../../../lib/editing/kinds.js';
 import { REFERENCE } from '../../../lib/editing/objects.js';
-import { free, fromWorld } from '../../grammar/expectation.js';
+import { free, fromSources } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { readPairs, readSetContent, writeSetContent } from '../nvset.js';
@@ -36,7 +36,7 @@ function readPart(word: string, reader: Reader, reading: ParseContext, bundle: E
     bundle.append(readSetContent(reader, reading, META, { until: ['network', 'storage', 'primitive'] }) as Element);
     return;
   }
-  if (word === 'primitive') reader.expect(fromWorld('<resource>', (world) => world.resources(true)));
+  if (word === 'primitive') reader.expect(fromSources('<resource>', (sources) => sources.resources(true)));
   const pairs = readPairs(reader, reading, word, { until: ENDS });
   if (word === 'primitive') {
     const [only, ...more] = pairs;
@@ -58,7 +58,7 @@ function readPart(word: string, reader: Reader, reading: ParseContext, bundle: E
 
 export const BUNDLE_SYNTAX: ObjectSyntax = {
   kind: BUNDLE,
-  least: 2,
+  minArguments: 2,
   write: (bundle, writing) => [
     `${writing.paint.keyword('bundle')} ${writing.paint.id(bundle.get('id') ?? '')}`,
     ...description(bundle, writing.paint),

@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import { isYes } from '../../../lib/editing/boolean.js';
 import { COLOCATION, ORDER, TICKET } from '../../../lib/editing/kinds.js';
-import { assignments, type Expectation, free, fromWorld, oneOf } from '../../grammar/expectation.js';
+import { assignments, type Expectation, free, fromSources, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { NAME, SCORE } from '../patterns.js';
@@ -10,14 +10,14 @@ import { numericScore, refuseBareScore, scoreAttribute } from '../rule.js';
 import { description, type PrintOptions, scoreOf } from '../text.js';
 import { canonical, roleName } from '../vocabulary.js';
 
-const RESOURCE: Expectation = fromWorld('<resource>[:<role or action>]', (world) => world.resources());
+const RESOURCE: Expectation = fromSources('<resource>[:<role or action>]', (sources) => sources.resources());
 
-/** A resource, and behind a colon what it is qualified with. */
+/** A resource, optionally followed by a colon and a role or action. */
 const qualified = (words: readonly string[]): Expectation => ({
   title: RESOURCE.title,
-  complete(world, partial) {
+  complete(sources, partial) {
     const colon = partial.indexOf(':');
-    if (colon < 0) return world.resources().map((text) => ({ text }));
+    if (colon < 0) return sources.resources().map((text) => ({ text }));
     return words.map((word) => ({ text: `${partial.slice(0, colon)}:${word}` }));
   },
 });
@@ -34,14 +34,14 @@ function subjects(
   attributes: readonly string[],
   qualifier: Qualifier,
   writing: PrintOptions,
-  leastInSets = 2,
+  maxPlainResources = 2,
 ): string[] {
   return constraint.child('resource_set')
-    ? writeResourceSets(constraint, qualifier, writing, leastInSets)
+    ? writeResourceSets(constraint, qualifier, writing, maxPlainResources)
     : attributes.map((attribute) => subject(constraint, attribute, qualifier, writing));
 }
 
-/** Options of a constraint stand last, as `name=value`. */
+/** A constraint's trailing `name=value` option. */
 function option(constraint: Element, name: string): string[] {
   const value = constraint.get(name);
   return value ? [`${name}=${value}`] : [];
@@ -75,7 +75,7 @@ function readSubjects(
   }
   const first = reader.at;
   reader.rest();
-  // Unfinished sets are no reason not to say what may follow.
+  // Record the completions first, because parsing an unfinished set fails.
   reader.expect(wanted);
   const sets = readResourceSets(words, qualifier, reading);
   if (sets.length === 0) {
@@ -119,17 +119,17 @@ const SCORES: Expectation = {
 
 const NODE_ATTRIBUTE: Expectation = {
   title: 'node-attribute=<name>',
-  complete(world, partial) {
+  complete(sources, partial) {
     if (!partial.includes('='))
       return [{ text: 'node-attribute=', open: true, about: 'node attribute to colocate by' }];
-    return world.nodeAttributes('instance_attributes').map((name) => ({ text: `node-attribute=${name}` }));
+    return sources.nodeAttributes('instance_attributes').map((name) => ({ text: `node-attribute=${name}` }));
   },
 };
 
 export const COLOCATION_SYNTAX: ObjectSyntax = {
   kind: COLOCATION,
   aliases: ['collocation'],
-  least: 2,
+  minArguments: 2,
   write(constraint, writing) {
     const words = subjects(constraint, ['rsc', 'with-rsc'], 'role', writing);
     const score = scoreOf(constraint) || constraint.get('kind') || '';
@@ -149,7 +149,7 @@ export const COLOCATION_SYNTAX: ObjectSyntax = {
 
 export const ORDER_SYNTAX: ObjectSyntax = {
   kind: ORDER,
-  least: 2,
+  minArguments: 2,
   write(constraint, writing) {
     const words = subjects(constraint, ['first', 'then'], 'action', writing);
     const score = scoreOf(constraint) || constraint.get('kind') || '';
@@ -185,11 +185,11 @@ function kindOf(word: string, kinds: readonly string[]): string | undefined {
 
 const LOSS_POLICIES = ['stop', 'demote', 'fence', 'freeze'];
 
-const TICKETS = fromWorld('<ticket>:', (world) => world.tickets().map((name) => `${name}:`));
+const TICKETS = fromSources('<ticket>:', (sources) => sources.tickets().map((name) => `${name}:`));
 
 export const TICKET_SYNTAX: ObjectSyntax = {
   kind: TICKET,
-  least: 2,
+  minArguments: 2,
   write(constraint, writing) {
     const words = subjects(constraint, ['rsc'], 'role', writing, 1);
     const { paint } = writing;

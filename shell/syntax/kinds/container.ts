@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import { CLONE, GROUP, MASTER } from '../../../lib/editing/kinds.js';
 import { REFERENCE } from '../../../lib/editing/objects.js';
-import { except, free, fromWorld } from '../../grammar/expectation.js';
+import { except, free, fromSources } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
@@ -18,7 +18,7 @@ function write(keyword: string, container: Element, writing: PrintOptions): stri
   return [head, ...description(container, paint), ...writeSets(container, CONTAINER_SETS, writing)];
 }
 
-const MEMBER = fromWorld('<resource>', (world) => world.resources(true));
+const MEMBER = fromSources('<resource>', (sources) => sources.resources(true));
 
 function finish(reader: Reader, reading: ParseContext, container: Element, children: Iterable<string>): Element {
   const about = reader.take(DESCRIPTION, free('description=<text>'));
@@ -35,7 +35,7 @@ function readClone(element: string, reader: Reader, reading: ParseContext): Elem
 
 export const GROUP_SYNTAX: ObjectSyntax = {
   kind: GROUP,
-  least: 2,
+  minArguments: 2,
   write: (element, writing) => write('group', element, writing),
   read(reader, reading) {
     const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
@@ -54,7 +54,7 @@ export const GROUP_SYNTAX: ObjectSyntax = {
 
 export const CLONE_SYNTAX: ObjectSyntax = {
   kind: CLONE,
-  least: 2,
+  minArguments: 2,
   write: (element, writing) => write('clone', element, writing),
   read: (reader, reading) => readClone('clone', reader, reading),
 };
@@ -62,7 +62,7 @@ export const CLONE_SYNTAX: ObjectSyntax = {
 export const MASTER_SYNTAX: ObjectSyntax = {
   kind: MASTER,
   aliases: ['master'],
-  least: 2,
+  minArguments: 2,
   write: (element, writing) => write('ms', element, writing),
   read: (reader, reading) => readClone('master', reader, reading),
 };

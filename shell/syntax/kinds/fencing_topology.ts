@@ -1,10 +1,10 @@
 import { Element } from '../../../cib/xml/element.js';
 import { FENCING_TOPOLOGY } from '../../../lib/editing/kinds.js';
 import { HIGHEST_LEVEL } from '../../../lib/fencing/topology.js';
-import { fromWorld } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import type { ObjectSyntax } from '../kind.js';
 
-/** What a level applies to, as written; undefined if the level names nothing. */
+/** A level's target in crm syntax; undefined if it has none. */
 function targetOf(level: Element): string | undefined {
   const pattern = level.get('target-pattern');
   if (pattern !== undefined) return `pattern:${pattern}`;
@@ -14,21 +14,21 @@ function targetOf(level: Element): string | undefined {
   return target === undefined ? undefined : `${target}:`;
 }
 
-const TARGET = fromWorld('<node>:', (world) => world.nodes().map((node) => `${node}:`));
-const DEVICES = fromWorld('<device>[,<device>]', (world) => world.devices());
+const TARGET = fromSources('<node>:', (sources) => sources.nodes().map((node) => `${node}:`));
+const DEVICES = fromSources('<device>[,<device>]', (sources) => sources.devices());
 const TARGET_WORDS = /attr:([^=]+)=(.*[^:])|pattern:(.+)|([^:]+):/i;
 
 interface Level {
   readonly target: Readonly<Record<string, string>>;
-  /** Levels of one of these are numbered from 1. */
-  readonly counted: string;
+  /** Levels with the same key are numbered consecutively from 1. */
+  readonly counterKey: string;
   readonly devices: string;
 }
 
 export const FENCING_TOPOLOGY_SYNTAX: ObjectSyntax = {
   kind: FENCING_TOPOLOGY,
   aliases: ['fencing-topology'],
-  least: 0,
+  minArguments: 0,
   write(topology, { paint, nodeCount }) {
     const targets = new Map<string, Map<number, string>>();
     for (const level of topology.elements('fencing-level')) {
@@ -49,7 +49,7 @@ export const FENCING_TOPOLOGY_SYNTAX: ObjectSyntax = {
   },
   read(reader, reading) {
     const levels: Level[] = [];
-    const ofAll: string[] = [];
+    const forAllNodes: string[] = [];
     let target: Omit<Level, 'devices'> | undefined;
     while (!reader.done) {
       const match = reader.take(TARGET_WORDS, TARGET);
@@ -62,30 +62,30 @@ export const FENCING_TOPOLOGY_SYNTAX: ObjectSyntax = {
       } else {
         const devices = reader.any(DEVICES);
         if (target) levels.push({ ...target, devices });
-        else ofAll.push(devices);
+        else forAllNodes.push(devices);
       }
     }
     reader.expect(TARGET);
     reader.expect(DEVICES);
-    if (ofAll.length > 0 && reading.nodes().length === 0) {
+    if (forAllNodes.length > 0 && reading.nodes().length === 0) {
       reader.fail(
-        `No node is configured that ${ofAll[0]} could fence: expected <node>: or pattern:<regex> before it`,
+        `No node is configured that ${forAllNodes[0]} could fence: expected <node>: or pattern:<regex> before it`,
         1,
       );
     }
     const everywhere = reading
       .nodes()
-      .flatMap((node) => ofAll.map((devices) => ({ target: { target: node }, counted: node, devices })));
+      .flatMap((node) => forAllNodes.map((devices) => ({ target: { target: node }, counterKey: node, devices })));
     return topologyOf([...everywhere, ...levels]);
   },
 };
 
 function targetFrom([, attribute, value = '', pattern, node = '']: RegExpExecArray): Omit<Level, 'devices'> {
   if (attribute !== undefined) {
-    return { target: { 'target-attribute': attribute, 'target-value': value }, counted: attribute };
+    return { target: { 'target-attribute': attribute, 'target-value': value }, counterKey: attribute };
   }
-  if (pattern !== undefined) return { target: { 'target-pattern': pattern }, counted: pattern };
-  return { target: { target: node }, counted: node };
+  if (pattern !== undefined) return { target: { 'target-pattern': pattern }, counterKey: pattern };
+  return { target: { target: node }, counterKey: node };
 }
 
 function indexesBy(levels: readonly Level[], keyOf: (level: Level) => string): number[] {
@@ -99,7 +99,7 @@ function indexesBy(levels: readonly Level[], keyOf: (level: Level) => string): n
 
 /** crmsh uses one counter for all values of an attribute. Existing CIBs have that numbering, so keep it if valid. */
 function topologyOf(levels: readonly Level[]): Element {
-  let indexes = indexesBy(levels, ({ counted }) => counted);
+  let indexes = indexesBy(levels, ({ counterKey }) => counterKey);
   if (indexes.some((index) => index > HIGHEST_LEVEL))
     indexes = indexesBy(levels, ({ target }) => JSON.stringify(target));
   const elements = levels.map(

@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { LOCATION } from '../../../lib/editing/kinds.js';
-import { assignments, type Expectation, free, fromWorld } from '../../grammar/expectation.js';
+import { assignments, type Expectation, free, fromSources } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { Word } from '../../grammar/words.js';
 import type { ObjectSyntax } from '../kind.js';
@@ -21,7 +21,7 @@ const SCORE_WORD: Expectation = {
   complete: () => [{ text: 'inf:' }, { text: '-inf:' }, { text: 'advisory:' }],
 };
 
-/** What the constraint is about: a resource, a pattern or sets. */
+/** The constraint's resource, pattern or resource sets. */
 function subject(location: Element, writing: PrintOptions): string | undefined {
   const { paint } = writing;
   const [resource, pattern] = [location.get('rsc'), location.get('rsc-pattern')];
@@ -31,7 +31,7 @@ function subject(location: Element, writing: PrintOptions): string | undefined {
   return `{ ${writeResourceSets(location, 'role', writing, -1).join(' ')} }`;
 }
 
-/** What stands between `{` and `}`, which need no blanks around them. */
+/** The words between `{` and `}`. Spaces around the braces are optional. */
 function wordsInBraces(reader: Reader): Word[] {
   const words: Word[] = [];
   while (words.at(-1)?.text !== '}') {
@@ -46,7 +46,7 @@ function wordsInBraces(reader: Reader): Word[] {
 
 export const LOCATION_SYNTAX: ObjectSyntax = {
   kind: LOCATION,
-  least: 2,
+  minArguments: 2,
   write(location, writing) {
     const { paint } = writing;
     const about = subject(location, writing);
@@ -72,7 +72,7 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
     else if (reader.next?.startsWith('{')) {
       for (const set of readResourceSets(wordsInBraces(reader), 'role', reading)) location.append(set);
     } else {
-      const resource = fromWorld('<resource>', (world) => world.resources());
+      const resource = fromSources('<resource>', (sources) => sources.resources());
       location.set('rsc', reader.need(RESOURCE, 'Expected resource', resource)[0]);
     }
     for (let option = reader.take(/\$?([^=]+)=(.*)/, OPTION); option; option = reader.take(/\$?([^=]+)=(.*)/, OPTION)) {
@@ -90,7 +90,7 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
         reader.need(
           NAME,
           'Expected identifier',
-          fromWorld('<node>', (world) => world.nodes()),
+          fromSources('<node>', (sources) => sources.nodes()),
         )[0],
       );
       const role = reader.take(ROLE, free('role=<role>'));

@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { NODE } from '../../../lib/editing/kinds.js';
-import { free, fromWorld } from '../../grammar/expectation.js';
+import { free, fromSources } from '../../grammar/expectation.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax } from '../kind.js';
 import { NODE_SETS, writeSets } from '../nvset.js';
@@ -11,7 +11,7 @@ const NAME_AND_TYPE = /([^:]+)(?::(normal|member|ping|remote))?/i;
 
 export const NODE_SYNTAX: ObjectSyntax = {
   kind: NODE,
-  least: 1,
+  minArguments: 1,
   write(node, writing) {
     const { paint } = writing;
     const [id = '', name = '', type] = ['id', 'uname', 'type'].map((attribute) => node.get(attribute));
@@ -27,7 +27,7 @@ export const NODE_SYNTAX: ObjectSyntax = {
     const [, name = '', type] = reader.need(
       NAME_AND_TYPE,
       'Expected uname[:type]',
-      fromWorld('<name>[:<type>]', (world) => world.nodes()),
+      fromSources('<name>[:<type>]', (sources) => sources.nodes()),
     );
     node.set('uname', name);
     if (type) node.set('type', type.toLowerCase());

@@ -9,7 +9,7 @@ import { writeOperations } from '../operation.js';
 import { DESCRIPTION, NAME } from '../patterns.js';
 import { description, type PrintOptions } from '../text.js';
 
-/** The agent as it is written: `type` alone where crm syntax finds class and provider by itself. */
+/** The agent in crm syntax, without the default class and provider. */
 function agentOf(resource: Element): string {
   const [standard, provider, type = ''] = ['class', 'provider', 'type'].map((name) => resource.get(name));
   if ((standard === undefined && provider === undefined) || provider === 'heartbeat') return type;
@@ -33,10 +33,10 @@ function writePrimitive(keyword: string, resource: Element, writing: PrintOption
 
 const AGENT: Expectation = {
   title: '[<class>:[<provider>:]]<type>',
-  complete: (world, partial) =>
+  complete: (sources, partial) =>
     partial.startsWith('@')
-      ? world.ids('rsc_template').map((id) => ({ text: `@${id}` }))
-      : world.agents(partial).map((text) => ({ text, open: text.endsWith(':') })),
+      ? sources.ids('rsc_template').map((id) => ({ text: `@${id}` }))
+      : sources.agents(partial).map((text) => ({ text, open: text.endsWith(':') })),
 };
 
 /** The provider `heartbeat` is not shown, and an edit must keep it even if this host has the agent only elsewhere. */
@@ -77,14 +77,14 @@ function readPrimitive(element: string, reader: Reader, reading: ParseContext): 
 
 export const PRIMITIVE_SYNTAX: ObjectSyntax = {
   kind: PRIMITIVE,
-  least: 2,
+  minArguments: 2,
   write: (element, writing) => writePrimitive('primitive', element, writing),
   read: (reader, reading) => readPrimitive('primitive', reader, reading),
 };
 
 export const TEMPLATE_SYNTAX: ObjectSyntax = {
   kind: TEMPLATE,
-  least: 2,
+  minArguments: 2,
   write: (element, writing) => writePrimitive('rsc_template', element, writing),
   read: (reader, reading) => readPrimitive('template', reader, reading),
 };

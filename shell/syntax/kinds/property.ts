@@ -28,7 +28,7 @@ function read(keyword: string, element: string, reader: Reader, reading: ParseCo
   if (id) set.set('id', (id[1] ?? id[2]) as string);
   else if (idspec) set.set((idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
   for (const rule of readRules(reader, reading)) set.append(rule);
-  const options = reading.typed ? { until: [], filled: true } : {};
+  const options = reading.typed ? { until: [], nonEmpty: true } : {};
   for (const nvpair of readPairs(reader, reading, keyword, options)) set.append(nvpair);
   if (reading.typed) refuseRepeated(reader, set);
   return set;
@@ -48,7 +48,7 @@ function refuseRepeated(reader: Reader, set: Element): void {
 
 const syntax = (kind: ObjectKind): ObjectSyntax => ({
   kind,
-  least: 1,
+  minArguments: 1,
   write: (set, writing) => write(kind.name, set, writing),
   read: (reader, reading) => read(kind.name, kind.element, reader, reading),
 });

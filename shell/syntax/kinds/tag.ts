@@ -1,13 +1,13 @@
 import { Element } from '../../../cib/xml/element.js';
 import { TAG } from '../../../lib/editing/kinds.js';
-import { free, fromWorld } from '../../grammar/expectation.js';
+import { free, fromSources } from '../../grammar/expectation.js';
 import type { ObjectSyntax } from '../kind.js';
 import { RESOURCE } from '../patterns.js';
 import { description } from '../text.js';
 
 export const TAG_SYNTAX: ObjectSyntax = {
   kind: TAG,
-  least: 2,
+  minArguments: 2,
   write(tag, { paint }) {
     const members = [...tag.elements()].map((reference) => paint.resource(reference.get('id') ?? ''));
     return [[paint.keyword('tag'), paint.id(tag.get('id') ?? ''), ...members].join(' '), ...description(tag, paint)];
@@ -15,7 +15,7 @@ export const TAG_SYNTAX: ObjectSyntax = {
   read(reader) {
     const id = reader.need(/([a-zA-Z_][^\s:]*):?/, 'Expected tag name', free('<id>:'))[1] as string;
     const tag = new Element('tag', { id });
-    const member = fromWorld('<resource>', (world) => world.resources());
+    const member = fromSources('<resource>', (sources) => sources.resources());
     while (!reader.done) {
       tag.append(new Element('obj_ref', { id: reader.need(RESOURCE, 'Expected resource', member)[0] }));
     }

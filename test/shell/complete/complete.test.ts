@@ -118,7 +118,7 @@ const MORE = `<primitive id="fence" class="stonith" type="fence_x"/>
 const STANDBY =
   '<node id="2" uname="beta"><instance_attributes id="b"><nvpair id="s1" name="standby" value="on"/></instance_attributes></node>';
 
-t.test('what can follow', async (t) => {
+t.test('completion candidates', async (t) => {
   const agents = { heartbeat: { Dummy: '' }, pacemaker: { Stateful: '' } };
   const directory = t.testdir({ ocf: { 'resource.d': agents }, 'shadow.test': '' });
   for (const name of ['heartbeat/Dummy', 'pacemaker/Stateful']) chmodSync(`${directory}/ocf/resource.d/${name}`, 0o755);
@@ -134,7 +134,7 @@ t.test('what can follow', async (t) => {
   }
 });
 
-t.test('candidates say what they are', async (t) => {
+t.test('candidates have descriptions', async (t) => {
   const { session } = bench(t.testdir());
   const { candidates } = await complete(session, 'configure property no-quorum');
   t.match(candidates, [{ text: 'no-quorum-policy=', open: true, about: String }]);

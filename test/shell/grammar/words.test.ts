@@ -23,7 +23,7 @@ t.test('words are split as a shell does', async (t) => {
     );
 });
 
-t.test('words know where they stand', async (t) => {
+t.test('words have positions', async (t) => {
   t.match(splitWords('ab "c d" e'), [
     { start: 0, end: 2 },
     { start: 3, end: 8 },
@@ -36,7 +36,7 @@ t.test('an open quote is an error with its place, and a hint to completion', asy
   t.match(scanWords('a "b'), [{ text: 'a' }, { text: 'b', open: '"' }]);
 });
 
-t.test('lines that end in a backslash go on', async (t) => {
+t.test('a backslash continues a line', async (t) => {
   const lines = logicalLines('a \\\n\tb \\\n  c\n\n# note\nd\\');
   t.same(
     lines.map(({ text }) => text),

@@ -8,7 +8,7 @@ import { draftsOfXml } from '../../../shell/levels/configure/excerpt.js';
 import { xmlOf } from '../../../shell/levels/configure/xml.js';
 import { showAll } from '../../../shell/syntax/printer.js';
 import { readText } from '../../../shell/syntax/read.js';
-import { readingFor } from '../../../shell/syntax/reading.js';
+import { parseContextFor } from '../../../shell/syntax/reading.js';
 import { sameMeaning } from '../../../shell/syntax/sameness.js';
 import { conformanceCibs } from '../../cib/conformance.js';
 
@@ -25,7 +25,7 @@ t.test(
     for (const { name, text } of samples) {
       const cib = parseXml(text);
       const workspace = new Workspace(cib);
-      update(workspace, readText(showAll(cib), readingFor(workspace)), workspace.objects, () => {});
+      update(workspace, readText(showAll(cib), parseContextFor(workspace)), workspace.objects, () => {});
       const after = new Map(
         objectsOf(normalized(workspace.cib)).map((object) => [`${object.kind.name} ${object.id}`, object]),
       );
@@ -76,7 +76,9 @@ t.test(
         empty.append(new Element('configuration', {}, sections));
         const workspace = new Workspace(empty);
         const drafts =
-          way === 'XML' ? draftsOfXml(xmlOf(new Workspace(cib), [])) : readText(showAll(cib), readingFor(workspace));
+          way === 'XML'
+            ? draftsOfXml(xmlOf(new Workspace(cib), []))
+            : readText(showAll(cib), parseContextFor(workspace));
         update(workspace, drafts, [], () => {});
         const after = new Map(
           objectsOf(normalized(workspace.cib)).map((object) => [`${object.kind.name} ${object.id}`, object.element]),

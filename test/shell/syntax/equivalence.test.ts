@@ -17,7 +17,7 @@ t.test('objects that differ in names and values are alike', async (t) => {
   t.not(key(order('')), key(order(' foo="a"')));
 });
 
-t.test('what is not that simple has no key of equivalence', async (t) => {
+t.test('complex objects have no equivalence key', async (t) => {
   for (const xml of [
     '<node id="1" uname="a"/>',
     '<rsc_location id="l" rsc="a"><rule id="r"/></rsc_location>',
@@ -69,7 +69,7 @@ const constraint = fc.oneof(
     .map((pairs) => `<rsc_colocation${attributes(pairs)}/>`),
 );
 
-t.test('looking at what objects are like never changes how they are shown', async () => {
+t.test('the equivalence cache never changes the output', async () => {
   const cib = fc
     .tuple(
       fc.array(fc.oneof(primitive, container), { minLength: 2, maxLength: 8 }),

@@ -148,7 +148,7 @@ t.test('every kind has an example', async (t) => {
   for (const { name } of OBJECT_KINDS) t.ok(shown.has(name) || elsewhere.includes(name), name);
 });
 
-t.test('mistakes are told with the word at fault', async (t) => {
+t.test('syntax errors name the offending word', async (t) => {
   const cases: [string, string][] = [
     ['primitive x', "syntax in primitive: Expected at least 2 arguments near <primitive> parsing 'primitive x'"],
     ['node a:b:c', "syntax in node: Expected uname[:type] near <a:b:c> parsing 'node a:b:c'"],

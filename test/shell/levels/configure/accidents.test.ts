@@ -31,7 +31,7 @@ t.test('input without statements deletes nothing', async (t) => {
   t.equal(saved(), SMALL);
 });
 
-t.test('unless that is forced', async (t) => {
+t.test('empty input deletes the configuration with --force', async (t) => {
   const { feed, saved } = session(t, { options: { force: true } });
   t.ok(await feed('apply', ''));
   t.notMatch(saved(), 'primitive');

@@ -7,7 +7,7 @@ import { Workspace } from '../../../../lib/editing/workspace/workspace.js';
 import { declare } from '../../../../shell/plan/declare.js';
 import { showAll } from '../../../../shell/syntax/printer.js';
 import { readText } from '../../../../shell/syntax/read.js';
-import { readingFor } from '../../../../shell/syntax/reading.js';
+import { parseContextFor } from '../../../../shell/syntax/reading.js';
 import { conformanceCibs } from '../../../cib/conformance.js';
 import { bench } from '../../harness.js';
 
@@ -18,7 +18,7 @@ location vip-on-alpha vip 100: alpha
 property stonith-enabled=false
 `;
 
-t.test('a file is applied once, and again to no effect', async (t) => {
+t.test('apply is idempotent', async (t) => {
   const directory = t.testdir();
   const { run, output, saved, result } = bench(directory);
   const file = join(directory, 'wanted.crm');
@@ -57,7 +57,7 @@ t.test('a part is applied, and the rest is left alone', async (t) => {
   t.match(saved(), 'web-with-vip');
 });
 
-t.test('what is wrong with a file is told, and nothing is done', async (t) => {
+t.test('an invalid file is reported and changes nothing', async (t) => {
   const directory = t.testdir();
   const { run, output, saved } = bench(directory);
   const before = saved();
@@ -99,7 +99,7 @@ t.test(
       const cib = parseXml(text);
       for (const status of cib.elements('status')) status.children.length = 0;
       const workspace = new Workspace(cib);
-      declare(workspace, readText(showAll(cib), readingFor(workspace)), workspace.objects);
+      declare(workspace, readText(showAll(cib), parseContextFor(workspace)), workspace.objects);
       t.same(diff(cib, workspace.cib, { ignoreVersion: true, exact: true }).changes, [], name);
     }
   },

@@ -55,7 +55,7 @@ function configure(directory: string, answers?: boolean[]) {
   return { ...made, good, bad };
 }
 
-t.test('verify asks agents, and looks at names and references', async (t) => {
+t.test('verify checks agent metadata, names and references', async (t) => {
   const { bad } = configure(t.testdir());
   t.same((await bad('verify')).trim().split('\n'), [
     'WARNING: Resources a,b violate uniqueness for parameter "ip": "good"',
@@ -65,7 +65,7 @@ t.test('verify asks agents, and looks at names and references', async (t) => {
   ]);
 });
 
-t.test('commit checks what was changed, and stops at what agents object to', async (t) => {
+t.test('commit checks changed objects against agent metadata', async (t) => {
   const { good, bad, saved } = configure(t.testdir());
   await good('set a.ip fine', 'commit');
   t.match(saved(), /name="ip" value="fine"/);
@@ -76,7 +76,7 @@ t.test('commit checks what was changed, and stops at what agents object to', asy
   t.match(saved(), /value="2"/);
 });
 
-t.test('set changes what is there', async (t) => {
+t.test('set changes an existing value', async (t) => {
   const { good, bad, session } = configure(t.testdir());
   await good('set a.monitor.timeout 9s', 'set a.monitor.10s.on-fail fence');
   const op = (await session.workspace()).findResource('a')?.element.child('operations')?.child('op');
@@ -94,7 +94,7 @@ t.test('set changes what is there', async (t) => {
   }
 });
 
-t.test('filter takes what a program makes of the text', async (t) => {
+t.test('filter stages the output of a program', async (t) => {
   const { good, bad } = configure(t.testdir());
   t.match(await good("filter 'sed s/good/better/' a", "filter 'sed s/better/best/' xml a", 'show a'), 'params ip=best');
   t.match(await bad('filter false'), 'ERROR: configure.filter: false failed');
@@ -118,7 +118,7 @@ t.test('validate-all runs the agent', async (t) => {
   t.match(await bad('validate-all o1'), 'Not a primitive: o1');
 });
 
-t.test('get_property knows defaults and truth', async (t) => {
+t.test('get_property shows defaults and normalizes booleans', async (t) => {
   const { good, bad } = configure(t.testdir());
   t.equal(await good('get_property maintenance-mode no-quorum-policy'), 'on\nstop\n');
   t.equal(await good('get_property -t maintenance-mode nothing-like-that'), 'true\nfalse\n');
@@ -157,7 +157,7 @@ t.test('assist makes templates and weak bonds', async (t) => {
   await bad('assist weak-bond a');
 });
 
-t.test('upgrade needs to be asked for', async (t) => {
+t.test('upgrade requires force', async (t) => {
   const { good, bad, saved } = configure(t.testdir());
   await bad('upgrade');
   await good('upgrade force');

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { bench } from '../../harness.js';
 
-t.test('edits that are left are offered again', async (t) => {
+t.test('uncommitted edits can be resumed', async (t) => {
   const directory = t.testdir();
   const first = bench(directory, { answers: [false] });
   await first.run('configure', 'property batch-limit=5', 'up');
@@ -19,7 +19,7 @@ t.test('edits that are left are offered again', async (t) => {
   t.equal(third.output(), '', 'what is committed is not offered');
 });
 
-t.test('edits are merged with what has happened since', async (t) => {
+t.test('resumed edits are merged with later changes', async (t) => {
   const directory = t.testdir();
   const first = bench(directory, { answers: [false] });
   await first.run('configure', 'property batch-limit=5', 'up');
@@ -31,7 +31,7 @@ t.test('edits are merged with what has happened since', async (t) => {
   t.notMatch(again.saved(), 'id="web"');
 });
 
-t.test('they may be kept for another time, or dropped', async (t) => {
+t.test('a draft can be kept or dropped', async (t) => {
   const directory = t.testdir();
   const first = bench(directory, { answers: [false] });
   await first.run('configure', 'property batch-limit=5', 'up');
@@ -46,7 +46,7 @@ t.test('they may be kept for another time, or dropped', async (t) => {
   t.equal(after.output(), '');
 });
 
-t.test('they outlast other edits that are committed, and are replaced aloud', async (t) => {
+t.test('a draft survives other commits, and is replaced with a warning', async (t) => {
   const directory = t.testdir();
   const first = bench(directory, { answers: [false] });
   await first.run('configure', 'property batch-limit=5', 'up');

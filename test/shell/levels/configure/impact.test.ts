@@ -16,13 +16,13 @@ t.test('impact says what will happen because of the edits', async (t) => {
   t.match(output(), /Planned actions:\n[\s\S]*\* Stop +vip on alpha/);
 });
 
-t.test('what is new is told without what would happen anyway', async (t) => {
+t.test('impact omits actions that would happen anyway', async (t) => {
   const { run, output } = configure(t.testdir());
   t.ok(await run('property stonith-enabled=false', 'commit force', 'primitive fresh ocf:pacemaker:Dummy', 'impact'));
   t.match(output(), /Planned actions:\n {2}\* Start +fresh on \w+ \(created\)\nTotal: 1 started.*\n$/);
 });
 
-t.test('nothing may come of an edit', async (t) => {
+t.test('an edit may have no impact', async (t) => {
   const { run, output } = configure(t.testdir());
   t.ok(await run('tag both2: vip c', 'impact'));
   t.equal(output(), 'Nothing will be started, stopped or moved.\n');
@@ -53,7 +53,7 @@ t.test('a shadow copy interrupts nothing until it goes to the cluster', async (t
   t.notMatch(saved(), 'primitive id="vip"');
 });
 
-t.test('who forces a deletion is not asked', async (t) => {
+t.test('a forced deletion needs no confirmation', async (t) => {
   const { run, output, saved } = clusterBench(t.testdir(), { answers: [true, false] });
   t.ok(await run('configure property stonith-enabled=false'));
   output();

@@ -5,7 +5,7 @@ import t from 'tap';
 import { runScript } from '../../../../shell/batch.js';
 import { bench, SMALL } from '../../harness.js';
 
-t.test('edits go with who goes over to another CIB', async (t) => {
+t.test('staged edits follow a switch to another CIB', async (t) => {
   const directory = t.testdir({ 'other.xml': SMALL.replace('id="web-with-vip"', 'id="together"') });
   const ways: readonly (readonly string[])[] = [
     ['cib new trial'],
@@ -26,7 +26,7 @@ t.test('edits go with who goes over to another CIB', async (t) => {
   }
 });
 
-t.test('edits that do not fit the other CIB hold back who wants to go there', async (t) => {
+t.test('conflicting edits prevent a switch to another CIB', async (t) => {
   const directory = t.testdir({ 'other.xml': SMALL.replace('10.0.0.1', '10.0.0.7') });
   const { run, output, session } = bench(directory);
   await run('configure', 'set vip.ip 10.0.0.2');
@@ -36,7 +36,7 @@ t.test('edits that do not fit the other CIB hold back who wants to go there', as
   t.equal(session.openWorkspace?.isChanged, true);
 });
 
-t.test('edits are not left behind, from whichever level one leaves', async (t) => {
+t.test('pending edits are handled on exit from any level', async (t) => {
   for (const last of ['quit', 'up\nquit', 'cd /', '']) {
     const directory = t.testdir({ script: `configure\nprimitive z ocf:pacemaker:Dummy\ncib\n${last}\n` });
     const { session, saved, output } = bench(directory);
@@ -49,7 +49,7 @@ t.test('edits are not left behind, from whichever level one leaves', async (t) =
   t.match(person.saved(), '<primitive id="z"');
 });
 
-t.test('what is shown of a password does not take its place', async (t) => {
+t.test('a mask does not overwrite a password', async (t) => {
   const directory = t.testdir();
   const { run, output, saved, stdout } = bench(directory);
   const file = join(directory, 'backup');
@@ -77,7 +77,7 @@ t.test('what is shown of a password does not take its place', async (t) => {
   }
 });
 
-t.test('what the cluster would object to is found, and errors are not committed', async (t) => {
+t.test('configuration errors are reported and not committed', async (t) => {
   const unknownMode = "Using default value for cluster option 'maintenance-mode' because 'ture' is invalid";
   const member = 'configure primitive d ocf:pacemaker:Dummy';
   const lines: readonly [before: readonly string[], line: string, error: string][] = [

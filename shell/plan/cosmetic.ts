@@ -15,22 +15,22 @@ const ORDERED: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Undo what makes no difference in a new version of a tree: other orders of attributes and children
- * where order means nothing, comments moved, defaults left out that were written down.
+ * Revert cosmetic changes in a new version of a tree: insignificant reordering of attributes, children and comments,
+ * and the omission of explicit defaults.
  */
-export function settle(before: Element, after: Element): void {
+export function revertCosmeticChanges(before: Element, after: Element): void {
   const defaults = defaultAttributesOf(after) ?? [];
   for (const [name, value] of defaults) if (before.get(name) === value && !after.has(name)) after.set(name, value);
   const names = interleaved(before.attributeNames(), after.attributeNames(), new Set(after.attributeNames()));
   const values = names.flatMap((name) => [name, after.get(name) as string]);
   after.flat.splice(0, after.flat.length, ...values);
-  const [old, made] = [childrenOf(before), childrenOf(after)];
-  for (const [key, node] of made) {
+  const [old, current] = [childrenOf(before), childrenOf(after)];
+  for (const [key, node] of current) {
     const was = old.get(key);
-    if (node.kind === 'element' && was?.kind === 'element') settle(was, node);
+    if (node.kind === 'element' && was?.kind === 'element') revertCosmeticChanges(was, node);
   }
-  const order = interleaved([...old.keys()], [...made.keys()], new Set(made.keys())).map(
-    (key) => made.get(key) as Node,
+  const order = interleaved([...old.keys()], [...current.keys()], new Set(current.keys())).map(
+    (key) => current.get(key) as Node,
   );
   if (order.every((node, at) => node === after.children[at]) || changesPrecedence(after, order)) return;
   if (ORDERED.has(after.name) && !sameOrder(membersAmong(order), membersAmong(after.children))) return;
