@@ -93,9 +93,12 @@ async function unreachableNodes(
   });
 }
 
-/** A shutdown leaves unmanaged resources running. Once their node is removed, the cluster would start them again. */
-async function checkManaged(engine: HostEngine, leaving: readonly string[]): Promise<void> {
-  const { cib } = await currentCib(engine, await nodesRunning(engine, leaving, 'pacemaker'));
+/**
+ * A shutdown leaves unmanaged resources running. Once their node is removed, the cluster would start them again.
+ * @param sources the cluster nodes to ask for the CIB
+ */
+export async function checkManaged(engine: HostEngine, leaving: readonly string[], sources = leaving): Promise<void> {
+  const { cib } = await currentCib(engine, await nodesRunning(engine, sources, 'pacemaker'));
   if (!cib) return;
   const unmanaged = unpack(cib.clone(), { now: engine.context.now().getTime() })
     .nodes.filter(({ name }) => leaving.includes(name))

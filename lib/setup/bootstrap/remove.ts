@@ -13,7 +13,7 @@ import { runOperation, type Step } from '../../hosts/driver.js';
 import { clusterNodes, namesIn, namesInConfiguration } from '../../hosts/members.js';
 import { viewsOf } from '../../hosts/quorum.js';
 import { must, type Setup } from '../../hosts/setup.js';
-import { loadedNames, removalSteps } from '../../hosts/steps/removal.js';
+import { checkManaged, loadedNames, removalSteps } from '../../hosts/steps/removal.js';
 import { crmOnPeers } from '../../os/processes/subdaemon.js';
 import { checkRunning, localCib, requireCib } from './cluster.js';
 import { isClusterActive } from './prerequisites.js';
@@ -54,7 +54,9 @@ async function plan(setup: Setup, names: readonly string[], isForced: boolean): 
     if (isForced || (await setup.confirm(`Removing node "${target.name}" from the cluster: Are you sure?`)))
       targets.push(target);
   }
-  const remoteSteps = targets.filter(({ isRemote }) => isRemote).flatMap(({ name }) => remoteNodeSteps(setup, name));
+  const remoteNodes = targets.filter(({ isRemote }) => isRemote).map(({ name }) => name);
+  if (remoteNodes.length > 0) await checkManaged(setup, remoteNodes, [context.host]);
+  const remoteSteps = remoteNodes.flatMap((name) => remoteNodeSteps(setup, name));
   const leaving = targets.filter(({ isRemote }) => !isRemote).map(({ name }) => name);
   if (leaving.length === 0) return remoteSteps;
   removeNodes(
