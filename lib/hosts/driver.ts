@@ -141,13 +141,21 @@ export async function runSteps(engine: HostEngine, steps: readonly Step[], begun
  * @param timeoutMs is extended by the time for which a membership change can stall the cluster
  * @throws CibError `ETIME` with the last problem
  */
-export async function waitUntil(
-  { context, interruption }: HostEngine,
+export const waitUntil = (
+  engine: HostEngine,
   findProblem: () => Promise<string | undefined>,
   timeoutMs = VERIFY_TIMEOUT_MS,
   intervalMs = POLL_INTERVAL_MS,
+): Promise<void> => waitAtMost(engine, findProblem, timeoutMs + longestStallMs(engine.context.env), intervalMs);
+
+/** Like `waitUntil`, but the timeout is not extended. */
+export async function waitAtMost(
+  { context, interruption }: HostEngine,
+  findProblem: () => Promise<string | undefined>,
+  timeoutMs: number,
+  intervalMs = POLL_INTERVAL_MS,
 ): Promise<void> {
-  const seconds = Math.ceil((timeoutMs + longestStallMs(context.env)) / 1000);
+  const seconds = Math.ceil(timeoutMs / 1000);
   const deadline = context.now().getTime() + 1000 * seconds;
   for (let problem = await findProblem(); problem !== undefined; problem = await findProblem()) {
     if (context.now().getTime() >= deadline) throw new CibError('ETIME', `${problem} (waited ${seconds} seconds)`);

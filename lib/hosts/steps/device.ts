@@ -1,13 +1,16 @@
 /** Steps that add, replace or remove the quorum device. */
 
+import { configuredOptions } from '../../../cib/options/read.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, parseLeniently } from '../../corosync/document.js';
 import { hasDevice, QDEVICE } from '../../corosync/stack.js';
 import { nodeSections } from '../corosync/edit.js';
-import { type Step, waitUntil } from '../driver.js';
+import { type Step, waitAtMost, waitUntil } from '../driver.js';
 import { everywhere, ifReachable, nodesWhere } from '../fanout.js';
 import type { HostEngine, ServiceVerb } from '../hosts.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewOf, viewsOf } from '../quorum.js';
+import { refuseUnlessForced } from '../refusal.js';
+import { currentCib } from '../running.js';
 import { type QuorumView, withConfiguration, withoutDevice } from '../votes.js';
 import { configurationStep, lossByLoading } from './configuration.js';
 import { withRaceDelays } from './race.js';
@@ -30,9 +33,9 @@ export async function deviceSteps(given: HostEngine, change: DeviceChange): Prom
   const root = parseDocument(configuration);
   const isSingle = nodeSections(root).length === 1;
   const engine = isSingle && change.isIdle ? { ...given, isForced: true, warn: () => {} } : given;
+  if (isSingle) for (const node of nodes) await checkQuorumPolicy(given, node, configuration);
   if (!engine.isForced) {
-    const loss =
-      (await lossByStoppingDevice(engine, nodes)) ?? lossByLoading(await viewsOf(engine, nodes), configuration);
+    const loss = await lossByDeviceChange(engine, nodes, configuration);
     if (loss && isSingle)
       throw new CibError(
         'EBUSY',
@@ -49,12 +52,30 @@ export async function deviceSteps(given: HostEngine, change: DeviceChange): Prom
     ...preparation,
     ...enable,
     propagate,
-    startDeviceStep(engine, nodes),
+    startDeviceStep(engine, nodes, isSingle),
   ]);
 }
 
 const lossByStoppingDevice = async (engine: HostEngine, nodes: readonly string[]): Promise<string | undefined> =>
   lossByChange(await viewsOf(engine, nodes), `Stopping ${QDEVICE}`, withoutDevice);
+
+const lossByDeviceChange = async (
+  engine: HostEngine,
+  nodes: readonly string[],
+  text: string,
+): Promise<string | undefined> =>
+  (await lossByStoppingDevice(engine, nodes)) ?? lossByLoading(await viewsOf(engine, nodes), text);
+
+/** With sbd and this policy, a node resets as soon as it loses quorum, even in maintenance mode. */
+async function checkQuorumPolicy(engine: HostEngine, node: string, configuration: string): Promise<void> {
+  if (!(await engine.hosts.state(node, 'sbd')).running) return;
+  const { cib, isLive } = await currentCib(engine, [node]);
+  if (!cib || !isLive) return;
+  const policy = configuredOptions(cib, engine.context.now().getTime()).get('no-quorum-policy') ?? '';
+  const loss = /^(?:fence|suicide)$/i.test(policy) && (await lossByDeviceChange(engine, [node], configuration));
+  if (loss)
+    refuseUnlessForced(engine, `${loss}, and no-quorum-policy=${policy} would reset it`, 'change the policy first');
+}
 
 const control = ({ hosts }: HostEngine, nodes: readonly string[], verb: ServiceVerb): Promise<void> =>
   everywhere(nodes, (node) => hosts.controlDevice(node, verb));
@@ -97,11 +118,22 @@ function bootStep(engine: HostEngine, nodes: readonly string[], verb: 'enable' |
   };
 }
 
-const startDeviceStep = (engine: HostEngine, nodes: readonly string[]): Step => ({
+/** A single node has no quorum until the device votes, so a rollback must finish before diskless SBD resets it. */
+async function waitWithinWatchdog(engine: HostEngine, node: string): Promise<void> {
+  const { running } = await engine.hosts.readSbd(node);
+  if (running?.disks.length === 0)
+    await waitAtMost(engine, () => missingDeviceVote(engine, [node]), (1000 * running.watchdog) / 3);
+}
+
+const startDeviceStep = (engine: HostEngine, nodes: readonly string[], isSingle: boolean): Step => ({
   name: 'qdevice',
   title: `Starting ${QDEVICE}.service in cluster`,
-  // The service would also start Corosync on a node that is meant to stay stopped.
-  run: async () => control(engine, [...(await viewsOf(engine, nodes)).keys()], 'start'),
+  async run() {
+    // The service would also start Corosync on a node that is meant to stay stopped.
+    const running = [...(await viewsOf(engine, nodes)).keys()];
+    await control(engine, running, 'start');
+    if (isSingle) for (const node of running) await waitWithinWatchdog(engine, node);
+  },
   verify: () => missingDeviceVote(engine, nodes),
   async undo() {
     refuseLossInRollback(await lossByStoppingDevice(engine, nodes));

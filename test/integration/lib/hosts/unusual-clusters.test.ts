@@ -202,3 +202,47 @@ t.test('a node is not removed while its resources would keep running', async (t)
     for (const each of [undo, 'cluster remove -y gamma']) t.match(await step(each), { ok: true }, each);
   }
 });
+
+t.test('a remote node is not removed while its resources would keep running', async (t) => {
+  const started = (id: string, type: string): string =>
+    `<lrm><lrm_resources><lrm_resource id="${id}" class="ocf" provider="pacemaker" type="${type}">
+      <lrm_rsc_op id="${id}_last_0" operation="start" interval="0" call-id="1" op-status="0" rc-code="0"/>
+    </lrm_resource></lrm_resources></lrm>`;
+  const status = `<status>
+    <node_state id="1" uname="host" in_ccm="true" crmd="online" join="member" expected="member">${started('far', 'remote')}</node_state>
+    <node_state id="far" uname="far" remote_node="true" in_ccm="true">${started('web', 'Dummy')}</node_state></status>`;
+  const resources = `<resources>${primitive('web')}<primitive id="far" class="ocf" provider="pacemaker" type="remote"/></resources>`;
+  const cib = CIB.replace('<status/>', status).replace('<resources/>', resources);
+  const { step } = new Site(directory, { members: NAMES }, { cib }).shell;
+  for (const line of ['cluster remove --dry-run far', 'resource unmanage web']) t.match(await step(line), { ok: true });
+  t.match(await step('cluster remove -y far'), { ok: false, said: /web on far/ });
+});
+
+const ADD_DEVICE = 'cluster init -y qdevice --qnetd-hostname arbiter';
+
+t.test('a single node regains quorum before diskless SBD resets it, if its new qdevice never votes', async (t) => {
+  for (const [line, members] of [
+    [ADD_DEVICE, ['host']],
+    ['cluster init -y -S --qnetd-hostname arbiter', []],
+  ] as const) {
+    const site = new Site(directory, { members, hasSbd: true });
+    const { votes, session, step } = site.shell;
+    votes.serverAnswers = false;
+    const inquorate: number[] = [];
+    site.onChange = () => site.withQuorum(false).length > 0 && inquorate.push(session.now().getTime() / 1000);
+    t.match(await step(line), { ok: false, said: /does not vote.*were rolled back/s });
+    const seconds = Math.max(...inquorate) - Math.min(...inquorate);
+    t.ok(seconds > 0 && seconds < 20, `${seconds} simulated seconds without quorum, with a watchdog timeout of 35`);
+    t.same(site.withQuorum(false), []);
+  }
+});
+
+t.test('a single node does not give up quorum if its policy is to self-fence', async (t) => {
+  const site = new PcsdSite(directory, { members: ['host'], hasSbd: true });
+  const { step } = site.shell;
+  await step('configure property no-quorum-policy=suicide');
+  const line = 'quorum device add model net host=arbiter algorithm=ffsplit';
+  t.match(await site.pcs(line), { code: 1, stderr: /no-quorum-policy/ });
+  t.match(await step(ADD_DEVICE), { ok: false, said: /no-quorum-policy/ });
+  t.same(site.losses, []);
+});
