@@ -1,6 +1,9 @@
 import { findResource } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { findNode } from '../../cib/cluster/nodes.js';
 import { int } from '../../cib/number/int.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
 import { countFailure, historyFor, recordResult } from './result.js';
 import type { SimulatedCluster } from './simulated-cluster.js';
 import type { StepReport } from './step.js';
@@ -52,13 +55,13 @@ export function inject(
   }
   for (const node of injections.nodesDown) {
     report({ kind: 'node', action: 'Offline', node });
-    const state = simulated.nodeState(node);
+    const state = knownNodeState(cluster, simulated, node);
     simulated.setOnline(state, false);
     simulated.forget(state);
   }
   for (const node of injections.nodesFailed) {
     report({ kind: 'node', action: 'Failing', node });
-    simulated.setOnline(simulated.nodeState(node), true, { member: false });
+    simulated.setOnline(knownNodeState(cluster, simulated, node), true, { member: false });
   }
   const tickets = [
     ['Granting', injections.ticketsGranted, 'granted', true],
@@ -78,6 +81,14 @@ export function inject(
   }
 }
 
+/** @throws CibError `ENXIO`, since an event on a misspelt node would seem to be harmless */
+function knownNodeState(cluster: Cluster, simulated: SimulatedCluster, name: string): Element {
+  const state = simulated.nodeState(name);
+  if (state.id === undefined && !findNode(cluster, name))
+    throw new CibError('ENXIO', `Cannot inject an event: unknown node '${name}'`);
+  return state;
+}
+
 function injectOperation(cluster: Cluster, simulated: SimulatedCluster, spec: string, report: StepReport): void {
   const problem = (text: string): void => report({ kind: 'problem', text });
   const fields = /^([^@]+)(?:@([^=]+)(?:=\s*([+-]?\d+))?)?/.exec(spec)?.slice(1) ?? [];
@@ -92,12 +103,16 @@ function injectOperation(cluster: Cluster, simulated: SimulatedCluster, spec: st
   const parts = /^(.+?)_((?:(?:confirmed-)?(?:pre|post)_notify_)?(?:migrate_to|migrate_from|[^_]+))_(\d+)$/.exec(key);
   const resource = parts?.[1] === undefined ? undefined : findResource(cluster, parts[1]);
   if (!parts || !resource) {
-    problem(`Invalid resource name: ${parts?.[1] ?? '(null)'}`);
+    problem(
+      parts
+        ? `Invalid resource name: ${parts[1]}`
+        : `Invalid operation '${key}': expected RESOURCE_TASK_INTERVAL, with the interval in milliseconds`,
+    );
     return;
   }
   const [, name = '', task = '', interval] = parts;
   const intervalMs = int(interval, 0);
-  const original = simulated.nodeState(node);
+  const original = knownNodeState(cluster, simulated, node);
   const state = simulated.draft(original);
   const fatal = task === 'stop' || (task === 'start' && cluster.options.startFailureIsFatal);
   countFailure(simulated, state, { resource: name, task, intervalMs, exit: Number(exit), fatal }, report);

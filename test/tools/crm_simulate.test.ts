@@ -197,3 +197,15 @@ t.test('--node-fail, --show-utilization and --pending', async (t) => {
   t.match((await run('--show-utilization')).stdout, /Utilization Information:.*n1 capacity/s);
   t.same(await run('-R --pending'), await run('-R'));
 });
+
+t.test('an event on an unknown node is an error', async (t) => {
+  const before = cib.text;
+  for (const event of ['-f n9', '-d n9', '-i db_monitor_10000@n9=7'])
+    t.match(await run(`-X ${event}`), { code: 105, stderr: "unknown node 'n9'" }, event);
+  t.equal(cib.text, before);
+  t.match(await run('-R -u n9 -f n9'), { code: 0 });
+});
+
+t.test('a malformed operation key is named', async (t) => {
+  t.match(await run('-R -i db_monitor_10s@n1=7'), { stderr: "Invalid operation 'db_monitor_10s': expected" });
+});

@@ -14,7 +14,13 @@ export const nodeStatesOf = (cib: Element): Map<string, Element> =>
   indexBy(cib.child('status')?.elements('node_state'), 'uname');
 
 export const attributesOf = (state: Element | undefined): Map<string, Element> =>
-  indexBy(below(state, ATTRIBUTES)?.elements('nvpair'), 'name');
+  indexBy(
+    state
+      ?.child('transient_attributes')
+      ?.elements('instance_attributes')
+      .flatMap((set) => set.elements('nvpair')),
+    'name',
+  );
 
 export const historiesOf = (state: Element | undefined): Map<string, Element> =>
   indexBy(below(state, HISTORIES)?.elements('lrm_resource'), 'id');

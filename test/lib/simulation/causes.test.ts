@@ -39,3 +39,13 @@ t.test('the return of a lost node causes a failback, also if no input shows the 
   const search = new CauseSearch(after, differencesBetween(before, after), actionsOf, 20);
   t.match(search.causesOf('stop web b'), [[{ kind: 'membership', node: 'a', presence: 'online' }]]);
 });
+
+t.test('a transient attribute is a cause in any of the sets', async (t) => {
+  const [before, after] = [input(ONLINE, 'a'), input(ONLINE, 'a')];
+  const attributes = parseXml(`<transient_attributes id="a"><instance_attributes id="custom"/>
+    <instance_attributes id="status-a"><nvpair id="s" name="standby" value="on"/></instance_attributes>
+    </transient_attributes>`);
+  after.cib.child('status')?.child('node_state', 'a')?.append(attributes);
+  const search = new CauseSearch(after, differencesBetween(before, after), actionsOf, 20);
+  t.match(search.causesOf('stop web a'), [[{ kind: 'attribute', node: 'a', name: 'standby' }]]);
+});
