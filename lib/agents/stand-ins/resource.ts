@@ -54,7 +54,7 @@ async function perform(run: StandInRun & BegunOperation): Promise<Execution> {
   if (fault) return { status: 'done', exit: fault.exit ?? 1, reason: 'Failure injected by the lab' };
   const role = store.roleOf(node, resource);
   const isQuery = action === 'monitor' || action === 'status';
-  if ((isQuery && role !== 'started') || (action === 'promote' && role === 'stopped'))
+  if ((isQuery && role !== 'started') || (['promote', 'migrate_to'].includes(action) && role === 'stopped'))
     return { status: 'done', exit: MONITOR_EXITS[role] };
   const execution: Execution = (await run.complete?.()) ?? { status: 'done', exit: 0 };
   if (isQuery || execution.status !== 'done' || execution.exit !== 0) return execution;

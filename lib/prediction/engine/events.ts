@@ -5,10 +5,9 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isGuest, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
-import { Role } from '../../../cib/cluster/model/role.js';
+import { parseRole, Role } from '../../../cib/cluster/model/role.js';
 import {
   configuredOperations,
-  isForPromoted,
   isRecurringMonitor,
   type OperationConfig,
 } from '../../../cib/cluster/operations/config.js';
@@ -156,8 +155,7 @@ export function monitorOf(primitive: Resource): OperationConfig | undefined {
   const monitors = configuredOperations(primitive).filter(isRecurringMonitor);
   return monitors.find(
     (each) =>
-      each.role?.toLowerCase() !== 'stopped' &&
-      isForPromoted(each) === (primitive.role === Role.promoted) &&
+      (each.role === undefined ? primitive.role !== Role.promoted : parseRole(each.role) === primitive.role) &&
       !monitors.some((other) => other !== each && other.intervalMs === each.intervalMs),
   );
 }

@@ -3,7 +3,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { entryIds } from '../../../cib/cluster/history/entry.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
-import { expectedExit, intervalOf } from '../../../cib/cluster/history/operation.js';
+import { Exit, expectedExit, intervalOf } from '../../../cib/cluster/history/operation.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
@@ -133,7 +133,9 @@ export function hostFaults({ cib }: World): Fault[] {
         const exit = int(entry.get('rc-code'), 0);
         if (!HARD_ERRORS.has(exit)) return [];
         const task = entry.get('operation') === 'monitor' && intervalOf(entry) === 0 ? 'monitor' : 'start';
-        return { resource: withoutInstance(history.id ?? ''), task, node: state.get('uname'), exit };
+        const fault: Fault = { resource: withoutInstance(history.id ?? ''), task, node: state.get('uname'), exit };
+        // This result means that the configuration is invalid for every node.
+        return exit === Exit.notConfigured ? [fault, { ...fault, task: 'start', node: undefined }] : fault;
       }),
     ),
   );

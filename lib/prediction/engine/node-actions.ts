@@ -86,7 +86,8 @@ function changeNode(
     if (answer) played.fencings.push({ target: node.name, ...answer.delay });
     world.endStrays(node);
   } else if (!world.facts.off.has(node.name)) leaveStrays(world, played.cluster, node);
-  world.confirmDown(node);
+  if (task === 'do_shutdown' && node.kind === 'cluster') world.shutDown(node);
+  else world.confirmDown(node);
   // A lost node reports no failure of its connection. A new history entry would make it unclean again.
   const isMonitored = node.remote?.activeNodes.some(({ name }) => !world.facts.off.has(name));
   if (answer?.effect === 'fences' && node.remote && !node.remote.failed && isMonitored)

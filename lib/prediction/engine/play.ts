@@ -96,9 +96,9 @@ function perform(world: World, origin: Cluster, action: Action, played: PlayedTr
   if (eventKind(action) === 'pseudo_event' || !isPrimitive(resource) || task === 'notify') return 'done';
   if (node.kind === 'cluster' && world.facts.off.has(node.name)) return 'failed';
   const operation = { primitive: resource, node, task, intervalMs: int(meta.get('interval'), 0) };
-  const fault = faultOf(world, operation);
-  played.operations.push({ ...operation, action, fault });
   const expected = Math.max(0, int(meta.get('op_target_rc'), 0));
+  const fault = faultOf(world, operation, expected);
+  played.operations.push({ ...operation, action, fault });
   if (fault?.exit)
     world.assumptions.add(`${fault.resource} fails on ${node.name} with status ${fault.exit} again, as it did before`);
   if (!fault && probeFinds(world, operation)) {
@@ -117,11 +117,15 @@ function perform(world: World, origin: Cluster, action: Action, played: PlayedTr
   return hasNewScore && task === 'start' ? 'failed' : 'done';
 }
 
-function faultOf({ facts }: World, { primitive, node, task, intervalMs }: Operation): Fault | undefined {
+function faultOf(
+  { facts }: World,
+  { primitive, node, task, intervalMs }: Operation,
+  expected: number,
+): Fault | undefined {
   if (intervalMs > 0) {
     // A monitor that resumes after maintenance mode finds what has crashed meanwhile.
     const isDown = task === 'monitor' && facts.crashed.has(instanceKey(primitive, node));
-    return isDown ? { resource: primitive.id, task, node: node.name } : undefined;
+    return isDown && expected !== Exit.notRunning ? { resource: primitive.id, task, node: node.name } : undefined;
   }
   // With `on-fail=demote`, the cluster promotes a crashed instance without restarting it.
   if (task === 'promote' && facts.crashed.has(instanceKey(primitive, node)))

@@ -59,7 +59,7 @@ export interface Facts {
   faults: readonly Fault[];
   /** Nodes that are powered off or on another side of a split, with the transient attributes that they will set again. */
   readonly off: Map<string, ReadonlyMap<string, string>>;
-  /** Instances that have crashed and were not stopped since, by `instanceKey`. */
+  /** Instances that have crashed and were not started since, by `instanceKey`. */
   readonly crashed: Set<string>;
   /** Instances that keep running whatever the cluster believes: on a lost node, or (`failed`) after a failed stop. */
   strays: readonly Instance[];
@@ -201,6 +201,13 @@ export class World {
     if (node.kind === 'cluster') this.simulated.setOnline(state, false);
     else state.set('in_ccm', 'false').set('node_fenced', String(this.simulated.now));
     this.eraseUnlockedHistory(state);
+    this.updateQuorum();
+  }
+
+  /** A cluster node leaves cleanly. Its history stays, and may still show unmanaged resources as active. */
+  shutDown(node: Node): void {
+    this.powerOff(node);
+    this.simulated.setOnline(this.stateOf(node), false);
     this.updateQuorum();
   }
 

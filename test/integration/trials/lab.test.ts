@@ -26,6 +26,8 @@ t.test('lab up --from, and lab fail for each operation', async (t) => {
       await lab('fail', action, 'a');
       t.has(await runStandIn({ store, node: 'n1', agent, resource: 'a', action, parameters: {} }), { exit: 1 }, action);
     }
+    const migration = { store, node: 'n1', agent, resource: 'crashed', action: 'migrate_to', parameters: {} };
+    t.has(await runStandIn(migration), { exit: 7 }, 'only a running instance migrates');
     await lab('fail', 'fence', 'power');
     t.has(store.conditions.faults.at(-1), { resource: 'power', action: 'fence' });
   } finally {

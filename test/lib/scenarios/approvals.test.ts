@@ -244,3 +244,35 @@ t.test('with on-fail=demote, a crashed primary restarts after its promotion fail
     'fail monitor of db:Promoted; expect db promoted; expect db restarted; expect db started instances 3',
   );
 });
+
+t.test('a monitor notices a crash only in its own role', async (t) => {
+  const clone = [service('db', 'role=Started'), 'clone dbs db meta promotable=true'];
+  const on = await running([POWER, ...clone, service('web', 'role=Unpromoted'), service('app', 'role=Started')], 2);
+  await check(t, on, 'fail monitor of db:Unpromoted; expect db started instances 2', 'would not notice');
+  await check(t, on, 'fail monitor of web; expect web started', 'would not notice');
+  await check(t, on, 'fail monitor of app; expect app restarted');
+});
+
+t.test('a monitor for the stopped role succeeds after a crash', async (t) => {
+  const on = await running([POWER, service('web', 'op monitor interval=11s role=Stopped')]);
+  await check(t, on, 'fail resource web; expect web started not on that node');
+});
+
+t.test('the history of a node outlasts its shutdown', async (t) => {
+  const on = await running([POWER, service('web', 'on-fail=stop'), 'location l web 50: node1']);
+  for (const scope of ['', ' for node1', ' for resource web']) {
+    const [down, resume] = [`maintenance on${scope}; shutdown node1`, `maintenance off${scope}; expect web started`];
+    await check(t, on, `${down}; expect no node fenced; ${resume}; expect node1 fenced`);
+    await check(t, on, `${down}; return node1; ${resume}; expect no node fenced`);
+  }
+  await check(t, on, 'fail monitor of web; shutdown node1; expect web stopped');
+});
+
+t.test('a resource that is not configured starts on no other node', async (t) => {
+  const on = await running([POWER, ...WEB]);
+  const cib = parseXml(on.saved());
+  for (const entry of cib.walk()) if (entry.get('operation_key') === 'web_start_0') entry.set('rc-code', '6');
+  writeFileSync(on.file, serializePretty(cib));
+  on.session.dropWorkspace();
+  await check(t, on, 'fail node1; expect web stopped');
+});
