@@ -17,8 +17,10 @@ const state = (id: number, exit: number) => `
     </lrm_resource></lrm_resources></lrm>
   </node_state>`;
 
-/** Three instances run where two are configured. The last one found is on node3, which is in maintenance. */
-function promotions(exitOnNode3: number): number {
+const PRIMITIVE = `<primitive id="db" ${AGENT}/>`;
+
+/** Three instances run. The last one found is on node3, which is in maintenance. */
+function promotions(exitOnNode3: number, { cloneMax = '2', child = PRIMITIVE, safeguards = true } = {}): number {
   const cib = parseXml(`<cib validate-with="pacemaker-4.0" epoch="1" have-quorum="1" dc-uuid="1">
     <configuration>
       <crm_config><cluster_property_set id="options">${pair('stonith-enabled', 'false')}</cluster_property_set></crm_config>
@@ -28,18 +30,25 @@ function promotions(exitOnNode3: number): number {
         <node id="3" uname="node3"><instance_attributes id="n3">${pair('maintenance', 'on')}</instance_attributes></node>
       </nodes>
       <resources><clone id="databases">
-        <meta_attributes id="meta">${pair('promotable', 'true')}${pair('clone-max', '2')}</meta_attributes>
-        <primitive id="db" ${AGENT}/>
+        <meta_attributes id="meta">${pair('promotable', 'true')}${pair('clone-max', cloneMax)}</meta_attributes>
+        ${child}
       </clone></resources>
       <constraints><rsc_location id="ban" rsc="databases" node="node3" score="-INFINITY"/></constraints>
     </configuration>
     <status>${state(1, 0)}${state(2, 0)}${state(3, exitOnNode3)}</status>
   </cib>`);
-  const { graph } = schedule(cib, { now: Date.UTC(2026, 0, 1), safeguards: true });
+  const { graph } = schedule(cib, { now: Date.UTC(2026, 0, 1), safeguards });
   return graph?.synapses.filter(({ action }) => action.task === 'promote' && !action.pseudo).length ?? 0;
 }
 
 t.test('a surplus instance in maintenance counts against promoted-max', async (t) => {
   t.equal(promotions(8), 0, 'nothing is promoted beside it');
   t.equal(promotions(0), 1, 'unless it is unpromoted');
+});
+
+t.test('a promoted group on a node in maintenance counts against promoted-max', async (t) => {
+  const group = { cloneMax: '3', child: `<group id="stack">${PRIMITIVE}</group>` };
+  t.equal(promotions(8, group), 0, 'nothing is promoted beside it');
+  t.equal(promotions(0, group), 1, 'unless it is unpromoted');
+  t.equal(promotions(8, { ...group, safeguards: false }), 1, 'Pacemaker promotes a second instance');
 });

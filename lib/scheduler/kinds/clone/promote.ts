@@ -59,6 +59,10 @@ const isUncountedPrimary = (instance: Resource): boolean =>
   instance.promotionPriority < 0 &&
   currentRole(instance) === Role.promoted;
 
+/** Node maintenance leaves a group managed, but not its members. Pacemaker promotes another instance beside them. */
+const hasUnmanagedPrimary = ({ cluster, children }: Resource): boolean =>
+  cluster.safeguards && children.some(({ managed, role }) => !managed && role === Role.promoted);
+
 /** How much an assigned instance is worth to be promoted. */
 function setPriority(instance: Resource, clone: Clone): void {
   const kind = kindOf(instance);
@@ -148,7 +152,8 @@ function requireTickets(clone: Clone): void {
 }
 
 function finalPriority(instance: Resource, clone: Clone): number {
-  if (!instance.managed && instance.nextRole === Role.promoted) return INFINITY_SCORE;
+  if ((!instance.managed && instance.nextRole === Role.promoted) || hasUnmanagedPrimary(instance))
+    return INFINITY_SCORE;
   if (!assignedNode(instance)) return -INFINITY_SCORE;
   const candidate = candidateOf(instance, clone);
   return instance.promotionPriority < 0 || !candidate ? instance.promotionPriority : candidate.score;
@@ -194,7 +199,8 @@ function promotionCandidate(instance: Resource): Candidate | undefined {
   for (const child of instance.children) if (!promotionCandidate(child)) return undefined;
   const node = assignedNode(instance);
   if (!node) return undefined;
-  const { cluster, managed } = instance;
+  const { cluster } = instance;
+  const managed = instance.managed && !hasUnmanagedPrimary(instance);
   if (!managed) {
     if (currentRole(instance) !== Role.promoted) return undefined;
     const text = `Unmanaged instance ${instance.id} will be left promoted on ${node.name}`;
