@@ -10,9 +10,9 @@ import type { Session } from './session.js';
 const UNREADABLE = 2;
 
 /**
- * Run the commands of a file, or of standard input, one after the other; a mistake does not stop
- * it. What is still edited at the end is committed, unless its `commit` failed.
- * @returns 0 if all went well, 1 if anything failed, 2 if there is no such file
+ * Run the commands of a file or of standard input, continuing after errors. Edits that are still staged at the end are
+ * committed, unless their `commit` failed.
+ * @returns 0 on success, 1 if a command failed, 2 if the file cannot be read
  */
 export async function runScript(session: Session, file: string | undefined): Promise<number> {
   let text: string;
@@ -22,7 +22,7 @@ export async function runScript(session: Session, file: string | undefined): Pro
     lines = inFile(file ?? STANDARD_INPUT, () => logicalLines(text));
   } catch (error) {
     const problem = fromFileError(error, file ?? 'standard input').located;
-    await told(session, `crm --file ${file}`, async () => {
+    await runImplicit(session, `crm --file ${file}`, async () => {
       session.say('error', `cannot read ${problem}`);
       return { ok: false, status: UNREADABLE };
     });
@@ -41,21 +41,21 @@ export async function runScript(session: Session, file: string | undefined): Pro
   return (await leaveAll(session)).ok && ok ? 0 : 1;
 }
 
-/** Whatever is still edited is committed, which is told as if somebody had asked for it. */
+/** Commit the remaining staged edits, reported as an implicit `quit`. */
 async function leaveAll(session: Session): Promise<LineResult> {
   const leave = async () => {
     let ok = true;
     while (session.stack.length > 1) ok = (await goUp(session, true)) && ok;
     return { ok, status: ok ? 0 : 1 };
   };
-  return told(session, 'crm quit', leave);
+  return runImplicit(session, 'crm quit', leave);
 }
 
-/** Do what no line asks for; a program is told of it as of a line. */
-const told = (session: Session, request: string, act: () => Promise<LineResult>): Promise<LineResult> =>
+/** Run an implicit step. With JSON or XML output it gets a document, like a command. */
+const runImplicit = (session: Session, request: string, act: () => Promise<LineResult>): Promise<LineResult> =>
   session.options.format === 'text' ? act() : answer(session, request, act);
 
-/** Run the commands that a user wants at the start; what goes wrong there is told, and no hindrance. */
+/** Run the user's rc file. Failed commands are reported, but are not fatal. */
 export async function runStartup(session: Session, file: string): Promise<void> {
   for (const { text } of logicalLines(readFileSync(file, 'utf8'))) {
     if (!(await runLine(session, text, 'never')).ok) session.say('error', `Error in RC file: ${file}`);
@@ -63,11 +63,11 @@ export async function runStartup(session: Session, file: string): Promise<void> 
   while (session.stack.length > 1) await goUp(session, true);
 }
 
-/** Shows the lines of a script up to a number, each once. */
+/** Returns a function that echoes the script up to a line number, each line once. */
 function echoing(session: Session, text: string): (until: number) => void {
   const lines = text.replace(/\n$/, '').split('\n');
-  let told = 0;
+  let echoed = 0;
   return (until) => {
-    while (told < Math.min(until, lines.length)) session.narrate(`.INP: ${lines[told++]}\n`);
+    while (echoed < Math.min(until, lines.length)) session.narrate(`.INP: ${lines[echoed++]}\n`);
   };
 }

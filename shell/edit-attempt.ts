@@ -5,7 +5,7 @@ import type { Session } from './session.js';
 const EDITING_WORDS = new Set(['set', 'delete', 'edit']);
 
 /**
- * Mark the shadow copy in use as edited if a command means to edit it, whatever comes of that.
+ * Mark the active shadow copy as edited if the command is an edit, even one that fails.
  * @param command undefined for a mistyped one
  * @param words its name and arguments
  */

@@ -65,7 +65,7 @@ async function catchUp(session: Session, client: CibClient, workspace: Workspace
   const { describe } = await conflictPolicy(session, 'rebase', undefined);
   try {
     const merged = await new Reconciler(client, workspace, { describe }).merge(current);
-    // A command that Ctrl-C has left must not undo what was typed since.
+    // An interrupted command must not undo later edits.
     if (workspace.revision === revision) adopt(session, workspace, { ...merged, base: current });
     return workspace.isChanged ? [] : [{ level: 'info', text: 'the cluster now has all staged edits; none is left' }];
   } catch (error) {

@@ -6,7 +6,6 @@ import { TOPICS, type Topic } from './topics.js';
 
 const WIDTH = 78;
 
-/** What there is to say about a subject. */
 export type Help = CommandHelp | LevelHelp | (Topic & { readonly kind: 'topic' }) | TopicList | Matches;
 
 interface Named {
@@ -35,15 +34,15 @@ interface TopicList {
   readonly topics: readonly Named[];
 }
 
-/** What a search of all levels found; each name is a whole command. */
+/** Search results. Each name is a full command path. */
 interface Matches {
   readonly kind: 'matches';
   readonly matches: readonly Named[];
 }
 
 /**
- * Help about a subject: a command here, a level, a level and its command, a topic. With no subject,
- * about the level at hand. Anything else is searched for in all levels; undefined if that finds nothing.
+ * Help on a command, level or topic; by default on the current level. Any other subject is searched for in all levels.
+ * @returns undefined if nothing matches
  */
 export async function helpAbout(stack: readonly Level[], subject: readonly string[]): Promise<Help | undefined> {
   if (subject.length === 0) return levelHelp(stack.at(-1) as Level);
@@ -98,10 +97,10 @@ async function search(root: Level, words: readonly string[]): Promise<Help | und
   return matches.length > 0 ? { kind: 'matches', matches } : undefined;
 }
 
-/** A level or a command, and the names that lead there from where it was looked for. */
+/** A level or command, with its path from the level where the lookup began. */
 export type Found = { readonly path: readonly string[] } & ({ readonly level: Level } | { readonly command: Command });
 
-/** The level or command that words lead to, from the level at hand or from anywhere. */
+/** Resolve a path from the current level, or else from the top. */
 export async function resolve(stack: readonly Level[], subject: readonly string[]): Promise<Found | undefined> {
   let level = stack.at(-1) as Level;
   const path: string[] = [];
@@ -117,7 +116,7 @@ export async function resolve(stack: readonly Level[], subject: readonly string[
   return { path, level };
 }
 
-/** From the uppermost level: a command or level of its own, or a level below one of its levels, after that. */
+/** The path to a top-level entry, or to a second-level sublevel, of this name. */
 async function findAnywhere(root: Level, name: string): Promise<Entry[]> {
   const own = entryOf(root, name);
   if (own) return [own];
@@ -146,7 +145,7 @@ function levelHelp({ name, summary, help, entries }: Level): LevelHelp {
   return { kind: 'level', name, summary, help, levels, commands: named(shown.filter((entry) => !isLevel(entry))) };
 }
 
-/** Help for people, ending in a newline. */
+/** Help as text, ending in a newline. */
 export function helpText(help: Help, paint: Paint): string {
   switch (help.kind) {
     case 'command':
@@ -203,7 +202,7 @@ const indent = (text: string): string =>
     .map((line) => `  ${line}`)
     .join('\n');
 
-/** Break paragraphs at blanks; lines that begin with a blank stay as they are. */
+/** Wrap paragraphs at spaces. Indented lines are not wrapped. */
 function wrap(text: string): string {
   return text
     .split('\n')

@@ -1,49 +1,49 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { withSignalCleanup } from '../lib/os/before-signal.js';
 
-/** Ctrl-C: the command is left, and what it still wants to do is not done. */
+/** Thrown inside a command that Ctrl-C has cancelled. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted';
 }
 
 interface Run {
-  left: boolean;
+  isCancelled: boolean;
   readonly cleanups: (() => Promise<void>)[];
 }
 
 const current = new AsyncLocalStorage<Run>();
 
-/** Run something that can be left. `leave` waits for its cleanups, but not a second time. */
-export function interruptible<T>(act: () => Promise<T>): { readonly result: Promise<T>; leave(): Promise<void> } {
-  const run: Run = { left: false, cleanups: [] };
+/** Run a cancellable command. Only the first call of `cancel` waits for its cleanups. */
+export function interruptible<T>(act: () => Promise<T>): { readonly result: Promise<T>; cancel(): Promise<void> } {
+  const run: Run = { isCancelled: false, cleanups: [] };
   return {
     result: current.run(run, act),
-    async leave() {
-      run.left = true;
+    async cancel() {
+      run.isCancelled = true;
       await Promise.allSettled(run.cleanups.splice(0).map((cleanUp) => cleanUp()));
     },
   };
 }
 
-/** Have something done before the prompt returns, if the running command is left. */
-export function whenLeft(cleanUp: () => Promise<void>): void {
+/** Register a cleanup that runs before the prompt returns, if the current command is cancelled. */
+export function onCancel(cleanUp: () => Promise<void>): void {
   current.getStore()?.cleanups.push(cleanUp);
 }
 
 /**
- * To be called before anything is asked of the cluster, and after each wait: a command that was left
- * ends there, and does not go on behind the back of who left it.
+ * Call before each cluster request and after each wait, so that a cancelled command does not continue in the
+ * background.
  * @throws Interrupted
  */
 export function throwIfInterrupted(): void {
-  if (current.getStore()?.left) throw new Interrupted();
+  if (current.getStore()?.isCancelled) throw new Interrupted();
 }
 
 /** For a command that handles Ctrl-C itself: `act` goes on, and the prompt or the exit waits for `onInterrupt`. */
 export function withOwnInterruption<T>(act: () => Promise<T>, onInterrupt: () => Promise<unknown>): Promise<T> {
   throwIfInterrupted();
   let isRunning = true;
-  whenLeft(async () => {
+  onCancel(async () => {
     if (isRunning) await onInterrupt();
   });
   return withSignalCleanup(() => interruptible(act).result, onInterrupt).finally(() => {

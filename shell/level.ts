@@ -11,36 +11,35 @@ export interface Message {
   readonly text: string;
 }
 
-/** What a command found or did, before it is shown. */
+/** A command's result, before rendering. */
 export interface CommandResult<Value = unknown> {
   /** Plain data: the `result` of `-o json`. */
   readonly value?: Value;
   readonly messages?: readonly Message[];
-  /** It did not do what was asked. */
   readonly failed?: boolean;
-  /** Exit status if this is all that is done; 0 or 1 if absent. */
+  /** The exit status of a single command; by default 0 or 1. */
   readonly status?: number;
-  /** The session stays at the level that the command went to; after others it is where it was. */
+  /** The command changed the level, so the previous one is not restored. */
   readonly moved?: boolean;
-  /** The shell is to be left. */
+  /** The shell exits. */
   readonly quits?: boolean;
-  /** The user has said that it is to be done whatever it interrupts: nobody is asked again. */
+  /** The user has accepted any interruption of resources, and is not asked again. */
   readonly agreed?: boolean;
   /** With --wait, the command fails unless the idle cluster has reached these. */
   readonly goals?: readonly Goal[];
 }
 
-/** How a value looks; JSON is the value itself. Strings need no text renderer, and XML can be made by the shape. */
+/** Renderers for a result. JSON needs none, strings print as they are, and XML defaults to the shape's rendering. */
 export interface Render<Value> {
   text?(value: Value, session: Session): string;
   xml?(value: Value, session: Session): readonly Element[];
 }
 
-/** One command: everything about it is in its table entry. */
+/** A command's table entry. */
 // biome-ignore lint/suspicious/noExplicitAny: a table holds commands of every input and value
 export interface Command<Input = any, Value = any> {
   readonly name: string;
-  /** Other names; those in `old` are accepted with a remark. */
+  /** Other names, accepted with a deprecation warning. */
   readonly aliases?: readonly string[];
   /** One line. */
   readonly summary: string;
@@ -51,17 +50,17 @@ export interface Command<Input = any, Value = any> {
   /** Whole command lines. */
   readonly examples?: readonly string[];
   readonly grammar: Grammar<Input>;
-  /** The rest of the line is taken as it is, quotes and all. */
+  /** The rest of the line is one verbatim argument, including quotes. */
   readonly raw?: boolean;
   /** Split the arguments again, where shell quoting does not fit their syntax. */
   split?(words: readonly Word[], line: string): readonly Word[];
-  /** Takes its effect in the cluster, so that --wait applies. */
+  /** It may start a transition, so --wait applies. */
   readonly waits?: boolean;
   /** Works on a running cluster only. */
   readonly needsLive?: boolean;
-  /** Exit status if its words cannot be understood; 1 if absent. */
+  /** The exit status for a usage error; 1 by default. */
   readonly misuse?: number;
-  /** For users of at least this much skill, where options make a difference; all if absent. */
+  /** The minimum `core.skill_level`. */
   readonly skill?: 'administrator' | 'expert';
   /**
    * Whether these arguments make it an edit of the configuration, at a level that `edits`. By default it is one if
@@ -73,15 +72,15 @@ export interface Command<Input = any, Value = any> {
   readonly everywhere?: true;
   /** It stages one statement, which is checked at once and can be typed again if it is refused. */
   readonly isStatement?: boolean;
-  /** What its arguments name: commands with the levels they are in, or topics, too. */
+  /** For completion: its arguments are command paths, or also help topics. */
   readonly explains?: 'commands' | 'topics';
-  /** What its value is made of; a command without has none, and does not print. */
+  /** The shape of its result; absent if it prints none. */
   readonly output?: Shape;
   readonly render?: Render<Value>;
   run(input: Input, session: Session): Promise<CommandResult<Value> | undefined> | CommandResult<Value> | undefined;
 }
 
-/** A level below another: loaded when it is entered. */
+/** A nested level, loaded when it is entered. */
 export interface Sublevel {
   readonly name: string;
   readonly aliases?: readonly string[];
@@ -102,15 +101,15 @@ export interface Level {
   /** @throws CibError if the level cannot be used now */
   enter?(session: Session): Promise<void>;
   /**
-   * The level is left.
-   * @param passing for a single command, so that nobody is asked whether to commit
-   * @param agreed the user has said that whatever is interrupted may be
-   * @returns false if something went wrong
+   * Called on leaving the level.
+   * @param passing it was entered for a single command, so do not ask whether to commit
+   * @param agreed the user has accepted any interruption of resources
+   * @returns false on failure
    */
   leave?(session: Session, passing: boolean, agreed?: boolean): Promise<boolean>;
 }
 
 export const isLevel = (entry: Entry): entry is Sublevel => 'load' in entry;
 
-/** Lets an entry be written down with its types inferred. */
+/** Infers the types of a table entry. */
 export const command = <Input, Value>(entry: Command<Input, Value>): Command<Input, Value> => entry;

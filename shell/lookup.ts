@@ -7,39 +7,36 @@ export const isNamed = (entry: Entry, name: string): boolean =>
 
 const visibleIn = ({ entries }: Level): Entry[] => entries.filter((entry) => !('hidden' in entry && entry.hidden));
 
-/**
- * The entry of a name, an alias, a beginning that only one has, or a few letters that only one has
- * in that order: `cfg` is configure.
- */
+/** Look up an entry by name, alias, unique prefix or unique abbreviation (`cfg` for configure). */
 export function entryOf(level: Level, name: string): Entry | undefined {
   const exact = level.entries.find((entry) => isNamed(entry, name));
   if (exact) return exact;
   const visible = visibleIn(level);
-  const begun = visible.filter((entry) => entry.name.startsWith(name.toLowerCase()));
-  const found = begun.length > 0 ? begun : visible.filter((entry) => isShortFor(name, entry.name));
+  const prefixed = visible.filter((entry) => entry.name.startsWith(name.toLowerCase()));
+  const found = prefixed.length > 0 ? prefixed : visible.filter((entry) => isShortFor(name, entry.name));
   return found.length === 1 ? found[0] : undefined;
 }
 
-/** As `entryOf`. @throws CibError if there is none, naming the likeliest */
+/** As `entryOf`. @throws CibError with a suggestion if there is none */
 export function findEntry(level: Level, name: string): Entry {
   const found = entryOf(level, name);
   if (found) return found;
   const visible = visibleIn(level);
-  const begun = visible.filter((entry) => entry.name.startsWith(name.toLowerCase()));
+  const prefixed = visible.filter((entry) => entry.name.startsWith(name.toLowerCase()));
   const near = nearest(
     name,
     visible.flatMap((entry) => [entry.name, ...(entry.aliases ?? [])]),
   );
   const hint =
-    begun.length > 1
-      ? ` (ambiguous: ${begun.map((entry) => entry.name).join(', ')})`
+    prefixed.length > 1
+      ? ` (ambiguous: ${prefixed.map((entry) => entry.name).join(', ')})`
       : near === undefined
         ? ''
         : ` (did you mean ${near}?)`;
   throw new CibError('EINVAL', `No such command${hint}`);
 }
 
-/** With the first letter, and not more than half of them: with more, it is rather a mistake. */
+/** An abbreviation has the first letter and at most half of the name. A longer word is more likely a typo. */
 function isShortFor(letters: string, name: string): boolean {
   if (letters.length * 2 > name.length || !/^[a-z_-]+$/i.test(letters)) return false;
   return new RegExp(`^${[...letters].join('.*')}`, 'i').test(name);
@@ -69,7 +66,7 @@ export async function allEntries(root: Level): Promise<Placed[]> {
   return all;
 }
 
-/** What a name means outside the current level: the top level's entry, or else all of that name. */
+/** Look up a name outside the current level: the top-level entry, or else all entries of that name. */
 export async function placesOf(root: Level, name: string): Promise<Placed[]> {
   const entry = root.entries.find((each) => isNamed(each, name));
   if (entry) return [{ path: [entry.name], entry }];

@@ -12,12 +12,12 @@ import { runLine } from './run.js';
 import { Session } from './session.js';
 import { processConsole } from './terminal/console.js';
 
-/** The crmsh whose interface this is. */
+/** The version of crmsh that we are compatible with. */
 const VERSION = 'crm 5.0.0 (metronome)';
 
 /**
- * `crm`: run one command, the commands of a file or of standard input, or talk with a person.
- * @returns the exit status: 0 if all went well, 1 if a command failed, 2 for a wrong command line
+ * `crm`: run one command, a script or an interactive shell.
+ * @returns the exit status: 0 on success, 1 if a command failed, 2 for a usage error
  */
 export async function runShell(args: readonly string[]): Promise<number> {
   useSystemZone();
@@ -75,7 +75,7 @@ async function prepare(session: Session): Promise<boolean> {
   }
 }
 
-/** What the user's own shell asks for when Tab is pressed in a `crm` command line. */
+/** Print the completions of a `crm` command line for bash. */
 async function completeFor(line: string): Promise<number> {
   const env = { ...process.env };
   const console = processConsole(env, 'plain');
@@ -92,9 +92,9 @@ async function completeFor(line: string): Promise<number> {
   ]);
   session.stack.push(ROOT);
   const { candidates, word } = await complete(session, line.replace(/^\s*\S*crm(?=\s|$)\s*/, ''));
-  // That shell breaks words at colons, and wants what comes after the last.
+  // Bash splits words at colons, and expects only the part after the last one.
   const from = word.lastIndexOf(':') + 1;
-  // It puts them into the line as they are, and names are chosen by others.
+  // Bash inserts candidates verbatim, and names in the CIB are untrusted.
   const quoted = candidates.map(({ text }) => text.slice(from).replace(/[ !"#$&'()*;<>?[\\\]`{|}~]/g, '\\$&'));
   console.out(quoted.map((text) => `${text}\n`).join(''));
   await session.disconnect();
@@ -105,52 +105,52 @@ async function run(session: Session, { words, file, cib }: CommandLine): Promise
   if (cib !== undefined && !(await runLine(session, `cib use ${cib}`, 'failure')).ok) return 1;
   if (words.length > 0) {
     const { ok, status, quits } = await runLine(session, await lineFor(session, words));
-    // The name of a level alone starts a session there; everything else is done.
+    // A level name alone starts a session at that level.
     if (quits || !ok || session.stack.length === 1) return status;
   }
   if (file === undefined && isTerminal(0) && isTerminal(1)) {
-    const [{ converse }, { openHistory }, { secretNames }] = await Promise.all([
+    const [{ runRepl }, { openHistory }, { secretNames }] = await Promise.all([
       import('./terminal/repl.js'),
       import('./terminal/history.js'),
       import('./levels/secrets.js'),
     ]);
     const history = openHistory(session.env, await secretNames(session));
-    return converse(session, { input: process.stdin, output: process.stdout }, history);
+    return runRepl(session, { input: process.stdin, output: process.stdout }, history);
   }
   const { runScript } = await import('./batch.js');
   return runScript(session, file);
 }
 
-/** A line of words that the user's shell has split already: those with blanks are quoted, unless the user minds. */
+/** Join the arguments into a line. With `core.add_quotes`, those that contain spaces are quoted. */
 async function lineFor(session: Session, words: readonly string[]): Promise<string> {
   const isForLab = words[0] === 'lab';
-  if (!isForLab && !words.some(isLoose)) return words.join(' ');
-  // No command has a blank in its name: where one is expected, several words were given as one.
+  if (!isForLab && !words.some(needsQuotes)) return words.join(' ');
+  // Command names have no spaces, so such an argument is a whole command line.
   const [first = '', second = ''] = words;
   const level = session.level.entries.find(({ name }) => name === first);
   const whole = /\s/.test(first) ? 1 : level && isLevel(level) && /\s/.test(second) ? 2 : 0;
   if (whole > 0 && words.length === whole) return words.join(' ');
-  // To a program on a node every character may matter; elsewhere quotes and backslashes are read as crmsh does.
+  // Lab commands pass arguments to programs verbatim. Elsewhere, quotes and backslashes are read as in crmsh.
   if (isForLab) return shellLine(words);
   return (await session.preferences()).isOn('core.add_quotes') ? lineOf(words) : words.join(' ');
 }
 
-/** Whether a line would not have a word as it is. Quotes around a whole value are meant for us: `ip="10.0.0.1"`. */
-const isLoose = (word: string): boolean =>
+/** Whether a word needs quoting. Quotes around a whole value are crm syntax: `ip="10.0.0.1"`. */
+const needsQuotes = (word: string): boolean =>
   word === '' || /\s/.test(word) || (/["']/.test(word) && !/^[^"']*(["'])[^"']*\1$/.test(word));
 
-/** Words as one line: those with blanks in them, or quotes of their own, are quoted. */
+/** Join words, quoting those that contain spaces or literal quotes. */
 export function lineOf(words: readonly string[]): string {
   const line: string[] = [];
   for (let at = 0; at < words.length; ) {
     const count = countQuoted(words, at);
-    line.push(...(count > 0 ? words.slice(at, at + count) : [asOne(words[at] as string)]));
+    line.push(...(count > 0 ? words.slice(at, at + count) : [quoteWord(words[at] as string)]));
     at += count || 1;
   }
   return line.join(' ');
 }
 
-/** Scripts that put a line together hand over `"a`, `b"`: one value. @returns how many words begin with such a one */
+/** Scripts may pass a quoted value split into `"a` and `b"`. @returns the number of its words, or 0 */
 function countQuoted(words: readonly string[], at: number): number {
   const [, quote] = /^(?:[\w-]+=)?(["'])[^"'\s]*$/.exec(words[at] ?? '') ?? [];
   if (quote === undefined) return 0;
@@ -159,8 +159,8 @@ function countQuoted(words: readonly string[], at: number): number {
   return others[last]?.indexOf(quote) === (others[last]?.length ?? 0) - 1 ? last + 2 : 0;
 }
 
-function asOne(word: string): string {
-  if (!isLoose(word)) return word;
+function quoteWord(word: string): string {
+  if (!needsQuotes(word)) return word;
   if (!word.includes('"')) return `"${word.replaceAll('\\', '\\\\')}"`;
   return word.includes("'") ? `"${word.replace(/["\\]/g, '\\$&')}"` : `'${word}'`;
 }

@@ -8,12 +8,7 @@ export async function goDown(session: Session, { load }: Sublevel): Promise<void
   session.stack.push(level);
 }
 
-/**
- * Leave the level at hand.
- * @param passing after a single command, so that nobody is asked
- * @param agreed the user has said that whatever is interrupted may be
- * @returns false if that went wrong
- */
+/** Leave the current level. Parameters and result are those of `Level.leave`. */
 export async function goUp(session: Session, passing: boolean, agreed = false): Promise<boolean> {
   if (session.stack.length < 2) return true;
   const ok = (await session.level.leave?.(session, passing, agreed)) ?? true;

@@ -43,7 +43,7 @@ export const optionsText = (): string => Object.entries<OptionSpec>(OPTIONS).map
 
 const FORMATS = ['text', 'xml', 'json'];
 
-/** Options stand before the command; everything from its first word on belongs to it. @throws UsageError */
+/** Options precede the command; all later arguments belong to it. @throws UsageError */
 export function parseCommandLine(args: readonly string[]): CommandLine {
   return interpret(parseArgs(OPTIONS, args, { leading: true }));
 }

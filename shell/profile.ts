@@ -3,8 +3,8 @@ import { fromSystemError } from '../cib/result/error.js';
 import { writeDurably } from '../lib/os/fs/write.js';
 
 /**
- * Do something, and note what takes the time.
- * @param file for the profile, in the form that Chrome's developer tools read
+ * Run a task under the CPU profiler.
+ * @param file receives the profile, in the format of Chrome's developer tools
  * @throws CibError if it cannot be written
  */
 export async function profiled<T>(file: string, task: () => Promise<T>): Promise<T> {

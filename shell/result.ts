@@ -4,18 +4,18 @@ import type { Session } from './session.js';
 const messages = (level: Message['level'], texts: readonly string[]): Message[] =>
   texts.map((text) => ({ level, text }));
 
-/** It was not done, and this is why: whole messages, without the name of the command. */
+/** A failure with error messages, which are not prefixed with the command name. */
 export const failure = (...texts: readonly string[]): CommandResult<never> => ({
   messages: messages('error', texts),
   failed: true,
 });
 
-/** It was done. */
+/** A success with informational messages. */
 export const remarks = (...texts: readonly string[]): CommandResult<never> => ({ messages: messages('info', texts) });
 
-/** Nothing to tell but whether it went well. */
+/** A result without messages. */
 export const succeeded = (ok: boolean): CommandResult<never> | undefined => (ok ? undefined : { failed: true });
 
-/** It was not done without being confirmed. Who was asked knows that; a script has to be told, though crmsh does not. */
+/** A failure for lack of confirmation. Unlike crmsh, this reports the reason to a script. */
 export const unconfirmed = ({ canAsk, command, options }: Session): CommandResult<never> =>
   canAsk || options.regression ? { failed: true } : failure(`${command}: confirmation required: use --force`);

@@ -13,40 +13,37 @@ import { goDown, goUp } from './navigate.js';
 import { report } from './report.js';
 import type { Session } from './session.js';
 
-/** What came of a line. */
 export interface LineResult {
-  /** All went well. */
   readonly ok: boolean;
-  /** Exit status if this is all that is done. */
+  /** The exit status if this is the only command. */
   readonly status: number;
-  /** The shell is to be left. */
+  /** The shell exits. */
   readonly quits?: boolean | undefined;
 }
 
 const DONE: LineResult = { ok: true, status: 0 };
 
-/** Whether a document is printed: of a line that prepares for another, only if that will not be run. */
-type Told = 'always' | 'failure' | 'never';
+/** When a line prints its JSON or XML document. A preparatory line does so only on failure. */
+type PrintWhen = 'always' | 'failure' | 'never';
 
 /**
- * Run one line: names of levels to go through, then a command. A line that ends at a level enters
- * it; after a command the session is where it was. Where a program reads, all that came of it is
- * one document.
+ * Run a line: level names, then a command. A line that ends at a level enters it; after a command, the previous level
+ * is restored. With JSON or XML output, the line prints one document.
  */
-export async function runLine(session: Session, line: string, told: Told = 'always'): Promise<LineResult> {
+export async function runLine(session: Session, line: string, printWhen: PrintWhen = 'always'): Promise<LineResult> {
   const text = line.trim();
   if (text === '' || text.startsWith('#')) return DONE;
   if (session.options.format === 'text') return perform(session, text);
   const path = session.stack.slice(1).map(({ name }) => name);
-  return answer(session, ['crm', ...path, text].join(' '), () => perform(session, text), told);
+  return answer(session, ['crm', ...path, text].join(' '), () => perform(session, text), printWhen);
 }
 
-/** Do something, of which one document tells what came of it. */
+/** Run an action, and print its result and messages as one document. */
 export async function answer(
   session: Session,
   request: string,
   act: () => Promise<LineResult>,
-  told: Told = 'always',
+  printWhen: PrintWhen = 'always',
 ): Promise<LineResult> {
   const { Answer } = await import('./answer/answer.js');
   const answer = new Answer(request);
@@ -58,10 +55,10 @@ export async function answer(
     session.answer = undefined;
   }
   const { ok, status } = result;
-  // Going to a level is nothing to tell of.
+  // Entering a level prints no document.
   const silent = !answer.ran && ok && answer.messages.length === 0;
-  if (silent || (ok && told === 'failure')) return result;
-  if (told === 'never') {
+  if (silent || (ok && printWhen === 'failure')) return result;
+  if (printWhen === 'never') {
     for (const { level, text } of answer.messages) session.say(level, text);
     return result;
   }
@@ -70,7 +67,7 @@ export async function answer(
   return result;
 }
 
-/** Run one line, not empty, and say what comes of it as it comes. */
+/** Run a non-empty line. */
 async function perform(session: Session, text: string): Promise<LineResult> {
   const { level, isConfiguring } = session;
   const depth = session.stack.length;
@@ -87,7 +84,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
     if (odd) session.say('warning', `typographic quote ${odd} is not treated as a quote: use " or '`);
     for (; words.length > 0; words = words.slice(1)) {
       const [first] = words as [Word];
-      if (isHere(session, first)) continue;
+      if (namesCurrentLevel(session, first)) continue;
       const entry = await findEntryFor(session, first);
       if (!isLevel(entry)) {
         command = entry;
@@ -97,7 +94,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
       await goDown(session, entry);
     }
   } catch (error) {
-    // Files that cannot be read or written are the user's affair, too.
+    // File errors are expected failures too.
     report(session, fromFileError(error));
     result = { failed: true };
   }
@@ -114,8 +111,8 @@ async function perform(session: Session, text: string): Promise<LineResult> {
   if (!result) return DONE;
   const { status, moved, quits, agreed } = result;
   let ok = result.failed !== true;
-  // A level entered on the way to a command, or to a mistake, is left again.
-  while (!moved && !quits && session.stack.length > depth) ok = (await leaveBehind(session, agreed)) && ok;
+  // Leave the levels that this line entered, also after an error.
+  while (!moved && !quits && session.stack.length > depth) ok = (await forceLeave(session, agreed)) && ok;
   return { ok, status: status ?? (ok ? 0 : 1), quits };
 }
 
@@ -124,14 +121,14 @@ const isCommit = ({ command, level }: Session, text: string): boolean =>
   command === 'configure.commit' ||
   (command === '' && level.name === 'configure' && /^(configure\s+)?commit\b/.test(text));
 
-/** Whoever is at a level may name it all the same: `cib use live` in `cib`. */
-const isHere = ({ stack, level }: Session, { text }: Word): boolean =>
+/** The current level's name is accepted as a prefix: `cib use live` in `cib`. */
+const namesCurrentLevel = ({ stack, level }: Session, { text }: Word): boolean =>
   stack.length > 1 &&
   text === level.name &&
   !level.entries.some(({ name, aliases }) => name === text || aliases?.includes(text));
 
-/** Leave the level at hand, whatever goes wrong with that. */
-async function leaveBehind(session: Session, agreed: boolean | undefined): Promise<boolean> {
+/** Leave the current level, even if its `leave` hook throws. */
+async function forceLeave(session: Session, agreed: boolean | undefined): Promise<boolean> {
   try {
     return await goUp(session, true, agreed);
   } catch (error) {
@@ -158,7 +155,7 @@ async function findEntryFor(session: Session, word: Word) {
   return entry;
 }
 
-/** @throws CibError that says where there is such a command, if not here */
+/** @throws CibError that names the levels that have the command */
 async function entryOrPlace({ level, stack: [root = level] }: Session, name: string): Promise<Entry> {
   const entry = entryOf(level, name) ?? root.entries.find((each) => each.name === name && 'everywhere' in each);
   if (entry) return entry;
@@ -173,7 +170,7 @@ function argumentsOf(command: Command, words: readonly Word[], line: string): Wo
   if (!command.raw || rest.length === 0) return [...rest];
   const { start } = rest[0] as Word;
   const raw = line.slice(start);
-  // Quoted as a whole, it is meant to reach us without the quotes.
+  // A single quoted argument loses its quotes.
   return rest.length === 1 && /^['"]/.test(raw) ? [...rest] : [{ text: raw, start, end: line.length }];
 }
 
@@ -195,7 +192,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   if (command.isStatement) await session.workspace();
   let input: unknown;
   try {
-    input = understood(session, command, words);
+    input = parseArguments(session, command, words);
   } catch (error) {
     report(session, fromFileError(error));
     return { failed: true, ...(command.misuse !== undefined && { status: command.misuse }) };
@@ -231,11 +228,11 @@ async function help(session: Session, command: Command, words: readonly Word[]):
   const { commandHelp, helpText } = await import('./help.js');
   const value = (await command.helpOn?.(words.map(({ text }) => text))) ?? commandHelp(command);
   if (!session.answer) session.console.out(helpText(value, session.console.paint));
-  else await take(session, session.answer, { output: HELP_OUTPUT }, value);
+  else await storeResult(session, session.answer, { output: HELP_OUTPUT }, value);
 }
 
-/** What the words of a command mean. @throws CibError if nothing */
-function understood(session: Session, command: Command, words: readonly Word[]): unknown {
+/** @throws CibError for invalid arguments */
+function parseArguments(session: Session, command: Command, words: readonly Word[]): unknown {
   const reader = new Reader(words);
   reader.any({ title: command.name });
   const input = command.grammar.read(reader, session);
@@ -250,15 +247,15 @@ export async function checkSkill(session: Session, needed: 'administrator' | 'ex
   if (SKILLS.indexOf(has) < SKILLS.indexOf(needed)) throw new CibError('EACCES', `ACL ${needed} skill level required`);
 }
 
-/** Tell what a command found. */
+/** Print a command's messages and result. */
 async function show(session: Session, command: Command, { messages = [], value }: CommandResult): Promise<void> {
   for (const { level, text } of messages) session.say(level, text);
   if (value !== undefined && session.options.format === 'text') {
     await print(session, command.render?.text ? command.render.text(value, session) : String(value));
-  } else if (value !== undefined && session.answer) await take(session, session.answer, command, value);
+  } else if (value !== undefined && session.answer) await storeResult(session, session.answer, command, value);
 }
 
-async function take(
+async function storeResult(
   session: Session,
   answer: Answer,
   { render, output }: Pick<Command, 'render' | 'output'>,
@@ -270,7 +267,7 @@ async function take(
   answer.elements = render?.xml ? render.xml(value, session) : resultOf(value, output);
 }
 
-/** In a conversation, what is longer than the screen goes through the user's pager. */
+/** In an interactive shell, output longer than the screen goes to the pager. */
 async function print(session: Session, text: string): Promise<void> {
   const { page } = session.console;
   const paged = page && session.prompter && text.split('\n').length > (session.console.rows ?? 0);

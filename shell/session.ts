@@ -17,59 +17,59 @@ import type { Paint } from './syntax/paint.js';
 import { isYesOrNo, yesOrNo } from './terminal/answers.js';
 import type { Editor } from './terminal/editor/editor.js';
 
-/** The other end of the conversation. */
+/** The session's input and output. */
 export interface Console {
   out(text: string): void;
   err(text: string): void;
-  /** Takes remarks for the user while `out` goes to a program. */
+  /** Prints informational messages while `out` is piped to a program. */
   aside?(text: string): void;
   /** Show a line of progress in place of the last one; an empty text erases it. Absent without a terminal. */
   progress?(text: string): void;
-  /** Wait for yes or no. Absent if there is nobody to ask. */
+  /** Ask for yes or no. Absent without a terminal. */
   ask?(question: string): Promise<boolean>;
   /** Read a line; undefined at the end of input. Absent without a terminal. */
   prompt?(question: string): Promise<string | undefined>;
-  /** Let another program have the terminal, and read `input` instead of keys; its exit status. Absent if there is none. */
+  /** Run a program on the terminal, with `input` as its stdin. Absent without a terminal. @returns its exit status */
   runInTerminal?(program: string, args: readonly string[], input?: string): Promise<number>;
-  /** Lines of the screen, if there is one. */
+  /** The height of the terminal, if there is one. */
   readonly rows?: number;
-  /** Show a text by a pager. @returns false if that does not work */
+  /** Show a text in a pager. @returns false if the pager fails */
   page?(pager: string, text: string): Promise<boolean>;
-  /** How to mark what is printed. */
+  /** Syntax highlighting for the output. */
   paint: Paint;
   /** Messages get colours. */
   color: boolean;
-  /** Mark it as the user wants from now on. @param display as `-D` says it @param colors by what they are for */
+  /** Set the output style. @param display a value of `-D` @param colors looks up a `color.*` option */
   style?(display: string, colors: (what: string) => string): void;
 }
 
-/** What the options of the command line ask for. */
+/** The command-line options. */
 export interface ShellOptions {
   /** Answer every question with yes, and go ahead where it would be refused. */
   readonly force: boolean;
   /** Answer every question with no. */
   readonly no: boolean;
-  /** Wait until the cluster has settled after a change. */
+  /** Wait until the cluster is idle after a change. */
   readonly wait: boolean;
   readonly format: 'text' | 'xml' | 'json';
-  /** Tell what is done on the way. */
+  /** Print debug messages. */
   readonly debug?: boolean;
   /** Show each line of a script before it is run, as crmsh does for its own tests. */
   readonly regression?: boolean;
   /** Directories of cluster scripts, separated by semicolons. */
   readonly scripts?: string | undefined;
-  /** Report, or saved session, that the level history looks at. */
+  /** The report or saved session that `history` reads. */
   readonly history?: string | undefined;
   /** The user's options, as set for this run: `section.name` and value. */
   readonly settings?: readonly (readonly [name: string, value: string])[];
 }
 
-/** What is outside this process, if it is not the real thing. */
+/** Replacements for external dependencies, for tests. */
 export interface Outside {
   readonly runner?: Runner;
   readonly sleep?: Sleep;
   readonly daemons?: Daemons;
-  /** Name of the node that coordinates the cluster. */
+  /** The name of the DC. */
   coordinator?(): Promise<string | undefined>;
 }
 
@@ -77,15 +77,15 @@ export type Environment = Record<string, string | undefined>;
 
 const redirection = new AsyncLocalStorage<Console>();
 
-/** Run something with another console. A command that Ctrl-C has left keeps it, and the next one does not get it. */
+/** Run an action with another console. A cancelled command keeps it, and the next command does not inherit it. */
 export const redirected = <T>(console: Console, act: () => T): T => redirection.run(console, act);
 
-/** One run of the shell: where it is, on which CIB, and with whom it talks. */
+/** The state of one shell: its level, CIB connection, staged edits and console. */
 export class Session implements SetupContext {
   readonly stack: Level[] = [];
   /** Line of the script being run; 0 if there is none. */
   line = 0;
-  /** The name of the shadow copy was made up, and it goes when it is left. */
+  /** The shadow copy has a generated name, and is deleted when the session leaves it. */
   temporaryShadow = false;
   /** Asks in the line editor, while that has the terminal. */
   prompter: ((question: string, isAnswer: (line: string) => boolean) => Promise<string>) | undefined;
@@ -97,13 +97,13 @@ export class Session implements SetupContext {
   commitFailed = false;
   /** The next `workspace()` looks whether the cluster has changed. Set for each command. */
   mayBeStale = false;
-  /** Where what is said about a line goes, if a program reads it. */
+  /** Collects the current line's output for JSON or XML. */
   answer: Answer | undefined;
   /** The arguments of the command being run, as the cluster's journal records them. */
   commandArguments: readonly string[] = [];
   /** Name of the command being run, with its levels, for messages. */
   command = '';
-  /** What the command line asks for, and the user's options. */
+  /** The command-line options, combined with the user's preferences. */
   options: ShellOptions;
   private client: Promise<CibClient> | undefined;
   /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
@@ -112,7 +112,7 @@ export class Session implements SetupContext {
   private lastConflict: StagedConflict | undefined;
   private following: Promise<unknown> = Promise.resolve();
   private parseContextFor: ((workspace: Workspace) => ParseContext) | undefined;
-  private chosen: Promise<Preferences> | undefined;
+  private loadedPreferences: Promise<Preferences> | undefined;
 
   constructor(
     readonly env: Environment,
@@ -134,7 +134,7 @@ export class Session implements SetupContext {
     const other = new Session({ ...this.env }, this.streams, this.given, this.host, this.now, this.outside);
     other.stack.push(...this.stack.slice(0, 1));
     other.options = this.options;
-    other.chosen = this.chosen;
+    other.loadedPreferences = this.loadedPreferences;
     other.prompter = this.prompter;
     other.editor = this.editor;
     return other;
@@ -144,7 +144,7 @@ export class Session implements SetupContext {
     return this.stack.at(-1) as Level;
   }
 
-  /** What the prompt calls the CIB at hand. */
+  /** The name of the current CIB in the prompt. */
   get cibName(): string {
     const shadow = this.env['CIB_shadow'];
     if (!shadow) return 'live';
@@ -167,7 +167,7 @@ export class Session implements SetupContext {
     return this.options.force ? forced(await this.client) : this.client;
   }
 
-  /** A shell goes on when the node is lost that it looked at the cluster from. */
+  /** A live connection reconnects, so that the shell survives the loss of its node. */
   async openCib(env: Environment): Promise<CibClient> {
     const { openCib } = await import('../lib/clients/cib/open.js');
     const open = () => openCib(env, 'crm', undefined, { unchecked: true });
@@ -187,19 +187,19 @@ export class Session implements SetupContext {
   }
 
   /**
-   * The user's options, read when first asked for; the defaults, after saying so, if their files cannot be understood.
-   * @throws CibError `EINVAL` if those of the command line cannot
+   * The user's options, loaded lazily. An invalid file is reported, and the defaults apply.
+   * @throws CibError `EINVAL` for an invalid option on the command line
    */
   preferences(): Promise<Preferences> {
-    this.chosen ??= import('./preferences/preferences.js').then(({ Preferences }) => {
+    this.loadedPreferences ??= import('./preferences/preferences.js').then(({ Preferences }) => {
       const loaded = Preferences.load(this.env, (fault) => this.say('error', fault.located));
       for (const [name, value] of this.given.settings ?? []) loaded.set(name, value);
       return loaded;
     });
-    return this.chosen;
+    return this.loadedPreferences;
   }
 
-  /** Do as the user's options say from now on; the command line goes first. @throws CibError those of `preferences` */
+  /** Apply the user's options; command-line flags take precedence. @throws CibError as `preferences` does */
   async applyPreferences(): Promise<void> {
     const preferences = await this.preferences();
     const { force, wait, debug } = this.given;
@@ -217,7 +217,7 @@ export class Session implements SetupContext {
     return this.outside.daemons ?? localDaemons(this.env, program);
   }
 
-  /** Programs and files of this node and of others. */
+  /** Runs programs and accesses files on any node. */
   async runner(login?: Login): Promise<Runner> {
     throwIfInterrupted();
     if (this.outside.runner) return this.outside.runner;
@@ -225,12 +225,12 @@ export class Session implements SetupContext {
     return runnerFor(this, preferences, login);
   }
 
-  /** Run one of our tools in this process, on the CIB at hand. @throws CibError `ENOTSUP` if there is no such tool */
+  /** Run one of our tools in this process, on the current CIB. @throws CibError `ENOTSUP` if there is no such tool */
   async runTool(name: string, args: readonly string[]): Promise<ToolRun> {
     return (await import('./tool.js')).runTool(this, name, args);
   }
 
-  /** Name of the node that coordinates the cluster; undefined if there is none, or no cluster. */
+  /** The name of the DC; undefined without a DC or a cluster. */
   async coordinator(): Promise<string | undefined> {
     if (this.outside.coordinator) return this.outside.coordinator();
     return (await import('../lib/hosts/controller.js')).lookUpDc(this);
@@ -279,12 +279,12 @@ export class Session implements SetupContext {
     this.lastConflict = conflict;
   }
 
-  /** How to read crm syntax for the configuration being edited; undefined if none is. */
+  /** The parse context of the open workspace, if any. */
   get reading(): ParseContext | undefined {
     return this.space && this.parseContextFor?.(this.space);
   }
 
-  /** How to read crm syntax for a configuration, as the user's options say. */
+  /** The parse context of a workspace, which depends on the user's options. */
   async parseContextOf(workspace: Workspace): Promise<ParseContext> {
     if (this.parseContextFor) return this.parseContextFor(workspace);
     const [{ parseContextFor }, { providerOf }, preferences] = await Promise.all([
@@ -297,7 +297,7 @@ export class Session implements SetupContext {
     return this.parseContextFor(workspace);
   }
 
-  /** Take up edits that were made before. */
+  /** Resume a saved draft. */
   async resume({ base, cib, changed, renames }: Draft): Promise<void> {
     const { Workspace } = await import('../lib/editing/workspace/workspace.js');
     this.space = Workspace.resumed(base, cib, changed, renames);
@@ -305,7 +305,7 @@ export class Session implements SetupContext {
     for (const { level, text } of await this.follow()) this.say(level, text);
   }
 
-  /** The same, if it is open. */
+  /** The workspace, if it is already open. */
   get openWorkspace(): Workspace | undefined {
     return this.space;
   }
@@ -326,8 +326,8 @@ export class Session implements SetupContext {
   }
 
   /**
-   * Another CIB is meant from now on. Edits that are not committed go with it.
-   * @throws CibError if that has something else in the places that were edited; nothing has changed then
+   * Switch to a shadow copy or to the live CIB, carrying over the staged edits.
+   * @throws CibError if they conflict with that CIB; the session is then unchanged
    */
   async useShadow(name: string | undefined): Promise<void> {
     const before = this.env['CIB_shadow'];
@@ -373,17 +373,16 @@ export class Session implements SetupContext {
     const color = { error: 31, warning: 33, info: 32 }[level];
     const label = this.console.color ? `\u001b[${color}m${name}\u001b[0m` : name;
     const line = this.line > 0 ? `${this.line}: ` : '';
-    // Remarks belong to what a person reads; where a program reads, they must not get in between.
+    // Informational messages must not mix with output that a program parses.
     if (level === 'info') this.narrate(`${label}: ${line}${text}\n`);
     else this.console.err(`${label}: ${line}${text}\n`);
   }
 
-  /** Tell what is done, to who wants to know. */
   debug(text: string): void {
     if (this.options.debug) this.console.err(`DEBUG: ${text}\n`);
   }
 
-  /** Show a person something while a command is at work; it is no part of the answer that a program reads. */
+  /** Print text for the user. It stays out of JSON, XML and piped output. */
   narrate(text: string): void {
     const { out, err, aside = out } = this.console;
     (this.options.format === 'text' ? aside : err)(text);
@@ -431,7 +430,7 @@ export class Session implements SetupContext {
     return this.console.rows !== undefined && this.options.format === 'text' && !this.options.regression;
   }
 
-  /** There is somebody who can answer. */
+  /** Whether the user can be prompted. */
   get canAsk(): boolean {
     return this.prompter !== undefined || this.console.ask !== undefined;
   }

@@ -4,26 +4,25 @@ import type { ToolRun } from '../lib/hosts/context.js';
 import type { Embedder } from '../tools/embedded.js';
 import type { Session } from './session.js';
 
-/** What a tool found, as data. */
-export interface ToolFinding {
+/** A tool's result as data. */
+export interface ToolResult {
   /** Its exit status. */
   readonly status: number;
-  /** What `--output-as=xml` has in `<pacemaker-result>`. */
+  /** The children of `<pacemaker-result>` in its XML output. */
   readonly elements: readonly Element[];
-  /** What it complained of, a line each. */
+  /** Its error output, by line. */
   readonly complaints: readonly string[];
 }
 
-/** On what a tool works. */
 export interface ToolInput {
-  /** What it finds on standard input. */
+  /** Its standard input. */
   readonly input?: string;
-  /** Opens the CIB, if it is not the one at hand. */
+  /** Opens the CIB; by default the session's. */
   cib?(): Promise<CibClient>;
 }
 
 /**
- * Run one of our tools in this process, on the CIB at hand.
+ * Run one of our tools in this process, on the current CIB.
  * @throws CibError `ENOTSUP` if there is no such tool
  */
 export async function runTool(
@@ -38,8 +37,7 @@ export async function runTool(
 }
 
 /**
- * Run one of our tools, and take what it finds as data, whether its command line has an option for
- * that or not.
+ * Run one of our tools and return its result as data, even if it has no option for XML output.
  * @throws CibError `ENOTSUP` if there is no such tool
  */
 export async function askTool(
@@ -47,7 +45,7 @@ export async function askTool(
   name: string,
   args: readonly string[],
   given: ToolInput = {},
-): Promise<ToolFinding> {
+): Promise<ToolResult> {
   const { askEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
   const { status, elements, complaints, errors } = await askEmbedded(embedder(session, name, given), name, args);
@@ -66,10 +64,9 @@ const embedder = (session: Session, name: string, { input, cib = () => session.c
 });
 
 /**
- * Run a tool and show what it finds: as it prints it, or as the result of the command; what several
- * find is one result.
- * @param reasons what to say, by exit status, in the place of what the tool complains of
- * @returns whether it went well
+ * Run a tool and print its output, or append that to the command's structured result.
+ * @param reasons messages that replace the tool's error output, by exit status
+ * @returns whether it succeeded
  */
 export async function showTool(
   session: Session,

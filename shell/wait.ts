@@ -2,7 +2,7 @@ import type { Cluster } from '../cib/cluster/model/cluster.js';
 import { CibError } from '../cib/result/error.js';
 import type { Goal } from '../lib/editing/live/goals.js';
 import type { Waiter } from '../lib/editing/live/wait.js';
-import { throwIfInterrupted, whenLeft } from './interruption.js';
+import { onCancel, throwIfInterrupted } from './interruption.js';
 import { report } from './report.js';
 import type { Session } from './session.js';
 
@@ -16,7 +16,7 @@ export async function waiterOf(session: Session): Promise<Waiter> {
     controller: session.daemons('crm').controller,
     progress: session.console.progress,
     timeoutMs: Number((await session.preferences()).get('core.idle_timeout')) * 1000,
-    onInterrupt: (cleanUp) => whenLeft(() => cleanUp().catch((error: Error) => session.say('error', error.message))),
+    onInterrupt: (cleanUp) => onCancel(() => cleanUp().catch((error: Error) => session.say('error', error.message))),
   };
 }
 

@@ -8,15 +8,12 @@ import { REFERENCE } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Session } from '../session.js';
 
-/**
- * Add to an object, as a user has typed it, what goes without saying: units of times, operations and
- * times that the agent advises (if the user wants that), and what a clone of a primitive should have.
- */
+/** Add the defaults to a parsed object: time units, advised operations (if enabled) and a clone's meta-attributes. */
 export async function completeObject(element: Element, session: Session, workspace: Workspace): Promise<void> {
   switch (element.name) {
     case 'primitive':
     case 'template':
-      // What a template gives is complete by itself.
+      // The template supplies the other defaults.
       if (element.has('template')) return completeIntervals(element);
       addUnits(element);
       if (element.name === 'primitive') await addAdvice(element, session);
@@ -50,7 +47,7 @@ async function addIntervals(resource: Element, session: Session): Promise<void> 
   if (ops.some((op) => !op.has('interval'))) completeIntervals(resource, await metadataOf(resource, session));
 }
 
-/** What the agent of a primitive says of itself; told if there is none. */
+/** The metadata of a primitive's agent. Reports an error if it is missing. */
 async function metadataOf(primitive: Element, session: Session): Promise<AgentMetadata | undefined> {
   const agent = agentName(primitive.get('class') ?? '', primitive.get('provider'), primitive.get('type') ?? '');
   try {

@@ -2,15 +2,15 @@ import type { OptionList } from '../../cib/options/option.js';
 import type { AgentMetadata, Parameter } from '../../lib/agents/metadata.js';
 import { byName, flag, list, maybe, object, type Shape, text } from '../answer/shape.js';
 
-/** Metadata of an agent as it is shown. */
+/** Formats agent metadata for `ra info`. */
 
 const TAB = '    ';
 /** Operations that say nothing about the resource. */
 const SKIPPED = ['meta-data', 'validate-all'];
 
-/** An agent, for programs and to be written out for people. */
+/** The data behind both the text and the structured output. */
 export interface AgentDescription {
-  /** How it is called: `ocf:heartbeat:IPaddr2`. */
+  /** For example `ocf:heartbeat:IPaddr2`. */
   readonly name: string;
   readonly short: string;
   readonly long: string;
@@ -47,10 +47,7 @@ export const AGENT_OUTPUT: Shape = object({
   actions: list('action', object({ name: text(), advice: byName(text(), 'timeout, interval, depth, role') })),
 });
 
-/**
- * @param name how it is called: `ocf:heartbeat:IPaddr2`
- * @param common parameters that every agent of its class has
- */
+/** @param common parameters that every agent of its class has */
 export const describeAgent = (
   name: string,
   { short, long, parameters, actions }: AgentMetadata,
@@ -94,7 +91,7 @@ const asParameter = (option: OptionList['options'][number]): Parameter => ({
   long: option.long ?? '',
 });
 
-/** Those that are needed first, those that should no longer be used last. */
+/** Required parameters first, deprecated ones last. */
 const sorted = (parameters: readonly Parameter[]): Parameter[] => {
   const rank = ({ required, deprecated }: Parameter) => (deprecated ? 2 : required ? 0 : 1);
   return [...parameters].sort((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));

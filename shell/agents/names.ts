@@ -2,13 +2,13 @@ import { providersOf } from '../../lib/agents/list.js';
 import { type AgentName, agentName } from '../../lib/agents/name.js';
 import type { Environment } from '../../lib/os/environment.js';
 
-/** The provider meant where none is named: heartbeat if it has the agent or nobody has, then pacemaker, then any. */
+/** The default provider: heartbeat if it or no provider has the agent, then pacemaker, then the first. */
 export function pickProvider(providers: readonly string[]): string {
   if (providers.length === 0 || providers.includes('heartbeat')) return 'heartbeat';
   return providers.includes('pacemaker') ? 'pacemaker' : (providers[0] as string);
 }
 
-/** What `[class:[provider:]]type` means; undefined if it is no such thing. */
+/** Parse `[class:[provider:]]type`; undefined if it is malformed. */
 export function resolveAgent(text: string, env: Environment): AgentName | undefined {
   const parts = text.split(':');
   if (parts.length > 3 || parts.some((part) => part === '')) return undefined;

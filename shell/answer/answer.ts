@@ -6,17 +6,14 @@ import { exitCode } from '../../lib/command/run.js';
 import { API_VERSION } from '../../lib/command/version.js';
 import type { Message } from '../level.js';
 
-/**
- * What one command line has to say, where a program reads it: nothing is printed until all is
- * known, then it is one document. The frame is that of the tools.
- */
+/** Collects a command's result and messages for one JSON or XML document, in the same envelope as the tools use. */
 export class Answer {
   readonly messages: Message[] = [];
-  /** What was found, if it is not XML already; absent if the command just does something. */
+  /** The result as plain data; absent if the command has none, or only XML. */
   value: unknown;
-  /** What was found as XML. */
+  /** The result as XML. */
   elements: readonly Element[] = [];
-  /** A command was run, whether it had anything to say or not. */
+  /** The line ran a command, as opposed to only entering a level. */
   ran = false;
 
   /** @param request the command line */
@@ -30,7 +27,7 @@ export class Answer {
     return this.messages.filter(({ level }) => level !== 'error');
   }
 
-  /** @param code exit status @param compact on one line, so that lines are documents */
+  /** @param compact print a single line, as in JSON Lines */
   json(code: number, ok: boolean, compact: boolean): string {
     const [errors, remarks] = [this.errors(), this.remarks()];
     const result = this.value ?? (this.elements.length > 0 ? asData(this.elements) : undefined);
@@ -49,8 +46,8 @@ export class Answer {
     const root = new Element('pacemaker-result', { 'api-version': API_VERSION, request: toXmlText(this.request) });
     for (const element of this.elements) root.append(element.parent ? element.clone() : element);
     if (remarks.length > 0) {
-      const said = remarks.map(({ level, text }) => new Element('message', { level }, [new Text(toXmlText(text))]));
-      root.append(new Element('messages', {}, said));
+      const messages = remarks.map(({ level, text }) => new Element('message', { level }, [new Text(toXmlText(text))]));
+      root.append(new Element('messages', {}, messages));
     }
     const status = root.append(new Element('status', { code: String(code), message: messageOf(code, ok) }));
     if (errors.length > 0) {
@@ -61,5 +58,5 @@ export class Answer {
   }
 }
 
-/** An exit status need not mean that something went wrong: a plan tells by it that there is something to do. */
+/** A non-zero exit status is not always an error: a plan uses one to signal pending changes. */
 const messageOf = (code: number, ok: boolean): string => exitCode(ok ? 0 : code).description;

@@ -2,7 +2,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { asData } from '../../lib/command/data.js';
 import { byName, either, list, maybe, named, object, type Shape, text } from './shape.js';
 
-/** XML that is, or is part of, a value: as JSON, lists by name with the attributes of each. */
+/** XML elements within a result. In JSON they become lists, keyed by element name. */
 export class Elements {
   constructor(readonly list: readonly Element[]) {}
 
@@ -11,16 +11,16 @@ export class Elements {
   }
 }
 
-/** An element of which nothing is known beforehand. */
+/** An arbitrary element. */
 export const ELEMENT: Shape = named('element', () => byName(either(text(), list('element', ELEMENT))));
 
-/** Elements of whatever names. */
+/** Arbitrary elements. */
 export const ELEMENTS: Shape = byName(
   either(text(), list('element', ELEMENT)),
   'Elements by name, each with its attributes, text and children',
 );
 
-/** Shapes of elements by their names; each can be there any number of times. */
+/** Shapes by element name. Each element may occur any number of times. */
 type Names = Readonly<Record<string, Shape>>;
 
 const ORDER = maybe(text('Element names in document order, if they are interleaved'));
@@ -34,9 +34,8 @@ const lists = (names: Names): Record<string, Shape> => ({
 export const elements = (names: Names): Shape => object(lists(names));
 
 /**
- * An element.
- * @param attributes names with blanks between them; those that end in ? need not be there
- * @param within what may be in it
+ * @param attributes space-separated names; a trailing ? marks an optional one
+ * @param within the allowed children
  */
 export const element = (attributes: string, within: Names = {}): Shape =>
   object({

@@ -2,7 +2,7 @@ import { either, flag, list, maybe, object, oneOf, type Shape, text } from './sh
 
 const NAMED: Shape = object({ name: text(), summary: text('One line') });
 
-/** What help is made of, as data. */
+/** The shape of structured help. */
 export const HELP_OUTPUT: Shape = either(
   object({
     kind: oneOf(['command']),

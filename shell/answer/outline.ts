@@ -1,46 +1,46 @@
 import type { Shape } from './shape.js';
 
-/** A shape for people: a line for each member, those of members indented below it. What has a name is told once. */
+/** A shape as indented text, one line per member. A named shape is expanded only once. */
 export function outline(shape: Shape): string {
   return lines('result', shape, 0, new Set()).join('');
 }
 
-function lines(name: string, shape: Shape, depth: number, told: Set<string>): string[] {
+function lines(name: string, shape: Shape, depth: number, expanded: Set<string>): string[] {
   const mark = shape.optional ? '?' : '';
   const about = shape.about === undefined ? '' : `  ${shape.about}`;
   const line = `${'  '.repeat(depth)}${name}${mark}: ${kindOf(shape)}${about}\n`;
-  return [line, ...below(shape, depth + 1, told)];
+  return [line, ...below(shape, depth + 1, expanded)];
 }
 
-function below(shape: Shape, depth: number, told: Set<string>): string[] {
+function below(shape: Shape, depth: number, expanded: Set<string>): string[] {
   switch (shape.kind) {
     case 'object':
-      return Object.entries(shape.members).flatMap(([name, each]) => lines(name, each, depth, told));
+      return Object.entries(shape.members).flatMap(([name, each]) => lines(name, each, depth, expanded));
     case 'list':
     case 'byName':
-      return below(shape.of, depth, told);
+      return below(shape.of, depth, expanded);
     case 'either':
-      return either(shape.of, depth, told);
+      return either(shape.of, depth, expanded);
     case 'named':
-      if (told.has(shape.name)) return [];
-      told.add(shape.name);
-      return below(shape.of(), depth, told);
+      if (expanded.has(shape.name)) return [];
+      expanded.add(shape.name);
+      return below(shape.of(), depth, expanded);
     default:
       return [];
   }
 }
 
-/** The members of each that it may be, where they have any. */
-function either(shapes: readonly Shape[], depth: number, told: Set<string>): string[] {
-  const choices = shapes.filter((each) => below(each, depth, new Set(told)).length > 0);
-  if (choices.length < 2) return choices.flatMap((each) => below(each, depth, told));
+/** The members of each alternative that has any. */
+function either(shapes: readonly Shape[], depth: number, expanded: Set<string>): string[] {
+  const choices = shapes.filter((each) => below(each, depth, new Set(expanded)).length > 0);
+  if (choices.length < 2) return choices.flatMap((each) => below(each, depth, expanded));
   return choices.flatMap((each, at) => [
     `${'  '.repeat(depth)}${at === 0 ? 'either' : 'or'}\n`,
-    ...below(each, depth + 1, told),
+    ...below(each, depth + 1, expanded),
   ]);
 }
 
-/** What a value is, in a word or a few. */
+/** A short name for the type. */
 export function kindOf(shape: Shape): string {
   switch (shape.kind) {
     case 'text':

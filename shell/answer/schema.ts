@@ -1,11 +1,11 @@
 import type { Shape } from './shape.js';
 
-/** A schema in the terms of JSON Schema, draft 2020-12. */
+/** A JSON Schema, draft 2020-12. */
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
 export const DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 
-/** What a command is called as the id of its schema. */
+/** The `$id` of a command's schema. */
 export const schemaId = (command: string): string => `urn:metronome:crm:${command.replaceAll(' ', ':')}`;
 
 /** The schema of the document that a command prints under `-o json`. */
@@ -53,7 +53,7 @@ const record = (properties: Readonly<Record<string, unknown>>, required: readonl
   additionalProperties: false,
 });
 
-/** The schema of a value; what has a name of its own is defined once. */
+/** Named shapes are added to `definitions` once, and referenced. */
 function schemaOf(shape: Shape, definitions: Record<string, JsonSchema>): JsonSchema {
   const about = shape.about === undefined ? {} : { description: shape.about };
   switch (shape.kind) {

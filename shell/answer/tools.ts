@@ -1,10 +1,7 @@
 import { ELEMENT, element, elements } from './elements.js';
 import { byName, named, type Shape, text } from './shape.js';
 
-/**
- * What tools find, where a command passes that on as it is: the elements of their XML. All values
- * are text.
- */
+/** Shapes of the tools' XML output, for commands that pass it through. All values are strings. */
 
 const NODE = element('name id cached');
 const RESOURCE: Shape = named('resource', () =>
@@ -87,7 +84,7 @@ export const STATUS_OUTPUT: Shape = elements({
 
 const PLACES = { ...element('resource', { node: element('text state?') }), about: 'Where a resource runs' };
 
-/** Where resources run: each that was named. */
+/** The locations of the named resources. */
 export const PLACES_OUTPUT: Shape = elements({ nodes: PLACES });
 
 /** The same, or all resources if none was named. */
@@ -106,15 +103,15 @@ export const CONSTRAINTS_OUTPUT: Shape = elements({
   }),
 });
 
-/** What a tool has set, where it stands in the CIB. */
+/** The attributes that a tool has set, with their location in the CIB. */
 export const SETTINGS_OUTPUT: Shape = elements({ 'resource-settings': ELEMENT });
 
-/** What may keep a resource from being started. */
+/** Conditions that keep a resource from starting. */
 export const CHECK_OUTPUT: Shape = elements({
   check: element('id remain_stopped? promotable? unmanaged? locked-to? unhealthy?'),
 });
 
-const PRETENDED = {
+const INJECTIONS = {
   modify_node: element('action node'),
   modify_ticket: element('action ticket'),
   inject_attr: element('name value node_path cib_node'),
@@ -128,11 +125,11 @@ const SCORES = element('', {
   utilization: { ...ELEMENT, about: 'Utilization of a node by a resource' },
 });
 
-/** What the cluster would do. */
+/** The output of crm_simulate. */
 export const SIMULATION_OUTPUT: Shape = elements({
   cluster_status: element('', SECTIONS),
   modifications: element('quorum? watchdog?'),
-  ...PRETENDED,
+  ...INJECTIONS,
   allocations: SCORES,
   utilizations: SCORES,
   allocations_utilizations: SCORES,
@@ -145,7 +142,7 @@ export const SIMULATION_OUTPUT: Shape = elements({
     rsc_action: element('resource op node interval?'),
     cluster_action: element('task node id?'),
     fencing_action: element('target op'),
-    ...PRETENDED,
+    ...INJECTIONS,
   }),
   revised_cluster_status: element('', SECTIONS),
 });

@@ -3,10 +3,10 @@ import { Element, Text } from '../../cib/xml/element.js';
 import { Elements } from './elements.js';
 import type { Shape } from './shape.js';
 
-/** What elements and attributes can be called. */
+/** A valid XML name. */
 const NAME = /^[A-Za-z_][\w.-]*$/;
 
-/** A value as an element: what is simple becomes an attribute, lists and records become elements. */
+/** Scalar members become attributes; lists and records become child elements. */
 function valueXml(name: string, value: unknown, shape: Shape | undefined): Element {
   if (value instanceof Elements) return new Element(name, {}, copies(value));
   const plain = shape?.kind === 'named' ? shape.of() : shape;
@@ -34,7 +34,7 @@ function valueXml(name: string, value: unknown, shape: Shape | undefined): Eleme
   return element;
 }
 
-/** Names that are not known beforehand need not be such that elements can have. */
+/** A map key may not be a valid XML name, so it goes into an attribute. */
 function entryXml(name: string, value: unknown, shape: Shape | undefined): Element {
   if (typeof value !== 'object' || value === null)
     return new Element('entry', { key: name, value: toXmlText(String(value)) });
@@ -48,7 +48,7 @@ const choices = (shape: Shape | undefined): readonly Shape[] =>
 
 const listsOf = (shape: Shape | undefined) => choices(shape).filter((each) => each.kind === 'list');
 
-/** The members of the record that a value is, where it may be one of several. */
+/** The members of the alternative that matches the value. */
 function membersOf(shape: Shape | undefined, value: object): Readonly<Record<string, Shape>> {
   const records = choices(shape).filter((each) => each.kind === 'object');
   const fits = records.find(({ members }) => Object.keys(value).every((key) => key in members));
@@ -57,6 +57,6 @@ function membersOf(shape: Shape | undefined, value: object): Readonly<Record<str
 
 const copies = ({ list }: Elements): Element[] => list.map((element) => element.clone());
 
-/** What a command found as the content of a document. */
+/** A command's result as the children of the XML document. */
 export const resultOf = (value: unknown, shape: Shape | undefined): readonly Element[] =>
   value instanceof Elements ? copies(value) : [valueXml('result', value, shape)];

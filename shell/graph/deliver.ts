@@ -6,7 +6,7 @@ import { writeDurably } from '../../lib/os/fs/write.js';
 import type { Session } from '../session.js';
 import { drawImage, showGraph } from './program.js';
 
-/** Where a graph is wanted: in a file, as an image of a format; in a window without one. */
+/** The output file and image format. Without a file, the graph opens in a viewer. */
 export interface GraphDestination {
   readonly file?: string | undefined;
   readonly format?: string | undefined;
@@ -23,7 +23,7 @@ export async function deliverGraph(session: Session, graph: string, { file, form
   else drawImage(graph, format, file, session.env, preferences.get('core.dot'));
 }
 
-/** Write a file, and the directory that it is in. @throws CibError if it cannot be written */
+/** Write a file, creating its directory. @throws CibError if it cannot be written */
 export function writeText(file: string, text: string): void {
   try {
     mkdirSync(dirname(file), { recursive: true });

@@ -3,7 +3,7 @@ import { withTemplate } from '../../lib/editing/workspace/template.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { conditionText } from '../../lib/scheduler/explain/rule.js';
 
-/** Attributes of what is drawn, by kind; `*` is for all, and users may override them in a file. */
+/** Graphviz attributes by object kind; `*` applies to all. Users can override them in a file. */
 export type Styles = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 export const STYLES: Styles = {

@@ -21,9 +21,9 @@ export function findProgram(name: string, env: Environment): string | undefined 
 }
 
 /**
- * Draw a graph into a file by graphviz.
- * @param program the user's choice; `dot` if empty
- * @throws CibError `ENOENT` if that is not installed
+ * Render a graph to a file with Graphviz.
+ * @param program the configured program; `dot` if empty
+ * @throws CibError `ENOENT` if it is not installed
  */
 export function drawImage(graph: string, format: string, file: string, env: Environment, program: string): void {
   const dot = findProgram(program || 'dot', env);
@@ -38,9 +38,9 @@ export function drawImage(graph: string, format: string, file: string, env: Envi
 }
 
 /**
- * Show a graph in a window.
- * @param program the user's choice; whatever there is if empty
- * @throws CibError `ENOENT` if there is nothing to show it with
+ * Open a graph in a viewer.
+ * @param program the configured viewer; dotty or xdot if empty
+ * @throws CibError `ENOENT` without a viewer or display
  */
 export function showGraph(file: string, env: Environment, program: string): void {
   const viewer = program ? findProgram(program, env) : (findProgram('dotty', env) ?? findProgram('xdot', env));

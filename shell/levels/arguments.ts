@@ -12,11 +12,11 @@ export const NODE: Expectation = fromSources('<node>', (sources) => sources.node
 export const resource = word(RESOURCE);
 export const node = word(NODE);
 
-/** Words that mean nothing here are mistakes; options are for the tool that does the work. @throws CibError `EINVAL` */
+/** Reject unknown keywords. Options are passed on to the tool. @throws CibError `EINVAL` */
 export function refuseUnknown(words: readonly string[], known: readonly string[]): void {
-  const strange = words.find((each) => !known.includes(each) && !each.startsWith('-'));
-  if (strange === undefined) return;
-  const near = nearest(strange, known);
+  const unknown = words.find((each) => !known.includes(each) && !each.startsWith('-'));
+  if (unknown === undefined) return;
+  const near = nearest(unknown, known);
   const hint = near === undefined ? `expected one of ${known.join(', ')}` : `did you mean ${near}?`;
-  throw new CibError('EINVAL', `invalid argument '${strange}' (${hint})`);
+  throw new CibError('EINVAL', `invalid argument '${unknown}' (${hint})`);
 }

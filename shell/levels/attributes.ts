@@ -8,7 +8,7 @@ import { succeeded } from '../result.js';
 import type { Session } from '../session.js';
 import { askTool, showTool } from '../tool.js';
 
-/** The line of a tool for what is asked: of an attribute, and for `set` of its value. */
+/** Builds the tool's arguments for an action. Only `set` has a value. */
 export type ToolLine = (owner: string, attribute: string, value: string) => readonly string[];
 
 interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill' | 'waits'> {
@@ -17,9 +17,9 @@ interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | '
   /** The kind of set that the attribute is in, if its values can be listed. */
   readonly set?: string;
   readonly tool: string;
-  /** What is done to the nodes of the cluster themselves, so that it needs one that runs. */
+  /** Actions that change files on the nodes, and so need a running cluster. */
   readonly onNodes?: readonly string[];
-  /** By what is done: `set`, `delete`, `show` and whatever else there is. */
+  /** By action: `set`, `delete`, `show` and any others. */
   readonly lines: Readonly<Record<string, ToolLine>>;
 }
 
@@ -66,7 +66,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
 
 export const ATTRIBUTE_OUTPUT: Shape = object({ name: text(), value: text() }, 'The requested attribute');
 
-/** What a tool shows of an attribute, for programs: the same, whichever tool it is. @param name if it is known */
+/** A tool's attribute query as structured output, in the same shape for every tool. */
 export async function attributeFrom(
   session: Session,
   tool: string,
@@ -80,7 +80,7 @@ export async function attributeFrom(
   return { failed: status !== 0, ...(value === undefined ? {} : { value: { name: known, value } }) };
 }
 
-/** Of a list of crm_resource, an attribute of crm_attribute, or a secret. */
+/** Extract the value from the XML of crm_resource, crm_attribute or cibsecret. */
 function valueIn([first]: readonly Element[]): string | undefined {
   if (first?.name === 'attribute') return first.get('value');
   const place = first?.name === 'list' ? first.child('item') : first?.name === 'secret' ? first : undefined;

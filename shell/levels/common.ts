@@ -91,16 +91,16 @@ const QUIT = command({
   grammar: nothing,
   async run(_, session) {
     let ok = true;
-    // Each level on the way may have something that is not finished.
+    // Each level may have uncommitted changes.
     while (session.stack.length > 1) ok = (await goUp(session, false)) && ok;
     return { quits: true, status: ok ? 0 : 1 };
   },
 });
 
-/** Found at every level. */
+/** Available at every level. */
 export const COMMON: readonly Command[] = [HELP, CD, LS, QUIT];
 
-/** Found at every level but the uppermost. */
+/** Available at every level but the top one. */
 export const UP: Command = command({
   name: 'up',
   edits: () => false,

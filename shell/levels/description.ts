@@ -5,21 +5,21 @@ import { ELEMENTS, Elements } from '../answer/elements.js';
 import { list, object, type Shape, text } from '../answer/shape.js';
 import type { ConfigurationPrinter } from '../syntax/printer.js';
 
-/** An object of the configuration, for programs. */
+/** A configuration object in structured output. */
 export interface DescribedObject {
   readonly id: string;
   readonly kind: string;
-  /** In crm syntax, or XML where that has no words for it. */
+  /** In crm syntax, or in XML if that syntax cannot express it. */
   readonly text: string;
   readonly definition: Elements;
 }
 
-/** A configuration as commands that show one describe it. */
+/** A configuration in structured output. */
 export interface Described {
   readonly objects: readonly DescribedObject[];
 }
 
-/** What that is made of. */
+/** The shape of `Described`. */
 export const CONFIGURATION: Shape = object({
   objects: list(
     'object',
@@ -44,11 +44,11 @@ export const described = (
   }),
 });
 
-/** The same of a whole CIB in XML. */
+/** A whole CIB as a single XML object. */
 export const describedCib = (cib: Element, text: string): Described => ({
   objects: [{ id: 'cib', kind: 'xml', text, definition: new Elements([cib]) }],
 });
 
-/** What commands that show a configuration are as XML: the elements themselves. */
+/** The XML rendering: the CIB elements themselves. */
 export const definitions = ({ objects }: Described): Element[] =>
   objects.flatMap(({ definition }) => definition.list.map((element) => element.clone()));

@@ -6,10 +6,9 @@ import type { Session } from '../session.js';
 import { exposureFinder } from './schedule.js';
 
 /**
- * Change the configuration from a level where nothing is edited: what was changed is written at once.
- * If the configuration is being edited, the change becomes a part of that.
- * @param change asks what has to be asked, and makes the change; false if it could not
- * @returns whether all went well
+ * Change the configuration and commit at once. If edits are already staged, the change joins them instead.
+ * @param change asks any questions and makes the change; returns false on failure
+ * @returns whether it succeeded
  */
 export async function editNow(
   session: Session,
@@ -17,7 +16,7 @@ export async function editNow(
 ): Promise<boolean> {
   const pending = session.openWorkspace?.isChanged === true;
   if (pending) session.say('info', `${session.command}: Currently editing the CIB, changes will not be committed`);
-  // What others did since it was read counts too.
+  // Reread the CIB, which others may have changed.
   if (!pending) session.dropWorkspace();
   const workspace = await session.workspace();
   if (pending) return change(workspace);
@@ -41,7 +40,7 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
   }
 }
 
-/** What the edits at hand would set going now. */
+/** The impact of committing the staged edits now. */
 export async function impactNow(session: Session): Promise<Impact> {
   const { impactOfEdits } = await import('../../lib/editing/impact/edits.js');
   const { pendingCommit } = await import('../following.js');

@@ -23,7 +23,7 @@ export async function editExcerpt(
 ): Promise<boolean> {
   const directory = mkdtempSync(join(tmpdir(), 'crm-'));
   try {
-    return await editUntilGood(session, excerpt, join(directory, excerpt.xml ? 'edit.xml' : 'edit.crm'), preface);
+    return await editUntilValid(session, excerpt, join(directory, excerpt.xml ? 'edit.xml' : 'edit.crm'), preface);
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
@@ -32,7 +32,7 @@ export async function editExcerpt(
 const asHints = (texts: readonly string[]): string[] =>
   texts.flatMap((text) => text.split('\n')).map((line) => `${HINT}${line}`.trimEnd());
 
-async function editUntilGood(session: Session, excerpt: Excerpt, file: string, preface: readonly string[]) {
+async function editUntilValid(session: Session, excerpt: Excerpt, file: string, preface: readonly string[]) {
   const own = new Set(excerpt.text.split('\n'));
   const isHint = (line: string): boolean => line.startsWith(HINT.trimEnd()) && !own.has(line);
   const heading = asHints(preface);

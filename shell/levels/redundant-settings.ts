@@ -7,7 +7,7 @@ import type { Session } from '../session.js';
 const RESOURCES = new Set(['primitive', 'group', 'clone']);
 const PREFERENCE = 'cli-prefer-';
 
-/** Something that a part of the cluster says itself, and that a wider setting is to hold for. */
+/** An attribute of a resource or node that a wider maintenance setting supersedes. */
 export interface Redundant {
   readonly id: string;
   readonly set: 'meta_attributes' | 'instance_attributes';
@@ -15,8 +15,8 @@ export interface Redundant {
 }
 
 /**
- * What resources say themselves about maintenance that may run on certain nodes (all but those that
- * were moved elsewhere), and the nodes too if `ofNodes`: as far as the user wants it removed.
+ * The `maintenance` and `is-managed` attributes that the user agrees to remove. Covers all resources except those moved
+ * away from `nodes`, and with `ofNodes` the nodes too.
  */
 export async function redundantMaintenance(
   session: Session,
@@ -53,7 +53,7 @@ export async function redundantMaintenance(
 const has = (element: Element, name: string, set?: Redundant['set']): boolean =>
   ownPairs(element, name, set).length > 0;
 
-/** Take it out. @returns ids of what changed */
+/** @returns the ids of the changed objects */
 export function clearRedundant(editor: ConfigurationEditor, redundant: readonly Redundant[]): string[] {
   for (const { id, set, name } of redundant) {
     const found = set === 'instance_attributes' ? editor.findNode(id) : editor.findResource(id);

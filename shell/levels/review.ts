@@ -49,17 +49,21 @@ export async function reviewerFor(session: Session, options: ReviewOptions): Pro
     checks: await checkSettings(session),
     removal: { waiter: await waiterOf(session), force: options.force || session.options.force },
     now: session.now,
-    verified: (verdict) => judge(session, verdict, options.force),
+    verified: (verdict) => reviewVerdict(session, verdict, options.force),
     test: await testGateFor(session, options.test),
     findExposures: asks ? exposureFinder(session) : undefined,
-    planned: asks ? (impact) => agree(session, impact, options) : logs ? (impact) => log(session, impact) : undefined,
+    planned: asks
+      ? (impact) => confirmImpact(session, impact, options)
+      : logs
+        ? (impact) => log(session, impact)
+        : undefined,
   };
 }
 
 export const testGateFor = async (session: Session, file: string | undefined): Promise<Reviewer['test']> =>
   file === undefined ? undefined : (await import('../scenarios/run.js')).testGate(session, file);
 
-async function judge(session: Session, { errors, findings, accepted }: Verdict, force: boolean): Promise<void> {
+async function reviewVerdict(session: Session, { errors, findings, accepted }: Verdict, force: boolean): Promise<void> {
   for (const text of errors) session.say('error', text);
   for (const { level, text } of findings) session.say(level, text);
   if (session.env['METRONOME_LAB'] && findings.length > 0) {
@@ -74,8 +78,8 @@ async function judge(session: Session, { errors, findings, accepted }: Verdict, 
   }
 }
 
-/** Nobody need be asked unless something that runs is interrupted. */
-async function agree(session: Session, impact: Impact, { isShadow = false }: ReviewOptions): Promise<void> {
+/** Asks for confirmation only if running resources would be interrupted. */
+async function confirmImpact(session: Session, impact: Impact, { isShadow = false }: ReviewOptions): Promise<void> {
   session.narrate(impactText(impact, isShadow));
   if (isShadow || !impact.interrupts) return;
   if (!(await session.ask('Running resources will be interrupted. Do you want to commit?'))) throw cancelled();

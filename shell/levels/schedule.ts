@@ -4,14 +4,14 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { ExposureFinder } from '../../lib/editing/impact/impact.js';
 import type { Session } from '../session.js';
 
-/** The CIB at hand, in a schema that the scheduler works with. */
+/** The current CIB, upgraded to a schema that the scheduler supports. */
 export async function currentCib(session: Session): Promise<Element> {
   const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
   const cib = (await (await session.cib()).call({ operation: 'query' })).output as Element;
   return (await upgradeConfigured(cib)).root;
 }
 
-/** The same as it would be after a commit of the staged edits. */
+/** `currentCib` as it would be after a commit of the staged edits. */
 export async function stagedCib(session: Session): Promise<Element> {
   if (!session.openWorkspace?.isChanged) return currentCib(session);
   const { pendingCommit } = await import('../following.js');
@@ -29,7 +29,7 @@ export async function withCurrentStatus(client: CibClient, edited: Element): Pro
   return (await upgradeConfigured(cib)).root;
 }
 
-/** What the scheduler makes of it now. */
+/** Run the scheduler on the current CIB. */
 export async function scheduleNow(session: Session, run: Omit<RunOptions, 'now'> = {}): Promise<Cluster> {
   const [cib, { schedule }] = await Promise.all([currentCib(session), import('../../lib/scheduler/schedule.js')]);
   return schedule(cib, { now: session.now().getTime(), ...run });

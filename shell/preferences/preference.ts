@@ -4,18 +4,18 @@ import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { type NodeDirectories, nodeDirectories } from '../../lib/os/fs/directories.js';
 
-/** Something a user can set: what it is called, and what it may be. */
+/** The name, type and default of a user option. */
 export interface Preference {
   /** `section.name`. */
   readonly name: string;
   readonly kind: 'string' | 'boolean' | 'choice' | 'choices' | 'program' | 'directory' | 'color' | 'seconds';
-  /** If nothing else is set. */
+  /** The default. */
   readonly value: string;
   /** Values of a choice, colours, programs to look for. */
   readonly values?: readonly string[];
   /** Environment variable that gives the default. */
   readonly variable?: string;
-  /** It is one of the directories of the node's daemons, which may be elsewhere. */
+  /** The default is this daemon directory, which the environment can relocate. */
   readonly part?: keyof NodeDirectories;
   /** A few words. */
   readonly summary: string;

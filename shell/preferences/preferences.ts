@@ -6,24 +6,24 @@ import type { Environment } from '../../lib/os/environment.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
 import { PREFERENCES } from './table.js';
 
-/** The user's options: of the user's file, else of the system's, else the defaults. */
+/** The user's options. In order of precedence: the command line, the user's file, the system's file, the defaults. */
 export class Preferences {
   private constructor(
     private readonly env: Environment,
     private readonly system: Values,
     private user: Values,
-    /** Why the files are not heeded. */
+    /** The error that made the files unusable. */
     private readonly fault?: CibError,
   ) {}
 
-  /** @param tell takes what is wrong with the files: then the defaults count, and nothing is written over them */
-  static load(env: Environment, tell: (fault: CibError) => void): Preferences {
+  /** @param onError called if a file is invalid. The defaults then apply, and the files are never overwritten. */
+  static load(env: Environment, onError: (fault: CibError) => void): Preferences {
     const file = systemFile(env);
     try {
       return new Preferences(env, file === undefined ? new Map() : readValues(file), readUserValues(env));
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      tell(error);
+      onError(error);
       return new Preferences(env, new Map(), new Map(), error);
     }
   }
@@ -50,12 +50,12 @@ export class Preferences {
     return PREFERENCES.map(({ name }) => name).filter((name) => names.has(name));
   }
 
-  /** Forget what was not saved. */
+  /** Discard unsaved changes. */
   reset(): void {
     this.user = this.fault ? new Map() : readUserValues(this.env);
   }
 
-  /** @throws CibError if they cannot be written, or should not be */
+  /** @throws CibError if the file cannot be written, or was invalid */
   save(): void {
     if (this.fault && this.user.size > 0) throw this.fault;
     writeUserValues(this.env, this.user);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { userDirectory, userFile } from '../../lib/editing/crm-conf.js';
 import type { Environment } from '../../lib/os/environment.js';
 
-/** Commands to run at the start, by who has no file of options. */
+/** The rc file, which applies only if the user has no crm.conf. */
 export function startupFile(env: Environment): string | undefined {
   if (existsSync(userFile(env))) return undefined;
   return [join(userDirectory(env), 'rc'), join(env['HOME'] ?? '/', '.crm.rc')].find((file) => existsSync(file));

@@ -111,7 +111,7 @@ const PATHS: readonly Preference[] = [
   directory('path.hawk_wizards', '/srv/www/hawk/config/wizard', 'Hawk wizards'),
 ];
 
-const LOOKS: readonly Preference[] = [
+const STYLES: readonly Preference[] = [
   {
     name: 'color.style',
     kind: 'choices',
@@ -157,7 +157,7 @@ const REPORT: readonly Preference[] = [
   string('report.verbosity', '0', 'any value but 0 makes a report verbose'),
 ];
 
-/** How something looks if the user has not said how: `keyword`, `score` … */
-export const standardColor = (what: string): string => LOOKS.find(({ name }) => name === `color.${what}`)?.value ?? '';
+/** The default style of `keyword`, `score` and so on. */
+export const standardColor = (what: string): string => STYLES.find(({ name }) => name === `color.${what}`)?.value ?? '';
 
-export const PREFERENCES: readonly Preference[] = [...CORE, ...PATHS, ...LOOKS, ...REPORT];
+export const PREFERENCES: readonly Preference[] = [...CORE, ...PATHS, ...STYLES, ...REPORT];

@@ -9,7 +9,7 @@ import type { Assistance } from './editor/editor.js';
 import type { Choice, Menu } from './editor/menu.js';
 import { pipelineOf } from './pipeline.js';
 
-/** @param before what was typed on the lines that this one goes on from */
+/** @param before the earlier lines of a continued command */
 export function assist(session: Session, before: string, history: readonly string[]): Assistance {
   return {
     history,
@@ -66,7 +66,7 @@ function choicesOf(session: Session, line: string, { candidates, word, command }
   return candidates.map(choiceOf).sort((a, b) => a.group - b.group);
 }
 
-/** Names are chosen by others, and must stay one word: a bar in one would start a program. */
+/** Names are untrusted and must stay one word: an unescaped bar would start a program. */
 function escaped(text: string, quote: string | undefined): string {
   if (quote === "'") return text.replaceAll("'", "'\\''");
   return text.replace(quote ? /["\\]/g : /[\s"'\\|]/g, '\\$&');

@@ -1,11 +1,11 @@
 import { standardColor } from '../preferences/table.js';
 import { type Paint, PLAIN } from '../syntax/paint.js';
 
-/** What `-D` takes. */
+/** The values of `-D`. */
 export const DISPLAYS = ['plain', 'uppercase', 'color-always', 'color'] as const;
 export type Display = (typeof DISPLAYS)[number];
 
-/** What the terminal is told for a word of a colour option. */
+/** The SGR code for each word of a colour option. */
 const CODES: Readonly<Record<string, string>> = {
   black: '30',
   red: '31',
@@ -22,7 +22,7 @@ const CODES: Readonly<Record<string, string>> = {
   reverse: '7',
 };
 
-/** Colours by what they are for: `keyword`, `attr_name` … as the options of the user call it. */
+/** Looks up a `color.*` option: `keyword`, `attr_name` and so on. */
 export type Palette = (what: string) => string;
 
 function brush(words: string): (text: string) => string {
@@ -54,10 +54,7 @@ const colored = (palette: Palette): Paint => ({
   },
 });
 
-/**
- * Whether colours are wanted on a stream: never in a pipe or where NO_COLOR is set, unless asked for
- * always.
- */
+/** Colours are off in a pipe and with NO_COLOR, except with `color-always`. */
 export function wantsColor(
   terminal: boolean,
   env: Readonly<Record<string, string | undefined>>,

@@ -59,10 +59,10 @@ async function page(pager: string, text: string): Promise<boolean> {
   return program !== undefined && (await run(program, args, text)) === 0;
 }
 
-/** Give the terminal to a program. @param text what it reads in place of keys @returns its exit status */
+/** Run a program on the terminal. @param text its standard input @returns its exit status */
 async function run(program: string, args: readonly string[], text?: string): Promise<number> {
   const { spawnSync } = await import('node:child_process');
-  return uninterrupted(() => {
+  return ignoringSigint(() => {
     const { status } =
       text === undefined
         ? spawnSync(program, args, { stdio: 'inherit' })
@@ -75,20 +75,20 @@ async function run(program: string, args: readonly string[], text?: string): Pro
   });
 }
 
-/** Ctrl-C in the other program is its own affair, though the terminal tells us, too. */
-async function uninterrupted(other: () => number): Promise<number> {
+/** Ignore SIGINT while a child has the terminal, which signals both processes. */
+async function ignoringSigint(other: () => number): Promise<number> {
   const listeners = process.listeners('SIGINT');
   const ignore = () => {};
   process.removeAllListeners('SIGINT').on('SIGINT', ignore);
   try {
     return other();
   } finally {
-    // The signals that came meanwhile are told in the next turns of the loop.
+    // Pending signals are delivered in the next iterations of the event loop.
     for (let turn = 0; turn < 2; turn++) await new Promise<void>((resolve) => setImmediate(resolve));
     for (const listener of listeners) process.on('SIGINT', listener);
     process.off('SIGINT', ignore);
   }
 }
 
-/** As pagers are asked by other programs: leave at once if it fits, show colours. */
+/** By default, less shows colours and exits if the text fits the screen. */
 const pagerEnvironment = (): NodeJS.ProcessEnv => ({ LESS: 'FRX', ...process.env });

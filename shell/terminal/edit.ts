@@ -5,10 +5,10 @@ import { CibError } from '../../cib/result/error.js';
 import type { Session } from '../session.js';
 
 /**
- * Let the user change a text in an editor, again and again until it is good or given up.
- * @param check throws what is wrong with it
- * @returns the new text; undefined if it was given up
- * @throws CibError `ENOTSUP` if there is no terminal
+ * Open a text in the editor until it is valid or the user gives up.
+ * @param check throws if the text is invalid
+ * @returns the new text; undefined if the user gave up
+ * @throws CibError `ENOTSUP` without a terminal
  */
 export async function editText(
   session: Session,

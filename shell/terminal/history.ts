@@ -5,7 +5,7 @@ import type { Environment } from '../../lib/os/environment.js';
 
 const LENGTH = 1000;
 
-/** Lines typed in earlier sessions, newest first; a file that cannot be used is no hindrance. */
+/** The command history, newest first. File errors are ignored. */
 export interface HistoryFile {
   readonly lines: string[];
   add(line: string): void;
@@ -33,7 +33,7 @@ export function openHistory(env: Environment, secret?: RegExp): HistoryFile {
         mkdirSync(dirname(path), { recursive: true });
         appendFileSync(path, `${line.replaceAll('\n', ' ')}\n`, { mode: 0o600 });
       } catch {
-        // Not worth a word in the middle of work.
+        // History is optional, so a write error must not disturb the user.
       }
     },
   };

@@ -93,14 +93,14 @@ export class Observer {
 
   private async read(): Promise<ClusterFacts> {
     const { now } = this.session;
-    const client = this.client ?? (await permitted(this.connect()));
+    const client = this.client ?? (await ifAvailable(this.connect()));
     if (!client) return { isLost: this.wasConnected };
-    if (!this.fencer) void permitted(this.listenToFencer());
+    if (!this.fencer) void ifAvailable(this.listenToFencer());
     const [root, options, trial, failed] = await Promise.all([
-      permitted(client.call({ operation: 'query', options: { noChildren: true } })),
-      permitted(client.call({ operation: 'query', section: 'crm_config' })),
-      permitted(pendingTrial(client)),
-      permitted(failedRollbacks(client)),
+      ifAvailable(client.call({ operation: 'query', options: { noChildren: true } })),
+      ifAvailable(client.call({ operation: 'query', section: 'crm_config' })),
+      ifAvailable(pendingTrial(client)),
+      ifAvailable(failedRollbacks(client)),
     ]);
     const cib = new Element('cib', {}, [new Element('configuration', {}, options?.output ? [options.output] : [])]);
     const quorum = root?.output?.get('have-quorum');
@@ -141,7 +141,7 @@ export class Observer {
       void this.update();
     });
     // Quorum is an attribute of the root, for which no narrower interest exists.
-    this.isSubscribed = (await permitted(client.subscribe((change) => this.notified(change)))) !== undefined;
+    this.isSubscribed = (await ifAvailable(client.subscribe((change) => this.notified(change)))) !== undefined;
     return client;
   }
 
@@ -198,7 +198,7 @@ function concernsPrompt(change: Element): boolean {
 }
 
 /** A daemon that is gone, or that refuses this user, leaves the fact unknown. */
-async function permitted<T>(request: Promise<T>): Promise<T | undefined> {
+async function ifAvailable<T>(request: Promise<T>): Promise<T | undefined> {
   try {
     return await request;
   } catch (error) {

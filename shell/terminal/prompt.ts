@@ -1,13 +1,13 @@
-/** What the prompt and the announcements above it say. */
+/** The text of the prompt and of the notices above it. */
 import type { FailedRollback, Trial } from '../../cib/document/trial.js';
 import { secondsLeft } from '../../cib/time/left.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { Paint } from '../syntax/paint.js';
 import { placeAfter } from './editor/width.js';
 
-/** What is known of the running cluster. */
+/** The known state of the running cluster. */
 export interface ClusterFacts {
-  /** The CIB daemon was there, and is not any more. */
+  /** The connection to the CIB daemon was lost. */
   readonly isLost?: boolean;
   readonly lacksQuorum?: boolean;
   readonly isInMaintenance?: boolean;

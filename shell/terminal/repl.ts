@@ -20,20 +20,19 @@ export interface Streams {
   readonly output: Output;
 }
 
-/** What a line that goes on in the next one is asked for with. */
-const CONTINUED = '> ';
+/** The prompt for a continuation line. */
+const CONTINUATION_PROMPT = '> ';
 
-/** Signals that end the conversation. */
-const LOSSES = ['SIGHUP', 'SIGTERM'] as const;
-/** Exit status of what SIGHUP has ended. */
+/** Signals that end the shell. */
+const EXIT_SIGNALS = ['SIGHUP', 'SIGTERM'] as const;
+/** The conventional exit status after SIGHUP. */
 const HUNG_UP = 129;
 
 /**
- * Talk with a person, line by line, until they leave. Ctrl-C drops the line being typed or leaves
- * the command that runs, never the edits.
+ * Run the interactive shell. Ctrl-C discards the typed line or cancels the running command, but keeps staged edits.
  * @returns the exit status
  */
-export async function converse(session: Session, { input, output }: Streams, history: HistoryFile): Promise<number> {
+export async function runRepl(session: Session, { input, output }: Streams, history: HistoryFile): Promise<number> {
   const editor = new Editor(input, output, session.env);
   const observer = new Observer(session, {
     changed: () => editor.refresh(),
@@ -47,40 +46,40 @@ export async function converse(session: Session, { input, output }: Streams, his
   session.prompter = async (question, isAnswer) => {
     throwIfInterrupted();
     editor.holdBack(isAnswer);
-    return answered(await editor.read(question));
+    return answerText(await editor.read(question));
   };
   let last: LineResult = { ok: true, status: 0 };
   const lost = () => editor.hangUp();
-  for (const signal of LOSSES) process.on(signal, lost);
+  for (const signal of EXIT_SIGNALS) process.on(signal, lost);
   try {
     for (let before = ''; !last.quits; ) {
       if (before === '') await observer.beforePrompt();
-      const prompt = before === '' ? promptOf(session, observer, editor) : CONTINUED;
+      const prompt = before === '' ? promptOf(session, observer, editor) : CONTINUATION_PROMPT;
       const answer = await editor.read(prompt, assist(session, before, lines));
       observer.afterPrompt();
-      if (answer === 'end' && editor.ended) return await abandon(session);
+      if (answer === 'end' && editor.ended) return await saveAndHangUp(session);
       if (answer === 'interrupted') before = '';
-      else if (answer === 'end') last = await uninterrupted(session, editor, output, 'quit');
+      else if (answer === 'end') last = await runCancellable(session, editor, output, 'quit');
       else if (answer.line.trimEnd().endsWith('\\')) before += `${answer.line.trimEnd().slice(0, -1)} `;
       else {
         const whole = before + answer.line;
         before = '';
         remember(lines, whole);
         history.add(whole);
-        last = await uninterrupted(session, editor, output, whole);
+        last = await runCancellable(session, editor, output, whole);
         if (!last.ok) stopPaste(session, editor);
       }
     }
     output.write('bye\n');
     return last.status;
   } catch (error) {
-    // A mistake of ours must not cost what was typed.
-    await abandon(session);
+    // An internal error must not lose the staged edits.
+    await saveAndHangUp(session);
     throw error;
   } finally {
     observer.close();
     editor.close();
-    for (const signal of LOSSES) process.off(signal, lost);
+    for (const signal of EXIT_SIGNALS) process.off(signal, lost);
   }
 }
 
@@ -105,7 +104,7 @@ function promptOf(session: Session, observer: Observer, editor: Editor): () => s
   return () => promptText({ ...own(), ...observer.facts, now: now().getTime() }, editor.size.columns, console.paint);
 }
 
-/** What only the prompt accepts: a command of another level, and a pipe. */
+/** Run a line with the interactive extensions: commands of other levels, and pipes. */
 async function runTyped(session: Session, line: string): Promise<LineResult> {
   const { route, program } = await pipelineOf(session.stack, line, (id) => isResource(session, id));
   if (route.inferred) session.say('info', `running "${route.inferred}"`);
@@ -138,8 +137,8 @@ function stopPaste(session: Session, editor: Editor): void {
   if (count > 0) session.say('warning', `${count} pasted ${count === 1 ? 'line was' : 'lines were'} not run`);
 }
 
-/** Nobody can say any more what is to become of the edits: they are kept. */
-async function abandon(session: Session): Promise<number> {
+/** The user can no longer be asked, so save the staged edits as a draft. */
+async function saveAndHangUp(session: Session): Promise<number> {
   const { saveEdits } = await import('../drafts/offer.js');
   await saveEdits(session);
   return HUNG_UP;
@@ -153,27 +152,27 @@ function remember(lines: string[], line: string): void {
   lines.unshift(line);
 }
 
-function answered(answer: Answer): string {
+function answerText(answer: Answer): string {
   if (answer === 'interrupted') throw new Interrupted();
   return answer === 'end' ? 'n' : answer.line;
 }
 
-/** Run a line; Ctrl-C leaves it, and what is edited stays as it is. */
-async function uninterrupted(session: Session, editor: Editor, output: Output, line: string): Promise<LineResult> {
+/** Run a line. Ctrl-C cancels it, and keeps the staged edits. */
+async function runCancellable(session: Session, editor: Editor, output: Output, line: string): Promise<LineResult> {
   const stack = [...session.stack];
-  const { result, leave } = interruptible(() => runTyped(session, line).catch(interruption));
+  const { result, cancel } = interruptible(() => runTyped(session, line).catch(interruption));
   let interrupt = () => {};
-  const left = new Promise<'left'>((resolve) => {
+  const cancelled = new Promise<'cancelled'>((resolve) => {
     interrupt = () => {
       output.write('\n');
-      void leave().then(() => resolve('left'));
+      void cancel().then(() => resolve('cancelled'));
     };
   });
   process.on('SIGINT', interrupt);
   editor.onInterrupt = interrupt;
   try {
-    const came = await Promise.race([result, left]);
-    if (came !== 'left') return came;
+    const outcome = await Promise.race([result, cancelled]);
+    if (outcome !== 'cancelled') return outcome;
     session.stack.splice(0, session.stack.length, ...stack);
     return { ok: false, status: 1 };
   } finally {
@@ -182,7 +181,7 @@ async function uninterrupted(session: Session, editor: Editor, output: Output, l
   }
 }
 
-function interruption(error: unknown): 'left' {
+function interruption(error: unknown): 'cancelled' {
   if (!(error instanceof Interrupted)) throw error;
-  return 'left';
+  return 'cancelled';
 }

@@ -20,10 +20,10 @@ import { runRouted } from './route.js';
 const MIN_PAUSE_MS = 250;
 /** Without events: on a file, for a user whom ACLs restrict, or while a countdown is shown. */
 const POLL_MS = 2000;
-/** With events, for what depends on the time alone. */
+/** With events: the refresh interval for time-dependent output. */
 const IDLE_MS = 30_000;
 
-/** @throws CibError if the line is not one to repeat */
+/** @throws CibError unless the line is a read-only command */
 export async function watch(session: Session, line: string): Promise<void> {
   const pipeline = await pipelineOf(session.stack, line);
   const target = await targetOf(pipeline.route.level, pipeline.route.line);

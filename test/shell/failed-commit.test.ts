@@ -24,7 +24,7 @@ t.test('after a failed commit, nothing is committed implicitly', async (t) => {
   t.equal(forced.saved, SMALL, '--force is no answer');
 });
 
-t.test('other edits, a new commit and an answer are not held up', async (t) => {
+t.test('a failed commit blocks neither other edits nor an explicit commit', async (t) => {
   const directory = t.testdir();
   t.match((await script(directory, ['delete nothing'])).saved, 'risky');
   t.match((await script(directory, ['commit x', 'commit', 'primitive more Dummy'])).saved, /risky.*more/s);

@@ -4,7 +4,7 @@ import { splitWords } from '../../shell/grammar/words.js';
 import { lineOf } from '../../shell/main.js';
 import { parseCommandLine } from '../../shell/options.js';
 
-t.test('options stand before the command', async (t) => {
+t.test('options precede the command', async (t) => {
   t.match(parseCommandLine(['-F', '-D', 'plain', 'configure', 'delete', '-f', 'x']), {
     options: { force: true },
     display: 'plain',
@@ -27,7 +27,7 @@ t.test('options stand before the command', async (t) => {
   t.match(parseCommandLine(['--version']), { show: 'version' });
 });
 
-t.test('what is not understood is refused', async (t) => {
+t.test('invalid options are refused', async (t) => {
   for (const args of [['-Z'], ['--nonsense'], ['-f'], ['-D', 'pink'], ['-o', 'yaml'], ['--force=yes']]) {
     try {
       parseCommandLine(args);

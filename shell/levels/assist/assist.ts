@@ -25,7 +25,7 @@ function primitivesOf(configuration: Configuration, ids: readonly string[]): Ele
   });
 }
 
-/** The first of `<prefix>1`, `<prefix>2` … that nothing is called. */
+/** The first unused id among `<prefix>1`, `<prefix>2` and so on. */
 function freeName(workspace: Workspace, prefix: string): string {
   for (let count = 1; ; count++) if (!workspace.ids.has(`${prefix}${count}`)) return `${prefix}${count}`;
 }

@@ -201,7 +201,7 @@ const OP = command({
     if (status !== undefined && !/^-?\d+$/.test(status)) {
       throw new CibError('EINVAL', `Invalid operation status '${status}'`);
     }
-    const found = await placeOf(session, operation, id, name);
+    const found = await resolveOperation(session, operation, id, name);
     const flag = status === '0' ? '-i' : '-F';
     const spec = `${id}_${found.task}_${found.interval}@${found.node}=${exit}`;
     const change = `rc=${exit}${status === undefined ? '' : `,op-status=${status}`}`;
@@ -210,8 +210,8 @@ const OP = command({
   },
 });
 
-/** Which operation on which node is meant: there has to be just one. */
-async function placeOf(session: Session, operation: string, id: string, node: string | undefined) {
+/** Resolve the operation's node and interval from the history. @throws CibError unless they are unique */
+async function resolveOperation(session: Session, operation: string, id: string, node: string | undefined) {
   const [, task = operation, given] = /^(monitor):(\d+)$/.exec(operation) ?? [];
   const name = task === 'probe' ? 'monitor' : task;
   const status = (await readCib((await draftOf(session)).file)).child('status');
@@ -221,7 +221,7 @@ async function placeOf(session: Session, operation: string, id: string, node: st
     const history = [...state.walk()].filter((each) => each.name === 'lrm_resource' && each.id === id);
     return history
       .flatMap((each) => [...each.elements('lrm_rsc_op')])
-      .filter((op) => op.get('operation') === name && fits(op.get('interval') ?? '0', task, given))
+      .filter((op) => op.get('operation') === name && matchesInterval(op.get('interval') ?? '0', task, given))
       .map((op) => ({ task: name, interval: op.get('interval') ?? '0', node: uname }));
   });
   const [only, ...more] = found;
@@ -234,13 +234,13 @@ async function placeOf(session: Session, operation: string, id: string, node: st
   throw new CibError('ENXIO', `operation ${operation} ${only ? `found at ${places}` : 'not found'}`);
 }
 
-/** A plain monitor is one that recurs. */
-const fits = (interval: string, task: string, given: string | undefined): boolean =>
+/** `monitor` without an interval matches any recurring monitor. */
+const matchesInterval = (interval: string, task: string, given: string | undefined): boolean =>
   given !== undefined ? interval === given : task === 'monitor' ? interval !== '0' : interval === '0';
 
 const RUN_OPTIONS = ['nograph', 'scores', 'utilization', 'actions'];
 
-const simulating = (name: 'run' | 'simulate', flag: string, summary: string): Command<string[]> =>
+const simulationCommand = (name: 'run' | 'simulate', flag: string, summary: string): Command<string[]> =>
   command({
     name,
     summary,
@@ -276,7 +276,7 @@ export const CIBSTATUS = level({
     NODE,
     TICKET,
     OP,
-    simulating('run', '-R', 'Calculate the next transition'),
-    simulating('simulate', '-S', 'Simulate the transition and show the resulting status'),
+    simulationCommand('run', '-R', 'Calculate the next transition'),
+    simulationCommand('simulate', '-S', 'Simulate the transition and show the resulting status'),
   ],
 });

@@ -10,25 +10,25 @@ import { readText } from '../../../lib/os/fs/text.js';
 import type { Session } from '../../session.js';
 import { runTool } from '../../tool.js';
 
-/** A CIB whose status is changed to see what the cluster would do: a copy in a file of its own. */
+/** A temporary copy of a CIB, whose status is edited for simulations. */
 export interface StatusDraft {
   /** `live`, `shadow:NAME`, or a file. */
   readonly origin: string;
   readonly file: string;
-  /** What was changed, in words, by what it is about. */
+  /** A description of each edit, by subject. */
   readonly changes: Map<string, string>;
 }
 
 const drafts = new WeakMap<Session, StatusDraft>();
 
-/** The draft of a session: at first, of the CIB at hand. */
+/** The session's draft, by default a copy of the current CIB. */
 export async function draftOf(session: Session): Promise<StatusDraft> {
   const shadow = session.env['CIB_shadow'];
   return drafts.get(session) ?? load(session, shadow ? `shadow:${shadow}` : 'live');
 }
 
-/** The status as it is pretended to be; undefined if nothing is. */
-export async function pretendedStatus(session: Session): Promise<Element | undefined> {
+/** The draft's status section, if there is a draft. */
+export async function simulatedStatus(session: Session): Promise<Element | undefined> {
   const draft = drafts.get(session);
   return draft && (await readCib(draft.file)).child('status');
 }
@@ -36,9 +36,9 @@ export async function pretendedStatus(session: Session): Promise<Element | undef
 export const pathOf = (origin: string, { env }: Session): string =>
   origin.startsWith('shadow:') ? shadowFile(origin.slice('shadow:'.length), env) : origin;
 
-/** Start anew from a CIB. @throws CibError if there is none */
+/** Replace the draft with a copy of a CIB. @throws CibError if it cannot be read */
 export async function load(session: Session, origin: string): Promise<StatusDraft> {
-  const cib = origin === 'live' ? await atHand(session) : await readCib(pathOf(origin, session));
+  const cib = origin === 'live' ? await queryCib(session) : await readCib(pathOf(origin, session));
   if (!cib.child('status')) throw new CibError('ENXIO', 'the cib contains no status');
   const draft = { origin, file: drafts.get(session)?.file ?? temporaryFile(), changes: new Map<string, string>() };
   writeFileSync(draft.file, serializePretty(cib));
@@ -46,7 +46,7 @@ export async function load(session: Session, origin: string): Promise<StatusDraf
   return draft;
 }
 
-async function atHand(session: Session): Promise<Element> {
+async function queryCib(session: Session): Promise<Element> {
   const { output } = await (await session.cib()).call({ operation: 'query' });
   if (!output) throw new CibError('ENXIO', 'No CIB!');
   return output;
@@ -70,7 +70,7 @@ function temporaryFile(): string {
   return join(directory, 'cib.xml');
 }
 
-/** Have the scheduler's tool change the status. @throws CibError with what it complained of */
+/** Inject an event with crm_simulate. @throws CibError with its error output */
 export async function inject(session: Session, args: readonly string[], what: string, change: string): Promise<void> {
   const { file, changes } = await draftOf(session);
   const { status, complaints } = await runTool(session, 'crm_simulate', ['-x', file, '-I', file, ...args]);

@@ -8,7 +8,7 @@ import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { askTool, runTool, type ToolFinding } from '../../tool.js';
+import { askTool, runTool, type ToolResult } from '../../tool.js';
 
 const WORDS = ['nograph', 'scores', 'utilization', 'actions'];
 const FROM_STDIN = ['-x', '-'];
@@ -51,7 +51,7 @@ async function simulate(session: Session, options: readonly string[], cib: Eleme
   return runTool(session, 'crm_simulate', args, { input });
 }
 
-async function askScheduler(session: Session, args: readonly string[], cib: Element): Promise<ToolFinding> {
+async function askScheduler(session: Session, args: readonly string[], cib: Element): Promise<ToolResult> {
   const installed = await (await session.cib()).installedScheduler?.();
   if (!installed) return askTool(session, 'crm_simulate', [...args, ...FROM_STDIN], { input: serializePretty(cib) });
   const { parseXml } = await import('../../../cib/xml/parse.js');
@@ -77,8 +77,8 @@ export async function simulated(session: Session): Promise<Element> {
   const workspace = await session.workspace();
   const whole = workspace.cib.cloneShallow();
   for (const child of workspace.cib.elements()) if (child.name !== 'status') whole.append(child.clone());
-  const { pretendedStatus } = await import('../cibstatus/draft.js');
-  const pretended = await pretendedStatus(session);
+  const { simulatedStatus } = await import('../cibstatus/draft.js');
+  const pretended = await simulatedStatus(session);
   const status = pretended ?? (await (await session.cib()).call({ operation: 'query', section: 'status' })).output;
   whole.append(status?.clone() ?? new Element('status'));
   return whole;

@@ -14,17 +14,17 @@ const STATES: Readonly<Record<number, string>> = { 7: 'not running', 8: 'promote
 
 const MIN_TIMEOUT_MS = 60_000;
 
-/** What came of an operation. */
+/** The result of an agent action. */
 export interface ActionRun {
   /** Absent if it failed. */
   readonly state?: string;
   /** Exit status of the agent. */
   readonly status: number;
-  /** What the agent said. */
+  /** The agent's output. */
   readonly lines: readonly string[];
 }
 
-/** Run an operation of a primitive's agent on this host, and tell what came of it. */
+/** Run an action of a primitive's agent on this host. */
 export async function runAction(
   resource: Element,
   action: string,
@@ -32,7 +32,8 @@ export async function runAction(
 ): Promise<CommandResult<ActionRun>> {
   if (!canTry(resource)) return failure(`Calling '${action}' for resource not supported`);
   const agent = agentOf(resource);
-  if (!(await knows(agent, action, session))) return failure(`action '${action}' not supported by ${agentText(agent)}`);
+  if (!(await supportsAction(agent, action, session)))
+    return failure(`action '${action}' not supported by ${agentText(agent)}`);
   if (agent.standard !== 'ocf') return runEverywhere(resource, action, session, [session.host]);
   const options = { instance: resource.id ?? '', timeoutMs: Math.max(MIN_TIMEOUT_MS, timeoutOf(resource, action)) };
   const parameters = agentParameters(await definitionOn(session, resource, session.host), action);
@@ -48,12 +49,12 @@ export async function runAction(
 const agentOf = (resource: Element): AgentName =>
   agentName(resource.get('class') ?? '', resource.get('provider'), resource.get('type') ?? '');
 
-async function knows(agent: AgentName, action: string, session: Session): Promise<boolean> {
+async function supportsAction(agent: AgentName, action: string, session: Session): Promise<boolean> {
   const { actions } = await readAgent(agent, session.env);
   return ['meta-data', 'validate-all'].includes(action) || actions.some(({ name }) => name === action);
 }
 
-/** The same on all nodes; it fails if it fails on one of them. */
+/** Run an action on several nodes. It fails if it fails on any of them. */
 export async function runEverywhere(
   resource: Element,
   action: string,
@@ -62,7 +63,8 @@ export async function runEverywhere(
 ): Promise<CommandResult<ActionRun>> {
   if (!canTry(resource)) return failure(`Calling '${action}' for resource not supported`);
   const agent = agentOf(resource);
-  if (!(await knows(agent, action, session))) return failure(`action '${action}' not supported by ${agentText(agent)}`);
+  if (!(await supportsAction(agent, action, session)))
+    return failure(`action '${action}' not supported by ${agentText(agent)}`);
   const runner = await session.runner();
   const results = await onEach(nodes, async (node) =>
     tryOperation(
@@ -73,22 +75,22 @@ export async function runEverywhere(
       session.env,
     ),
   );
-  const isWell = (state: TrialState) => state === 'ok' || (action === 'monitor' && state !== 'failed');
+  const isExpected = (state: TrialState) => state === 'ok' || (action === 'monitor' && state !== 'failed');
   const messages = results.map((result): Message => {
     if (!result.ok) return { level: 'error', text: nodeError(result.node, result.error) };
     const { status, state } = result.value;
-    if (!isWell(state)) return { level: 'error', text: `${action} failed with rc=${status} on ${result.node}` };
-    const told = state === 'stopped' ? 'not running' : state;
+    if (!isExpected(state)) return { level: 'error', text: `${action} failed with rc=${status} on ${result.node}` };
+    const stateText = state === 'stopped' ? 'not running' : state;
     return {
       level: state === 'stopped' ? 'error' : 'info',
-      text: `${resource.id}: ${action} on ${result.node}: ${told}`,
+      text: `${resource.id}: ${action} on ${result.node}: ${stateText}`,
     };
   });
   const lines = results.flatMap((result) => {
-    const said = result.ok ? `${result.value.stdout}${result.value.stderr}`.split('\n').filter(Boolean) : [];
-    return said.map((line) => `[${result.node}] ${line}`);
+    const output = result.ok ? `${result.value.stdout}${result.value.stderr}`.split('\n').filter(Boolean) : [];
+    return output.map((line) => `[${result.node}] ${line}`);
   });
-  const worst = results.find((result) => !result.ok || !isWell(result.value.state));
+  const worst = results.find((result) => !result.ok || !isExpected(result.value.state));
   const stopped = results.find((result) => result.ok && result.value.state === 'stopped');
   if (!worst && stopped?.ok) {
     return { messages, value: { state: 'not running', status: stopped.value.status, lines }, failed: true };

@@ -17,7 +17,7 @@ import { editNow } from '../edits.js';
 import { nodeName } from '../node/names.js';
 import type { ActionRun } from './action.js';
 
-async function switchAll(session: Session, value: string): Promise<boolean> {
+async function setMaintenanceMode(session: Session, value: string): Promise<boolean> {
   const [{ create }, { readObject }, { plainWords }] = await Promise.all([
     import('../../../lib/editing/workspace/put.js'),
     import('../../syntax/read.js'),
@@ -36,7 +36,7 @@ async function switchAll(session: Session, value: string): Promise<boolean> {
   });
 }
 
-const switching = (name: 'on' | 'off', summary: string): Command<string | undefined> =>
+const switchCommand = (name: 'on' | 'off', summary: string): Command<string | undefined> =>
   command({
     name,
     summary,
@@ -47,7 +47,7 @@ const switching = (name: 'on' | 'off', summary: string): Command<string | undefi
     output: SETTINGS_OUTPUT,
     async run(id: string | undefined, session: Session) {
       const value = name === 'on' ? 'true' : 'false';
-      if (id === undefined) return succeeded(await switchAll(session, value));
+      if (id === undefined) return succeeded(await setMaintenanceMode(session, value));
       const change = ['-r', id, '--meta', '-p', 'maintenance', '-v', value];
       return succeeded(await showTool(session, 'crm_resource', change));
     },
@@ -142,5 +142,5 @@ export const MAINTENANCE = level({
   name: 'maintenance',
   summary: 'Maintenance mode and manual agent actions',
   help: 'Puts the cluster or a resource in maintenance mode, and runs agent actions manually.',
-  entries: [switching('on', 'Enable maintenance mode'), switching('off', 'Disable maintenance mode'), ACTION],
+  entries: [switchCommand('on', 'Enable maintenance mode'), switchCommand('off', 'Disable maintenance mode'), ACTION],
 });

@@ -3,7 +3,7 @@ import type { Command } from '../../level.js';
 import { NODE } from '../arguments.js';
 import { attributeCommand, type ToolLine } from '../attributes.js';
 
-/** Lines of crm_attribute for attributes of a node in a section. */
+/** crm_attribute arguments for the node attributes of a section. */
 const nodeLines = (section: 'nodes' | 'status', ...kind: readonly string[]): Record<string, ToolLine> => {
   const where = (node: string, name: string) => ['-t', section, '-N', node, '-n', name];
   return {

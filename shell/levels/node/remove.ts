@@ -91,8 +91,8 @@ async function fencer(
   what: string,
 ): Promise<CommandResult<never> | undefined> {
   const { status, output, complaints } = await askFencer(session, args, what);
-  const told = (complaints || output).trim();
-  return status === 0 ? undefined : failure(told || `the fencer returned status ${status}`);
+  const message = (complaints || output).trim();
+  return status === 0 ? undefined : failure(message || `the fencer returned status ${status}`);
 }
 
 const isRemote = (node: Element): boolean => ['remote', 'guest'].includes(node.get('type') ?? '');

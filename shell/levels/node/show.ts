@@ -14,7 +14,7 @@ interface NodeAttribute {
   readonly value: string;
 }
 
-/** A node as it is told of. */
+/** A node in the output of `node show`. */
 export interface ShownNode {
   readonly name: string;
   readonly id: string;
@@ -42,7 +42,7 @@ function shown(element: Element, online: ReadonlySet<string>): ShownNode {
   };
 }
 
-/** The CIB with its status, not what is being edited. */
+/** The current CIB with its status, without staged edits. */
 export async function wholeCib(session: Session): Promise<Element> {
   const { output } = await (await session.cib()).call({ operation: 'query' });
   if (!output) throw new CibError('ENXIO', 'No CIB!');

@@ -15,7 +15,7 @@ const NODE_OR_ALL = fromSources('<node>', (sources) => [...sources.nodes(), '--a
 const NODES = { ...many(word(NODE_OR_ALL)), usage: '[--all | <node> ...]' };
 const LIFETIMES = ['reboot', 'forever'];
 
-/** Change some nodes, all at once. @returns what to tell */
+/** Edit several nodes in one CIB update. */
 async function change(
   session: Session,
   words: readonly string[],
@@ -31,8 +31,8 @@ async function change(
   const known = nodeNamesIn(current);
   if (!all && named.length === 0) named.push(await nodeName(session));
   const wanted = all ? known : named.map((name) => spelledAsIn(known, name) ?? name);
-  const strange = wanted.filter((name) => !known.includes(name));
-  if (strange.length > 0) return failure(`Node "${strange.join(', ')}" is not in the cluster`);
+  const unknown = wanted.filter((name) => !known.includes(name));
+  if (unknown.length > 0) return failure(`Node "${unknown.join(', ')}" is not in the cluster`);
   const transient = new Map<string, string | undefined>();
   const overrides = new Map<string, string[]>();
   await changeCib(client, (cib) => {
@@ -85,9 +85,9 @@ export const STANDBY = command({
     return change(session, nodes, 'standby', (cib, node, used) => {
       const state = stateOf(cib, node);
       const transient = state?.child('transient_attributes');
-      const lasting = lifetime !== 'reboot';
-      for (const pair of standbyIn(lasting ? transient : node)) pair.remove();
-      if (lasting) return setAttribute(node, 'instance_attributes', ['standby', 'on'], used, `nodes-${node.id}`);
+      const isPermanent = lifetime !== 'reboot';
+      for (const pair of standbyIn(isPermanent ? transient : node)) pair.remove();
+      if (isPermanent) return setAttribute(node, 'instance_attributes', ['standby', 'on'], used, `nodes-${node.id}`);
       const id = node.get('id') ?? '';
       const status = cib.child('status') ?? cib.append(new Element('status'));
       const place = state ?? status.append(new Element('node_state', { id, uname: node.get('uname') ?? '' }));
@@ -97,7 +97,7 @@ export const STANDBY = command({
   },
 });
 
-/** Nodes that run no resources because somebody wanted that. */
+/** Completions for `online`: the nodes in standby. */
 async function standbyNodes(session: Session): Promise<string[]> {
   const cib = (await (await session.cib()).call({ operation: 'query' })).output as Element;
   const isOn = (pair: Element): boolean => isYes(pair.get('value') ?? '');

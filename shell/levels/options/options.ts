@@ -90,7 +90,7 @@ const RESET = command({
   },
 });
 
-/** One option by its short name. */
+/** A shorthand command that sets one option. */
 function short(
   name: string,
   option: string,
@@ -148,7 +148,7 @@ export const OPTIONS = level({
     short('manage-children', 'core.manage_children', "Set whether group members' attributes are cleared"),
   ],
   async leave(session, passing) {
-    // Nobody is there to save them later.
+    // A single command has no later chance to `save`.
     if (!passing || session.console.ask) return true;
     try {
       (await session.preferences()).save();

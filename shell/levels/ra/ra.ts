@@ -113,7 +113,7 @@ async function describe(
       CLUSTER_OPTIONS.options,
     );
   }
-  // An older way to name it: type, class, provider.
+  // The legacy argument order: type, class, provider.
   const agent = standard === undefined ? resolveAgent(first, session.env) : agentName(standard, provider, first);
   if (!agent) throw new CibError('EINVAL', 'Expected [<class>:[<provider>:]]<type>');
   const { readAgent } = await import('../../../lib/agents/read.js');

@@ -6,7 +6,7 @@ import { attributeCommand, type ToolLine } from '../attributes.js';
 const PARAMETER: Expectation = { title: '<param>', complete: (sources) => sources.attributes('instance_attributes') };
 const META_ATTRIBUTE: Expectation = { title: '<attr>', complete: (sources) => sources.attributes('meta_attributes') };
 
-/** Lines of crm_resource for a kind of attribute. */
+/** crm_resource arguments for a kind of attribute. */
 const resourceLines = (...kind: readonly string[]): Record<string, ToolLine> => ({
   set: (id, name, value) => [...kind, '--resource', id, '--set-parameter', name, '--parameter-value', value],
   delete: (id, name) => [...kind, '--resource', id, '--delete-parameter', name],

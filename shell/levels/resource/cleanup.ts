@@ -17,7 +17,7 @@ const TARGETS: Grammar<string[]> = {
   },
 };
 
-const forgetting = (
+const cleanupCommand = (
   name: 'cleanup' | 'refresh',
   about: Pick<Command, 'summary' | 'help' | 'examples' | 'aliases' | 'skill'>,
 ): Command<string[]> =>
@@ -39,14 +39,14 @@ const forgetting = (
     },
   });
 
-export const CLEANUP = forgetting('cleanup', {
+export const CLEANUP = cleanupCommand('cleanup', {
   summary: 'Clean up the failures of a resource',
   help: 'Clears the operation history on the nodes where the resource failed, and probes it there again. Defaults to all resources.',
   examples: ['cleanup', 'cleanup vip', 'cleanup vip alpha'],
   skill: 'administrator',
 });
 
-export const REFRESH = forgetting('refresh', {
+export const REFRESH = cleanupCommand('refresh', {
   aliases: ['reprobe'],
   summary: 'Refresh the state of a resource by probing it again',
   help: 'Clears the operation history, whether or not the resource failed. With `force`, refreshes only the named member of a group or clone.',

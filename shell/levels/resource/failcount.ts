@@ -22,7 +22,7 @@ interface Given {
   readonly interval: string | undefined;
 }
 
-/** A fail count there is: of one operation with one interval. */
+/** The operation of an existing fail count. */
 interface Count {
   readonly operation: string;
   /** Milliseconds. */

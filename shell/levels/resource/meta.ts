@@ -20,9 +20,8 @@ import type { Session } from '../../session.js';
 import { editNow } from '../edits.js';
 
 /**
- * Set a meta-attribute of resources (a tag stands for those it names) as wholes: what members of
- * them say otherwise is cleared, as far as the user wants that.
- * @returns whether it was done; if not, it has been told why
+ * Set a meta-attribute on resources or tags. Conflicting settings of their members are removed if the user agrees.
+ * @returns false on failure, which has been reported
  */
 export const setMeta = (session: Session, ids: readonly string[], name: string, value: string): Promise<boolean> =>
   editNow(session, async (workspace) => {
@@ -93,7 +92,7 @@ async function setOne(
     await clear(holder, opposite, session.ask(question));
   }
   workspace.edit((editor) => {
-    // An id that goes is not used again at once, as in crmsh.
+    // A removed id is not reused in the same edit, as in crmsh.
     const used = editor.ids;
     const target = editor.findResource(id)?.element as Element;
     for (const [owner, attribute] of cleared) {

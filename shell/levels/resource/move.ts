@@ -13,7 +13,7 @@ import { resource } from '../arguments.js';
 const LIFETIME = /^(P\d|P\w*T\d|\d{4}-|reboot$|forever$)/;
 const LIFETIMES = ['PT1H', 'P1D', 'forever'];
 
-/** What can follow the words that are there: a node comes first, then a lifetime. */
+/** Completes the next argument: first a node, then a lifetime. */
 const targetAfter = (words: readonly string[]): Expectation => ({
   title: '<node>|<lifetime>|force',
   complete(sources) {

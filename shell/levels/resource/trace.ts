@@ -36,17 +36,17 @@ const OPERATION: Expectation = oneOf('<operation>', OPERATIONS);
 const SWITCH = 'trace_ra';
 const DIRECTORY = 'trace_dir';
 
-/** Which operations: all, those of a name, or the one of an interval. */
-interface Which {
+/** Selects operations. An undefined field matches all. */
+interface Selector {
   readonly name: string | undefined;
   readonly interval: string | undefined;
 }
 
-/** `probe` is the monitor that is done once. */
-const whichOf = (name: string | undefined, interval: string | undefined): Which =>
+/** `probe` is the monitor with interval 0. */
+const selectorOf = (name: string | undefined, interval: string | undefined): Selector =>
   name === 'probe' ? { name: 'monitor', interval: interval ?? '0' } : { name, interval };
 
-function operationsOf(resource: Element, { name, interval }: Which): Element[] {
+function operationsOf(resource: Element, { name, interval }: Selector): Element[] {
   return [...(resource.child('operations')?.elements('op') ?? [])].filter(
     (op) =>
       (name === undefined || op.get('name') === name) &&
@@ -54,7 +54,7 @@ function operationsOf(resource: Element, { name, interval }: Which): Element[] {
   );
 }
 
-/** The primitive of that id. @throws nothing: what is wrong is told, and then there is none */
+/** Look up a primitive. Reports an error if there is none. */
 function primitive(session: Session, workspace: Workspace, id: string): Element | undefined {
   const object = workspace.findResource(id);
   if (object?.element.name === 'primitive') return object.element;
@@ -81,9 +81,9 @@ export const TRACE = command({
     };
     const place = only(words.filter((text) => text.startsWith('/')));
     const interval = only(words.filter((text) => isInterval(text)));
-    const which = whichOf(only(words.filter((text) => !text.startsWith('/') && !isInterval(text))), interval);
-    if (which.name !== undefined && !OPERATIONS.includes(which.name)) {
-      throw new CibError('EINVAL', `invalid operation ${which.name}; ${usage}`);
+    const selector = selectorOf(only(words.filter((text) => !text.startsWith('/') && !isInterval(text))), interval);
+    if (selector.name !== undefined && !OPERATIONS.includes(selector.name)) {
+      throw new CibError('EINVAL', `invalid operation ${selector.name}; ${usage}`);
     }
     const directory = place ?? `${(await session.preferences()).get('path.heartbeat_dir')}/trace_ra`;
     let type = '';
@@ -95,8 +95,8 @@ export const TRACE = command({
         const edited = editor.findResource(id)?.element as Element;
         traceIn(
           editor,
-          ownOperations(editor, edited, which.name, (text) => session.say('info', text)),
-          which,
+          ownOperations(editor, edited, selector.name, (text) => session.say('info', text)),
+          selector,
           directory,
         );
         return [id];
@@ -104,7 +104,7 @@ export const TRACE = command({
       return true;
     });
     if (!ok) return { failed: true };
-    const { name } = which;
+    const { name } = selector;
     const what = name === undefined || name === 'monitor' ? 'non-monitor operations' : `the ${name} operation`;
     return remarks(
       `Trace for ${id}${name === undefined ? '' : `:${name}`} is written to ${directory}/${type}`,
@@ -113,22 +113,22 @@ export const TRACE = command({
   },
 });
 
-function traceIn(editor: ConfigurationEditor, operations: Element, which: Which, directory: string): void {
+function traceIn(editor: ConfigurationEditor, operations: Element, selector: Selector, directory: string): void {
   const resource = operations.parent as Element;
   const id = resource.id ?? '';
-  const found = operationsOf(resource, which);
-  const missing = missingFrom(resource, which);
-  if (found.length === 0 && which.interval !== undefined && !sameInterval(which.interval, '0')) {
-    const problem = `Operation ${which.name} with interval ${which.interval} not found in ${id}`;
+  const found = operationsOf(resource, selector);
+  const missing = missingFrom(resource, selector);
+  if (found.length === 0 && selector.interval !== undefined && !sameInterval(selector.interval, '0')) {
+    const problem = `Operation ${selector.name} with interval ${selector.interval} not found in ${id}`;
     throw new CibError('ENXIO', problem);
   }
-  if (found.length === 0 && which.name === 'monitor' && which.interval === undefined) {
+  if (found.length === 0 && selector.name === 'monitor' && selector.interval === undefined) {
     throw new CibError('ENXIO', `No monitor operation configured for ${id}`);
   }
   for (const name of missing)
-    found.push(operations.append(new Element('op', { name, interval: which.interval ?? '0' })));
+    found.push(operations.append(new Element('op', { name, interval: selector.interval ?? '0' })));
   for (const op of found) {
-    // What was changed stands last, as in crmsh.
+    // A changed operation moves to the end, as in crmsh.
     op.remove();
     operations.append(op);
     const set =
@@ -144,9 +144,9 @@ function traceIn(editor: ConfigurationEditor, operations: Element, which: Which,
 const isPrivate = (editor: ConfigurationEditor, element: Element): boolean =>
   !element.has('id-ref') && editor.referrersOf(element.id ?? '').length === 0;
 
-/** Operations that are to be traced but are not configured. */
-function missingFrom(resource: Element, which: Which): string[] {
-  if (which.name !== undefined) return operationsOf(resource, which).length > 0 ? [] : [which.name];
+/** Selected operations that are not configured yet. */
+function missingFrom(resource: Element, selector: Selector): string[] {
+  if (selector.name !== undefined) return operationsOf(resource, selector).length > 0 ? [] : [selector.name];
   const promotable = [resource, resource.parent, resource.parent?.parent].some((each) => each && isPromotable(each));
   const names = ['start', 'stop', ...(promotable ? ['promote', 'demote'] : [])];
   return names.filter((name) => operationsOf(resource, { name, interval: undefined }).length === 0);
@@ -171,25 +171,25 @@ export const UNTRACE = command({
     if (operation !== undefined && !OPERATIONS.includes(operation)) {
       throw new CibError('EINVAL', `invalid operation ${operation}`);
     }
-    const which = whichOf(operation, interval);
+    const selector = selectorOf(operation, interval);
     const ok = await editNow(session, (workspace) => {
       if (!primitive(session, workspace, id)) return false;
       workspace.edit((editor) => {
-        untraceIn(editor, editor.findResource(id)?.element as Element, which);
+        untraceIn(editor, editor.findResource(id)?.element as Element, selector);
         return [id];
       });
       return true;
     });
     if (!ok) return { failed: true };
-    return remarks(`Stop tracing ${id}${which.name === undefined ? '' : ` for operation ${which.name}`}`);
+    return remarks(`Stop tracing ${id}${selector.name === undefined ? '' : ` for operation ${selector.name}`}`);
   },
 });
 
-function untraceIn(editor: ConfigurationEditor, resource: Element, which: Which): void {
-  const found = operationsOf(resource, which);
-  if (found.length === 0 && which.name !== undefined) {
-    const every = which.interval === undefined ? '' : ` with interval ${which.interval}`;
-    throw new CibError('ENXIO', `Operation ${which.name}${every} not found in ${resource.id}`);
+function untraceIn(editor: ConfigurationEditor, resource: Element, selector: Selector): void {
+  const found = operationsOf(resource, selector);
+  if (found.length === 0 && selector.name !== undefined) {
+    const every = selector.interval === undefined ? '' : ` with interval ${selector.interval}`;
+    throw new CibError('ENXIO', `Operation ${selector.name}${every} not found in ${resource.id}`);
   }
   const place = resource.child('operations');
   const isTrace = (pair: Element): boolean =>
@@ -204,14 +204,14 @@ function untraceIn(editor: ConfigurationEditor, resource: Element, which: Which)
     op.remove();
     const isAlike = (other: Element): boolean => overrideKey(other) === overrideKey(op);
     const hidesInherited = inherited.some(isAlike) && !place?.elements('op').some(isAlike);
-    if (!isIdle(op) || hidesInherited || !isPrivate(editor, op)) place?.append(op);
+    if (!isPlaceholder(op) || hidesInherited || !isPrivate(editor, op)) place?.append(op);
   }
   dropTemplateCopies(editor, resource, traced);
   if (place?.children.length === 0 && isPrivate(editor, place)) place.remove();
 }
 
-/** It says nothing: made for the trace alone. */
-const isIdle = (op: Element): boolean =>
+/** An operation without settings, which existed only to hold the trace. */
+const isPlaceholder = (op: Element): boolean =>
   op.children.length === 0 &&
   op.attributeNames().every((name) => ['id', 'name', 'interval'].includes(name)) &&
   sameInterval(op.get('interval') ?? '0', '0');

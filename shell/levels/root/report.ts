@@ -7,8 +7,8 @@ import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { REPORT_GRAMMAR, REPORT_OPTIONS, reportOptions } from './report_options.js';
 
-/** What another node asks for. @throws CibError `EINVAL` */
-function asked(word: string | undefined, decode: (word: string) => GatherOptions): GatherOptions {
+/** Decode a peer's collection request. @throws CibError `EINVAL` */
+function decodeRequest(word: string | undefined, decode: (word: string) => GatherOptions): GatherOptions {
   try {
     return decode(word ?? '');
   } catch {
@@ -45,7 +45,9 @@ ${optionsHelp(REPORT_OPTIONS)}`,
     if (options.version) return remarks('crm report (metronome), compatible with crmsh 4.4');
     if (words[0] === '__collector') {
       session.narrate(
-        await gatherForOther(context, asked(words[1], decodeOptions), (text) => session.console.err(`${text}\n`)),
+        await gatherForOther(context, decodeRequest(words[1], decodeOptions), (text) =>
+          session.console.err(`${text}\n`),
+        ),
       );
       return undefined;
     }
@@ -62,6 +64,6 @@ ${optionsHelp(REPORT_OPTIONS)}`,
       ),
     };
   },
-  // The remarks say it.
+  // The messages already give the result.
   render: { text: () => '' },
 });

@@ -8,7 +8,7 @@ import { FILE } from '../../grammar/expectation.js';
 import { type GivenOptions, type OptionTable, withOptions } from '../../grammar/options.js';
 import type { Session } from '../../session.js';
 
-/** What `report` takes, and what it means. */
+/** The options of `report`. */
 export const REPORT_OPTIONS = {
   from: { flags: ['-f'], value: 'TIME', summary: 'start time: `12H` (ago), `18:00`, a date, or a date and time' },
   to: { flags: ['-t'], value: 'TIME', summary: 'end time (now)' },
@@ -40,7 +40,7 @@ type Given = GivenOptions<typeof REPORT_OPTIONS>;
 
 export const REPORT_GRAMMAR: Grammar<Given> = withOptions(REPORT_OPTIONS, FILE);
 
-/** What the options ask for, where they say nothing the user's options. @throws CibError `EINVAL` */
+/** Combine the command's options with the user's preferences. @throws CibError `EINVAL` */
 export async function reportOptions(session: Session, { options, words, line }: Given): Promise<ReportOptions> {
   const preferences = await session.preferences();
   const now = session.now();
@@ -54,7 +54,7 @@ export async function reportOptions(session: Session, { options, words, line }: 
   const secrets = [...options.hide, ...rules];
   for (const pattern of [...secrets, ...options.lines]) checkPattern(pattern);
   const extra = options.noExtra ? [] : split([preferences.get('report.collect_extra_logs')]);
-  // A name that says which archive it is asks for that one.
+  // An archive extension selects the compressor.
   const [name = `crm_report-${dayName(now)}`] = words;
   const [, stem, ending] = /^(.+)\.tar\.(gz|bz2|xz)$/.exec(name) ?? [];
   return {

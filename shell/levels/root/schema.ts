@@ -38,13 +38,13 @@ async function schemaFor(words: readonly string[], session: Session): Promise<un
   const found = await resolve([session.stack[0] as Level], words);
   if (!found) throw new CibError('EINVAL', `unknown command '${words.join(' ')}'`);
   const path = found.path.join(' ');
-  const people = session.options.format === 'text';
+  const isText = session.options.format === 'text';
   if ('level' in found) {
     const commands = await commandsBelow(found.level, path);
-    return people ? commandsText(commands, session) : catalogue(commands);
+    return isText ? commandsText(commands, session) : catalogue(commands);
   }
   const { command } = found;
-  if (people) return commandText(command, path);
+  if (isText) return commandText(command, path);
   const { documentSchema } = await import('../../answer/schema.js');
   return documentSchema(path, command.summary, command.output);
 }

@@ -20,7 +20,7 @@ import type { Session } from '../../session.js';
 import { runTool, showTool } from '../../tool.js';
 import { refuseUnknown } from '../arguments.js';
 
-/** What each word asks of crm_mon. */
+/** The crm_mon options for each keyword. */
 const WORDS: Readonly<Record<string, readonly string[]>> = {
   bynode: ['-n'],
   inactive: ['-r'],
@@ -41,7 +41,7 @@ const WORDS: Readonly<Record<string, readonly string[]>> = {
 
 const wordsOf = (text: string): readonly string[] => (Object.hasOwn(WORDS, text) ? WORDS[text] : undefined) ?? [text];
 
-const FOR_PROGRAMS = ['html', 'xml', 'simple'];
+const FORMAT_KEYWORDS = ['html', 'xml', 'simple'];
 
 /**
  * Report storage failures, dropped changes, a pending `commit confirm`, failed rollbacks, the safeguards' blocks and
@@ -113,9 +113,9 @@ export const STATUS = command({
   output: STATUS_OUTPUT,
   async run(words, session) {
     refuseUnknown(words, Object.keys(WORDS));
-    // Words for a form are of no use where a program has asked for one.
-    const asked = session.answer ? words.filter((text) => text !== 'html' && text !== 'xml') : words;
-    const args = ['-1', ...(asked.length === 0 ? ['-r'] : asked.flatMap(wordsOf))];
+    // `-o json` and `-o xml` override the format keywords.
+    const keywords = session.answer ? words.filter((text) => text !== 'html' && text !== 'xml') : words;
+    const args = ['-1', ...(keywords.length === 0 ? ['-r'] : keywords.flatMap(wordsOf))];
     if (!session.env['CIB_file'] && !session.env['CIB_shadow'])
       for (const problem of readCompatibility(session.env).problems) session.say('warning', problem);
     if (session.answer) {
@@ -125,8 +125,9 @@ export const STATUS = command({
     }
     const { status, output, complaints } = await runTool(session, 'crm_mon', args);
     if (output !== '') session.console.out(output);
-    if (output !== '' && status === 0) await showNotices(session, !words.some((text) => FOR_PROGRAMS.includes(text)));
-    // Without a CIB, crm_mon says so and is content.
+    if (output !== '' && status === 0)
+      await showNotices(session, !words.some((text) => FORMAT_KEYWORDS.includes(text)));
+    // Without a CIB, crm_mon prints an error but exits with 0.
     return status === 0 && (output !== '' || complaints === '')
       ? undefined
       : failure(`status: ${complaints.trim()} (rc=${status})`);
@@ -142,7 +143,7 @@ export const VERIFY = command({
   async run(words, session) {
     refuseUnknown(words, ['scores']);
     const simulation = ['-LjV', ...(words.includes('scores') ? ['-s'] : [])];
-    const sound = await showTool(session, 'crm_verify', ['-LVVV']);
-    return succeeded((await showTool(session, 'crm_simulate', simulation)) && sound);
+    const isValid = await showTool(session, 'crm_verify', ['-LVVV']);
+    return succeeded((await showTool(session, 'crm_simulate', simulation)) && isValid);
   },
 });

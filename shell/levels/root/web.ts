@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { CibError } from '../../../cib/result/error.js';
 import { commandFor } from '../../../lib/os/processes/subdaemon.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
-import { whenLeft } from '../../interruption.js';
+import { onCancel } from '../../interruption.js';
 import { command } from '../../level.js';
 
 const MAX_PORT = 65_535;
@@ -28,7 +28,7 @@ export const WEB = command({
     // The server ends when its input closes, so it does not outlive this process.
     const [file, ...args] = commandFor('metronome-web');
     const server = spawn(file, [...args, port], { env: { ...session.env, METRONOME_ARGV0: undefined } });
-    whenLeft(async () => void server.stdin.end());
+    onCancel(async () => void server.stdin.end());
     createInterface(server.stdout).on('line', (link) => session.say('info', `Web UI: ${link}`));
     const [errors, [status]] = await Promise.all([text(server.stderr), once(server, 'exit')]);
     if (status) throw new CibError('EIO', errors.trim());

@@ -14,7 +14,7 @@ export interface Output extends NodeJS.WritableStream {
   readonly rows?: number;
 }
 
-/** What helps at a line while it is typed. */
+/** History, completion and context help for a line. */
 export interface Assistance {
   /** Lines typed before, newest first. */
   readonly history: readonly string[];
@@ -22,7 +22,7 @@ export interface Assistance {
   /** Tab: the text that all candidates add, and their menu if there are several. */
   complete(before: string): Promise<{ readonly common: string; readonly menu?: Menu }>;
   /**
-   * A question mark; undefined if it is a character like any other there.
+   * Context help for `?`; undefined where it is an ordinary character.
    * @param isPasted more input has arrived with it
    */
   explain(before: string, isPasted: boolean): Promise<Menu> | undefined;
@@ -34,7 +34,7 @@ export type Answer = { readonly line: string } | 'interrupted' | 'end';
 /** What is on the screen: a prompt, a line with the cursor in it, and rows below them. */
 type Frame = readonly [prompt: string, line: Line, below?: readonly string[]];
 
-/** Reads lines from a terminal, with the keys that people know from readline. Between lines it gives the terminal back. */
+/** A line editor with readline's key bindings. It releases the terminal between lines. */
 export class Editor {
   private readonly keyboard: Keyboard;
   private readonly pasted = new PastedLines();
@@ -71,7 +71,7 @@ export class Editor {
     return { columns: this.output.columns || 80, rows: this.output.rows || 24 };
   }
 
-  /** Nobody is there any more. */
+  /** The input is closed and fully consumed. */
   get ended(): boolean {
     return this.keyboard.closed && this.keyboard.keys.length === 0 && this.pasted.isEmpty;
   }
@@ -187,7 +187,7 @@ export class Editor {
     }
   }
 
-  /** Forget the pasted lines that were not entered yet. @returns their number */
+  /** Discard the pasted lines that were not entered yet. @returns their number */
   dropPasted(): number {
     return this.pasted.clear();
   }
@@ -197,35 +197,35 @@ export class Editor {
     if (help && !this.pasted.isEmpty) {
       const { text, isWhole } = this.pasted.take();
       this.put(lineOf(text));
-      if (isWhole) return this.finished({ line: text });
+      if (isWhole) return this.finish({ line: text });
     }
     for (;;) {
       const key = await this.keyboard.next();
-      if (!key) return this.finished('end');
+      if (!key) return this.finish('end');
       if (this.menu && this.handledByMenu(this.menu, key)) continue;
       const { text } = this.editing.line;
       switch (key.name) {
         case 'enter':
-          return this.finished({ line: text });
+          return this.finish({ line: text });
         case 'ctrl-c':
           this.view.finish(this.prompt(), lineOf(`${text}\u0003`));
           return 'interrupted';
         case 'ctrl-d':
-          if (text === '') return this.finished('end');
+          if (text === '') return this.finish('end');
           break;
         case 'tab':
-          if (help) await this.completed(help);
+          if (help) await this.complete(help);
           continue;
         case 'ctrl-r':
-          if (help) await this.searched(help.history);
+          if (help) await this.searchHistory(help.history);
           continue;
       }
       if (key.name === 'paste') this.paste(key.text, help === undefined);
-      else if (!this.recalled(recall, key.name) && !(await this.explained(help, key))) this.press(key);
+      else if (!this.handledByHistory(recall, key.name) && !(await this.handledByHelp(help, key))) this.press(key);
     }
   }
 
-  private finished(answer: Answer): Answer {
+  private finish(answer: Answer): Answer {
     this.view.finish(this.prompt(), this.editing.line);
     return answer;
   }
@@ -257,7 +257,7 @@ export class Editor {
     this.keyboard.release();
     this.wasSuspended = true;
     process.kill(0, 'SIGTSTP');
-    // Who leads a session of their own is not stopped.
+    // A session leader is not stopped, and so gets no SIGCONT.
     this.begin();
   }
 
@@ -282,7 +282,7 @@ export class Editor {
     this.draw();
   }
 
-  private recalled(recall: Recall, key: string): boolean {
+  private handledByHistory(recall: Recall, key: string): boolean {
     const { text, cursor } = this.editing.line;
     const beginning = text.slice(0, cursor);
     let found: string | undefined;
@@ -312,7 +312,7 @@ export class Editor {
     return text.slice(0, cursor);
   }
 
-  private async completed(help: Assistance): Promise<void> {
+  private async complete(help: Assistance): Promise<void> {
     // Indentation, pasted into a terminal that does not mark pastes.
     if (this.beforeCursor.trim() === '' && this.keyboard.keys.length > 0) return;
     const { common, menu } = await help.complete(this.beforeCursor);
@@ -320,7 +320,7 @@ export class Editor {
     this.put(insert(this.editing.line, common));
   }
 
-  private async explained(help: Assistance | undefined, key: Key): Promise<boolean> {
+  private async handledByHelp(help: Assistance | undefined, key: Key): Promise<boolean> {
     if (key.name !== 'text' || key.text !== '?') return false;
     this.menu = await help?.explain(this.beforeCursor, this.keyboard.keys.length > 0);
     if (this.menu) this.draw();
@@ -348,8 +348,8 @@ export class Editor {
     return true;
   }
 
-  /** Ctrl-R: any key that does not belong to the search takes what was found, and does what it does. */
-  private async searched(history: readonly string[]): Promise<void> {
+  /** Ctrl-R. A key that is not a search key accepts the match, and is then handled normally. */
+  private async searchHistory(history: readonly string[]): Promise<void> {
     const search = new Search(history);
     this.overlay = () => {
       const found = search.found ?? '';
@@ -364,8 +364,8 @@ export class Editor {
       else if (key?.name === 'backspace' || key?.name === 'ctrl-h') search.seek(search.text.slice(0, -1));
       else {
         this.overlay = undefined;
-        const given = key?.name === 'ctrl-g' || key?.name === 'ctrl-c' || search.found === undefined;
-        if (given) this.draw();
+        const isAborted = key?.name === 'ctrl-g' || key?.name === 'ctrl-c' || search.found === undefined;
+        if (isAborted) this.draw();
         else this.put(lineOf(search.found));
         if (key && key.name !== 'ctrl-g' && key.name !== 'ctrl-c') this.keyboard.keys.unshift(key);
         return;

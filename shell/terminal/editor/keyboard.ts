@@ -10,7 +10,7 @@ export interface Input extends NodeJS.ReadableStream {
 const PASTE_ON = '\u001b[?2004h';
 const PASTE_OFF = '\u001b[?2004l';
 
-/** The keys of a terminal, in order. While it is not held, Ctrl-C ends what runs, and other keys are kept. */
+/** A queue of key presses. While the terminal is released, Ctrl-C interrupts the command and other keys are queued. */
 export class Keyboard {
   /** Pressed, but not yet handled. */
   readonly keys: Key[] = [];

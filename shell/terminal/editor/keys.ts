@@ -1,9 +1,9 @@
 import { StringDecoder } from 'node:string_decoder';
 
-/** One key, or what was pasted. Named as people call it: `ctrl-a`, `alt-b`, `left`; `text` for characters. */
+/** A key press or paste. Names are like `ctrl-a`, `alt-b` and `left`, or `text` for a character. */
 export interface Key {
   readonly name: string;
-  /** What it enters, for `text` and `paste`. */
+  /** The inserted text, for `text` and `paste`. */
   readonly text: string;
 }
 
@@ -38,7 +38,7 @@ const SEQUENCE = /^(\u001b)?\u001b(?:\[([0-?]*[ -/]*)([@-~])|O([\d;]*)([A-Za-z])
 const IGNORED = /^\u001b(?:\[\[[A-Z]|\[\d+\$|[\]P_^][^\u0007\u001b]*(?:\u0007|\u001b\\))/;
 const UNFINISHED = /^\u001b{1,2}(?:\[\[|\[[0-?]*[ -/]*|O[\d;]*)?$/;
 
-/** Turns the bytes that a terminal sends into keys; what is not complete yet waits for the rest. */
+/** Decodes terminal input into keys, buffering incomplete sequences. */
 export class KeyDecoder {
   private readonly decoder = new StringDecoder('utf8');
   private left = '';

@@ -3,7 +3,7 @@ import { characters } from './width.js';
 /** A line being edited. */
 export interface Line {
   readonly text: string;
-  /** Offset in the text, before which keys enter. */
+  /** The insertion offset in the text. */
   readonly cursor: number;
 }
 
@@ -58,7 +58,7 @@ const DELETIONS: Record<string, Move> = {
   'ctrl-d': right,
 };
 
-/** The same, but what they take away can be put back with Ctrl-Y. */
+/** Deletions that go to the kill ring, for Ctrl-Y. */
 const KILLS: Record<string, Move> = {
   'ctrl-k': END,
   'ctrl-u': START,
@@ -82,19 +82,19 @@ function transposed(line: Line): Line {
   return { text: line.text.slice(0, from) + swapped + line.text.slice(to), cursor: to };
 }
 
-/** A line, what it was, and what has been cut out of it. */
+/** A line with its undo stack and kill ring. */
 export interface Editing {
   readonly line: Line;
   readonly undo: readonly Line[];
   /** Latest first. */
   readonly killed: readonly string[];
-  /** What the last key did, if the next one may go on with it. */
+  /** The previous action, if the next key can continue it. */
   readonly last?: 'kill' | 'yank' | 'text' | 'argument' | undefined;
 }
 
 export const BLANK: Editing = { line: EMPTY, undo: [], killed: [] };
 
-/** Another line in the place of this one; it can be undone. */
+/** Replace the line, recording an undo step. */
 export const changed = (editing: Editing, line: Line, last?: Editing['last']): Editing => ({
   ...editing,
   line,
@@ -103,7 +103,7 @@ export const changed = (editing: Editing, line: Line, last?: Editing['last']): E
   last,
 });
 
-/** What a key does to a line; undefined if it does nothing to lines. */
+/** Apply a key; undefined if it is not an editing key. */
 export function edited(editing: Editing, { name, text }: { name: string; text: string }): Editing | undefined {
   const { line, undo, killed } = editing;
   if (name === 'text') return changed(editing, insert(line, text), 'text');
@@ -127,7 +127,7 @@ export function edited(editing: Editing, { name, text }: { name: string; text: s
   }
 }
 
-/** What is cut in one go is put back in one go. */
+/** Consecutive kills form one entry of the kill ring. */
 function cut(editing: Editing, to: number): Editing {
   const { line, killed, last } = editing;
   const text = line.text.slice(Math.min(line.cursor, to), Math.max(line.cursor, to));

@@ -1,10 +1,10 @@
-/** The choices below a line: which of them are left, which is selected, and how they are laid out. */
+/** The completion menu: filtering, selection and layout. */
 import type { Paint } from '../../syntax/paint.js';
 import { clipped, padded, width, wrapped } from './width.js';
 
 export interface Choice {
   readonly label: string;
-  /** What it adds to the line. */
+  /** The text that it inserts. */
   readonly rest: string;
   /** The word goes on after it, so no space follows. */
   readonly open: boolean;
@@ -34,7 +34,7 @@ const GAP = 2;
 /** In a grid of several columns, the selection shows the rest of a longer description. */
 const MAX_ABOUT_COLUMNS = 64;
 
-/** What remains after more was typed; undefined if nothing does. */
+/** Filter the choices by typed text; undefined if none remains. */
 export function narrowed({ heading, choices }: Menu, typed: string): Menu | undefined {
   const left = choices.flatMap((choice) =>
     choice.rest.startsWith(typed) && choice.rest !== typed ? { ...choice, rest: choice.rest.slice(typed.length) } : [],

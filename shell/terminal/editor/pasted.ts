@@ -2,7 +2,7 @@
 export class PastedLines {
   private lines: string[] = [];
   private taken = 0;
-  /** What follows the last line end: it is put at the prompt, but not entered. */
+  /** The text after the last newline, which is shown at the prompt but not entered. */
   private rest = '';
 
   get isEmpty(): boolean {

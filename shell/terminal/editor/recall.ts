@@ -1,4 +1,4 @@
-/** Going through the lines typed before. */
+/** History navigation. */
 export class Recall {
   /** Place in the history; -1 is the line being typed. */
   private at = -1;
@@ -15,14 +15,14 @@ export class Recall {
     return this.typed;
   }
 
-  /** An older line, or one that begins as the line typed does; undefined if there is none. */
+  /** The next older line with this prefix, if any. */
   older(current: string, beginning = ''): string | undefined {
     if (this.at < 0) this.typed = current;
     const found = this.lines.findIndex((line, i) => i > this.at && line.startsWith(beginning) && line !== current);
     return found < 0 ? undefined : this.lines[(this.at = found)];
   }
 
-  /** A newer line, at last the one being typed. */
+  /** The next newer line with this prefix, or else the line being typed. */
   newer(current: string, beginning = ''): string | undefined {
     if (this.at < 0) return undefined;
     for (let i = this.at - 1; i >= 0; i--) {
@@ -33,7 +33,7 @@ export class Recall {
     return this.typed;
   }
 
-  /** The last word of the line before; again, that of the one before that. @returns the word, and the one it replaces */
+  /** Alt-.: the last word of the previous line; when repeated, of older lines. @returns it and the word it replaces */
   lastWord(again: boolean): [word: string, instead: string] {
     const wordAt = (at: number): string => this.lines[at]?.trim().split(/\s+/).at(-1) ?? '';
     const instead = again ? wordAt(this.word) : '';
@@ -48,14 +48,14 @@ export class Recall {
   }
 }
 
-/** Searching for what was typed before, older lines first, while the text searched for is typed. */
+/** Incremental reverse search of the history. */
 export class Search {
   text = '';
   private at = -1;
 
   constructor(private readonly lines: readonly string[]) {}
 
-  /** The line found; undefined if nothing was. */
+  /** The current match. */
   get found(): string | undefined {
     return this.lines[this.at];
   }
@@ -65,7 +65,7 @@ export class Search {
     return `(${failed}reverse-i-search)'${this.text}': `;
   }
 
-  /** Search for something else, from the newest line on. */
+  /** Restart from the newest line with a new search text. */
   seek(text: string): void {
     this.text = text;
     this.at = text === '' ? -1 : this.lines.findIndex((line) => line.includes(text));

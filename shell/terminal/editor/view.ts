@@ -41,7 +41,7 @@ export class View {
       this.write(below.length > 0 ? FRAME_START + frame + FRAME_END : frame);
     }
     this.row = at.row;
-    // What stands after the cursor must be drawn anew when something is typed before it.
+    // Text after the cursor must be redrawn on insertion.
     this.shown = isPlain ? whole : '';
   }
 
@@ -52,7 +52,7 @@ export class View {
     this.begin();
   }
 
-  /** The window has another width: what was drawn may be wrapped elsewhere. */
+  /** After a resize, the terminal may have rewrapped the line. */
   rewrapped(prompt: string, { text, cursor }: Line): void {
     this.row = placeAfter(prompt + drawable(text.slice(0, cursor)), this.columns()).row;
     this.shown = '';
@@ -69,7 +69,7 @@ export class View {
     this.begin();
   }
 
-  /** To the beginning of the prompt, with nothing after it. */
+  /** Move to the start of the prompt, and erase to the end of the screen. */
   private home(): string {
     return `${up(this.row)}\r\u001b[J`;
   }

@@ -1,4 +1,4 @@
-/** Text as a terminal draws it: characters as people see them, and the columns they take. */
+/** The display width of text on a terminal. */
 import { eastAsianWidth } from 'get-east-asian-width';
 
 const ASCII = /^[\x20-\x7e]*$/;
@@ -6,7 +6,7 @@ const INVISIBLE = /^[\p{Mark}\p{Format}]$/u;
 
 let segmenter: Intl.Segmenter | undefined;
 
-/** The characters of a text, each with the accents and joiners that belong to it. */
+/** Split a text into grapheme clusters. */
 export function characters(text: string): string[] {
   if (ASCII.test(text)) return text.split('');
   segmenter ??= new Intl.Segmenter();
@@ -20,7 +20,7 @@ function widthOf(character: string): number {
   return eastAsianWidth(character.codePointAt(0) ?? 0);
 }
 
-/** Columns that a text takes, if there are enough. */
+/** The width of a text in columns, without wrapping. */
 export const width = (text: string): number =>
   ASCII.test(text) ? text.length : characters(text).reduce((sum, character) => sum + widthOf(character), 0);
 
@@ -45,7 +45,7 @@ function placeAfterLine(text: string, columns: number): { row: number; column: n
   if (ASCII.test(text)) return { row: Math.floor(text.length / columns), column: text.length % columns };
   for (const character of characters(text)) {
     const wide = widthOf(character);
-    // What does not fit into the last column goes to the next line as a whole.
+    // A wide character that does not fit wraps as a whole.
     if (column + wide > columns) [row, column] = [row + 1, 0];
     column += wide;
   }

@@ -12,7 +12,7 @@ const JSON_FORMAT = { options: { format: 'json' } } as const;
 /** The documents of a text: a line each. */
 const documentsIn = (text: string) => text.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
 
-t.test('a command that shows nothing says that it went well', async (t) => {
+t.test('a command without output reports success', async (t) => {
   const { run, stdout } = bench(t.testdir(), JSON_FORMAT);
   t.ok(await run('resource stop web'));
   t.same(JSON.parse(stdout()), {
@@ -22,7 +22,7 @@ t.test('a command that shows nothing says that it went well', async (t) => {
   });
 });
 
-t.test('mistakes, remarks and warnings are in the document, and nowhere else', async (t) => {
+t.test('errors, messages and warnings appear only in the document', async (t) => {
   const cases: [line: string, document: unknown][] = [
     ['nonsense', { status: { code: 1, message: 'Error occurred', errors: ['nonsense: No such command'] } }],
     ['resource stop', { status: { code: 1, errors: [/Expected <rsc>/] } }],
@@ -43,7 +43,7 @@ t.test('mistakes, remarks and warnings are in the document, and nowhere else', a
   }
 });
 
-t.test('the same as XML', async (t) => {
+t.test('errors and messages in XML', async (t) => {
   const { run, output } = bench(t.testdir(), { options: { format: 'xml' } });
   t.equal(await run('configure show no\u0007pe'), false);
   const root = parseXml(output());
@@ -52,7 +52,7 @@ t.test('the same as XML', async (t) => {
   t.equal(root.child('status')?.child('errors')?.child('error')?.children.length, 1);
 });
 
-t.test('an exit status that is no failure', async (t) => {
+t.test('a non-zero exit status without an error', async (t) => {
   const directory = t.testdir({
     'wanted.crm': 'node 1: alpha\nnode 2: beta\nprimitive new Thing\nproperty stonith-enabled=false\n',
   });
@@ -62,7 +62,7 @@ t.test('an exit status that is no failure', async (t) => {
   t.match(JSON.parse(stdout()), { result: { applied: false }, status: { code: 2, message: 'OK' } });
 });
 
-t.test('going to a level says nothing', async (t) => {
+t.test('entering a level prints no document', async (t) => {
   const { run, output } = bench(t.testdir(), JSON_FORMAT);
   await run('configure');
   t.equal(output(), '');
@@ -89,7 +89,7 @@ t.test('a script: a document for each command, a line each', async (t) => {
   t.match(saved(), 'batch-limit', 'and what was edited is committed in the end');
 });
 
-t.test('what is wrong when a script leaves a level is told, too', async (t) => {
+t.test('an error is reported when a script leaves a level', async (t) => {
   const directory = t.testdir({ script: 'configure\nprimitive x Thing op monitor interval=10s on-fail=nonsense\n' });
   const { session, stdout, saved } = bench(directory, JSON_FORMAT);
   const before = saved();
@@ -108,7 +108,7 @@ t.test('a script that cannot be read', async (t) => {
   t.match(JSON.parse(stdout()), { request: 'crm --file /no/such/script', status: { errors: [/cannot read/] } });
 });
 
-t.test('what is run before the command has no document of its own', async (t) => {
+t.test('preparatory commands print no document', async (t) => {
   const directory = t.testdir();
   const { session, output, stdout, run } = bench(directory, JSON_FORMAT);
   writeFileSync(join(directory, 'rc'), 'configure show\nnonsense\n');

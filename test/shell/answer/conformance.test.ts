@@ -39,6 +39,6 @@ for (const { name, text } of samples) {
   });
 }
 
-t.test('there are such CIBs', { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) =>
+t.test('the conformance CIBs exist', { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) =>
   t.ok(samples.length > 10),
 );

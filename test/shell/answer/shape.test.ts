@@ -123,7 +123,7 @@ for (const { title, shape, value, schema, xml, ...rest } of CASES) {
   });
 }
 
-t.test('what has a name is defined once', async (t) => {
+t.test('a named shape is defined once', async (t) => {
   t.match(documentSchema('x', 'Does x', TREE), {
     $id: 'urn:metronome:crm:x',
     $defs: { tree: { properties: { trees: { items: { $ref: '#/$defs/tree' } } } } },

@@ -22,7 +22,7 @@ t.test('why', async (t) => {
   t.match(output(), 'resource nothing not found');
 });
 
-t.test('why, for programs', async (t) => {
+t.test('why, with structured output', async (t) => {
   const { run, output } = bench(t.testdir(), { cib: UP, now: NOW, options: { format: 'json' } });
   await run('resource why web beta');
   t.match(JSON.parse(output()).result, { resource: 'web', node: 'beta', runs: false, kind: 'primitive' });

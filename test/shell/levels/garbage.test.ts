@@ -36,7 +36,7 @@ const line = fc
   .tuple(fc.constantFrom(...COMMANDS), fc.array(word, { maxLength: 9 }))
   .map(([command, words]) => [command, ...words].join(' ').replaceAll('\n', ' '));
 
-t.test('no line breaks the shell, and what is refused changes nothing', async (t) => {
+t.test('no line crashes the shell, and a refused one changes nothing', async (t) => {
   const { run, session, output, saved } = bench(t.testdir());
   await run('configure');
   await fc.assert(

@@ -51,7 +51,7 @@ for (const [lines, fails, text] of ROWS) {
   });
 }
 
-t.test('every wrong line of a file is told, and monitors may stand alone', async (t) => {
+t.test('every invalid line of a file is reported, and monitors may stand alone', async (t) => {
   const directory = t.testdir({
     wrong: 'primitive a\nprimitive b ocf:pacemaker:Dummy\nfoo bar\nclone\n',
     monitors: 'primitive a ocf:pacemaker:Dummy\nmonitor a 60s:30s\nmonitor vip:Started 40s\n',
@@ -78,7 +78,7 @@ t.test('only what differs is changed', async (t) => {
   t.equal(saved().match(/name="target-role"/g)?.length, 1);
 });
 
-t.test('an editor that cannot be run is told, and a tag of nothing warns', async (t) => {
+t.test('a missing editor is reported, and an empty tag warns', async (t) => {
   const { run, output, session } = bench(t.testdir(), { env: { EDITOR: 'nosuch' }, edit: () => {} });
   session.console.runInTerminal = async () => 127;
   t.equal(await run('configure edit'), false);

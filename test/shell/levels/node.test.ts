@@ -4,7 +4,7 @@ import { clusterBench, found } from './cluster.js';
 const attribute = (saved: string, name: string) =>
   found(saved, 'nvpair', { name }).map((pair) => [pair.parent?.parent?.id, pair.get('value')]);
 
-t.test('each command changes what it says', async (t) => {
+t.test('node commands make the expected changes', async (t) => {
   const cases: [line: string, name: string, result: [string, string][]][] = [
     ['node standby alpha', 'standby', [['1', 'on']]],
     [
@@ -29,7 +29,7 @@ t.test('each command changes what it says', async (t) => {
   }
 });
 
-t.test('standby lasts as long as is said, and ends', async (t) => {
+t.test('standby honours its lifetime, and online ends it', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir());
   await run('node standby alpha');
   t.equal(output(), 'INFO: standby node alpha\n');
@@ -41,7 +41,7 @@ t.test('standby lasts as long as is said, and ends', async (t) => {
   t.equal(found(saved(), 'nvpair', { name: 'standby' })[0]?.get('value'), 'off');
 });
 
-t.test('maintenance of a node goes before that of its resources, if the user agrees', async (t) => {
+t.test('node maintenance replaces resource maintenance if the user agrees', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir(), { options: { force: true } });
   await run('resource maintenance vip', 'node maintenance alpha');
   t.match(output(), "INFO: 'maintenance' attribute already exists in vip. Remove it? [YES]");
@@ -74,7 +74,7 @@ t.test('a node that is down can be deleted', async (t) => {
   );
 });
 
-t.test('what cannot be done is told', async (t) => {
+t.test('invalid node commands are reported', async (t) => {
   const cases: [line: string, message: RegExp][] = [
     ['node standby gamma', /^ERROR: Node "gamma" is not in the cluster\n/],
     ['node standby --all alpha', /Should either use --all or specific node\(s\)/],

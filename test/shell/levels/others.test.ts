@@ -30,7 +30,7 @@ t.test('every command of every level is documented, and named once', async (t) =
   }
 });
 
-t.test('what takes a cluster says so where there is none, and changes nothing', async (t) => {
+t.test('commands that need a cluster fail without one, and change nothing', async (t) => {
   const lines = [
     'cluster start',
     'cluster init --yes',
@@ -53,7 +53,7 @@ t.test('what takes a cluster says so where there is none, and changes nothing', 
   }
 });
 
-t.test('options are set, checked, kept and forgotten', async (t) => {
+t.test('options are set, validated, saved and reset', async (t) => {
   const directory = t.testdir();
   const { run, output } = clusterBench(directory, { answers: [], options: { settings: [] } });
   await run('options', 'set core.check_mode relaxed', 'wait yes', 'show');
@@ -77,7 +77,7 @@ t.test('options are set, checked, kept and forgotten', async (t) => {
   }
 });
 
-t.test('a single command keeps what it sets', async (t) => {
+t.test('a single command saves its option', async (t) => {
   const directory = t.testdir();
   await clusterBench(directory).run('options manage-children never');
   const { run, output } = clusterBench(directory);
@@ -85,7 +85,7 @@ t.test('a single command keeps what it sets', async (t) => {
   t.equal(output(), 'core.manage_children = never\n');
 });
 
-t.test('commands at the start are run by who has no file of options', async (t) => {
+t.test('the rc file runs only without a crm.conf', async (t) => {
   const directory = t.testdir({ '.crm.rc': 'options\nmanage-children never\nnonsense\n' });
   const { session, output } = clusterBench(directory, { answers: [] });
   const file = startupFile(session.env);
@@ -97,7 +97,7 @@ t.test('commands at the start are run by who has no file of options', async (t) 
   t.equal(startupFile({ HOME: directory, CRM_CONFIG_FILE: file }), undefined);
 });
 
-t.test('a file of options that is none is told', async (t) => {
+t.test('a malformed crm.conf is reported', async (t) => {
   const directory = t.testdir({ 'crm.conf': 'editor = vi\n' });
   const { run, output } = clusterBench(directory, { env: { CRM_CONFIG_FILE: join(directory, 'crm.conf') } });
   t.equal(await run('options show'), false);
@@ -111,7 +111,7 @@ t.test('commands above the skill of the user are refused', async (t) => {
   t.ok(await run('resource stop vip'));
 });
 
-t.test('older names are accepted with a remark', async (t) => {
+t.test('deprecated names are accepted with a warning', async (t) => {
   const { run, output } = clusterBench(t.testdir());
   await run('resource migrate vip beta');
   t.match(
@@ -153,7 +153,7 @@ t.test('maintenance: of the cluster, of a resource, and by hand', async (t) => {
   t.equal(found(saved(), 'nvpair', { name: 'maintenance' })[0]?.get('value'), 'true');
 });
 
-t.test('what if: the status is changed in a copy', async (t) => {
+t.test('cibstatus edits a copy of the status', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir());
   const before = saved();
   t.ok(await run('cibstatus node alpha unclean'), output());
@@ -172,7 +172,7 @@ t.test('what if: the status is changed in a copy', async (t) => {
 /** With a comment that has to survive. */
 const OURS = `# ours\n${COROSYNC}`;
 
-t.test('corosync.conf: what is not changed stays', async (t) => {
+t.test('corosync.conf: untouched settings are preserved', async (t) => {
   const directory = t.testdir({ 'corosync.conf': OURS });
   const file = join(directory, 'corosync.conf');
   const { run, output } = clusterBench(directory, { env: { COROSYNC_MAIN_CONFIG_FILE: file } });

@@ -48,7 +48,7 @@ mode (deprecated) (select): Mode
   );
 });
 
-t.test('what an agent says is kept until it changes', async (t) => {
+t.test('metadata is cached until the agent changes', async (t) => {
   const directory = t.testdir();
   const file = installAgent(directory);
   const asked = () => readFileSync(join(directory, 'asked'), 'utf8').split('\n').length - 1;
@@ -75,7 +75,7 @@ t.test('an agent checks parameters', async (t) => {
   t.match(output(), 'Only OCF agents are supported');
 });
 
-t.test('what is not there is told', async (t) => {
+t.test('missing agents are reported', async (t) => {
   const cases: [line: string, message: RegExp][] = [
     ['ra info nope', /ocf:heartbeat:nope: got no meta-data, does this RA exist\?/],
     ['ra info a:b:c:d', /Expected \[<class>/],

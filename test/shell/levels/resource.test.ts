@@ -30,13 +30,13 @@ t.test('meta-attributes are set where they belong', async (t) => {
   }
 });
 
-t.test('a tag stands for what it names', async (t) => {
+t.test('a tag expands to its resources', async (t) => {
   const { run, saved } = clusterBench(t.testdir());
   t.ok(await run('resource stop both'));
   t.same([...meta(saved(), 'vip', 'target-role'), ...meta(saved(), 'c', 'target-role')], ['Stopped', 'Stopped']);
 });
 
-t.test('members that say otherwise are asked about', async (t) => {
+t.test('conflicting settings of members need confirmation', async (t) => {
   const asked = clusterBench(t.testdir(), { answers: [true] });
   t.ok(await asked.run('resource start g'));
   t.match(asked.output(), "Do you want to override 'target-role' for child resource b (y/n)?");
@@ -63,7 +63,7 @@ t.test('opposite attributes do not stay together', async (t) => {
   t.same(meta(saved(), 'vip', 'maintenance'), ['true']);
 });
 
-t.test('moves, bans and their end', async (t) => {
+t.test('move, ban and clear', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir());
   t.ok(await run('resource move vip beta'));
   t.match(output(), /^INFO: Move constraint created for vip to beta\nINFO: Use `crm resource clear vip`/);
@@ -80,7 +80,7 @@ t.test('moves, bans and their end', async (t) => {
   t.equal(found(saved(), 'rsc_location', { id: 'cli-ban-vip-on-alpha' }).length, 1);
 });
 
-t.test('what cannot be moved is told', async (t) => {
+t.test('invalid moves are reported', async (t) => {
   const cases: [line: string, message: RegExp][] = [
     ['resource move vip', /^ERROR: resource.move: No target node: Move requires either a target node or 'force'\n/],
     ['resource move vip gamma', /^ERROR: resource.move: Not our node: gamma\n/],
@@ -161,7 +161,7 @@ t.test('a move or ban is cleared under the name that its resource has now', asyn
   }
 });
 
-t.test('operations are traced, and no longer', async (t) => {
+t.test('trace and untrace', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir());
   t.ok(await run('resource trace vip start /traces'));
   t.match(output(), 'INFO: Trace for vip:start is written to /traces/Thing\nINFO: Trace set, restart vip');
@@ -185,7 +185,7 @@ t.test('a member of a promotable clone is also traced when it is promoted or dem
   t.same(traced.filter((name) => name !== 'monitor').sort(), ['demote', 'promote', 'start', 'stop']);
 });
 
-t.test('what is edited meanwhile is not written', async (t) => {
+t.test('a resource command does not commit staged edits', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir());
   const before = saved();
   await run('configure', 'property no-quorum-policy=ignore');
@@ -194,7 +194,7 @@ t.test('what is edited meanwhile is not written', async (t) => {
   t.not(saved(), before);
 });
 
-t.test('a new primitive gets what its agent advises, if that is wanted', async (t) => {
+t.test('a new primitive gets the advised operations, if enabled', async (t) => {
   const directory = t.testdir();
   installAgent(directory);
   const env = { PATH: process.env['PATH'] ?? '' };

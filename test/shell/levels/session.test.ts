@@ -27,14 +27,14 @@ t.test('levels are entered and left', async (t) => {
   t.match(result(), { quits: true, status: 0 });
 });
 
-t.test('unknown commands are told, with a guess', async (t) => {
+t.test('unknown commands are reported with a suggestion', async (t) => {
   const { run, output } = bench(t.testdir());
   t.equal(await run('confgure show'), false);
   t.equal(output(), 'ERROR: confgure: No such command (did you mean configure?)\n');
   t.equal(await run('configure verif'), true, 'a level and the beginning of a command');
 });
 
-t.test('a few letters stand for a command', async (t) => {
+t.test('commands can be abbreviated', async (t) => {
   const { run, output } = bench(t.testdir());
   t.ok(await run('cfg show web'));
   t.match(output(), /^INFO: "cfg" is accepted as "configure"\nprimitive web /);
@@ -88,7 +88,7 @@ t.test('a script runs to its end and commits', async (t) => {
   t.equal(await runScript(session, join(directory, 'missing')), 2);
 });
 
-t.test('leaving with edits asks a person', async (t) => {
+t.test('leaving with staged edits asks for confirmation', async (t) => {
   const keep = bench(t.testdir(), { answers: [true] });
   t.ok(await keep.run('configure', 'primitive d Dummy', 'up'));
   t.match(keep.output(), /changes pending/);
@@ -126,7 +126,7 @@ t.test('shadow copies', async (t) => {
   t.match(await step('cib new ../x'), [false, /Bad filename/]);
 });
 
-t.test('a shadow copy without a name goes when it is left', async (t) => {
+t.test('an unnamed shadow copy is deleted on leaving it', async (t) => {
   const directory = t.testdir();
   const { run, session } = bench(directory);
   t.ok(await run('cib new'));
@@ -156,7 +156,7 @@ t.test('history needs a cluster', async (t) => {
   t.equal(await run('cib undo 1.2.3'), false);
 });
 
-t.test('the editor comes back at the line at fault', async (t) => {
+t.test('the editor reopens at the faulty line', async (t) => {
   const calls: string[][] = [];
   const texts = [
     (text: string) => `${text}primitive broken\n`,
@@ -242,7 +242,7 @@ t.test('passwords are not shown', async (t) => {
   t.match(output(), 'params passwd=secret other="******"');
 });
 
-t.test('data for programs', async (t) => {
+t.test('structured output', async (t) => {
   const { run, output } = bench(t.testdir(), { options: { format: 'json' } });
   await run('configure show web');
   t.same(JSON.parse(output()).result, {
@@ -257,7 +257,7 @@ t.test('data for programs', async (t) => {
   });
 });
 
-t.test('a configuration that is not valid can be looked at and mended', async (t) => {
+t.test('an invalid configuration can be shown and repaired', async (t) => {
   const broken = SMALL.replace('score="100"', 'score="nonsense"');
   const { run, output, saved } = bench(t.testdir(), { cib: broken });
   t.ok(await run('configure show vip-on-alpha'));

@@ -62,7 +62,7 @@ t.test('force, wait and debug are as if given on the command line', async (t) =>
   t.match({ ...options, profile }, { debug: true, wait: true, force: true, profile: 'file' });
 });
 
-t.test('what is shown', async (t) => {
+t.test('display options', async (t) => {
   const secret = SMALL.replace('name="ip" value="10.0.0.1"', 'name="passwd" value="s3cret"');
   const usual = await set(t.testdir(), {}, { cib: secret });
   t.match(await said(usual, 'configure show vip'), 'passwd="******"');
@@ -83,7 +83,7 @@ t.test('what is shown', async (t) => {
   t.same(order(await said(unsorted, 'configure show')), ['web', 'vip']);
 });
 
-t.test('what is allowed and checked', async (t) => {
+t.test('skill level and check options', async (t) => {
   const operator = await set(t.testdir(), { 'core.skill_level': 'operator' });
   t.match(await said(operator, 'resource cleanup vip'), 'ACL administrator skill level required');
   const strict = await set(t.testdir(), { 'core.ignore_missing_metadata': 'no' });
@@ -167,7 +167,7 @@ t.test('other nodes', async (t) => {
   await t.rejects(runnerFor(off.session, await off.session.preferences()).run('beta', ['true']), /core\.no_ssh/);
 });
 
-t.test('agents are where the user says', async (t) => {
+t.test('path.ocf_root locates the agents', async (t) => {
   const directory = t.testdir();
   mkdirSync(join(directory, 'lib', 'resource.d', 'mine'), { recursive: true });
   writeFileSync(join(directory, 'lib', 'resource.d', 'mine', 'Own'), '#!/bin/sh\n', { mode: 0o755 });
@@ -188,7 +188,7 @@ t.test('colours', (t) => {
   t.end();
 });
 
-t.test('files that cannot be understood are told of once, and left as they are', async (t) => {
+t.test('invalid files are reported once, and not overwritten', async (t) => {
   const directory = t.testdir({ 'crm.conf': 'nonsense\n' });
   const file = join(directory, 'crm.conf');
   const on = bench(directory, { env: { CRM_CONFIG_FILE: file } });

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { bench } from '../harness.js';
 
-t.test('in a conversation, long output goes through the pager', async (t) => {
+t.test('in an interactive shell, long output goes to the pager', async (t) => {
   const { run, output, session } = bench(t.testdir());
   const paged: string[] = [];
   Object.assign(session.console, {

@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream';
 import t from 'tap';
-import { converse } from '../../../shell/terminal/repl.js';
+import { runRepl } from '../../../shell/terminal/repl.js';
 import { type Bench, bench, SMALL } from '../harness.js';
 
 const CTRL_C = '\u0003';
@@ -35,12 +35,12 @@ async function person(
     unread += chunk;
     setImmediate(next);
   });
-  const status = await converse(on.session, { input, output }, { lines, add: (line) => typed.push(line) });
+  const status = await runRepl(on.session, { input, output }, { lines, add: (line) => typed.push(line) });
   t.same(steps, [], 'everything waited for has been seen');
   return { status, screen, typed };
 }
 
-t.test('a conversation', async (t) => {
+t.test('an interactive session', async (t) => {
   const on = bench(t.testdir());
   const { status, typed } = await person(on, [
     ['crm(live/host)# ', `conf${TAB}${ENTER}`],
@@ -71,7 +71,7 @@ t.test('Ctrl-C drops the line, not the edits', async (t) => {
   t.equal(on.saved(), SMALL);
 });
 
-t.test('a line goes on after a backslash', async (t) => {
+t.test('a backslash continues the line', async (t) => {
   const on = bench(t.testdir());
   const { typed } = await person(on, [
     ['# ', `configure primitive d \\${ENTER}`],
@@ -82,7 +82,7 @@ t.test('a line goes on after a backslash', async (t) => {
   t.match(on.saved(), /id="d"/);
 });
 
-t.test('Tab lists what there is', async (t) => {
+t.test('Tab lists the completions', async (t) => {
   const on = bench(t.testdir());
   const { screen } = await person(on, [
     ['# ', `configure show v${TAB}${TAB}`],
@@ -100,7 +100,7 @@ t.test('the prompt names the shadow copy', async (t) => {
   ]);
 });
 
-t.test('a question mark tells what could stand there', async (t) => {
+t.test('a question mark shows context help', async (t) => {
   const { screen, typed } = await person(bench(t.testdir()), [
     ['(live/host)# ', '?'],
     [/configure +Cluster configuration/, 'configure show ?'],
@@ -111,7 +111,7 @@ t.test('a question mark tells what could stand there', async (t) => {
   t.same(typed, ['configure show vi?', 'quit'], 'within a word it is what was typed');
 });
 
-t.test('what was typed before is searched backwards', async (t) => {
+t.test('reverse history search', async (t) => {
   const { typed } = await person(
     bench(t.testdir()),
     [
@@ -128,7 +128,7 @@ t.test('what was typed before is searched backwards', async (t) => {
   t.same(typed, ['configure show vip xml', 'quit']);
 });
 
-t.test('a command that was left does not go on', async (t) => {
+t.test('a cancelled command does not continue', async (t) => {
   let waits = 0;
   const directory = t.testdir();
   const on = bench(directory, {

@@ -7,7 +7,7 @@ const ROWS = [
   ['0.12.0', 'hacluster', 'crm'],
 ];
 
-t.test('columns, with headings where a person looks', async (t) => {
+t.test('tables have headings only on a terminal', async (t) => {
   t.equal(table(['A', 'B', 'C'], ROWS), '0.1.0   root       cibadmin -B\n0.12.0  hacluster  crm\n');
   t.equal(table(['A', 'B'], []), '');
   await loadTables({ console: {} } as Session);

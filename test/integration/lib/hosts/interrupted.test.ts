@@ -50,10 +50,10 @@ const FINISHED =
 async function interrupt(site: Site, line: string, fault: (typeof FAULTS)[number], at: number): Promise<boolean> {
   const peer = site.shell.node('beta');
   let changes = 0;
-  const { result, leave } = interruptible(() => site.shell.step(line));
+  const { result, cancel } = interruptible(() => site.shell.step(line));
   site.onChange = () => {
     if (++changes !== at) return;
-    if (fault === 'Ctrl-C') void leave();
+    if (fault === 'Ctrl-C') void cancel();
     site.isDead = fault === 'death';
     if (fault === 'peer loss') site.crash(peer);
   };

@@ -74,11 +74,11 @@ async function interrupt(
   const { site } = cluster;
   const peer = site.shell.node('beta');
   let isReached = false;
-  const { result, leave } = interruptible(() => run(cluster, operation));
+  const { result, cancel } = interruptible(() => run(cluster, operation));
   site.onChange = () => {
     if (isReached || !isDue()) return;
     isReached = true;
-    if (fault === 'Ctrl-C') void leave();
+    if (fault === 'Ctrl-C') void cancel();
     site.isDead = fault === 'death';
     if (fault === 'peer loss') site.crash(peer);
   };

@@ -87,7 +87,7 @@ for (const [place, level] of LEVELS.entries()) {
 /** A text without the messages in it. */
 const withoutMessages = (text: string): string => text.replace(/^(INFO|WARNING|ERROR): .*(\n\t.*)*$/gm, '').trim();
 
-t.test('what prints for people has a result for programs', async (t) => {
+t.test('every command that prints has a structured result', async (t) => {
   for (const row of LEVELS.flatMap(({ rows }) => Object.values(rows).flat())) {
     if (row.fails || typeof row.prints !== 'string' || withoutMessages(row.prints) === '') continue;
     const line = [row.run].flat().at(-1) as string;
@@ -95,6 +95,6 @@ t.test('what prints for people has a result for programs', async (t) => {
   }
 });
 
-t.test('what has a result says what it is made of', async (t) => {
+t.test('every result has a declared shape', async (t) => {
   for (const [path, output] of shown) t.ok(output, `${path} has an output description`);
 });

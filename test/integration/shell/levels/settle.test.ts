@@ -117,10 +117,10 @@ t.test('a restart that is interrupted or fails leaves the resource enabled', asy
   const stopping = new Promise<void>((resolve) => {
     session.sleep = () => new Promise(() => resolve());
   });
-  const { leave } = interruptible(() => run('resource restart vip').catch(() => undefined));
+  const { cancel } = interruptible(() => run('resource restart vip').catch(() => undefined));
   await stopping;
   t.equal(await roles(), 1);
-  await leave();
+  await cancel();
   t.equal(await roles(), undefined, 'after Ctrl-C');
   const failing = at('alpha');
   failing.session.sleep = () => Promise.reject(new CibError('ETIME'));

@@ -94,7 +94,7 @@ t.test('no key breaks a line', async (t) => {
   t.pass();
 });
 
-t.test('lines typed before are gone through', async (t) => {
+t.test('history navigation', async (t) => {
   const recall = new Recall(['show b', 'edit', 'show a']);
   t.equal(recall.older('sh'), 'show b');
   t.equal(recall.older('show b'), 'edit');
@@ -113,7 +113,7 @@ t.test('lines typed before are gone through', async (t) => {
   t.same(new Recall([]).lastWord(false), ['', '']);
 });
 
-t.test('and searched', async (t) => {
+t.test('history search', async (t) => {
   const search = new Search(['show b', 'edit', 'show a']);
   search.seek('sh');
   t.equal(search.found, 'show b');
