@@ -193,7 +193,7 @@ export class Session implements SetupContext {
   preferences(): Promise<Preferences> {
     this.loadedPreferences ??= import('./preferences/preferences.js').then(({ Preferences }) => {
       const loaded = Preferences.load(this.env, (fault) => this.say('error', fault.located));
-      for (const [name, value] of this.given.settings ?? []) loaded.set(name, value);
+      for (const [name, value] of this.given.settings ?? []) loaded.override(name, value);
       return loaded;
     });
     return this.loadedPreferences;

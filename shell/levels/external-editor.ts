@@ -63,7 +63,7 @@ async function editUntilValid(session: Session, excerpt: Excerpt, file: string, 
 const TAKES_LINE = /(^|\/)(vi|vim|nvim|view|emacs|emacsclient|nano|joe|jed|mg|micro|kak|ed)$/;
 
 async function openEditor(session: Session, file: string, line: number | undefined): Promise<boolean> {
-  const editor = session.env['EDITOR'] || 'vi';
+  const editor = (await session.preferences()).get('core.editor') || 'vi';
   const [program = 'vi', ...args] = editor.split(/\s+/);
   const at = line !== undefined && TAKES_LINE.test(program) ? [`+${line}`] : [];
   const status = (await session.console.runInTerminal?.(program, [...args, ...at, file])) ?? 127;

@@ -8,6 +8,10 @@ import { PREFERENCES } from './table.js';
 
 /** The user's options. In order of precedence: the command line, the user's file, the system's file, the defaults. */
 export class Preferences {
+  private readonly unsaved: Values = new Map();
+  /** Set with `-o`. */
+  private readonly overrides: Values = new Map();
+
   private constructor(
     private readonly env: Environment,
     private readonly system: Values,
@@ -42,6 +46,15 @@ export class Preferences {
   set(name: string, value: string): void {
     checkValue(this.find(name), value, this.env);
     this.user.set(name, value);
+    this.unsaved.set(name, value);
+    this.overrides.delete(name);
+  }
+
+  /** As `set`, but for this run only. */
+  override(name: string, value: string): void {
+    checkValue(this.find(name), value, this.env);
+    this.user.set(name, value);
+    this.overrides.set(name, value);
   }
 
   /** Names of options that a file or the user has set, sorted. */
@@ -52,13 +65,21 @@ export class Preferences {
 
   /** Discard unsaved changes. */
   reset(): void {
+    this.unsaved.clear();
+    this.overrides.clear();
     this.user = this.fault ? new Map() : readUserValues(this.env);
   }
 
-  /** @throws CibError if the file cannot be written, or was invalid */
-  save(): void {
-    if (this.fault && this.user.size > 0) throw this.fault;
-    writeUserValues(this.env, this.user);
+  /**
+   * Merge the changes into the user's file, which another process may have changed.
+   * @throws CibError if the file cannot be written, or was invalid
+   */
+  save({ withOverrides = false } = {}): void {
+    const changes = [...(withOverrides ? this.overrides : []), ...this.unsaved];
+    if (changes.length === 0) return;
+    if (this.fault) throw this.fault;
+    writeUserValues(this.env, new Map([...readUserValues(this.env), ...changes]));
+    this.unsaved.clear();
   }
 
   private find(name: string): Preference {

@@ -74,7 +74,7 @@ const SAVE = command({
   summary: 'Save the options',
   grammar: nothing,
   async run(_, session) {
-    (await session.preferences()).save();
+    (await session.preferences()).save({ withOverrides: true });
     return undefined;
   },
 });
@@ -149,7 +149,7 @@ export const OPTIONS = level({
   ],
   async leave(session, passing) {
     // A single command has no later chance to `save`.
-    if (!passing || session.console.ask) return true;
+    if (!passing || session.prompter) return true;
     try {
       (await session.preferences()).save();
       return true;

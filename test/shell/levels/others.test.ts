@@ -100,7 +100,7 @@ t.test('the rc file runs only without a crm.conf', async (t) => {
 t.test('a malformed crm.conf is reported', async (t) => {
   const directory = t.testdir({ 'crm.conf': 'editor = vi\n' });
   const { run, output } = clusterBench(directory, { env: { CRM_CONFIG_FILE: join(directory, 'crm.conf') } });
-  t.equal(await run('options show'), false);
+  t.equal(await run('options wait yes'), false);
   t.match(output(), /crm.conf:1: File contains no section headers/);
 });
 
