@@ -3,9 +3,10 @@ import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
 import { execute } from '../../lib/agents/execute.js';
-import { ocfDirectory } from '../../lib/agents/list.js';
+import { ocfDirectory, unitName } from '../../lib/agents/list.js';
 import { agentOf } from '../../lib/editing/checks/agents.js';
 import { topmost } from '../../lib/editing/objects.js';
+import { definitionsOf, isPlainSet } from '../../lib/editing/settings/precedence.js';
 import type { Ran, Runner } from '../../lib/hosts/runner.js';
 import { isCopy } from '../../lib/os/lab.js';
 import type { Environment } from '../session.js';
@@ -51,7 +52,7 @@ const LSB: Standard = {
 };
 
 const SYSTEMD: Standard = {
-  argv: (resource, action) => ['systemctl', asStatus(action), `${resource.get('type')}.service`],
+  argv: (resource, action) => ['systemctl', asStatus(action), unitName(resource.get('type') ?? '')],
   states: INIT_STATES,
 };
 
@@ -107,13 +108,16 @@ const DEFAULT_TIMEOUT = '20s';
 /** Any interval but 0, which agents take for a probe. */
 const MONITOR_INTERVAL_MS = 10_000;
 
-/** The configured timeout of an action, in milliseconds. */
+/** The configured timeout of an action, in milliseconds. Defaults under a rule are ignored. */
 export function timeoutOf(resource: Element, action: string): number {
   const operation = resource
     .child('operations')
     ?.elements('op')
     .find((op) => op.get('name') === action);
-  return parseInterval(operation?.get('timeout') ?? DEFAULT_TIMEOUT);
+  const defaults = topmost(resource).parent?.parent?.child('op_defaults');
+  const inherited =
+    defaults && definitionsOf(defaults, 'meta_attributes', 'timeout').find(({ set }) => isPlainSet(set));
+  return parseInterval(operation?.get('timeout') ?? inherited?.pair.get('value') ?? DEFAULT_TIMEOUT);
 }
 
 /** The parameters of an OCF action, with the meta-attributes that agents rely on: timeout, interval, the clone's. */

@@ -1,7 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { type AgentName, agentName, agentText } from '../../../lib/agents/name.js';
+import { type AgentName, agentText } from '../../../lib/agents/name.js';
 import { readAgent } from '../../../lib/agents/read.js';
 import { runAgent } from '../../../lib/agents/run.js';
+import { agentOf } from '../../../lib/editing/checks/agents.js';
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { definitionOn } from '../../agents/definition.js';
 import { agentParameters, canTry, type TrialState, timeoutOf, tryOperation } from '../../agents/trial.js';
@@ -45,9 +46,6 @@ export async function runAction(
   session.say(failed ? 'error' : 'info', `${resource.id}: ${action} on ${session.host}: ${state}`);
   return { value, failed };
 }
-
-const agentOf = (resource: Element): AgentName =>
-  agentName(resource.get('class') ?? '', resource.get('provider'), resource.get('type') ?? '');
 
 async function supportsAction(agent: AgentName, action: string, session: Session): Promise<boolean> {
   const { actions } = await readAgent(agent, session.env);

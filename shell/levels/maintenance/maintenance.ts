@@ -1,8 +1,10 @@
+import { isTrue } from '../../../cib/options/boolean.js';
+import { configuredOptions } from '../../../cib/options/read.js';
 import { CibError } from '../../../cib/result/error.js';
+import { localTime } from '../../../cib/time/local.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { isYes } from '../../../lib/editing/boolean.js';
 import { overridesOf } from '../../../lib/editing/settings/overrides.js';
-import { ownPairs } from '../../../lib/editing/workspace/meta.js';
+import { effectiveValues } from '../../../lib/editing/settings/precedence.js';
 import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
@@ -74,10 +76,13 @@ const LOCAL_ACTIONS = new Set(['start', 'promote', 'demote', 'recover', 'meta-da
 const STATELESS_ACTIONS = new Set(['start', 'monitor', 'meta-data', 'validate-all']);
 
 /** `maintenance on` sets the attribute on the clone of a primitive, and members inherit it. */
-function isMaintained(resource: Element): boolean {
-  const pairs = ownPairs(resource, 'maintenance');
-  if (pairs.length > 0) return pairs.every((pair) => isYes(pair.get('value') ?? ''));
-  return resource.parent !== null && isMaintained(resource.parent);
+function isInMaintenance(cib: Element, resource: Element, now: Date): boolean {
+  if (isTrue(configuredOptions(cib, now.getTime()).get('maintenance-mode'))) return true;
+  const valueIn = (owner: Element | undefined): string | undefined =>
+    owner && effectiveValues(owner, 'meta_attributes', { now: localTime(now) }).get('maintenance');
+  const inherited = (owner: Element | null): string | undefined =>
+    owner ? (valueIn(owner) ?? inherited(owner.parent)) : valueIn(cib.child('configuration')?.child('rsc_defaults'));
+  return isTrue(inherited(resource));
 }
 
 async function checkRunsHere(session: Session, id: string): Promise<void> {
@@ -115,11 +120,7 @@ const ACTION = command({
     const found = workspace.findResource(id);
     if (!found) throw new CibError('ENXIO', `Resource not found: ${id}`);
     if (found.kind.section !== 'resources') throw new CibError('EINVAL', `Not a resource: ${id}`);
-    const properties = workspace.ofKind('property').flatMap(({ element }) => [...element.elements('nvpair')]);
-    const whole = properties.some(
-      (pair) => pair.get('name') === 'maintenance-mode' && /^(true|yes|on|1)$/i.test(pair.get('value') ?? ''),
-    );
-    if (!session.options.force && !whole && !isMaintained(found.element)) {
+    if (!session.options.force && !isInMaintenance(workspace.cib, found.element, session.now())) {
       throw new CibError('EPERM', 'Not in maintenance mode.');
     }
     const { runAction, runEverywhere } = await import('./action.js');

@@ -1,0 +1,59 @@
+import { chmodSync } from 'node:fs';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { Element } from '../../../cib/xml/element.js';
+import type { Runner } from '../../../lib/hosts/runner.js';
+import { tryOperation } from '../../../shell/agents/trial.js';
+import { bench } from '../harness.js';
+
+const ACTIONS = ['start', 'stop', 'promote', 'demote', 'notify', 'reload', 'migrate_from', 'migrate_to', 'recover'];
+const AGENT = `#!/bin/sh
+[ $1 = meta-data ] || exec echo "ran $1 $OCF_RESKEY_CRM_meta_timeout"
+echo '<resource-agent name="IPaddr2"><version>1.1</version><parameters><parameter name="ip"/></parameters><actions>
+${ACTIONS.map((name) => `<action name="${name}" timeout="20s"/>`).join('')}</actions></resource-agent>'
+`;
+
+/** Prints the command instead of running it. */
+const runner = {
+  run: async (_: unknown, argv: readonly string[]) => ({ status: 0, stdout: argv.join(' '), stderr: '' }),
+} as unknown as Runner;
+
+function open(t: Test) {
+  const directory = t.testdir({ ocf: { 'resource.d': { heartbeat: { IPaddr2: AGENT } } } });
+  chmodSync(join(directory, 'ocf/resource.d/heartbeat/IPaddr2'), 0o755);
+  return bench(directory, { now: Date.UTC(2026, 0), outside: { runner } });
+}
+
+t.test('each action reaches the agent, with the default timeout', async (t) => {
+  const { run, output } = open(t);
+  t.ok(await run('configure op_defaults timeout=600s', 'maintenance on'), output());
+  for (const [words, prints] of [
+    ...ACTIONS.map((name) => [name, `ran ${name} 600000`]),
+    ['meta-data', /<resource-agent/],
+    ['stop ssh', /^\[alpha\] .*IPaddr2 stop\n\[beta\] .*IPaddr2 stop$/m],
+    ['start ssh', /^INFO: vip: start on host: ok\nran start \d+\n$/],
+  ]) {
+    t.ok(await run(`maintenance action vip ${words}`));
+    t.match(output(), prints);
+  }
+});
+
+for (const [statement, isAllowed] of [
+  ['property window: rule date lt 2001-01-01 maintenance-mode=true', false],
+  ['property window: rule date gt 2001-01-01 maintenance-mode=true', true],
+  ['group g vip meta rule date lt 2001-01-01 maintenance=true', false],
+  ['group g vip meta rule date gt 2001-01-01 maintenance=true', true],
+  ['rsc_defaults maintenance=true', true],
+] as const) {
+  t.test(`an action is ${isAllowed ? 'allowed' : 'refused'} with ${statement}`, async (t) => {
+    const { run, output } = open(t);
+    t.ok(await run(`configure ${statement}`), output());
+    t.equal(await run('maintenance action vip start'), isAllowed);
+    t.match(output(), isAllowed ? /ran start/ : /Not in maintenance mode/);
+  });
+}
+
+t.test('a systemd unit keeps its suffix', async (t) => {
+  const timer = new Element('primitive', { id: 'trim', class: 'systemd', type: 'fstrim.timer' });
+  t.equal((await tryOperation(runner, undefined, timer, 'stop', {})).stdout, 'systemctl stop fstrim.timer');
+});
