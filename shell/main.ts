@@ -52,26 +52,19 @@ export async function runShell(args: readonly string[]): Promise<number> {
   session.stack.push(ROOT);
   const startup = startupFile(env);
   try {
-    if (!(await prepare(session))) return 1;
+    await session.applyPreferences();
     if (startup !== undefined) await (await import('./batch.js')).runStartup(session, startup);
     const done = () => run(session, line);
     return line.profile === undefined
       ? await done()
       : await (await import('./profile.js')).profiled(line.profile, done);
-  } finally {
-    await session.disconnect();
-  }
-}
-
-/** @returns false if the options of this run make no sense, after saying so */
-async function prepare(session: Session): Promise<boolean> {
-  try {
-    await session.applyPreferences();
-    return true;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
+    session.command = '';
     report(session, error);
-    return false;
+    return 1;
+  } finally {
+    await session.disconnect();
   }
 }
 

@@ -1,5 +1,5 @@
 import { Session } from 'node:inspector/promises';
-import { fromSystemError } from '../cib/result/error.js';
+import { fromFileError } from '../cib/result/error.js';
 import { writeDurably } from '../lib/os/fs/write.js';
 
 /**
@@ -25,6 +25,6 @@ function write(file: string, text: string): void {
   try {
     writeDurably(file, text);
   } catch (error) {
-    throw fromSystemError(error, `${file}: ${(error as Error).message}`);
+    throw fromFileError(error, file);
   }
 }

@@ -5,6 +5,7 @@ import type { AgentMetadata } from '../../lib/agents/metadata.js';
 import { agentName, agentText } from '../../lib/agents/name.js';
 import { readAgent } from '../../lib/agents/read.js';
 import { REFERENCE } from '../../lib/editing/objects.js';
+import { isPlainSet } from '../../lib/editing/settings/precedence.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Session } from '../session.js';
 
@@ -62,19 +63,24 @@ async function metadataOf(primitive: Element, session: Session): Promise<AgentMe
   }
 }
 
-const hasMeta = (element: Element, name: string): boolean =>
-  [...element.elements('meta_attributes')].some((set) =>
-    [...set.elements('nvpair')].some((pair) => pair.get('name') === name),
-  );
-
 async function addCloneDefaults(clone: Element, session: Session, workspace: Workspace): Promise<void> {
   const reference = clone.child(REFERENCE)?.get('id');
   const primitive = reference === undefined ? undefined : workspace.findResource(reference)?.element;
-  const missing = ['promotable', 'interleave'].filter((name) => !hasMeta(clone, name));
+  // The clone is not in the CIB yet, so its references are looked up there.
+  const sets = clone.elements('meta_attributes').flatMap((set) => {
+    const id = set.get('id-ref');
+    return id === undefined
+      ? set
+      : [...workspace.cib.walk()].filter(
+          (each) => each.name === set.name && (each.id === id || each.parent?.id === id),
+        );
+  });
+  const given = sets.flatMap((set) => set.elements('nvpair').map((pair) => pair.get('name')));
+  const missing = ['promotable', 'interleave'].filter((name) => !given.includes(name));
   if (primitive?.name !== 'primitive' || missing.length === 0) return;
   const metadata = primitive.has('template') ? undefined : await metadataOf(primitive, session);
   const wanted = metadata && isPromotable(metadata) ? missing : missing.filter((name) => name === 'interleave');
   if (wanted.length === 0) return;
-  const set = clone.child('meta_attributes') ?? clone.append(new Element('meta_attributes'));
+  const set = clone.elements('meta_attributes').find(isPlainSet) ?? clone.append(new Element('meta_attributes'));
   for (const name of wanted) set.append(new Element('nvpair', { id: '', name, value: 'true' }));
 }

@@ -48,8 +48,9 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
     },
     async run(given: Given, session: Session): Promise<CommandResult | undefined> {
       const { id, action, name, value } = split(given);
-      const line = lines[action === 'get' ? 'show' : action];
-      const problem = problemWith(action, line, value);
+      const line = new Map(Object.entries(lines)).get(action === 'get' ? 'show' : action);
+      const hasTwoValues = name !== given.attribute && given.value !== undefined;
+      const problem = hasTwoValues ? `Too many arguments to ${action}` : problemWith(action, line, value);
       if (problem !== undefined || !line) return badUsage(about.name, given, problem ?? '');
       if (onNodes?.includes(action) && (await session.cib()).backend !== 'live') {
         throw new CibError(

@@ -63,7 +63,7 @@ async function page(pager: string, text: string): Promise<boolean> {
 async function run(program: string, args: readonly string[], text?: string): Promise<number> {
   const { spawnSync } = await import('node:child_process');
   return ignoringSigint(() => {
-    const { status } =
+    const { status, pid } =
       text === undefined
         ? spawnSync(program, args, { stdio: 'inherit' })
         : spawnSync(program, args, {
@@ -71,7 +71,7 @@ async function run(program: string, args: readonly string[], text?: string): Pro
             stdio: ['pipe', 'inherit', 'inherit'],
             env: pagerEnvironment(),
           });
-    return status ?? 1;
+    return status ?? (pid ? 1 : 127);
   });
 }
 

@@ -4,6 +4,8 @@ import { maskedLine } from '../../lib/editing/secrets.js';
 import type { Environment } from '../../lib/os/environment.js';
 
 const LENGTH = 1000;
+/** `resource secret RSC set`, also abbreviated. */
+const SETS_SECRET = /(^|\s)se?c?r?e?t?\s+\S+\s+set\s/i;
 
 /** The command history, newest first. File errors are ignored. */
 export interface HistoryFile {
@@ -18,7 +20,7 @@ function pathFor(env: Environment): string | undefined {
 
 /** A line with a secret is not saved: masked, it would set the placeholder when it is recalled. */
 const hasSecret = (line: string, secret: RegExp | undefined): boolean =>
-  maskedLine(line, secret) !== line || /\bsecret\s+\S+\s+set\s/.test(line);
+  maskedLine(line, secret) !== line || SETS_SECRET.test(line);
 
 /** @param secret the names of the attributes whose values must not reach the file */
 export function openHistory(env: Environment, secret?: RegExp): HistoryFile {

@@ -5,7 +5,10 @@ let maker: Maker | undefined;
 
 /** Loads the table library if output goes to a terminal. Await it before calling `table`. */
 export async function loadTables(session: Session): Promise<void> {
-  if (session.console.ask) maker ??= (await import('cli-table3')).default as unknown as Maker;
+  maker =
+    session.console.ask || session.isOnTerminal
+      ? ((await import('cli-table3')).default as unknown as Maker)
+      : undefined;
 }
 
 const SIDES = ['top', 'bottom', 'left', 'right', 'mid'] as const;

@@ -184,7 +184,7 @@ const OPERATIONS = ['probe', 'monitor', 'start', 'stop', 'migrate_to', 'migrate_
 const OP = command({
   name: 'op',
   summary: 'Set the simulated result of an operation',
-  help: 'The result is an exit code of the agent, by name or number. A monitor defaults to the interval that it last ran with; `monitor:10000` selects an interval, and `probe` the one-time monitor. The node is optional if the operation ran on only one.',
+  help: 'The result is an exit code of the agent, by name or number; the operation status is not simulated. A monitor defaults to the interval that it last ran with; `monitor:10000` selects an interval, and `probe` the one-time monitor. The node is optional if the operation ran on only one.',
   examples: ['op start vip unknown', 'op monitor vip not_running done alpha'],
   grammar: sequence({
     operation: word(oneOf('<operation>', OPERATIONS)),
@@ -202,10 +202,9 @@ const OP = command({
       throw new CibError('EINVAL', `Invalid operation status '${status}'`);
     }
     const found = await resolveOperation(session, operation, id, name);
-    const flag = status === '0' ? '-i' : '-F';
     const spec = `${id}_${found.task}_${found.interval}@${found.node}=${exit}`;
     const change = `rc=${exit}${status === undefined ? '' : `,op-status=${status}`}`;
-    await inject(session, [flag, spec], `${found.node}:${id}:${operation}`, change);
+    await inject(session, ['-i', spec], `${found.node}:${id}:${operation}`, change);
     return undefined;
   },
 });
@@ -224,8 +223,9 @@ async function resolveOperation(session: Session, operation: string, id: string,
       .filter((op) => op.get('operation') === name && matchesInterval(op.get('interval') ?? '0', task, given))
       .map((op) => ({ task: name, interval: op.get('interval') ?? '0', node: uname }));
   });
+  // A failed operation has two history entries.
   const [only, ...more] = found;
-  if (only && more.length === 0) return only;
+  if (only && more.every((each) => each.node === only.node && each.interval === only.interval)) return only;
   if (!only && node !== undefined && (task !== 'monitor' || given !== undefined)) {
     return { task: name, interval: given ?? '0', node };
   }

@@ -38,7 +38,7 @@ export const pathOf = (origin: string, { env }: Session): string =>
 
 /** Replace the draft with a copy of a CIB. @throws CibError if it cannot be read */
 export async function load(session: Session, origin: string): Promise<StatusDraft> {
-  const cib = origin === 'live' ? await queryCib(session) : await readCib(pathOf(origin, session));
+  const cib = origin === 'live' ? await queryLiveCib(session) : await readCib(pathOf(origin, session));
   if (!cib.child('status')) throw new CibError('ENXIO', 'the cib contains no status');
   const draft = { origin, file: drafts.get(session)?.file ?? temporaryFile(), changes: new Map<string, string>() };
   writeFileSync(draft.file, serializePretty(cib));
@@ -46,8 +46,9 @@ export async function load(session: Session, origin: string): Promise<StatusDraf
   return draft;
 }
 
-async function queryCib(session: Session): Promise<Element> {
-  const { output } = await (await session.cib()).call({ operation: 'query' });
+async function queryLiveCib(session: Session): Promise<Element> {
+  const live = session.env['CIB_shadow'] ? await session.openCib({ ...session.env, CIB_shadow: undefined }) : undefined;
+  const { output } = await (live ?? (await session.cib())).call({ operation: 'query' }).finally(() => live?.close());
   if (!output) throw new CibError('ENXIO', 'No CIB!');
   return output;
 }

@@ -1,5 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
+import { resolveReference } from '../../../cib/rules/reference.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { nameOfPair } from '../../../lib/editing/settings/precedence.js';
 import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
 import { byName, flag, list, object, text } from '../../answer/shape.js';
 import { many, optional } from '../../grammar/argument.js';
@@ -37,7 +39,9 @@ function shown(element: Element, online: ReadonlySet<string>): ShownNode {
     online: online.has(name),
     further: Object.fromEntries([...element.attributes()].filter(([key]) => !KNOWN.includes(key))),
     sets: [...element.elements('instance_attributes')].map((set) =>
-      [...set.elements('nvpair')].map((pair) => ({ name: pair.get('name') ?? '', value: pair.get('value') ?? '' })),
+      (resolveReference(set, {}) ?? set)
+        .elements('nvpair')
+        .map((pair) => ({ name: nameOfPair(pair) ?? '', value: resolveReference(pair, {})?.get('value') ?? '' })),
     ),
   };
 }

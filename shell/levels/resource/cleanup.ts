@@ -1,3 +1,4 @@
+import { CibError } from '../../../cib/result/error.js';
 import { CHECK_OUTPUT } from '../../answer/tools.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { literal } from '../../grammar/expectation.js';
@@ -28,7 +29,8 @@ const cleanupCommand = (
     waits: true,
     output: CHECK_OUTPUT,
     async run(words, session) {
-      const [id, node] = words.filter((text) => text !== 'force');
+      const [id, node, extra] = words.filter((text) => text !== 'force');
+      if (extra !== undefined) throw new CibError('EINVAL', `usage: ${name} ${TARGETS.usage}`);
       const args = [
         `--${name}`,
         ...(id === undefined ? [] : ['--resource', id]),

@@ -44,7 +44,12 @@ export const setMeta = (session: Session, ids: readonly string[], name: string, 
 const MAX_PATTERN_LENGTH = 1000;
 
 /** The resources that an id, a tag or a glob pattern names. */
-export function resourcesOf(workspace: Workspace, id: string): ConfiguredObject[] {
+export function resourcesOf(
+  workspace: Workspace,
+  id: string,
+  enclosingTags: readonly string[] = [],
+): ConfiguredObject[] {
+  if (enclosingTags.includes(id)) return [];
   const object = workspace.findResource(id);
   if (!object) {
     if (id.length > MAX_PATTERN_LENGTH) return [];
@@ -54,7 +59,7 @@ export function resourcesOf(workspace: Workspace, id: string): ConfiguredObject[
   }
   if (object.kind.name === 'tag') {
     return [...object.element.elements('obj_ref')].flatMap((reference) =>
-      resourcesOf(workspace, reference.get('id') ?? ''),
+      resourcesOf(workspace, reference.get('id') ?? '', [...enclosingTags, id]),
     );
   }
   return RESOURCES_AND_TEMPLATES.has(object.element.name) ? [object] : [];

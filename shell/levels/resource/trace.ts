@@ -119,7 +119,7 @@ function traceIn(editor: ConfigurationEditor, operations: Element, selector: Sel
   const found = operationsOf(resource, selector);
   const missing = missingFrom(resource, selector);
   if (found.length === 0 && selector.interval !== undefined && !sameInterval(selector.interval, '0')) {
-    const problem = `Operation ${selector.name} with interval ${selector.interval} not found in ${id}`;
+    const problem = `Operation ${selector.name ?? 'monitor'} with interval ${selector.interval} not found in ${id}`;
     throw new CibError('ENXIO', problem);
   }
   if (found.length === 0 && selector.name === 'monitor' && selector.interval === undefined) {
@@ -147,6 +147,7 @@ const isPrivate = (editor: ConfigurationEditor, element: Element): boolean =>
 /** Selected operations that are not configured yet. */
 function missingFrom(resource: Element, selector: Selector): string[] {
   if (selector.name !== undefined) return operationsOf(resource, selector).length > 0 ? [] : [selector.name];
+  if (!sameInterval(selector.interval ?? '0', '0')) return [];
   const promotable = [resource, resource.parent, resource.parent?.parent].some((each) => each && isPromotable(each));
   const names = ['start', 'stop', ...(promotable ? ['promote', 'demote'] : [])];
   return names.filter((name) => operationsOf(resource, { name, interval: undefined }).length === 0);

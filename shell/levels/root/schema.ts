@@ -3,6 +3,7 @@ import { anything, either, list, object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type Command, command, isLevel, type Level } from '../../level.js';
+import { allEntries } from '../../lookup.js';
 import type { Session } from '../../session.js';
 import { loadTables, table } from '../../terminal/table.js';
 
@@ -14,23 +15,9 @@ interface Placed {
 
 /** The commands of a level and those below it; each once, by the shortest way to it. */
 async function commandsBelow(top: Level, path: string): Promise<Placed[]> {
-  const found: Placed[] = [];
-  const ways: [path: string, level: Level][] = [[path, top]];
-  const seen = new Set<Level | Command>([top]);
-  for (const [path, level] of ways) {
-    for (const entry of level.entries) {
-      const name = `${path} ${entry.name}`.trim();
-      if (!isLevel(entry)) {
-        if (!entry.hidden && !seen.has(entry)) found.push({ name, command: entry });
-        seen.add(entry);
-        continue;
-      }
-      const below = await entry.load();
-      if (!seen.has(below)) ways.push([name, below]);
-      seen.add(below);
-    }
-  }
-  return found;
+  return (await allEntries(top)).flatMap(({ path: below, entry }) =>
+    isLevel(entry) ? [] : { name: [path, ...below].join(' ').trim(), command: entry },
+  );
 }
 
 async function schemaFor(words: readonly string[], session: Session): Promise<unknown> {

@@ -1,4 +1,4 @@
-import { resolve } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
 import { CibError, fromFileError } from '../../../cib/result/error.js';
 import { maybe, text } from '../../answer/shape.js';
 import { flags, sequence, word } from '../../grammar/argument.js';
@@ -17,7 +17,7 @@ export const SNAPSHOT = command({
     const { serializePretty } = await import('../../../cib/xml/serialize.js');
     const { writeDurably } = await import('../../../lib/os/fs/write.js');
     const source = session.env['CIB_file'];
-    if (source && resolve(source) === resolve(file))
+    if (source && existsSync(file) && realpathSync(source) === realpathSync(file))
       throw new CibError('EINVAL', `${file} is the CIB in use, and would lose its passwords: name another file`);
     const progress = (line: string): void => void (session.isOnTerminal && session.console.progress?.(line));
     const { cib, agents, masked, warnings } = await takeSnapshot(session, {

@@ -1,3 +1,4 @@
+import { booleanValue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { ctime } from '../../../cib/time/ctime.js';
 import { flag, maybe, object, text } from '../../answer/shape.js';
@@ -26,9 +27,9 @@ async function queried(session: Session, ticket: string, attribute: string): Pro
 
 async function show(session: Session, ticket: string): Promise<CommandResult> {
   const value = await queried(session, ticket, 'granted');
-  const state = { false: 'revoked', true: 'granted' }[value];
-  if (!state) throw new CibError('EINVAL', `unexpected value for ticket ${ticket}: ${value}`);
-  return { value: session.answer ? { ticket, granted: value === 'true' } : `ticket ${ticket} is ${state}\n` };
+  const granted = booleanValue(value);
+  if (granted === undefined) throw new CibError('EINVAL', `unexpected value for ticket ${ticket}: ${value}`);
+  return { value: session.answer ? { ticket, granted } : `ticket ${ticket} is ${granted ? 'granted' : 'revoked'}\n` };
 }
 
 async function time(session: Session, ticket: string): Promise<CommandResult> {

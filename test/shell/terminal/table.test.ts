@@ -17,4 +17,7 @@ t.test('tables have headings only on a terminal', async (t) => {
     table(['A', 'B', 'C'], ROWS),
     'A       B          C\n0.1.0   root       cibadmin -B\n0.12.0  hacluster  crm\n',
   );
+  // A pipe, later in the same session.
+  await loadTables({ console: {} } as Session);
+  t.equal(table(['A'], [['x']]), 'x\n', 'a script gets no headings');
 });
