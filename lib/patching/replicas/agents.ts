@@ -76,8 +76,11 @@ function replicationProblem(status: string): string | undefined {
   const [, stopped] = threads.find(([, , state]) => state !== 'Yes') ?? [];
   const error = /^ *Last_(?:IO|SQL)_Error: (.+)$/m.exec(status)?.[1];
   if (stopped) return `its ${stopped} thread is not running${error ? ` (${error})` : ''}`;
-  const lag = /^ *Seconds_Behind_(?:Master|Source): (.*)$/m.exec(status)?.[1];
-  return Number(lag) <= MAX_LAG_SECONDS ? undefined : `it is more than ${MAX_LAG_SECONDS} s behind`;
+  // One for each replication channel.
+  const lags = [...status.matchAll(/^ *Seconds_Behind_(?:Master|Source): (.*)$/gm)].map(([, lag]) => Number(lag));
+  return lags.length > 0 && Math.max(...lags) <= MAX_LAG_SECONDS
+    ? undefined
+    : `it is more than ${MAX_LAG_SECONDS} s behind`;
 }
 
 const SIGNS: ReadonlyMap<string, Sign> = new Map([

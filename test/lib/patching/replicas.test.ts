@@ -48,6 +48,7 @@ t.test("the server's answer overrides the reader attribute, and a readiness comm
   t.match(judge(0, answer('Connecting', 'Yes', 'NULL')), 'IO thread is not running');
   t.match(judge(0, answer('Yes', 'No', 'NULL')), 'SQL thread is not running');
   t.match(judge(0, answer('Yes', 'Yes', '600')), 'behind');
+  t.match(judge(0, answer('Yes', 'Yes', '0') + answer('Yes', 'Yes', '600')), 'behind', 'in a second channel');
   t.match(judge(0, ''), 'not configured');
   const commands = new Map([['db', 'check']]);
   t.equal(judge(0, '', commands), 'ready');
