@@ -20,18 +20,11 @@ export const EXCEPTIONS: readonly Exception[] = [
   { reason: HOSTS, test: 'companions/migration', commands: ['crm cluster migrate'] },
   { reason: HOSTS, test: 'system/upgrade', commands: ['crm cluster upgrade'] },
   { reason: HOSTS, test: 'system/director/site', commands: ['ipvsadm', 'ldirectord'] },
-  { reason: HOSTS, commands: ['pcs booth restart'] },
   {
     reason: `${HOSTS}; internal, for upstream's pcsd and web UI`,
     commands: [
       'pcs cluster node add-outside',
       'pcs cluster remove_nodes_from_cib',
-      'pcs qdevice net-client destroy',
-      'pcs qdevice net-client import-certificate',
-      'pcs qdevice net-client setup',
-      'pcs qdevice sign-net-cert-request',
-      'pcs quorum device check_local_qnetd_certs',
-      'pcs quorum device setup_local_qnetd_certs',
       'pcs stonith sbd local_config_in_json',
     ],
   },

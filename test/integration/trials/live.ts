@@ -202,7 +202,9 @@ export const LIVE: Trials = {
   ],
 
   'waiting for an edit': [
-    'pcs resource create w ocf:metronome:Stateful',
+    'pcs cluster cib $HOME/pushed.xml',
+    'pcs -f $HOME/pushed.xml resource create w ocf:metronome:Stateful',
+    ['pcs cluster cib-push $HOME/pushed.xml --config --wait', /CIB updated.*Waiting for the cluster/s],
     ['pcs resource group add ws w --wait', /'ws' is running on node/],
     ['pcs resource group delete ws --wait', 'pcs resource group list', /^$/],
     ['pcs resource clone w --wait', /running on nodes '?node1'?, '?node2/],
@@ -231,6 +233,7 @@ export const LIVE: Trials = {
     ['crm resource secret b show delay', /^0\n$/],
     ['crm resource secret b check delay', /^$/],
     ['pcs resource config b --show-secrets', /delay=0/],
+    ['pcs config show --show-secrets', /delay=0/],
     ['crm resource secret b unstash delay', 'crm resource param b show delay', /^0\n$/],
     ['crm resource secret b stash delay', 'crm resource param b show delay', /lrm:\/\//],
     ['crm resource secret b delete delay', 'crm configure show b', butNot(/primitive b/, /delay/)],

@@ -98,4 +98,16 @@ t.test('on a node of a site that does not run booth itself', async (t) => {
   t.match(await booth('ticket grant A 10.0.0.1 --name=other'), { stderr: /reason: grant -s 10.0.0.1 -c other A/ });
   t.match(await booth('ticket cleanup'), { code: 0 });
   t.same(cib.text.match(/(?<=ticket_state id=")\w+/g), ['A', 'foreign']);
+
+  writeFileSync(join(directory, 'other.conf'), BEFORE);
+  t.match(await booth('ticket cleanup --name=other'), { code: 0 });
+  t.notMatch(cib.text, 'foreign');
+  await cib.pcs('booth create ip 10.0.0.3 --force --name=other', { env: settings });
+  const env = { ...settings, CIB_file: cib.path, PCS_SETTINGS_crm_resource_exec: '/bin/true' };
+  t.match(await pcs('booth restart --name=other --force --debug', { env }), {
+    code: 0,
+    stderr: /--restart --resource booth-other-service/,
+  });
+  t.match(await booth('delete --name=other --no-stop --future'), { code: 0 });
+  t.same(cib.text.match(/booth-\w+-group/g), ['booth-booth-group']);
 });

@@ -74,7 +74,7 @@ t.test('pcs client local-auth', async (t) => {
   Object.assign(process, { getuid: () => 1000 });
   t.match(await pcs(`${line} wrong`, { env }), { code: 1, stderr: /password is incorrect/ });
   t.notOk(existsSync(at('.pcs')));
-  t.match(await pcs(`${line} right`, { env }), { code: 0 });
+  t.match(await pcs(`${line} right --request-timeout=60`, { env }), { code: 0 });
   t.match(await pcs(line.replace(/ -p$/, ''), { env, stdin: 'right\r\n' }), { code: 0 });
   t.match(await pcs('pcsd status localhost', { env }), { stdout: '  localhost: Online\n' });
 });

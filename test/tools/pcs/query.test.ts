@@ -4,7 +4,9 @@ import { CibFile } from '../../harness/cib-file.js';
 
 const DUMMY = 'class="ocf" provider="test" type="x"';
 const RESOURCES = `<group id="g"><primitive id="a" ${DUMMY}/><primitive id="b" ${DUMMY}/></group>
-  <clone id="c"><meta_attributes id="m"><nvpair id="n" name="globally-unique" value="true"/></meta_attributes><primitive id="d" ${DUMMY}/></clone>`;
+  <clone id="c"><meta_attributes id="m"><nvpair id="n" name="globally-unique" value="true"/></meta_attributes><primitive id="d" ${DUMMY}/></clone>
+  <bundle id="h"><docker image="i"/><network control-port="3121"/><primitive id="e" ${DUMMY}/></bundle>
+  <primitive id="f" class="stonith" type="x"/>`;
 const cib = new CibFile({ resources: RESOURCES });
 t.teardown(() => cib.remove());
 
@@ -15,6 +17,9 @@ const CASES: Readonly<Record<string, readonly [code: number, stdout: string]>> =
   'a is-in-group': [0, 'True\ng\n'],
   'a is-in-group h': [2, 'False\ng\n'],
   'd is-in-clone c': [0, 'True\nc\n'],
+  'd is-in-clone --quiet': [0, ''],
+  'f is-stonith --quiet': [0, ''],
+  'e is-in-bundle --quiet': [0, ''],
   'b get-index-in-group': [0, '1\n'],
   'g get-members': [0, 'a\nb\n'],
   'c get-type': [0, 'clone unique\n'],

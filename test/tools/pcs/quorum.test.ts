@@ -86,4 +86,10 @@ t.test('pcs quorum unblock', async (t) => {
   });
   t.equal(readFileSync(log, 'utf8'), '-C n2\n-s quorum.cancel_wait_for_all u8 1\n');
   t.notMatch(cib.text, 'startup-fencing');
+  t.match(await pcs('quorum unblock --force', { env }), { code: 0, stderr: /deprecated.*Quorum unblocked/s });
+
+  writeFileSync(log, '');
+  writeFileSync(file, BEFORE.replace(/nodeid: \d/g, ''));
+  t.match(await pcs('quorum unblock --yes', { env }), { code: 1, stderr: /member '1' has no nodeid/ });
+  t.equal(readFileSync(log, 'utf8'), '', 'a member with a generated id is not confirmed as fenced');
 });

@@ -19,6 +19,7 @@ export async function checkNewCluster(context: PcsContext, cluster: NewCluster):
     reports.error(wrongValue('transport', type, ['knet', 'udp', 'udpu']));
   }
   checkText(reports, 'transport', type);
+  if (nodes.length === 0) reports.error('No nodes have been specified');
   await checkNodes(context, cluster);
   const count = Math.max(0, ...nodes.map(({ addresses }) => addresses.length));
   if (['knet', 'udp', 'udpu'].includes(type)) {
@@ -49,9 +50,21 @@ export function checkClusterName({ reports }: PcsContext, name: string): void {
   if (name.length > LONGEST_NAME) reports.error(wrongValue('cluster name', name, hint));
 }
 
+export function checkNodeName(reports: PcsContext['reports'], name: string): void {
+  if (name.trim() === '') reports.error(emptyValue('node name'));
+  checkText(reports, 'node name', name);
+}
+
+export const emptyAddress = (nodes: readonly string[]): string =>
+  `Empty address set for ${plural(nodes, 'node')} ${listed(nodes)}, an address cannot be empty`;
+
+export const wrongFamily = (address: string, link: number | undefined, family: string): string =>
+  `Address '${address}' cannot be used in ${link === undefined ? 'the link' : `link '${link}'`} because the link uses ${family} addresses`;
+
 type AddressType = 'IPv4' | 'IPv6' | 'FQDN' | 'unresolvable';
 
 export async function typeOf(address: string): Promise<AddressType> {
+  if (!/^[^\s{}]+$/.test(address)) return 'unresolvable';
   const family = isIP(address);
   if (family !== 0) return family === 4 ? 'IPv4' : 'IPv6';
   return lookup(address).then(
@@ -68,6 +81,8 @@ export async function checkNodes(
   const most = type === 'knet' ? 8 : 1;
   const types: AddressType[][] = [];
   for (const { name, addresses } of nodes) {
+    checkNodeName(reports, name);
+    if (addresses.includes('')) reports.error(emptyAddress([name]));
     if (addresses.length < 1 || addresses.length > most) {
       const allowed = most === 1 ? '1 address must' : `At least 1 and at most ${most} addresses must`;
       const those = plural(addresses.length, 'address');
@@ -79,9 +94,7 @@ export async function checkNodes(
       const wanted = { ipv4: 'IPv4', ipv6: 'IPv6' }[version];
       const own = found[link];
       if (wanted !== undefined && own !== wanted && (own === 'IPv4' || own === 'IPv6')) {
-        reports.error(
-          `Address '${address}' cannot be used in link '${link}' because the link uses ${wanted} addresses`,
-        );
+        reports.error(wrongFamily(address, link, wanted));
       }
       checkText(reports, 'node address', address);
     }

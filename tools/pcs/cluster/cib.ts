@@ -17,6 +17,7 @@ import { prepareWait } from '../cli/wait.js';
 import { reasonOf } from '../corosync/file.js';
 import { pushInOrder } from '../resource/ordered.js';
 import { verification } from '../status/cluster.js';
+import { verifyLevels } from '../stonith/levels.js';
 import { runTool } from '../system/tool.js';
 
 const SCOPES = [
@@ -187,7 +188,7 @@ export async function verify(words: readonly string[], context: PcsContext): Pro
   if (words.length > 0) throw new CommandLineError();
   const verbose = context.has('full') ? ['-V', '-V'] : [];
   const { status, complaints } = await runTool(context, 'crm_verify', ['--live-check', ...verbose]);
-  if (status === 0) return;
+  if (status === 0) return verifyLevels(context);
   const isHint = (line: string): boolean => /-V( -V)* .*more detail/.test(line);
   const lines = complaints.trimEnd().split('\n');
   const hint = lines.some(isHint) && verbose.length === 0 ? '\n\nUse --full for more details.' : '';

@@ -7,13 +7,14 @@ import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';
 import { prune, sorted } from '../corosync/edit.js';
 import { LINKS, linkOptions, membersOf, optionOf, transportOf } from '../corosync/facts.js';
+import { checkText } from '../corosync/options.js';
 import { knownNodes as knownMembers } from '../corosync/save.js';
 import { listed, plural } from '../output/text.js';
 import { pcsdEngine } from '../pcsd/engine.js';
 import { knownNodes } from '../resource/remote.js';
 import { runTool } from '../system/tool.js';
 import type { Options } from '../validation/checks.js';
-import { checkKnetLink, checkUdpLink, typeOf } from './check.js';
+import { checkKnetLink, checkUdpLink, emptyAddress, typeOf, wrongFamily } from './check.js';
 import { broadcasting, written } from './new.js';
 import { change } from './update.js';
 
@@ -177,16 +178,14 @@ async function checkAddresses(
   const unknown = [...addresses.keys()].filter((name) => !members.some((member) => member.name === name));
   for (const name of unknown.sort()) reports.error(`Node '${name}' does not appear to exist in configuration`);
   const empty = [...addresses].filter(([, address]) => address === '').map(([name]) => name);
-  if (empty.length > 0) {
-    reports.error(`Empty address set for ${plural(empty, 'node')} ${listed(empty)}, an address cannot be empty`);
-  }
+  if (empty.length > 0) reports.error(emptyAddress(empty));
   const added = [...addresses.values()].filter((address) => address !== '');
   const types = await Promise.all(added.map(typeOf));
   const wanted = { ipv4: 'IPv4', ipv6: 'IPv6' }[optionOf(root, 'totem', 'ip_version') ?? ''];
   for (const [at, address] of added.entries()) {
+    checkText(reports, 'node address', address);
     if (wanted === undefined || types[at] === wanted || !types[at]?.startsWith('IPv')) continue;
-    const where = link === undefined ? 'the link' : `link '${link}'`;
-    reports.error(`Address '${address}' cannot be used in ${where} because the link uses ${wanted} addresses`);
+    reports.error(wrongFamily(address, link, wanted));
   }
   const unresolvable = new Set(added.filter((_, at) => types[at] === 'unresolvable'));
   if (unresolvable.size > 0) reports.objection(`Unable to resolve addresses: ${listed(unresolvable)}`);

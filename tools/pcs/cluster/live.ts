@@ -9,78 +9,21 @@ import { wipeStep } from '../../../lib/hosts/steps/join.js';
 import { startStep } from '../../../lib/hosts/steps/stack.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError, Refused } from '../cli/errors.js';
+import { CommandLineError } from '../cli/errors.js';
 import { readBytes, readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { listed, plural } from '../output/text.js';
-import { demand, onlineNodes } from '../pcsd/client.js';
+import { onlineNodes } from '../pcsd/client.js';
 import { changeHosts, type PcsdEngine } from '../pcsd/engine.js';
 import { sendFiles } from '../pcsd/files.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
+import { checkHosts } from './host-checks.js';
 import { untilStarted } from './operate.js';
 import { recordedSetup, recordSetup } from './setup-record.js';
 
 /** Hosts are made into a cluster, through their pcsd. */
 
-interface HostInfo {
-  readonly services: Readonly<
-    Record<string, { readonly installed: boolean; readonly running: boolean; readonly version: string | null }>
-  >;
-  readonly cluster_configuration_exists: boolean;
-}
-
 const KEY_BYTES = 256;
-const NEEDED = ['pacemaker', 'corosync'];
-
-/** Report hosts that lack a service, or belong to a cluster already. */
-export async function checkHosts(context: PcsContext, names: readonly string[]): Promise<void> {
-  const { reports } = context;
-  const infos = [...(await demand(context, names, 'check_host'))].map(
-    ([name, body]) => [name, JSON.parse(body) as HostInfo] as const,
-  );
-  let isTaken = false;
-  for (const [name, { services, cluster_configuration_exists: isConfigured }] of infos) {
-    const missing = NEEDED.filter((service) => !services[service]?.installed);
-    if (missing.length > 0) reports.error(`${name}: Required cluster services not installed: ${listed(missing)}`);
-    const running = [...NEEDED, 'pacemaker_remote'].filter((service) => services[service]?.running);
-    if (running.length > 0) {
-      const [those, are] = [plural(running, 'service'), plural(running, 'is')];
-      reports.objection(
-        `${name}: The host seems to be in a cluster already as the following ${those} ${are} found to be running: ${listed(running)}. If the host is not part of a cluster, stop the ${those} and retry`,
-      );
-    }
-    if (isConfigured) {
-      reports.objection(
-        `${name}: The host seems to be in a cluster already as cluster configuration files have been found on the host`,
-      );
-    }
-    isTaken ||= running.length > 0 || isConfigured;
-  }
-  checkVersions(context, infos);
-  if (isTaken && !context.has('force')) {
-    reports.error(
-      'Some nodes are already in a cluster. Enforcing this will destroy existing cluster on those nodes. You should remove the nodes from their clusters instead to keep the clusters working properly',
-    );
-  }
-  reports.check();
-}
-
-function checkVersions({ reports }: PcsContext, infos: readonly (readonly [string, HostInfo])[]): void {
-  for (const service of [...NEEDED, 'pcsd']) {
-    const hosts = new Map<string, string[]>();
-    for (const [name, { services }] of infos) {
-      const version = services[service]?.version ?? 'None';
-      hosts.set(version, [...(hosts.get(version) ?? []), name]);
-    }
-    if (hosts.size < 2) continue;
-    const parts = [...hosts]
-      .sort(([, a], [, b]) => b.length - a.length)
-      .map(
-        ([version, names]) => `${plural(names, 'host')} ${listed(names)} ${plural(names, 'has')} version ${version}`,
-      );
-    reports.error([`Hosts do not have the same version of '${service}'`, ...parts].join('; '));
-  }
-}
 
 /** @param wanted the text of corosync.conf */
 export async function setUpHosts(context: PcsContext, names: readonly string[], wanted: string): Promise<void> {
@@ -118,9 +61,10 @@ function installSteps(engine: PcsdEngine, nodes: readonly string[], fresh: reado
   const { pcs: context } = engine;
   const all = readKnownHosts(context);
   const outsiders = Object.keys(all.known_hosts).filter((name) => !nodes.includes(name));
+  const keys = context.has('no-keys-sync') ? [] : [PATHS.corosyncKey, PATHS.pacemakerKey];
   const files = [
     { path: PATHS.knownHosts, content: Buffer.from(knownHostsText(changedHosts(all, {}, outsiders))) },
-    ...[PATHS.corosyncKey, PATHS.pacemakerKey].map((path) => ({ path, content: randomBytes(KEY_BYTES) })),
+    ...keys.map((path) => ({ path, content: randomBytes(KEY_BYTES) })),
   ];
   const heading = `Destroying cluster on hosts: ${listed(fresh)}...`;
   const run = async (): Promise<void> => {
@@ -130,7 +74,11 @@ function installSteps(engine: PcsdEngine, nodes: readonly string[], fresh: reado
   };
   return [
     wipeStep(engine, fresh, reporting(context, { heading, success: 'Successfully destroyed cluster' })),
-    { name: 'files', title: `Sending the known hosts, new keys and corosync.conf to ${nodes.join(', ')}`, run },
+    {
+      name: 'files',
+      title: `Sending the known hosts${keys.length > 0 ? ', new keys' : ''} and corosync.conf to ${nodes.join(', ')}`,
+      run,
+    },
   ];
 }
 
@@ -147,10 +95,6 @@ export async function changeKey([path, ...others]: readonly string[], context: P
   }
   reports.check();
   const online = await onlineNodes(context, names);
-  if (online.length === 0)
-    throw new Refused(
-      'Unable to perform operation on any available node/host, therefore it is not possible to continue',
-    );
   await changeHosts(context, 'authkey', { nodes: online }, async (engine) => {
     const views = await viewsOf(engine, online);
     await checkReload(engine, views);

@@ -1,3 +1,5 @@
+import { isIP } from 'node:net';
+import { Element } from '../../../cib/xml/element.js';
 import { parseLeniently, type Section, valueIn } from '../../../lib/corosync/document.js';
 import { insertNode, nodeSections } from '../../../lib/hosts/corosync/edit.js';
 import { removeNodes as removeSections } from '../../../lib/hosts/corosync/nodes.js';
@@ -22,6 +24,7 @@ import { deviceOf, membersOf, optionOf, transportOf } from '../corosync/facts.js
 import { layout, readCorosync, textOf } from '../corosync/file.js';
 import { knownNodes, nodeNames, readyNodes } from '../corosync/save.js';
 import { listed } from '../output/text.js';
+import { localCib } from '../pcsd/cib.js';
 import { askApi, demand } from '../pcsd/client.js';
 import { changeHosts, type PcsdEngine, pcsdEngine } from '../pcsd/engine.js';
 import { isKnown } from '../pcsd/known.js';
@@ -30,12 +33,13 @@ import { localPlace } from '../pcsd/node-files.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
 import { checkSkipped } from '../quorum/skipped.js';
 import { breakTies } from '../quorum/tie-breaker.js';
+import { knownNodes as namesAndAddresses } from '../resource/remote.js';
 import { isSbdWord, newNodeDevices } from '../stonith/sbd-cluster.js';
 import { runTool } from '../system/tool.js';
-import { checkNodes } from './check.js';
-import { checkHosts } from './live.js';
+import { checkNodes, wrongFamily } from './check.js';
+import { checkHosts } from './host-checks.js';
 import { nodesIn } from './new.js';
-import { untilStarted } from './operate.js';
+import { startTimeoutSeconds, untilStarted } from './operate.js';
 import { addressOf } from './remote-hosts.js';
 
 /** Nodes join a cluster that is there, or leave it. */
@@ -48,17 +52,18 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   const root = readCorosync(context);
   const members = membersOf(root);
   const { name } = typed;
+  startTimeoutSeconds(context);
   const node = typed.addresses.length > 0 ? typed : { name, addresses: [addressOf(context, name)] };
   const existing = members.find((member) => member.name === name);
   if (existing) {
     const isSame = [...existing.addresses.values()].join() === node.addresses.join();
     if (isSame && (await ifReachable(isHalfAdded(context, root, name)))) return admit(context, root, name, words);
-    reports.error(`Node names ${listed([name])} are already used by existing nodes; please, use other names`);
   }
-  const used = node.addresses.filter((address) =>
-    members.some((each) => [...each.addresses.values()].includes(address)),
-  );
-  for (const address of used) {
+  // The CIB adds the remote and guest nodes.
+  const taken = await namesAndAddresses(context, (await localCib(context)) ?? new Element('cib'));
+  if (taken.names.has(name))
+    reports.error(`Node names ${listed([name])} are already used by existing nodes; please, use other names`);
+  for (const address of node.addresses.filter((each) => taken.addresses.has(each))) {
     reports.error(`Node address '${address}' is already used by existing nodes; please, use other address`);
   }
   const links = [...(members[0]?.addresses.keys() ?? [])];
@@ -70,6 +75,12 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   const version = optionOf(root, 'totem', 'ip_version');
   const transport = new Map(version === undefined ? [] : [['ip_version', version]]);
   await checkNodes(context, { nodes: [node], type: transportOf(root), transport });
+  reports.check();
+  for (const [at, link] of links.entries()) {
+    const address = node.addresses[at] as string;
+    const family = members.map(({ addresses }) => isIP(addresses.get(link) ?? '')).find(Boolean);
+    if (family && isIP(address) && isIP(address) !== family) reports.error(wrongFamily(address, link, `IPv${family}`));
+  }
   reports.check();
   insertNode(root, name, node.addresses);
   updateVotes(root, 'minimal');
@@ -164,7 +175,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
   }
   const breaker = deviceOf(root)?.options.get('tie_breaker');
   for (const { name = '', id } of membersOf(root)) {
-    if (names.includes(name) && id === breaker) {
+    if (names.includes(name) && id !== undefined && id === breaker) {
       reports.error(
         `Node '${name}' with id '${id}' is used as a tie breaker for a qdevice and therefore cannot be removed`,
       );

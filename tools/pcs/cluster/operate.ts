@@ -13,6 +13,7 @@ import { PATHS } from '../../../lib/pcsd/host.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { waitSeconds } from '../cli/wait.js';
 import { membersOf } from '../corosync/facts.js';
 import { hasConfiguration, localNodeNames, pathOf, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
@@ -24,7 +25,6 @@ import { labOf } from '../pcsd/lab.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
 import { localRunner } from '../system/services.js';
 import { runTool } from '../system/tool.js';
-import { secondsIn } from '../validation/values.js';
 import { joinState, type NodeQueries } from './joined.js';
 
 /** `pcs cluster start`, `stop` and the like: on this host, on those that are named, or on all. */
@@ -62,13 +62,18 @@ function ownName(context: PcsContext): string {
 
 export async function start(words: readonly string[], context: PcsContext): Promise<void> {
   const targets = { ...targetsIn(words, context), takesLock: false };
+  startTimeoutSeconds(context);
   const fanout = reporting(context, { success: 'Starting Cluster...', failure: 'unable to start all nodes' });
   await changeHosts(context, 'start', targets, (engine) => [startStep(engine, targets.nodes, fanout)]);
   await untilStarted(context, targets);
 }
 
-/** Milliseconds between two questions whether nodes have started, and seconds until that is given up. */
-const [PAUSE, LONGEST] = [1000, 900];
+const POLL_INTERVAL_MS = 1000;
+const START_TIMEOUT_SECONDS = 900;
+
+/** The timeout of --wait. @throws Refused if it is invalid, so commands call this before they change anything */
+export const startTimeoutSeconds = (context: PcsContext): number =>
+  context.value('wait') ? waitSeconds(context) : START_TIMEOUT_SECONDS;
 
 function nodeQueries(context: PcsContext, isDirect = false): NodeQueries {
   const engine = pcsdEngine(context, isDirect);
@@ -83,9 +88,7 @@ export async function untilStarted(context: PcsContext, { nodes, isDirect }: Tar
   if (!context.has('wait') || context.has('dry-run')) return;
   const queries = nodeQueries(context, isDirect);
   const { reports, world } = context;
-  const given = context.value('wait') ?? '';
-  const seconds = given === '' ? LONGEST : secondsIn(given);
-  if (seconds === undefined) throw new Refused(`'${given}' is not a valid number of seconds to wait`);
+  const seconds = startTimeoutSeconds(context);
   reports.info('Waiting for node(s) to start...');
   const end = world.now().getTime() + seconds * 1000;
   const local = localNodeNames(context);
@@ -104,7 +107,7 @@ export async function untilStarted(context: PcsContext, { nodes, isDirect }: Tar
     }
     if (waiting.length === 0) return;
     if (world.now().getTime() >= end) throw new Refused(`unable to verify all nodes have started: ${listed(waiting)}`);
-    await new Promise((resolve) => setTimeout(resolve, PAUSE));
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }
 
@@ -193,7 +196,8 @@ export async function killCluster(words: readonly string[], context: PcsContext)
   // Its host has other nodes.
   const lab = labOf(context);
   if (lab) return killPrograms(lab.nodeDirectory(ownName(context)), DAEMONS);
-  await localRunner(context).run(undefined, ['killall', '-9', ...DAEMONS]);
+  const { status, stderr } = await localRunner(context).run(undefined, ['killall', '-9', ...DAEMONS]);
+  if (status > 1) throw new Refused(`Unable to run killall: ${stderr.trim()}`);
 }
 
 /** `pcs cluster corosync`: the configuration of a node, as it is. */

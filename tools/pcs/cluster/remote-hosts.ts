@@ -4,8 +4,9 @@ import { PATHS } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { demand } from '../pcsd/client.js';
 import { sendFiles } from '../pcsd/files.js';
-import { knownAddress } from '../pcsd/known.js';
+import { isKnown, knownAddress } from '../pcsd/known.js';
 import { placeOf } from '../system/settings.js';
+import { checkHosts } from './host-checks.js';
 
 /** Hosts that become remote or guest nodes, or stop being that. */
 
@@ -36,6 +37,8 @@ export async function prepareHost(context: PcsContext, name: string): Promise<vo
     );
     return;
   }
+  const hosts = await reachableHosts(context, [name]);
+  await checkHosts(context, hosts, ['pacemaker_remote']);
   const place = placeOf(context.env, 'pacemaker_authkey_file', PATHS.pacemakerKey);
   const key = existsSync(place) ? readFileSync(place) : randomBytes(KEY_BYTES);
   const { nodeNames } = await import('../corosync/save.js');
@@ -43,8 +46,9 @@ export async function prepareHost(context: PcsContext, name: string): Promise<vo
   const file = { type: 'pcmk_remote_authkey', data: key.toString('base64'), rewrite_existing: true };
   // A key that is new is new to the cluster, too.
   const others = existsSync(place) ? [] : nodeNames(readCorosync(context));
-  await sendFiles(context, [...others, name], { 'pacemaker authkey': file });
-  await services(context, [name], ['enable', 'start']);
+  const recipients = [...others, ...hosts];
+  if (recipients.length > 0) await sendFiles(context, recipients, { 'pacemaker authkey': file });
+  await services(context, hosts, ['enable', 'start']);
 }
 
 /** Stop pacemaker_remote on hosts, and take the key from them. */
@@ -60,10 +64,24 @@ export async function releaseHosts(context: PcsContext, names: readonly string[]
     );
     return;
   }
-  await services(context, names, ['stop', 'disable']);
+  const hosts = await reachableHosts(context, names);
+  await services(context, hosts, ['stop', 'disable']);
   const files = { 'pacemaker_remote authkey': { type: 'pcmk_remote_authkey' } };
-  await demand(context, names, 'remove_file', { data_json: JSON.stringify(files) });
+  await demand(context, hosts, 'remove_file', { data_json: JSON.stringify(files) });
   reports.check();
+}
+
+/** --skip-offline also skips hosts that are not authenticated: a remote node need not run pcsd at all. */
+async function reachableHosts(context: PcsContext, names: readonly string[]): Promise<string[]> {
+  const unknown = names.filter((name) => context.has('skip-offline') && !isKnown(context, name));
+  for (const name of unknown) context.reports.warning(`Host '${name}' is not known to pcs, and is skipped`);
+  const online = await demand(
+    context,
+    names.filter((name) => !unknown.includes(name)),
+    'check_auth',
+  );
+  context.reports.check();
+  return [...online.keys()];
 }
 
 async function services(context: PcsContext, names: readonly string[], commands: readonly string[]): Promise<void> {

@@ -166,14 +166,22 @@ export async function removeGuest(words: readonly string[], context: PcsContext)
 }
 
 /** What the cluster remembers of nodes. */
-async function forget(context: PcsContext, names: readonly string[]): Promise<void> {
+async function forget(
+  context: PcsContext,
+  names: readonly string[],
+  severity: 'warning' | 'error' = 'warning',
+): Promise<void> {
   if (!context.isLive) {
     context.reports.warning(
       `Skipping removal of ${plural(names, 'node')} ${listed(names)} from pacemaker because the command does not run on a live cluster`,
     );
     return;
   }
-  for (const name of names) await runTool(context, 'crm_node', ['--force', '--remove', name]);
+  for (const name of names) {
+    const { status, complaints } = await runTool(context, 'crm_node', ['--force', '--remove', name]);
+    if (status !== 0)
+      context.reports[severity](`Unable to remove node(s) '${name}' from pacemaker: ${complaints.trim()}`);
+  }
 }
 
 /** `pcs cluster node clear`: forget a node that is gone. */
@@ -187,5 +195,6 @@ export async function clearNode(words: readonly string[], context: PcsContext): 
     );
   }
   context.reports.check();
-  await forget(context, [name]);
+  await forget(context, [name], 'error');
+  context.reports.check();
 }

@@ -12,7 +12,8 @@ import { setOptions } from '../corosync/edit.js';
 import { memberSections, membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { type ChangeNeeds, isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
-import { checkClusterName } from './check.js';
+import { isFenceDevice } from '../stonith/find.js';
+import { checkClusterName, checkNodeName } from './check.js';
 
 /** `pcs cluster rename` */
 export async function renameCluster(words: readonly string[], context: PcsContext): Promise<void> {
@@ -32,8 +33,9 @@ function namesIn(words: readonly string[], { reports }: PcsContext): readonly [s
   if (before === undefined || after === undefined || words.length > 2) throw new CommandLineError();
   if (before === after) {
     reports.error(`Unable to rename node '${before}': new name is the same as the current name`);
-    reports.check();
   }
+  checkNodeName(reports, after);
+  reports.check();
   return [before, after];
 }
 
@@ -179,7 +181,7 @@ function hostOptions(all: readonly Element[], before: string, after: string): Me
     pcmk_host_map: inMap,
     pcmk_delay_base: inMap,
   };
-  const devices = all.filter((element) => element.name === 'primitive' && element.get('class') === 'stonith');
+  const devices = all.filter(isFenceDevice);
   return Object.entries(forms).flatMap(([name, form]) =>
     devices.flatMap((device) =>
       device

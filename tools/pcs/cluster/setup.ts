@@ -12,6 +12,7 @@ import { labOf } from '../pcsd/lab.js';
 import { checkNewCluster } from './check.js';
 import { setUpHosts } from './live.js';
 import { type NewCluster, newClusterIn, newConfiguration } from './new.js';
+import { startTimeoutSeconds } from './operate.js';
 
 const LIVE: readonly OptionName[] = ['wait', 'start', 'enable', 'no-keys-sync'];
 const LOGS = '/var/log/cluster';
@@ -30,6 +31,7 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
   if (!isFile && labOf(context)) {
     throw new Refused("Lab nodes already form a cluster: 'crm lab up' starts it, 'crm lab add' adds a node");
   }
+  startTimeoutSeconds(context);
   const cluster = withAddresses(context, newClusterIn(words));
   await checkNewCluster(context, cluster);
   context.reports.check();
@@ -50,7 +52,7 @@ function withAddresses(context: PcsContext, cluster: NewCluster): NewCluster {
   const { known_hosts } = readKnownHosts(context);
   const nodes = cluster.nodes.map((node) => {
     if (node.addresses.length > 0) return node;
-    const address = known_hosts[node.name]?.dest_list[0]?.addr ?? node.name;
+    const address = known_hosts[node.name]?.dest_list?.[0]?.addr ?? node.name;
     context.reports.info(`No addresses specified for host '${node.name}', using '${address}'`);
     return { ...node, addresses: [address] };
   });

@@ -1,9 +1,10 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument, sectionsIn, valueIn } from '../../../lib/corosync/document.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { reasonOf } from '../corosync/file.js';
 import { placeOf } from '../system/settings.js';
 
 /** Users and groups that may speak to Corosync: a file for each in uidgid.d, see corosync.conf(5). */
@@ -18,6 +19,7 @@ function permissions(directory: string): ReadonlyMap<string, Permission> {
   if (!existsSync(directory)) return new Map();
   return new Map(
     readdirSync(directory).flatMap((file) => {
+      if (!statSync(join(directory, file), { throwIfNoEntry: false })?.isFile()) return [];
       const [section] = sectionsIn(parseDocument(readFileSync(join(directory, file), 'utf8'), file), 'uidgid');
       const [uid, gid] = section ? [valueIn(section, 'uid') ?? '', valueIn(section, 'gid') ?? ''] : ['', ''];
       return uid === '' && gid === '' ? [] : [[file, { uid, gid }] as const];
@@ -28,6 +30,15 @@ function permissions(directory: string): ReadonlyMap<string, Permission> {
 /** `pcs cluster uidgid [add|remove uid=… gid=…]` */
 export function uidgid(words: readonly string[], context: PcsContext): Answer | undefined {
   const directory = directoryOf(context);
+  try {
+    return listOrChange(words, context, directory);
+  } catch (error) {
+    const { path } = error as NodeJS.ErrnoException;
+    throw path === undefined ? error : new Refused(`Unable to access the uidgid files: ${reasonOf(error, path)}`);
+  }
+}
+
+function listOrChange(words: readonly string[], context: PcsContext, directory: string): Answer | undefined {
   const found = permissions(directory);
   const [verb, ...options] = words;
   if (verb === undefined) {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
-import { parseDocument, type Section, valuesIn } from '../../../lib/corosync/document.js';
+import { parseDocument, type Section } from '../../../lib/corosync/document.js';
 import { Baseline } from '../../../lib/hosts/baseline.js';
 import { configurationFile } from '../../../lib/hosts/corosync/file.js';
 import { readWhole } from '../../../lib/os/fs/read.js';
@@ -118,7 +118,10 @@ function problemOf(line: string): string {
 /** The text that pcs writes: values first, then sections, an empty line between them; comments are left out. */
 export function layout(section: Section, depth = 0): string {
   const indent = '    '.repeat(depth);
-  const values = [...valuesIn(section)].map(([key, value]) => `${indent}${key}: ${value}\n`).join('');
+  // A key may be repeated, such as `uid` in `uidgid`.
+  const values = section.entries
+    .map((entry) => (entry.kind === 'pair' ? `${indent}${entry.key}: ${entry.value}\n` : ''))
+    .join('');
   const sections = section.entries.flatMap((entry) =>
     entry.kind === 'section' ? [`${indent}${entry.name} {\n${layout(entry, depth + 1)}${indent}}\n`] : [],
   );

@@ -8,7 +8,7 @@ import { writeDurably } from '../../../lib/os/fs/write.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { listed, plural } from '../output/text.js';
-import { demand } from '../pcsd/client.js';
+import { demand, requireAnyHost } from '../pcsd/client.js';
 import { changeHosts, pcsdEngine } from '../pcsd/engine.js';
 import { isKnown } from '../pcsd/known.js';
 import { checkSkipped } from '../quorum/skipped.js';
@@ -56,6 +56,7 @@ export async function readyNodes(context: PcsContext, root: Section, stopped = f
   const names = nodeNames(root);
   const online = await demand(context, names, stopped ? 'status' : 'check_auth', stopped ? { version: '2' } : {});
   reports.check();
+  requireAnyHost(online.size);
   if (stopped) {
     const running = [...online].filter(([, body]) => isRunning(body)).map(([name]) => name);
     if (running.length > 0) {

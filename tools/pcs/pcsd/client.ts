@@ -84,7 +84,14 @@ export async function demand(
 export async function onlineNodes(context: PcsContext, names: readonly string[]): Promise<string[]> {
   const online = await demand(context, names, 'check_auth', { check_auth_only: '1' });
   context.reports.check();
+  requireAnyHost(online.size);
   return [...online.keys()];
+}
+
+/** @throws Refused if --skip-offline has left no host to change */
+export function requireAnyHost(count: number): void {
+  if (count > 0) return;
+  throw new Refused('Unable to perform operation on any available node/host, therefore it is not possible to continue');
 }
 
 interface ApiAnswer {

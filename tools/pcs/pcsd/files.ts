@@ -1,7 +1,7 @@
 import { problemOf } from '../../../lib/clients/pcsd/request.js';
 import type { PcsContext } from '../cli/context.js';
 import { listed } from '../output/text.js';
-import { askHosts, demand } from './client.js';
+import { askHosts, demand, requireAnyHost } from './client.js';
 
 /**
  * Distributes files in two phases: all hosts stage them, then all install them. A failure in the first phase changes no
@@ -41,6 +41,7 @@ export async function distribute(context: PcsContext, names: readonly string[], 
   }
   if (reports.failed) await demand(context, ready, 'discard_files', form);
   reports.check();
+  if (names.length > 0) requireAnyHost(ready.length + older.length);
   const installed = [
     ...(await demand(context, ready, 'take_files', form)),
     ...(await demand(context, older, 'put_file', form)),

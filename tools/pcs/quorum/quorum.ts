@@ -71,8 +71,8 @@ export function checkQuorumOptions(
   if (conflicting.length > 0) {
     reports.error(`These options cannot be set when the cluster uses a quorum device: ${listed(conflicting)}`);
   }
-  const window = options.get('last_man_standing_window') ?? '0';
-  const isLastManStanding = (options.get('last_man_standing') ?? current.get('last_man_standing') ?? '0') !== '0';
+  const window = options.get('last_man_standing_window') || '0';
+  const isLastManStanding = ((options.get('last_man_standing') ?? current.get('last_man_standing')) || '0') !== '0';
   if (window !== '0' && !isLastManStanding) {
     reports.error(
       "If quorum option 'last_man_standing_window' is enabled, quorum option 'last_man_standing' must be enabled as well",

@@ -48,9 +48,13 @@ export async function unblock(words: readonly string[], context: PcsContext): Pr
 async function missingNodes(context: PcsContext): Promise<string[]> {
   const { output } = await runTool(context, 'corosync-cmapctl', []);
   const joined = new Set([...output.matchAll(/^runtime\.members\.(\d+)\.status .*= joined$/gm)].map(([, id]) => id));
-  // Otherwise this node would be confirmed as fenced too.
+  // Without these checks, a running node would be confirmed as fenced too.
   if (joined.size === 0) throw new Refused('unable to check quorum status');
-  return membersOf(readCorosync(context)).flatMap(({ name, id }) => (name === undefined || joined.has(id) ? [] : name));
+  const members = membersOf(readCorosync(context));
+  const unlisted = [...joined].find((id) => !members.some((member) => member.id === id));
+  if (unlisted !== undefined)
+    throw new Refused(`unable to identify the missing nodes: member '${unlisted}' has no nodeid in corosync.conf`);
+  return members.flatMap(({ name, id }) => (name === undefined || joined.has(id) ? [] : name));
 }
 
 /** The cluster looks at its nodes anew when a property changes: one is changed, and changed back. */

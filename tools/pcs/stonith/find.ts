@@ -1,4 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { templateOf } from '../../../lib/hosts/steps/cib.js';
 import { Refused } from '../cli/errors.js';
 import { findResources } from '../resource/find.js';
 
@@ -8,7 +9,11 @@ import { findResources } from '../resource/find.js';
  * @throws Refused if one is named
  */
 export function refuseResources(cib: Element, ids: readonly string[], instead?: string): void {
-  if (findResources(cib, ids).every((resource) => resource.get('class') === 'stonith')) return;
+  if (findResources(cib, ids).every(isFenceDevice)) return;
   const hint = instead === undefined ? '' : ` Please use '${instead}' instead.`;
   throw new Refused(`This command does not accept resources.${hint}`);
 }
+
+/** Also true for the template of a fence device. */
+export const isFenceDevice = (element: Element | undefined): boolean =>
+  element !== undefined && (templateOf(element) ?? element).get('class') === 'stonith';

@@ -10,7 +10,7 @@ import { nodeNames } from '../node/names.js';
 import { idProblems, missingOptions, taken, wrongValue } from '../output/messages.js';
 import { listed } from '../output/text.js';
 import { isInteger } from '../validation/values.js';
-import { refuseResources } from './find.js';
+import { isFenceDevice, refuseResources } from './find.js';
 import { levelCommands, levelLines, levelsData } from './topology.js';
 
 /** Whom a level is about: attributes of its element. */
@@ -61,7 +61,7 @@ function checkDevices({ reports }: PcsContext, cib: Element, devices: readonly s
   const unknown = devices.filter((id) => {
     const problems = idProblems(id, 'device id');
     for (const problem of problems) reports.error(problem);
-    return problems.length === 0 && findElement(cib, id)?.get('class') !== 'stonith';
+    return problems.length === 0 && !isFenceDevice(findElement(cib, id));
   });
   if (unknown.length === 0) return;
   const text = `Stonith resource(s) ${listed(unknown)} do not exist`;
@@ -165,25 +165,31 @@ const remove: PcsCommand = {
   options: ['f'],
   async run([index, ...words], context) {
     if (index === undefined) throw new CommandLineError();
+    if (index === '') throw new CommandLineError('level cannot be empty, use 1..9');
     await removeLevels(context, { index, ...limitsIn(words) });
   },
 };
+
+/** @throws Refused if a level names a device or a node that does not exist */
+export async function verifyLevels(context: PcsContext): Promise<void> {
+  const { reports } = context;
+  const { cib } = await context.workspace();
+  const levels = levelsIn(cib);
+  const devices = new Set(levels.flatMap((level) => (level.get('devices') ?? '').split(',')));
+  if (devices.size > 0) checkDevices(context, cib, [...devices].sort(), false);
+  const nodes = nodeNames(cib);
+  for (const node of [...new Set(levels.flatMap((level) => level.get('target') ?? []))].sort()) {
+    if (!nodes.has(node)) reports.error(missingNode(node));
+  }
+  reports.check();
+}
 
 const verify: PcsCommand = {
   help: 'Check that all nodes and devices in fencing levels exist.',
   options: ['f'],
   async run(words, context) {
     if (words.length > 0) throw new CommandLineError();
-    const { reports } = context;
-    const { cib } = await context.workspace();
-    const levels = levelsIn(cib);
-    const devices = new Set(levels.flatMap((level) => (level.get('devices') ?? '').split(',')));
-    if (devices.size > 0) checkDevices(context, cib, [...devices].sort(), false);
-    const nodes = nodeNames(cib);
-    for (const node of [...new Set(levels.flatMap((level) => level.get('target') ?? []))].sort()) {
-      if (!nodes.has(node)) reports.error(missingNode(node));
-    }
-    reports.check();
+    await verifyLevels(context);
   },
 };
 

@@ -15,6 +15,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair, pairs } from '../cli/words.js';
 import { setQuorumOptions } from '../corosync/edit.js';
 import { layout, readCorosync } from '../corosync/file.js';
+import { checkText } from '../corosync/options.js';
 import { isAnyNodeBehind, nodeNames, readyNodes } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { liveCib } from '../pcsd/cib.js';
@@ -108,6 +109,7 @@ function checkWanted({ reports }: PcsContext, names: readonly string[], { watchd
   const own = OWN.filter((name) => options.has(name));
   if (own.length > 0) reports.error(`Cannot set ${listed(own)}: derived from the other options`);
   checkNames(reports, new Map([...options].filter(([name]) => !OWN.includes(name))), OPTIONS, { forceable: true });
+  for (const [name, value] of options) checkText(reports, name, value);
   checkValue(reports, options, 'SBD_WATCHDOG_TIMEOUT', COUNT);
   checkValue(reports, options, 'SBD_TIMEOUT_ACTION', oneOf(ACTIONS), { forceable: true });
   reports.check();

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { byCharacters } from '../output/text.js';
+import { byCharacters, shellWord } from '../output/text.js';
 
 /** Fencing levels in the form that JSON output has. */
 
@@ -87,7 +87,7 @@ export function levelLines({ target_node, target_regex, target_attribute }: Topo
 /** Commands that make the same levels. */
 export function levelCommands({ target_node, target_regex, target_attribute }: Topology): string[] {
   const command = ({ id, index, devices }: Level, target: string): string =>
-    `pcs stonith level add --force -- ${index} ${target} ${devices.join(' ')} id=${id}`;
+    `pcs stonith level add --force -- ${index} ${shellWord(target)} ${devices.join(' ')} id=${id}`;
   return [
     ...target_node.map((level) => command(level, level.target)),
     ...target_regex.map((level) => command(level, `regexp%${level.target_pattern}`)),

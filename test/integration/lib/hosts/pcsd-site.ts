@@ -6,7 +6,7 @@ import type { Form, Reply } from '../../../../lib/clients/pcsd/request.js';
 import { PATHS, type PcsdHost } from '../../../../lib/pcsd/host.js';
 import { carryOut, type Route } from '../../../../lib/pcsd/routes/route.js';
 import { ROUTES } from '../../../../lib/pcsd/routes/table.js';
-import type { Ran } from '../../../harness/invoke.js';
+import type { Ran, World } from '../../../harness/invoke.js';
 import { pcs } from '../../../harness/pcs.js';
 import { contentOf, type FakeNode, filesIn } from '../../../lib/hosts/fake.js';
 import { FIVE_NAMES, Site } from '../../../lib/hosts/site.js';
@@ -28,9 +28,11 @@ export class PcsdSite extends Site {
   intercept: (action: string, node: string) => Reply | undefined = () => undefined;
   /** Makes the connection of `pcs` to the CIB fail. */
   cibError: CibError | undefined;
+  /** The timeouts of the requests so far, in seconds. */
+  readonly timeouts = new Set<number | undefined>();
   private queue: Promise<unknown> = Promise.resolve();
 
-  async pcs(line: string): Promise<Ran> {
+  async pcs(line: string, world: World = {}): Promise<Ran> {
     const { conf, votes, node } = this.shell;
     const file = (name: string, text: string): string => {
       const path = join(dirname(conf), name);
@@ -50,10 +52,12 @@ export class PcsdSite extends Site {
       'PCS_SETTINGS_corosync-cfgtool_exec': '/bin/true',
     };
     return pcs(line, {
+      ...world,
       cibError: this.cibError,
-      env,
+      env: { ...env, ...world.env },
       pcsdHost: this.hostOf(node('host')),
-      askPcsd: ({ addr }, action, form) => {
+      askPcsd: ({ addr }, action, form, options) => {
+        this.timeouts.add(options?.seconds);
         const reply = this.queue.then(() => this.answer(node(addr), action, form));
         this.queue = reply.catch(() => {});
         return reply;

@@ -1,4 +1,4 @@
-/** Archives: of what this host knows, and of what makes it a node. */
+/** Archives: cluster reports and configuration backups. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -18,7 +18,8 @@ t.test('pcs cluster report', { skip }, async (t) => {
   t.match(await pcs(`cluster report ${name}`, world), { code: 1, stderr: /already exists, use --overwrite/ });
   t.match(await pcs(`cluster report ${name} --from 1H --to 2H --overwrite`, world), { code: 1 });
   t.equal(readFileSync(`${name}.tar.bz2`, 'utf8'), 'old');
-  const { code, stderr } = await pcs(`cluster report ${name} --from 1M --overwrite`, world);
+  t.match(await pcs(`cluster report ${name} --from 1M --overwrite`, world), { code: 0 });
+  const { code, stderr } = await pcs(`cluster report ${name} --from 2M --to 1M --force`, world);
   t.equal(code, 0, stderr);
   const { stdout } = spawnSync('tar', ['-tjf', `${name}.tar.bz2`], { encoding: 'utf8' });
   t.match(stdout, `case/${hostname()}/cib.xml`);
@@ -45,6 +46,16 @@ t.test('pcs config backup', { skip }, async (t) => {
   t.match(await pcs(`config backup ${at('new')}`, { env }), { code: 0, stderr: '' });
   const { stdout } = spawnSync('tar', ['-tjf', at('new.tar.bz2')], { encoding: 'utf8' });
   t.equal(stdout, 'version.txt\ncib.xml\ncorosync.conf\nuidgid.d/\nuidgid.d/a\n');
+
+  t.match(await pcs(`config backup ${at('old')} --force`, { env }), { code: 0 });
+  writeFileSync(at('corosync.conf'), 'damaged');
+  // As a lab node, the command needs neither systemd nor the hacluster account.
+  const node = { env: { ...env, METRONOME_DIR: directory, METRONOME_NODE: 'n1' } };
+  t.match(await pcs(`config restore ${at('old.tar.bz2')} --local --request-timeout=60`, node), {
+    code: 0,
+    stderr: /^$/,
+  });
+  t.equal(readFileSync(at('corosync.conf'), 'utf8'), 'totem {}');
 });
 
 t.test('pcs cluster config calls a node without a name by its address', async (t) => {

@@ -1,0 +1,62 @@
+import type { PcsContext } from '../cli/context.js';
+import { listed, plural } from '../output/text.js';
+import { demand } from '../pcsd/client.js';
+
+interface HostInfo {
+  readonly services: Readonly<
+    Record<string, { readonly installed: boolean; readonly running: boolean; readonly version: string | null }>
+  >;
+  readonly cluster_configuration_exists: boolean;
+}
+
+const NEEDED = ['pacemaker', 'corosync'];
+
+/** Report hosts that lack a service, or belong to a cluster already. */
+export async function checkHosts(context: PcsContext, names: readonly string[], required = NEEDED): Promise<void> {
+  const { reports } = context;
+  const infos = [...(await demand(context, names, 'check_host'))].map(
+    ([name, body]) => [name, JSON.parse(body) as HostInfo] as const,
+  );
+  let isTaken = false;
+  for (const [name, { services, cluster_configuration_exists: isConfigured }] of infos) {
+    const missing = required.filter((service) => !services[service]?.installed);
+    if (missing.length > 0) reports.error(`${name}: Required cluster services not installed: ${listed(missing)}`);
+    const running = [...NEEDED, 'pacemaker_remote'].filter((service) => services[service]?.running);
+    if (running.length > 0) {
+      const [those, are] = [plural(running, 'service'), plural(running, 'is')];
+      reports.objection(
+        `${name}: The host seems to be in a cluster already as the following ${those} ${are} found to be running: ${listed(running)}. If the host is not part of a cluster, stop the ${those} and retry`,
+      );
+    }
+    if (isConfigured) {
+      reports.objection(
+        `${name}: The host seems to be in a cluster already as cluster configuration files have been found on the host`,
+      );
+    }
+    isTaken ||= running.length > 0 || isConfigured;
+  }
+  checkVersions(context, infos);
+  if (isTaken && !context.has('force')) {
+    reports.error(
+      'Some nodes are already in a cluster. Enforcing this will destroy existing cluster on those nodes. You should remove the nodes from their clusters instead to keep the clusters working properly',
+    );
+  }
+  reports.check();
+}
+
+function checkVersions({ reports }: PcsContext, infos: readonly (readonly [string, HostInfo])[]): void {
+  for (const service of [...NEEDED, 'pcsd']) {
+    const hosts = new Map<string, string[]>();
+    for (const [name, { services }] of infos) {
+      const version = services[service]?.version ?? 'None';
+      hosts.set(version, [...(hosts.get(version) ?? []), name]);
+    }
+    if (hosts.size < 2) continue;
+    const parts = [...hosts]
+      .sort(([, a], [, b]) => b.length - a.length)
+      .map(
+        ([version, names]) => `${plural(names, 'host')} ${listed(names)} ${plural(names, 'has')} version ${version}`,
+      );
+    reports.error([`Hosts do not have the same version of '${service}'`, ...parts].join('; '));
+  }
+}
