@@ -36,8 +36,10 @@ export async function basicChecks(
     const { node, error } = result;
     return [{ node, check: 'reachable', state: 'error', text: reasonOn(node, error) }];
   });
-  const sums = new Map(results.flatMap((result) => (result.ok ? [[result.node, result.value.digest] as const] : [])));
-  return [...checks, ...sameEverywhere(sums, configurationFile(context.env))];
+  const digests = new Map(
+    results.flatMap((result) => (result.ok ? [[result.node, result.value.digest] as const] : [])),
+  );
+  return [...checks, ...compareDigests(digests, configurationFile(context.env))];
 }
 
 export async function basicFacts(context: SetupContext, host: Host, node: string, fix: boolean): Promise<BasicFacts> {
@@ -73,14 +75,14 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
   return { checks, digest: content && createHash('sha1').update(content).digest('hex') };
 }
 
-function sameEverywhere(sums: ReadonlyMap<string, string | undefined>, path: string): HealthFinding[] {
-  if (sums.size < 2) return [];
-  const same = new Set(sums.values()).size === 1;
+function compareDigests(digests: ReadonlyMap<string, string | undefined>, path: string): HealthFinding[] {
+  if (digests.size < 2) return [];
+  const same = new Set(digests.values()).size === 1;
   const text = same ? `${path} is the same on all nodes` : `${path} differs between nodes: see \`corosync diff\``;
   return [{ check: 'corosync.conf', state: same ? 'ok' : 'error', text }];
 }
 
-/** What `crm_verify` finds. Only errors make a configuration unusable; a deprecation is a warning. */
+/** The findings of `crm_verify`. Only errors make a configuration unusable; a deprecation is a warning. */
 export async function verifyConfiguration(context: SetupContext): Promise<HealthFinding[]> {
   const found = new Map<string, Severity>();
   const notices: string[] = [];
@@ -101,7 +103,7 @@ export async function verifyConfiguration(context: SetupContext): Promise<Health
     });
     if (verdict === 'valid') found.set('the configuration is valid', 'ok');
     else for (const text of notices) found.set(text, 'warning');
-    // It follows errors of every kind.
+    // This summary follows any error, so it adds nothing to a specific one.
     if ([...found.values()].filter((state) => state === 'error').length > 1) found.delete(FAILED_VALIDATION);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

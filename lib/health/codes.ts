@@ -77,9 +77,9 @@ export interface HealthFinding {
   readonly resource?: string;
   /** A shell command line that clears the finding. */
   readonly fix?: string | undefined;
-  /** Where no command can know the remedy: one that helps to find it. */
+  /** A diagnostic command, for findings that have no automatic fix. */
   readonly inspect?: string | undefined;
-  /** Of `not-checked`: the caller chose to leave the check out. */
+  /** For `not-checked`: the caller chose to skip the check. */
   readonly requested?: boolean;
   readonly downtime?: Downtime;
 }

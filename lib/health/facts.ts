@@ -31,7 +31,7 @@ export interface MembershipFacts {
   readonly essential: readonly string[];
   /** Absent if the node runs an older build. */
   readonly votes?: QuorumVotes | undefined;
-  /** Those of corosync.conf. Absent on an older build. */
+  /** The votes in corosync.conf. Absent on an older build. */
   readonly configuredVotes?: QuorumVotes | undefined;
   readonly twoNode: boolean;
   /** Corosync has one link between the nodes; absent on the embedded engine, which cannot have more. */
@@ -81,7 +81,7 @@ export interface AgentFacts {
   /** `class:provider:type` or `class:type`. */
   readonly agent: string;
   readonly state: 'installed' | 'missing' | 'masked' | 'enabled';
-  /** Of the agent's file, if that is a script. */
+  /** Digest of the agent's file, if that is a script. */
   readonly digest?: string | undefined;
 }
 

@@ -66,7 +66,7 @@ export async function healthReport(context: SetupContext, given: HealthRequest):
   ];
 }
 
-/** What this node answers when another one runs the check. */
+/** This node's facts, for a health check that runs on another node. */
 export async function ownFacts(context: SetupContext, node: string, isDrill: boolean): Promise<NodeFacts> {
   const obstacle = await whyNoFacts(context);
   if (obstacle !== undefined) throw new CibError('EACCES', `Cannot collect facts: ${obstacle}`);

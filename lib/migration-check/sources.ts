@@ -26,7 +26,7 @@ export interface Source {
   /** A report may mask secrets. */
   readonly isReport: boolean;
   readonly inputs: readonly SavedInput[];
-  /** About the hosts. */
+  /** Findings about the hosts. */
   readonly findings: readonly Finding[];
 }
 

@@ -28,7 +28,7 @@ export async function attempt<Value>(operation: Promise<Value>): Promise<Value |
 
 export class ClusterAccess {
   /** The node that answered last; at first this one. */
-  private witness: Host;
+  private contactNode: Host;
   private members: readonly string[];
 
   constructor(private readonly setup: Setup) {
@@ -41,7 +41,7 @@ export class ClusterAccess {
    */
   async read(): Promise<Cluster | undefined> {
     let best: { host: Host; cib: Element } | undefined;
-    for (const host of new Set([this.witness, ...this.members])) {
+    for (const host of new Set([this.contactNode, ...this.members])) {
       const cib = await attempt(must(this.setup, host, ['cibadmin', '--query']).then((text) => parseXml(text)));
       if (!cib?.get('dc-uuid')) continue;
       const isQuorate = ['1', 'true'].includes(cib.get('have-quorum') ?? '');
@@ -50,7 +50,7 @@ export class ClusterAccess {
     }
     if (!best) return undefined;
     const cluster = await scheduleConfigured(best.cib, this.setup.context.now().getTime());
-    this.witness = best.host;
+    this.contactNode = best.host;
     this.members = membersOf(cluster).map(({ name }) => name);
     return cluster;
   }
@@ -60,7 +60,7 @@ export class ClusterAccess {
    * @throws CibError unless Corosync runs on the node that answered last
    */
   async votes(cluster: Cluster): Promise<{ essential: string[]; withoutDeviceVote: string[] }> {
-    const view = await viewOf(this.setup, this.witness ?? this.setup.context.host);
+    const view = await viewOf(this.setup, this.contactNode ?? this.setup.context.host);
     if (!view) throw new CibError('ENOTCONN', 'Corosync does not report the votes');
     const names = (members: readonly VotingMember[]): string[] =>
       membersOf(cluster).flatMap((node) => (members.some(({ id }) => id === Number(node.id)) ? node.name : []));
@@ -73,19 +73,19 @@ export class ClusterAccess {
 
   async save(record: PatchRecord): Promise<void> {
     const xml = serialize(new Element('crm_config', {}, [recordXml(record)]));
-    await must(this.setup, this.witness, ['cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe'], xml);
+    await must(this.setup, this.contactNode, ['cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe'], xml);
   }
 
   async removeRecord(): Promise<void> {
     const xml = serialize(new Element('cluster_property_set', { id: RECORD }));
-    await must(this.setup, this.witness, ['cibadmin', '--delete', '--scope', 'crm_config', '--xml-text', xml]);
+    await must(this.setup, this.contactNode, ['cibadmin', '--delete', '--scope', 'crm_config', '--xml-text', xml]);
   }
 
   async changeConstraints(change: '--create' | '--delete', constraints: readonly Element[]): Promise<void> {
     for (const constraint of constraints)
       await must(
         this.setup,
-        this.witness,
+        this.contactNode,
         ['cibadmin', change, '--scope', 'constraints', '--xml-pipe'],
         serialize(constraint),
       );
@@ -94,7 +94,7 @@ export class ClusterAccess {
   /** @param value null deletes the attribute */
   async setStandby(node: string, lifetime: 'forever' | 'reboot', value: string | null): Promise<void> {
     const attribute = [`--node=${node}`, `--lifetime=${lifetime}`, '--name=standby'];
-    await must(this.setup, this.witness, ['crm_attribute', ...attribute, value ? `--update=${value}` : '--delete']);
+    await must(this.setup, this.contactNode, ['crm_attribute', ...attribute, value ? `--update=${value}` : '--delete']);
   }
 
   /** @param role null deletes the meta attribute */
@@ -103,6 +103,12 @@ export class ClusterAccess {
       ? ['--set-parameter=target-role', `--parameter-value=${role}`]
       : ['--delete-parameter=target-role'];
     // --force keeps it from changing the group that the resource may be in.
-    await must(this.setup, this.witness, ['crm_resource', `--resource=${resource}`, '--meta', '--force', ...change]);
+    await must(this.setup, this.contactNode, [
+      'crm_resource',
+      `--resource=${resource}`,
+      '--meta',
+      '--force',
+      ...change,
+    ]);
   }
 }

@@ -1,4 +1,4 @@
-/** The services and the power of a node that is patched. */
+/** Controls the services of the node being patched, and reboots it. */
 import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseLeniently } from '../corosync/document.js';
@@ -16,7 +16,7 @@ const REMOTE = 'pacemaker_remote';
 const REBOOT = '[ -z "$METRONOME_DIR$METRONOME_NODE" ] && [ -d /run/systemd/system ] && systemctl reboot';
 const IDENTIFY = 'id -u; uname -n; [ -d /run/systemd/system ]; echo $?; command -v flock && command -v setsid';
 
-/** On loopback, or on machines of their own. */
+/** True for both loopback labs and labs with separate machines. */
 export const runsInLab = ({ env }: SetupContext): boolean =>
   isLab(env) || Boolean(env['METRONOME_LAB'] && env['METRONOME_FENCE_AGENTS']);
 

@@ -14,7 +14,7 @@ const PRELUDE = `directory=${JOB_DIRECTORY}
 [ -z "$METRONOME_DIR" ] || directory=$METRONOME_DIR/cluster-patch
 job=$directory/$1 mark=$METRONOME_DIR/run/cluster-patch-$1`;
 
-/** The job holds its lock while it runs. A boot removes the mark that it leaves. */
+/** The job holds its lock while it runs. Its marker file in /run disappears on reboot. */
 const START = `set -e
 ${PRELUDE}
 id=$2

@@ -23,11 +23,11 @@ export interface HostState {
   readonly job: JobState;
   /** The node has not booted since the command succeeded. */
   readonly awaitsReboot: boolean;
-  /** As by `shutdown -r +1`. The node would leave during another node's turn. */
+  /** For example by `shutdown -r +1`. The node would then leave during another node's turn. */
   readonly isShutdownScheduled?: boolean;
 }
 
-/** Whatever cannot be reached is undefined. */
+/** A field is undefined if its source is unreachable. */
 export interface Observation {
   readonly now: number;
   readonly readiness?: Readiness | undefined;
@@ -55,11 +55,11 @@ export type Effect =
 export interface TurnState {
   readonly node: string;
   readonly isReboot: boolean;
-  /** For each step but the command. */
+  /** Applies to each step except the patch command. */
   readonly timeoutMs: number;
   /** Undefined until the turn begins. */
   readonly former: FormerState | undefined;
-  /** The node is to return without being patched. */
+  /** The node returns to service unpatched. */
   readonly isAborted: boolean;
   readonly failure?: string;
   /** An action is not repeated: the machine waits for its result. */
@@ -68,7 +68,7 @@ export interface TurnState {
   readonly hasRun?: boolean;
   /** When the timeout began. */
   readonly stepSince?: number;
-  /** Since when the present `hold` has been decided without a break. */
+  /** When the current `hold` began. Any other decision resets it. */
   readonly heldSince?: number | undefined;
 }
 
@@ -160,18 +160,18 @@ function decide(state: TurnState, seen: Observation): Decision {
   const { former, isAborted, isReboot } = state;
   if (!former) return check(view);
   const hasSucceeded = typeof host.job === 'object' && host.job.status === 0;
-  if (isAborted) return bringBack(view, former, state);
+  if (isAborted) return returnToService(view, former, state);
   if (hasSucceeded && !(isReboot && host.awaitsReboot)) {
     if (host.isShutdownScheduled) return wait("the scheduled reboot or shutdown ('shutdown -c' cancels it)");
     if (host.stack === 'running' && lacksDeviceVote) return wait("the quorum device's vote");
-    return bringBack(view, former, state);
+    return returnToService(view, former, state);
   }
   // A node that shuts down for its reboot may not report its services truthfully.
   if (state.lastAction === 'reboot') return wait(AWAITED.reboot);
   if (state.lastAction === 'run' && host.job === 'none') return { kind: 'fail', failure: 'the command was killed' };
   if (state.hasRun && typeof host.job === 'object' && !hasSucceeded)
     return { kind: 'fail', failure: `the command failed with exit status ${host.job.status}` };
-  return takeOut(view, former) ?? act(hasSucceeded ? 'reboot' : 'run');
+  return removeFromService(view, former) ?? act(hasSucceeded ? 'reboot' : 'run');
 }
 
 const standbyOf = ({ cluster, node }: View, lifetime: 'forever' | 'reboot'): string | null =>
@@ -205,7 +205,7 @@ function awaitSuccessors({ cluster, node, readiness }: View): Decision | undefin
   return problem ? wait(`the replicas: ${problem}`) : undefined;
 }
 
-/** Ends the ban on promotion once this node's replicas are ready. An aborted turn leaves it otherwise. */
+/** Lifts the ban on promotion once this node's replicas are ready. If they are not, an aborted turn keeps the ban. */
 function liftBans(
   { cluster, node, readiness }: View,
   { baseline }: FormerState,
@@ -223,7 +223,7 @@ function liftBans(
 }
 
 /** Undefined once the node has left the cluster. */
-function takeOut(view: View, { baseline }: FormerState): Decision | undefined {
+function removeFromService(view: View, { baseline }: FormerState): Decision | undefined {
   const { cluster, node, host, essential } = view;
   // The permanent attribute also keeps resources away if the cluster starts at boot.
   if (!isYes(standbyOf(view, 'forever') ?? '') || !isYes(standbyOf(view, 'reboot') ?? 'on'))
@@ -245,7 +245,7 @@ function takeOut(view: View, { baseline }: FormerState): Decision | undefined {
   return node.remote && node.online ? wait(AWAITED.disconnect) : act('stop');
 }
 
-function bringBack(view: View, former: FormerState, { isAborted, failure }: TurnState): Decision {
+function returnToService(view: View, former: FormerState, { isAborted, failure }: TurnState): Decision {
   const { cluster, node, host } = view;
   if (host.stack !== 'running') return act('start');
   if (node.remote && isDisabled(node.remote)) return act('reconnect');

@@ -20,7 +20,7 @@ export const onlineMembers = (cluster: Cluster): string[] =>
 export const addressOf = ({ name, remote }: Node): string =>
   (remote && parameters(remote, undefined).get('server')) || name;
 
-/** Why a node is left out, if it is. */
+/** The reason to skip a node, if any. */
 export function exemption(node: Node, isLab: boolean): string | undefined {
   if (!node.remote) return undefined;
   if (!isRemoteNode(node)) return 'it is a guest node';

@@ -66,7 +66,7 @@ function leastBusyFirst(cluster: Cluster, nodes: readonly string[], driver: stri
   return nodes.toSorted((a, b) => (load.get(a) ?? 0) - (load.get(b) ?? 0) || a.localeCompare(b));
 }
 
-/** @param cluster only read */
+/** Does not modify the cluster. */
 export const simulateTurn = (cluster: Cluster, node: string): { turn: PlannedTurn } =>
   predictTurn(baseline(cluster, infrastructureOf(cluster)), node);
 

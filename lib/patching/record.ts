@@ -18,13 +18,13 @@ export interface FormerState {
   readonly standby: string | null;
   /** Set only if the node was in standby until its next restart. */
   readonly transientStandby: string | null;
-  /** Of a remote node's connection. */
+  /** The target-role of a remote node's connection. */
   readonly targetRole: string | null;
   readonly baseline: Baseline;
 }
 
 export interface PatchRecord {
-  /** When the run began. It tells this run's results on the nodes from those of earlier runs. */
+  /** The run's start time, which distinguishes its results on the nodes from those of earlier runs. */
   readonly id: string;
   readonly digest: string;
   readonly done: readonly string[];
@@ -79,7 +79,7 @@ function parse(text: string): PatchRecord | undefined {
     const isValid = /^[\w:.-]+$/.test(id) && [id, digest].every(isText) && done.every(isText) && pending.every(isText);
     return isValid && ready.every(isText) && (former === undefined || isFormer(former)) ? record : undefined;
   } catch {
-    // It is no JSON, or lacks a list.
+    // Invalid JSON, or a missing list.
     return undefined;
   }
 }

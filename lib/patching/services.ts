@@ -17,7 +17,7 @@ const MONITOR_RUN_TIME_MS = 3000;
 
 export interface Instance {
   readonly id: string;
-  /** Of an instance in a bundle: the node of its container. */
+  /** For an instance in a bundle, the node that hosts its container. */
   readonly node: string;
   readonly isPromoted: boolean;
   /** Its promotion score, or 0. */
@@ -75,8 +75,8 @@ export function servingOf(instances: readonly Instance[]): readonly Instance[] {
   return promoted.length > 0 ? promoted : instances;
 }
 
-/** How well a service runs. */
-export interface Strength {
+/** The instance counts of a service. */
+export interface Redundancy {
   readonly active: number;
   readonly promoted: number;
   /** Unpromoted instances with a positive promotion score. */
@@ -86,11 +86,11 @@ export interface Strength {
 }
 
 /** By service. To keep the record small, it leaves out those that simply run once. */
-export type Baseline = readonly (readonly [service: string, strength: Strength])[];
+export type Baseline = readonly (readonly [service: string, redundancy: Redundancy])[];
 
-const RUNS_ONCE: Strength = { active: 1, promoted: 0, replicas: 0, score: 0 };
+const RUNS_ONCE: Redundancy = { active: 1, promoted: 0, replicas: 0, score: 0 };
 
-function strengthOf(instances: readonly Instance[], minScore = 1): Strength {
+function redundancyOf(instances: readonly Instance[], minScore = 1): Redundancy {
   const scores = instances.flatMap(({ isPromoted, score }) => (!isPromoted && score >= minScore ? score : []));
   return {
     active: instances.length,
@@ -102,14 +102,14 @@ function strengthOf(instances: readonly Instance[], minScore = 1): Strength {
 
 export const baselineOf = (services: Services): Baseline =>
   [...services]
-    .map(([name, instances]) => [name, strengthOf(instances)] as const)
+    .map(([name, instances]) => [name, redundancyOf(instances)] as const)
     .filter(([, { active, promoted }]) => active !== 1 || promoted > 0);
 
-function compare(baseline: Baseline, services: Services): { name: string; before: Strength; now: Strength }[] {
-  const strengths = new Map(baseline);
+function compare(baseline: Baseline, services: Services): { name: string; before: Redundancy; now: Redundancy }[] {
+  const recorded = new Map(baseline);
   return [...services].map(([name, instances]) => {
-    const before = strengths.get(name) ?? RUNS_ONCE;
-    return { name, before, now: strengthOf(instances, Math.max(1, before.score)) };
+    const before = recorded.get(name) ?? RUNS_ONCE;
+    return { name, before, now: redundancyOf(instances, Math.max(1, before.score)) };
   });
 }
 
@@ -123,7 +123,7 @@ export const outages = (baseline: Baseline, services: Services): string[] =>
 export const missingInstances = (baseline: Baseline, services: Services): string[] =>
   compare(baseline, services).flatMap(({ name, before, now }) => (now.active < before.active ? name : []));
 
-/** Describes each service that runs less well than it did. */
+/** Describes each service that is degraded compared with the baseline. */
 export const shortfalls = (baseline: Baseline, services: Services): string[] =>
   compare(baseline, services).flatMap(({ name, before, now }) => {
     if (now.active < before.active) return `${name} has ${now.active} of ${before.active} instances`;

@@ -134,7 +134,7 @@ async function recordProgress(run: Run, node: string, effect: Effect & { kind: '
   if (effect.kind === 'end' && effect.failure) throw new CibError('EIO', `Cannot patch ${node}: ${effect.failure}`);
 }
 
-/** `--abort` is given no commands, so it cannot find the replicas that had one ready. */
+/** `--abort` takes no readiness commands, so replicas that had one count as not ready. */
 const readyCommands = ({ patch, record }: Run): ReadyCommands =>
   patch?.ready ?? new Map(record.ready?.map((service) => [service, 'false']));
 

@@ -70,7 +70,7 @@ export function mayRun(primitive: Primitive, node: Node): boolean {
   return isAllowed(primitive, node, new Set());
 }
 
-/** By its own location constraints, those of its parents, and those of resources that it must run with. */
+/** Considers its own location constraints, those of its parents, and those of its mandatory colocation primaries. */
 function isAllowed(resource: Resource, node: Node, seen: Set<Resource>): boolean {
   if (seen.has(resource)) return true;
   seen.add(resource);

@@ -12,7 +12,7 @@ import { configuredId, hostsOf } from '../survey.js';
 
 export interface Obstacle {
   readonly finding: HealthFinding;
-  /** What it is called in a sentence. */
+  /** Its name in messages. */
   readonly name: string;
   /** Selects the elements of the CIB that it consists of. */
   matches(element: Element): boolean;
@@ -33,7 +33,7 @@ function* constraints({ cib, locations }: Cluster): Iterable<Obstacle> {
     const id = xml.id ?? '';
     if (!/^cli-(ban|prefer)-/.test(id)) continue;
     const ids = [...xml.walk()].map((each) => each.id);
-    // One whose lifetime has expired applies to no node.
+    // An expired constraint applies to no node.
     if (!locations.some((each) => ids.includes(each.id) && each.nodes.length > 0)) continue;
     const resource = xml.get('rsc') ?? '';
     yield {

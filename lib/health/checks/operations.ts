@@ -11,8 +11,8 @@ import { finding, type HealthFinding } from '../codes.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';
 import { configuredId, type Survey } from '../survey.js';
 
-/** The share of its timeout from which an operation is reported. */
-const TIGHT = 0.75;
+/** An operation is reported if it takes at least this fraction of its timeout. */
+const WARNING_RATIO = 0.75;
 
 export function* checkOperations({ cluster, durations }: Survey): Iterable<HealthFinding> {
   for (const primitive of primitivesOf(cluster)) {
@@ -35,7 +35,7 @@ function* checkOperation(primitive: Primitive, recorded: RecordedDuration): Iter
   if (intervalMs > 0 && !config) return;
   const where = primitive.cluster.nodes.find(({ name }) => name === node);
   const timeoutMs = Number(operationMeta(primitive, where, action, intervalMs, config).get('timeout'));
-  if (!(timeoutMs > 0) || ms < TIGHT * timeoutMs) return;
+  if (!(timeoutMs > 0) || ms < WARNING_RATIO * timeoutMs) return;
   const resource = configuredId(primitive);
   yield finding(
     ms >= timeoutMs ? 'operation-timeout-short' : 'operation-timeout-tight',

@@ -66,7 +66,7 @@ async function validate(primitive: Primitive, node: Node, env: Environment): Pro
   const { provider, type } = primitive.agent;
   const values = new Map(parameters(primitive, node));
   for (const [name, value] of primitive.meta) values.set(metaName(name), value);
-  // An agent may insist on the clone's limits, which are no meta attributes unless they are configured.
+  // An agent may require the clone's limits, which are meta attributes only if they are configured.
   for (let each: Resource | undefined = primitive; each; each = each.parent)
     kindOf(each).addMeta(each, (name, value) => values.set(name, value));
   values.set('CRM_meta_on_node', node.name).set('CRM_meta_timeout', String(VALIDATE_TIMEOUT_MS));

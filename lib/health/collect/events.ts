@@ -39,7 +39,7 @@ export function durationsIn(log: string): RecordedDuration[] {
   return [...recent.values()].flat();
 }
 
-/** The first line of a log's tail is cut, and a crash can cut any other. */
+/** Skips truncated lines: the first line of a log's tail, or any line after a crash. */
 export function parseEvent(line: string): EventRecord[] {
   try {
     return line.startsWith('{') ? [JSON.parse(line) as EventRecord] : [];

@@ -54,13 +54,13 @@ async function attempt<Value>(gaps: Gaps, subject: string, result: Promise<Value
 const isRemote = ({ nodes }: Cluster, node: string): boolean =>
   nodes.some(({ name, kind }) => name === node && kind !== 'cluster');
 
-/** What a prediction of downtime needs. It runs no agent. */
+/** The facts that downtime prediction needs. Runs no agent. */
 export async function timingFacts(context: SetupContext, cluster: Cluster, node: string): Promise<NodeFacts> {
   const runner = await context.runner();
   const gaps: Gaps = [];
   const sbd = await attempt(gaps, 'SBD', sbdFacts(context, runner, cluster));
   if (isRemote(cluster, node)) return { node, sbd, gaps };
-  const membership = await attempt(gaps, 'Corosync', askEngine(context, cluster));
+  const membership = await attempt(gaps, 'Corosync', queryMembership(context, cluster));
   const durations = await attempt(gaps, 'recorded durations', recordedDurations(context, runner));
   return { node, sbd, membership, durations, gaps };
 }
@@ -76,7 +76,7 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
     ? { ...timing.sbd, monitoring: await attempt(gaps, 'SBD', sbdMonitoring(context)) }
     : timing.sbd;
   const basic = await attempt(gaps, 'services', basicFacts(context, undefined, node, false));
-  const rehearsal = await attempt(gaps, 'fence devices', askFencer(context, cluster, node));
+  const rehearsal = await attempt(gaps, 'fence devices', queryFenceDevices(context, cluster, node));
   const versions = (await attempt(gaps, 'versions', stackVersions(context))) ?? {};
   // The nodes of a lab on loopback have no host names.
   const hostNames = isLab(context.env) ? [] : membersOf(cluster).map(({ name }) => name);
@@ -84,7 +84,7 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
   return { ...timing, sbd, agents, basic, rehearsal, versions, names, gaps };
 }
 
-async function askEngine({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
+async function queryMembership({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
   const engine = await openAdministration(env, 'crm');
   try {
     const facts = await membershipFacts(engine, membersOf(cluster));
@@ -106,7 +106,7 @@ function configuredVotes(env: SetupContext['env']): QuorumVotes | undefined {
   }
 }
 
-async function askFencer(context: SetupContext, cluster: Cluster, node: string): Promise<DeviceRehearsal[]> {
+async function queryFenceDevices(context: SetupContext, cluster: Cluster, node: string): Promise<DeviceRehearsal[]> {
   const { devices } = readConfiguration(cluster.cib, { node, now: cluster.run.now, watchdogSeconds: undefined });
   const agents = hostFenceAgents(context.env, () => {});
   const traits = new Map(

@@ -1,4 +1,4 @@
-/** Which resources can provide what an agent misses on a standby node. */
+/** Finds the resources that may provide a prerequisite that is missing on a passive node. */
 import { existsSync } from 'node:fs';
 import { groupOf, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
@@ -8,7 +8,7 @@ const ADDRESS = /^(?:IPaddr2?|IPv6addr)$/;
 const ROUTING = /^(?:Route|IPsrcaddr)$/;
 /** Agents and systemd units. */
 const INTERFACE = /^iface-|^ipsec$|vpn|wg-quick|wireguard|openvswitch/i;
-const NOTHING = /^(?:SendArp|portblock|azure-lb|MailTo|Delay|ping|ethmonitor)$/;
+const PROVIDES_NOTHING = /^(?:SendArp|portblock|azure-lb|MailTo|Delay|ping|ethmonitor)$/;
 
 /** Whether the absence of a predecessor can be why a resource fails its validation. */
 export function mayProvide(
@@ -22,10 +22,10 @@ export function mayProvide(
   if (ROUTING.test(type)) return INTERFACE.test(provider) || isAddress || ROUTING.test(provider);
   // `nginx -t` binds the addresses in its configuration file.
   if (type === 'nginx' && isAddress) return existsSync(values.get('configfile') || '/etc/nginx/nginx.conf');
-  return !isAddress && ![ROUTING, INTERFACE, NOTHING].some((kind) => kind.test(provider));
+  return !isAddress && ![ROUTING, INTERFACE, PROVIDES_NOTHING].some((kind) => kind.test(provider));
 }
 
-/** The primitives that it follows by groups, colocations and orderings. */
+/** The primitives that it depends on through groups, colocations and orderings. */
 export function predecessorsOf(primitive: Primitive): Primitive[] {
   const { orderings } = primitive.cluster;
   const found = new Set<Resource>([primitive]);

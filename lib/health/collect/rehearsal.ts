@@ -8,7 +8,7 @@ import type { DeviceRehearsal, TargetRehearsal } from '../../protection/protecti
 
 const QUERY_TIMEOUT_MS = 20_000;
 const STATUS_OFF = 2;
-/** They replace the action of a query; old agents take `option` for `action`. */
+/** Parameters that override the action of a query. Old agents accept `option` as an alias of `action`. */
 const OVERRIDES = ['pcmk_monitor_action', 'pcmk_list_action', 'pcmk_status_action', 'option'];
 
 /** The parameter, if any, by which a query to this device could fence a node. */

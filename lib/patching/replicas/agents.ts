@@ -7,10 +7,10 @@ import type { Instance } from '../services.js';
 /** A busy server's lag is seldom 0. The agent applies the rest of the relay log before it promotes. */
 const MAX_LAG_SECONDS = 2;
 
-export interface Sign {
+export interface ReplicaCheck {
   /** For the plan: completes "a replica is ready if". */
   describe(replica: Instance): string;
-  /** A program for the replica's host, whose output `problem` gets if it succeeds. */
+  /** A program to run on the replica's host. If it succeeds, its output is passed to `problem`. */
   query?(replica: Instance): { readonly argv: readonly string[]; readonly input: string };
   problem(replica: Instance, output: string | undefined): string | undefined;
 }
@@ -27,7 +27,7 @@ function isUpToDate(replica: Instance): boolean {
   );
 }
 
-const DRBD: Sign = {
+const DRBD: ReplicaCheck = {
   describe: (replica) => `its promotion score is ${topScore(replica)}`,
   problem: (replica) =>
     isUpToDate(replica) ? undefined : `its promotion score is ${replica.score}, not ${topScore(replica)}`,
@@ -35,7 +35,7 @@ const DRBD: Sign = {
 
 const dataStatus = ({ id }: Instance): string => `${withoutInstance(id)}-data-status`;
 
-const PGSQL: Sign = {
+const PGSQL: ReplicaCheck = {
   describe: (replica) => `${dataStatus(replica)} is STREAMING`,
   problem(replica) {
     const status = replica.attribute(dataStatus(replica)) ?? 'not set';
@@ -54,7 +54,7 @@ done`;
 const readerAttribute = ({ parameter }: Instance): string => parameter('reader_attribute') ?? 'readable';
 
 /** The reader attribute is second best: only a monitor of depth 10 updates it, and by default it allows an hour's lag. */
-const MYSQL: Sign = {
+const MYSQL: ReplicaCheck = {
   describe: (replica) =>
     `it replicates at most ${MAX_LAG_SECONDS} s behind (if the server cannot be queried: ${readerAttribute(replica)}=1)`,
   query({ parameter }) {
@@ -83,14 +83,14 @@ function replicationProblem(status: string): string | undefined {
     : `it is more than ${MAX_LAG_SECONDS} s behind`;
 }
 
-const SIGNS: ReadonlyMap<string, Sign> = new Map([
+const CHECKS: ReadonlyMap<string, ReplicaCheck> = new Map([
   ['drbd', DRBD],
   ['pgsql', PGSQL],
   ['mysql', MYSQL],
   ['mariadb', MYSQL],
 ]);
 
-export const signOf = ({ resource }: Instance): Sign | undefined => SIGNS.get(resource.agent.type);
+export const replicaCheckOf = ({ resource }: Instance): ReplicaCheck | undefined => CHECKS.get(resource.agent.type);
 
 /** Whether the agent gives a replica that is behind no positive score. */
 export function scoreShowsLag({ resource: { agent }, parameter }: Instance): boolean {

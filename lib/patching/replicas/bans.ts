@@ -1,10 +1,10 @@
-/** A node that returns is behind, yet a location preference would promote it at once. A ban holds that back. */
+/** A returning node's replica lags, but a location preference would promote it at once. A ban prevents that. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
 import { RECORD } from '../record.js';
-import { signOf } from './agents.js';
+import { replicaCheckOf } from './agents.js';
 import { isPrimaryOn, type ReadyCommands, replicatedIn } from './readiness.js';
 
 const PREFIX = `${RECORD}-ban-`;
@@ -17,7 +17,7 @@ export const bansOn = ({ cib }: Cluster, node: string): Element[] =>
 /** For each service whose replicas can be checked, and whose primary is elsewhere. */
 export function missingBans(cluster: Cluster, node: string, commands: ReadyCommands): Element[] {
   const clones = replicatedIn(cluster)
-    .filter((each) => !isPrimaryOn(each, node) && (commands.has(each.service) || signOf(each.primaries[0])))
+    .filter((each) => !isPrimaryOn(each, node) && (commands.has(each.service) || replicaCheckOf(each.primaries[0])))
     .flatMap(({ primaries: [{ resource }] }) => (bundleOf(resource) ?? cloneOf(resource))?.id ?? []);
   const banned = bansOn(cluster, node).map((ban) => ban.get('rsc'));
   return [...new Set(clones)]

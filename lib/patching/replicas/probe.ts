@@ -9,7 +9,7 @@ import { attempt } from '../cluster.js';
 import { addressOf } from '../nodes.js';
 import { type PatchRecord, recordIn } from '../record.js';
 import { type Instance, servicesOf } from '../services.js';
-import { signOf } from './agents.js';
+import { replicaCheckOf } from './agents.js';
 import {
   isPrimaryOn,
   type Readiness,
@@ -26,7 +26,7 @@ const PROBE_TIMEOUT_SECONDS = 30;
 function programFor({ service, primaries }: Replicated, replica: Instance, commands: ReadyCommands) {
   const command = commands.get(service);
   // A bundle's server is not reachable from its host.
-  if (command === undefined) return bundleOf(replica.resource) ? undefined : signOf(replica)?.query?.(replica);
+  if (command === undefined) return bundleOf(replica.resource) ? undefined : replicaCheckOf(replica)?.query?.(replica);
   return { argv: ['env', `PRIMARY=${primaries[0].node}`, 'sh', '-c', command], input: '' };
 }
 

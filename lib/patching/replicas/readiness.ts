@@ -1,14 +1,14 @@
 /** Which replicas must not be promoted yet. No I/O: `probe.ts` supplies what the hosts report. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { type Instance, servicesOf } from '../services.js';
-import { caveatOf, scoreShowsLag, signOf } from './agents.js';
+import { caveatOf, replicaCheckOf, scoreShowsLag } from './agents.js';
 
 /** The operator's readiness commands, by service. Each replaces the built-in check. */
 export type ReadyCommands = ReadonlyMap<string, string>;
 
 export interface Readiness {
   readonly commands: ReadyCommands;
-  /** Of each command or query that could be run, by `replicaKey`. */
+  /** The result of each command or query that could be run, by `replicaKey`. */
   readonly results: ReadonlyMap<string, { readonly status: number; readonly output: string }>;
 }
 
@@ -20,7 +20,7 @@ export const replicaKey = (service: string, { node }: Instance): string => `${se
 export interface Replicated {
   readonly service: string;
   readonly primaries: readonly [Instance, ...Instance[]];
-  /** Without those that a negative score keeps from promotion. */
+  /** Excludes instances with a negative promotion score. */
   readonly replicas: readonly Instance[];
 }
 
@@ -48,7 +48,7 @@ export function unready(services: readonly Replicated[], readiness: Readiness, n
 function problemOf(service: string, replica: Instance, { commands, results }: Readiness): string | undefined {
   const result = results.get(replicaKey(service, replica));
   if (!commands.has(service))
-    return signOf(replica)?.problem(replica, result?.status === 0 ? result.output : undefined);
+    return replicaCheckOf(replica)?.problem(replica, result?.status === 0 ? result.output : undefined);
   if (!result) return 'its readiness command could not be run';
   const last = result.output.trim().split('\n').at(-1);
   return result.status === 0
@@ -60,7 +60,7 @@ function problemOf(service: string, replica: Instance, { commands, results }: Re
 export function readinessPlan(services: readonly Replicated[], commands: ReadyCommands): string[] {
   return services.flatMap(({ service, primaries, replicas }) => {
     const [primary] = primaries;
-    const check = commands.has(service) ? 'your --ready command succeeds' : signOf(primary)?.describe(primary);
+    const check = commands.has(service) ? 'your --ready command succeeds' : replicaCheckOf(primary)?.describe(primary);
     const scores = [...primaries, ...replicas].map(({ node, score }) => `${node} ${score}`).sort();
     const isBlind = !check && !scoreShowsLag(primary);
     const warnings = [

@@ -16,7 +16,7 @@ function servicesWith(agent: string, attributes: Values = {}, parameters: Values
   );
 }
 
-t.test("the agents' signs in the CIB", async (t) => {
+t.test("each agent's replication state in the CIB", async (t) => {
   for (const [agent, attributes, isReady, parameters] of [
     ['drbd', { 'master-db': 10_000 }, true],
     ['drbd', { 'master-db': 1000 }, false],

@@ -1,4 +1,4 @@
-/** Former configurations, and the editor: what is shown, compared and taken over. */
+/** Configuration checkpoints, and `pcs cluster edit`. */
 import { utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';

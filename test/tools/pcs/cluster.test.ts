@@ -1,4 +1,4 @@
-/** Configurations of Corosync for new clusters, and what is refused. */
+/** The corosync.conf of new clusters, and validation errors. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -10,7 +10,7 @@ const run = (line: string) => pcs(`cluster ${line} --corosync_conf ${file}`);
 
 const NODES = 'n1 addr=127.0.0.1 addr=127.0.1.1 n2 addr=127.0.0.2 addr=127.0.1.2';
 
-t.test('the command that is shown for a cluster makes the same cluster', async (t) => {
+t.test('the exported command recreates the cluster', async (t) => {
   const options = 'transport knet link_mode=active link linknumber=1 link_priority=5 crypto cipher=aes128 hash=md5';
   t.same(await run(`setup c ${NODES} ${options} totem token=9 quorum wait_for_all=1 --no-cluster-uuid`), {
     code: 0,
@@ -28,7 +28,7 @@ t.test('the command that is shown for a cluster makes the same cluster', async (
   t.equal(readFileSync(file, 'utf8'), written);
 });
 
-/** What guides for pcs 0.9 say, and what it is today. */
+/** The syntax of pcs 0.9, and its current equivalent. */
 const OLDER: Readonly<Record<string, string>> = {
   'setup --name c localhost --start --enable --all': 'setup c localhost --start --enable',
   'setup --force --name=c localhost,127.0.1.1 --token 30000 --wait_for_all=1':

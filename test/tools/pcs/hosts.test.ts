@@ -1,4 +1,4 @@
-/** pcs and pcsd together: hosts are authenticated and made into a cluster, or stay as they were. */
+/** pcs with pcsd: authentication and cluster setup, which changes no host if it fails. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
@@ -7,13 +7,13 @@ import { pcs } from '../../harness/pcs.js';
 import { FakeHost } from '../../harness/pcsd-host.js';
 import { serveHosts } from '../../harness/pcsd-servers.js';
 
-/** Each `testdir` of a test takes the place of the one before. */
+/** Each call of `testdir` replaces the test's previous directory. */
 const directory = t.testdir({});
 const hosts = [new FakeHost(), new FakeHost()] as const;
 
 const SETUP = 'cluster setup c n1 addr=127.0.0.1 n2 addr=127.0.0.2';
 
-t.test('hosts and a cluster of them', async (t) => {
+t.test('cluster setup, keys, booth and disaster recovery', async (t) => {
   const served = await serveHosts(hosts, directory);
   t.teardown(served.end);
   const env = { ...served.env, PCS_SETTINGS_corosync_conf_file: '/nonexistent' };
@@ -122,7 +122,7 @@ async function stoppedCluster(t: Pick<Test, 'testdir' | 'teardown'>, conf: strin
   return { own, member, newcomer, run: (line: string) => pcs(line, { env }) };
 }
 
-t.test('the service of a quorum device comes and goes with the cluster', async (t) => {
+t.test('corosync-qdevice starts and stops with the cluster', async (t) => {
   const { member, run } = await stoppedCluster(t, ONE_NODE + DEVICE);
   t.match(await run('quorum device update model algorithm=ffsplit'), { code: 0 });
   t.same([...member.running], [], 'a node that is stopped stays so');
@@ -149,7 +149,7 @@ t.test('a node that is added can run booth', async (t) => {
   t.same(newcomer.list(PATHS.booth).sort(), ['broken.conf', 'geo.conf', 'geo.key']);
 });
 
-t.test('a Corosync that waits for its quorum device is asked again to read its file', async (t) => {
+t.test('a reload is retried while Corosync waits for its quorum device', async (t) => {
   const { member, run } = await stoppedCluster(t, ONE_NODE + DEVICE);
   const busy = [{ status: 1, output: 'Could not reload configuration. Error CS_ERR_TRY_AGAIN' }];
   member.running.add('corosync');

@@ -1,4 +1,4 @@
-/** Links of a cluster that is there, in a corosync.conf of its own. */
+/** `pcs cluster link` on a corosync.conf file. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -32,7 +32,7 @@ nodelist {
 `;
 t.beforeEach(() => writeFileSync(file, BEFORE));
 
-/** What is wrong, or the lines about links afterwards. */
+/** The expected error, or the resulting link settings. */
 const CASES: Readonly<Record<string, { readonly refused: string } | readonly string[]>> = {
   'add n1=10.0.2.1 n2=10.0.2.2 options link_priority=7': [
     ...['knet_link_priority: 5', 'linknumber: 1', 'knet_link_priority: 7', 'linknumber: 2'],

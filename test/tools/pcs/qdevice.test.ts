@@ -8,7 +8,7 @@ const directory = t.testdir({});
 const [database, log] = [join(directory, 'nssdb'), join(directory, 'log')];
 const env = { PATH: directory, PCS_SETTINGS_corosync_qdevice_net_server_certs_dir: database };
 
-/** Programs that write down how they were called. */
+/** Mock programs that log their arguments. */
 const PROGRAMS = {
   test: '',
   systemctl: `echo "systemctl $*" >> ${log}`,
@@ -30,15 +30,15 @@ interface Case {
   readonly refused?: string;
 }
 
-const told = (verb: string): string => `systemctl ${verb} corosync-qnetd.service\n`;
+const systemctlCall = (verb: string): string => `systemctl ${verb} corosync-qnetd.service\n`;
 const CASES: Readonly<Record<string, Case>> = {
-  'qdevice setup model net --start': { ran: `certutil -i\nchgrp -R coroqnetd ${database}\n${told('start')}` },
+  'qdevice setup model net --start': { ran: `certutil -i\nchgrp -R coroqnetd ${database}\n${systemctlCall('start')}` },
   'qdevice setup model disk': { refused: "'disk' is not a valid model value, use 'net'" },
   'qdevice setup model net': { isSetUp: true, refused: "Quorum device 'net' has been already initialized" },
   'qdevice start net': { refused: "Quorum device 'net' has not been initialized yet" },
   'qdevice stop net': { refused: "Quorum device is currently being used by cluster(s): 'c', use --force to override" },
-  'qdevice destroy net --force': { isSetUp: true, ran: told('stop') + told('disable') },
-  'qdevice disable net': { ran: told('disable') },
+  'qdevice destroy net --force': { isSetUp: true, ran: systemctlCall('stop') + systemctlCall('disable') },
+  'qdevice disable net': { ran: systemctlCall('disable') },
   'qdevice kill net': { ran: 'killall --quiet --signal 9 -- corosync-qnetd\n' },
   'qdevice status net c --full': { output: 'QNetd -s -v\nCluster "c":\n\n' },
   'status qdevice net': { output: 'QNetd -s\nCluster "c":\n\n' },

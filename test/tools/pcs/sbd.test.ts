@@ -30,7 +30,7 @@ class Node extends FakeHost {
   }
 }
 
-t.test('SBD is enabled where all nodes can have it', async (t) => {
+t.test('SBD is enabled only if all nodes pass the checks', async (t) => {
   const hosts = [new Node('/dev/watchdog'), new Node('/dev/watchdog'), new Node('/dev/watchdog1')];
   const directory = t.testdir({ 'corosync.conf': COROSYNC });
   const served = await serveHosts(hosts, directory);
@@ -61,7 +61,7 @@ t.test('SBD is enabled where all nodes can have it', async (t) => {
   t.match(await pcs('stonith sbd status', { env }), { stdout: /n1: YES \| YES \| {2}NO\n/ });
 });
 
-t.test('a saved configuration goes to the nodes that it tells of, when none of them runs', NEEDS_BZIP2, async (t) => {
+t.test('a backup is restored on its nodes only if all are stopped', NEEDS_BZIP2, async (t) => {
   const hosts = [new Node(''), new Node(''), new Node('')];
   const directory = t.testdir({});
   const served = await serveHosts(hosts, directory);

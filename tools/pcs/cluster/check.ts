@@ -10,7 +10,7 @@ import type { Options } from '../validation/checks.js';
 import type { NewCluster, NewNode } from './new.js';
 import { checkTransport } from './update.js';
 
-/** Report all that stands against a new cluster. */
+/** Reports every validation error of a new cluster. */
 export async function checkNewCluster(context: PcsContext, cluster: NewCluster): Promise<void> {
   const { reports } = context;
   const { name, type, nodes, links } = cluster;
@@ -36,7 +36,7 @@ export async function checkNewCluster(context: PcsContext, cluster: NewCluster):
   checkQuorumOptions(context, cluster.quorum, new Map(), false, false);
 }
 
-const LONGEST_NAME = 256;
+const MAX_NAME_LENGTH = 256;
 
 export function checkClusterName({ reports }: PcsContext, name: string): void {
   if (!/^[a-zA-Z0-9_-]{0,32}$/.test(name)) {
@@ -45,9 +45,9 @@ export function checkClusterName({ reports }: PcsContext, name: string): void {
     );
   }
   checkText(reports, 'cluster name', name);
-  const hint = `a string (min length: 1) (max length: ${LONGEST_NAME})`;
+  const hint = `a string (min length: 1) (max length: ${MAX_NAME_LENGTH})`;
   if (name === '') reports.error(emptyValue('cluster name', hint));
-  if (name.length > LONGEST_NAME) reports.error(wrongValue('cluster name', name, hint));
+  if (name.length > MAX_NAME_LENGTH) reports.error(wrongValue('cluster name', name, hint));
 }
 
 export function checkNodeName(reports: PcsContext['reports'], name: string): void {
@@ -106,8 +106,8 @@ export async function checkNodes(
     reports,
     all.filter((address) => !unknown.has(address)),
   );
-  const twice = new Set(all.filter((address, at) => all.indexOf(address) !== at));
-  if (twice.size > 0) reports.error(`Node addresses must be unique, duplicate addresses: ${listed(twice)}`);
+  const duplicates = new Set(all.filter((address, at) => all.indexOf(address) !== at));
+  if (duplicates.size > 0) reports.error(`Node addresses must be unique, duplicate addresses: ${listed(duplicates)}`);
   checkCounts(reports, type, nodes);
   const mixed = Array.from({ length: most }, (_, link) => link).filter((link) => {
     const there = new Set(types.map((each) => each[link]));
@@ -163,15 +163,15 @@ function checkKnetLinks({ reports }: PcsContext, links: readonly Options[], coun
     }
     checkKnetLink(reports, link);
   }
-  const twice = new Set(numbers.filter((number, at) => numbers.indexOf(number) !== at));
-  if (twice.size > 0) reports.error(`Link numbers must be unique, duplicate link numbers: ${listed(twice)}`);
+  const duplicates = new Set(numbers.filter((number, at) => numbers.indexOf(number) !== at));
+  if (duplicates.size > 0) reports.error(`Link numbers must be unique, duplicate link numbers: ${listed(duplicates)}`);
 }
 
-/** Options of a link after a change: an empty value has removed one. */
+/** A link's options after an update, in which an empty value removes an option. */
 const changed = (current: Options, link: Options): Options =>
   new Map([...current, ...link].filter(([, value]) => value !== ''));
 
-/** @param current what is set for a link that is there already; it keeps its number */
+/** @param current the options of an existing link, whose number cannot change */
 export function checkKnetLink(reports: PcsContext['reports'], link: Options, current?: Options): void {
   const { linknumber, ...others } = KNET_LINK.forms;
   const forms = current || !linknumber ? others : KNET_LINK.forms;
@@ -192,7 +192,7 @@ export function checkKnetLink(reports: PcsContext['reports'], link: Options, cur
   }
 }
 
-/** @param current what is set for a link that is there already */
+/** @param current the options of an existing link */
 export function checkUdpLink(reports: PcsContext['reports'], link: Options, current?: Options): void {
   checkGroup(reports, link, UDP_LINK, { removable: current !== undefined });
   const after = current ? changed(current, link) : link;

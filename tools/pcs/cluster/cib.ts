@@ -27,7 +27,7 @@ const SCOPES = [
 
 interface Target {
   readonly file?: string;
-  /** The part that is meant: `constraints`. */
+  /** A CIB section, such as `constraints`. */
   readonly scope?: string;
   readonly 'diff-against'?: string;
 }
@@ -127,9 +127,9 @@ function readCib(file: string): Element {
 }
 
 /** Status of cibadmin for a configuration that is older than the cluster's. */
-const OLD = 103;
+const EXIT_OLD_CONFIGURATION = 103;
 
-/** @param scope the part that is replaced, if not all */
+/** @param scope the section to replace; undefined for the whole CIB */
 export async function replace(context: PcsContext, file: string, scope: string | undefined): Promise<void> {
   const cib = readCib(file);
   const hasHolds = holdsIn(cib).length > 0;
@@ -145,7 +145,7 @@ async function replaceNow(context: PcsContext, source: readonly string[], scope:
   const part = scope === undefined ? [] : [`--scope=${scope}`];
   const { status, output, complaints } = await runTool(context, 'cibadmin', ['--replace', ...source, ...part]);
   if (status === 0) return;
-  if (status === OLD) {
+  if (status === EXIT_OLD_CONFIGURATION) {
     throw new Refused(
       "Unable to push to the CIB because pushed configuration is older than existing one. If you are sure you want to push this configuration, try to use --config to replace only configuration part instead of whole CIB. Otherwise get current configuration by running command 'pcs cluster cib' and update that.",
     );
@@ -160,11 +160,11 @@ export async function queryCib(context: PcsContext): Promise<Element> {
   return parseXml(output);
 }
 
-/** Change the CIB from one to the other, status too, at once. @throws Refused */
+/** Applies the difference between two CIBs atomically, including the status section. @throws Refused */
 export const patchCib = (context: PcsContext, before: Element, after: Element): Promise<boolean> =>
   patch(context, ['--original-string', serialize(before), '--new-string', serialize(after)]);
 
-/** @param both what `crm_diff` is to compare. @returns false if that is the same */
+/** @param both the `crm_diff` options that name the two CIBs @returns false if they are equal */
 async function patch(context: PcsContext, both: readonly string[]): Promise<boolean> {
   const compared = await runTool(context, 'crm_diff', [...both, '--no-version']);
   if (compared.status > 1) throw new Refused(`unable to diff the CIBs:\n${compared.complaints}`);

@@ -9,19 +9,23 @@ interface HostInfo {
   readonly cluster_configuration_exists: boolean;
 }
 
-const NEEDED = ['pacemaker', 'corosync'];
+const CLUSTER_SERVICES = ['pacemaker', 'corosync'];
 
 /** Report hosts that lack a service, or belong to a cluster already. */
-export async function checkHosts(context: PcsContext, names: readonly string[], required = NEEDED): Promise<void> {
+export async function checkHosts(
+  context: PcsContext,
+  names: readonly string[],
+  required = CLUSTER_SERVICES,
+): Promise<void> {
   const { reports } = context;
   const infos = [...(await demand(context, names, 'check_host'))].map(
     ([name, body]) => [name, JSON.parse(body) as HostInfo] as const,
   );
-  let isTaken = false;
+  let isInCluster = false;
   for (const [name, { services, cluster_configuration_exists: isConfigured }] of infos) {
     const missing = required.filter((service) => !services[service]?.installed);
     if (missing.length > 0) reports.error(`${name}: Required cluster services not installed: ${listed(missing)}`);
-    const running = [...NEEDED, 'pacemaker_remote'].filter((service) => services[service]?.running);
+    const running = [...CLUSTER_SERVICES, 'pacemaker_remote'].filter((service) => services[service]?.running);
     if (running.length > 0) {
       const [those, are] = [plural(running, 'service'), plural(running, 'is')];
       reports.objection(
@@ -33,10 +37,10 @@ export async function checkHosts(context: PcsContext, names: readonly string[], 
         `${name}: The host seems to be in a cluster already as cluster configuration files have been found on the host`,
       );
     }
-    isTaken ||= running.length > 0 || isConfigured;
+    isInCluster ||= running.length > 0 || isConfigured;
   }
   checkVersions(context, infos);
-  if (isTaken && !context.has('force')) {
+  if (isInCluster && !context.has('force')) {
     reports.error(
       'Some nodes are already in a cluster. Enforcing this will destroy existing cluster on those nodes. You should remove the nodes from their clusters instead to keep the clusters working properly',
     );
@@ -45,7 +49,7 @@ export async function checkHosts(context: PcsContext, names: readonly string[], 
 }
 
 function checkVersions({ reports }: PcsContext, infos: readonly (readonly [string, HostInfo])[]): void {
-  for (const service of [...NEEDED, 'pcsd']) {
+  for (const service of [...CLUSTER_SERVICES, 'pcsd']) {
     const hosts = new Map<string, string[]>();
     for (const [name, { services }] of infos) {
       const version = services[service]?.version ?? 'None';

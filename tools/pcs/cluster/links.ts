@@ -15,10 +15,10 @@ import { knownNodes } from '../resource/remote.js';
 import { runTool } from '../system/tool.js';
 import type { Options } from '../validation/checks.js';
 import { checkKnetLink, checkUdpLink, emptyAddress, typeOf, wrongFamily } from './check.js';
-import { broadcasting, written } from './new.js';
+import { knetLinkValues, udpLinkValues } from './new.js';
 import { change } from './update.js';
 
-/** Links between the nodes of a cluster that is there: an address of every node, and options. */
+/** `pcs cluster link`. A Corosync link has an address for each node, and options. */
 
 /** `n1=10.0.0.1 n2=10.0.0.2 options link_priority=5` */
 function linkIn(words: readonly string[]): { readonly addresses: Options; readonly options: Options } {
@@ -37,7 +37,7 @@ function setLink(root: Section, number: string, addresses: Options, options: Opt
     const address = addresses.get(valueIn(node, 'name') ?? '');
     if (address !== undefined) setValue(node, addressKey(number), address);
   }
-  const values = new Map(transportOf(root) === 'knet' ? written(options) : broadcasting(options));
+  const values = new Map(transportOf(root) === 'knet' ? knetLinkValues(options) : udpLinkValues(options));
   if (interfacesOf(root, number).length === 0) values.set('linknumber', number);
   setLinkOptions(root, number, sorted(values));
   prune(root);
@@ -98,8 +98,9 @@ export async function removeLinks(numbers: readonly string[], context: PcsContex
     checkTransport(context, root, 'removing');
     reports.check();
     const existing = numbersOf(root);
-    const twice = new Set(numbers.filter((number, at) => numbers.indexOf(number) !== at));
-    if (twice.size > 0) reports.error(`Link numbers must be unique, duplicate link numbers: ${listed(twice)}`);
+    const duplicates = new Set(numbers.filter((number, at) => numbers.indexOf(number) !== at));
+    if (duplicates.size > 0)
+      reports.error(`Link numbers must be unique, duplicate link numbers: ${listed(duplicates)}`);
     const left = existing.filter((number) => !numbers.includes(number));
     if (left.length === 0) {
       const count = existing.length;
@@ -121,7 +122,7 @@ export async function removeLinks(numbers: readonly string[], context: PcsContex
   });
 }
 
-/** `pcs cluster link update`: for a cluster that has no other link while this one is changed. */
+/** `pcs cluster link update`. The cluster must be stopped. */
 export async function updateLink([number, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (number === undefined || words.length === 0) throw new CommandLineError();
   const { addresses, options } = linkIn(words);
@@ -148,7 +149,7 @@ function checkTransport({ reports }: PcsContext, root: Section, action: string):
   reports.error(`Cluster is using ${transport} transport which does not support ${action} links`);
 }
 
-/** Addresses of remote nodes and guests, which are no members of Corosync. */
+/** The addresses in use, including those of remote and guest nodes, which corosync.conf does not list. */
 async function addressesInCib(context: PcsContext): Promise<ReadonlySet<string>> {
   if (context.has('corosync_conf')) return new Set();
   try {
@@ -163,8 +164,8 @@ async function addressesInCib(context: PcsContext): Promise<ReadonlySet<string>>
 }
 
 /**
- * Hold new addresses of a link against each other and against all that stay.
- * @param link that has them now; undefined if it is new
+ * Validates a link's new addresses against each other and against the unchanged ones.
+ * @param link the link being updated; undefined for a new link
  */
 async function checkAddresses(
   context: PcsContext,
@@ -192,8 +193,8 @@ async function checkAddresses(
   const staying = members.flatMap(({ name = '', addresses: own }) =>
     [...own].filter(([number]) => number !== link || !addresses.has(name)),
   );
-  const beside = staying.filter(([number]) => number === link).map(([, address]) => typeOf(address));
-  const families = new Set([...types, ...(await Promise.all(beside))]);
+  const sameLink = staying.filter(([number]) => number === link).map(([, address]) => typeOf(address));
+  const families = new Set([...types, ...(await Promise.all(sameLink))]);
   if (families.has('IPv4') && families.has('IPv6')) {
     reports.error('Using both IPv4 and IPv6 on one link is not allowed; please, use either IPv4 or IPv6');
   }
@@ -205,6 +206,6 @@ async function checkAddresses(
       `Node ${those} ${listed(taken)} ${plural(taken.size, 'is')} already used by existing nodes; please, use other ${those}`,
     );
   }
-  const twice = new Set(added.filter((address, at) => added.indexOf(address) !== at));
-  if (twice.size > 0) reports.error(`Node addresses must be unique, duplicate addresses: ${listed(twice)}`);
+  const duplicates = new Set(added.filter((address, at) => added.indexOf(address) !== at));
+  if (duplicates.size > 0) reports.error(`Node addresses must be unique, duplicate addresses: ${listed(duplicates)}`);
 }

@@ -21,7 +21,7 @@ import { checkHosts } from './host-checks.js';
 import { untilStarted } from './operate.js';
 import { recordedSetup, recordSetup } from './setup-record.js';
 
-/** Hosts are made into a cluster, through their pcsd. */
+/** Sets up a cluster and replaces its Corosync key, through pcsd. */
 
 const KEY_BYTES = 256;
 
@@ -49,7 +49,7 @@ export async function setUpHosts(context: PcsContext, names: readonly string[], 
   if (context.has('start')) await untilStarted(context, { nodes });
 }
 
-/** The hosts that lack an interrupted setup's file. They mean new keys for all, so then a running host counts, too. */
+/** The hosts that lack an interrupted setup's file. If any do, all get new keys, so running hosts are included too. */
 async function hostsLeftToSetUp({ hosts }: PcsdEngine, nodes: readonly string[], text: string): Promise<string[]> {
   const lacking = await nodesWhere(nodes, async (node) => (await hosts.readConfiguration(node)) !== text);
   if (lacking.length === 0) return [];
@@ -82,7 +82,7 @@ function installSteps(engine: PcsdEngine, nodes: readonly string[], fresh: reado
   ];
 }
 
-/** `pcs cluster authkey corosync`: a new key by which nodes know each other, random if none is given. */
+/** `pcs cluster authkey corosync`. The key is random unless a file is given. */
 export async function changeKey([path, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
   const { reports } = context;

@@ -42,7 +42,7 @@ import { nodesIn } from './new.js';
 import { startTimeoutSeconds, untilStarted } from './operate.js';
 import { addressOf } from './remote-hosts.js';
 
-/** Nodes join a cluster that is there, or leave it. */
+/** Adds nodes to an existing cluster, and removes them. */
 
 /** `pcs cluster node add` */
 export async function addNode(words: readonly string[], context: PcsContext): Promise<void> {
@@ -57,7 +57,7 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   const existing = members.find((member) => member.name === name);
   if (existing) {
     const isSame = [...existing.addresses.values()].join() === node.addresses.join();
-    if (isSame && (await ifReachable(isHalfAdded(context, root, name)))) return admit(context, root, name, words);
+    if (isSame && (await ifReachable(isHalfAdded(context, root, name)))) return joinNode(context, root, name, words);
   }
   // The CIB adds the remote and guest nodes.
   const taken = await namesAndAddresses(context, (await localCib(context)) ?? new Element('cib'));
@@ -84,10 +84,10 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   reports.check();
   insertNode(root, name, node.addresses);
   updateVotes(root, 'minimal');
-  await admit(context, root, name, words);
+  await joinNode(context, root, name, words);
 }
 
-/** Whether a listed node was rebuilt, or an interrupted run has not done all the rest. */
+/** Whether a listed node was reinstalled, or its addition was interrupted. */
 async function isHalfAdded(context: PcsContext, root: Section, name: string): Promise<boolean> {
   const engine = pcsdEngine(context);
   const nodes = knownNodes(context, root);
@@ -107,7 +107,7 @@ async function progressOf({ hosts, pcs }: PcsdEngine, root: Section, name: strin
 }
 
 /** @param root corosync.conf with the new node */
-async function admit(context: PcsContext, root: Section, name: string, words: readonly string[]): Promise<void> {
+async function joinNode(context: PcsContext, root: Section, name: string, words: readonly string[]): Promise<void> {
   const devices = newNodeDevices(context, name, words.filter(isSbdWord));
   const members = (await readyNodes(context, root)).filter((each) => each !== name);
   await changeHosts(context, 'join', { nodes: [...members, name], tolerated: WHILE_GROWING }, async (engine) => {
@@ -201,7 +201,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
         reports.check();
         skipped.push(node);
       },
-      forget: (node, via) => forget(context, node, names.includes(engine.context.host) ? via : undefined),
+      forget: (node, via) => purgeNode(context, node, names.includes(engine.context.host) ? via : undefined),
     });
     await checkSkipped(
       engine,
@@ -213,8 +213,8 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
   });
 }
 
-/** @param via the node that does it, if this one has left */
-async function forget(context: PcsContext, node: string, via: string | undefined): Promise<void> {
+/** Purges a node from the CIB. @param via the node to run on, if the local node has left */
+async function purgeNode(context: PcsContext, node: string, via: string | undefined): Promise<void> {
   const form = { data_json: JSON.stringify({ node_list: [node] }) };
   const isRemoved =
     via === undefined
@@ -224,7 +224,7 @@ async function forget(context: PcsContext, node: string, via: string | undefined
     context.reports.warning(`Node '${node}' stays in the CIB: run 'crm_node --force -R ${node}' on a running node`);
 }
 
-/** The cluster nodes that the local daemons know. After an interrupted removal they are more than the file lists. */
+/** The nodes known to the local daemons. After an interrupted removal, corosync.conf lists fewer. */
 async function runtimeNodes(context: PcsContext): Promise<string[]> {
   const { output } = await runTool(context, 'crm_node', ['--list']);
   return output.split('\n').flatMap((line) => /^\d+ (\S+)/.exec(line)?.[1] ?? []);

@@ -9,13 +9,13 @@ import { byCharacters, listed } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
 import { setTransportOptions, setUuid, type TransportOptions } from './update.js';
 
-/** A node as it was typed; without addresses they are found out. */
+/** A node from the command line. Without addresses, it gets a default one. */
 export interface NewNode {
   readonly name: string;
   readonly addresses: readonly string[];
 }
 
-/** What `pcs cluster setup` asks for. */
+/** The arguments of `pcs cluster setup`. */
 export interface NewCluster extends TransportOptions {
   readonly name: string;
   readonly nodes: readonly NewNode[];
@@ -98,7 +98,7 @@ export function newConfiguration(cluster: NewCluster, uuid: boolean, logDirector
   return root;
 }
 
-/** Links without a number get those that are free. */
+/** Unnumbered links get the lowest free numbers. */
 function addLinks(root: Section, { type, links }: NewCluster): void {
   const taken = new Set(links.flatMap((link) => link.get('linknumber') ?? []));
   const free = Array.from({ length: 8 }, (_, number) => String(number)).filter((number) => !taken.has(number));
@@ -110,15 +110,15 @@ function addLinks(root: Section, { type, links }: NewCluster): void {
     if (link.size < 2) continue;
     setOptions(
       [addSection(ensured(root, 'totem')[0], 'interface')],
-      type === 'knet' ? written(link) : broadcasting(link),
+      type === 'knet' ? knetLinkValues(link) : udpLinkValues(link),
     );
   }
 }
 
-/** As corosync.conf names them. */
-export const written = (link: Options): Options =>
+/** Translates link option names to their corosync.conf keys. */
+export const knetLinkValues = (link: Options): Options =>
   new Map([...link].map(([name, value]) => [LINK_NAMES.find(([own]) => own === name)?.[1] ?? name, value]));
 
-/** Only `yes` stands for broadcast in the file. */
-export const broadcasting = (link: Options): Options =>
+/** corosync.conf enables broadcast with `yes`, and otherwise omits the key. */
+export const udpLinkValues = (link: Options): Options =>
   new Map([...link].map(([name, value]) => [name, name === 'broadcast' ? (value === '1' ? 'yes' : '') : value]));

@@ -6,13 +6,13 @@ import { renameInCib, renameInCorosync } from './rename.js';
 
 const COMMON: readonly OptionName[] = ['force', 'skip-offline', 'request-timeout', 'corosync_conf', 'f'];
 
-const noRemote: PcsCommand = {
+const deleteRemote: PcsCommand = {
   syntax: '<node identifier>',
   help: 'Remove a remote node: pacemaker_remote is stopped there, and the connection removed.',
   options: [...COMMON, 'future', 'no-stop'],
   run: removeRemote,
 };
-const noGuest: PcsCommand = {
+const deleteGuest: PcsCommand = {
   syntax: '<node identifier>',
   help: 'Remove a guest node, keeping its resource.',
   options: [...COMMON, 'wait'],
@@ -88,9 +88,9 @@ export const NODE: Noun = {
       options: ['force'],
       run: clearNode,
     },
-    'delete-guest': noGuest,
-    'remove-guest': noGuest,
-    'delete-remote': noRemote,
-    'remove-remote': noRemote,
+    'delete-guest': deleteGuest,
+    'remove-guest': deleteGuest,
+    'delete-remote': deleteRemote,
+    'remove-remote': deleteRemote,
   },
 };

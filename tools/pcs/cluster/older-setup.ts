@@ -1,4 +1,4 @@
-/** Where today's command has the value of an option of pcs 0.9, and under which name. */
+/** The section and name of a pcs 0.9 option in the current syntax. */
 type Place = readonly [section: 'link' | 'totem' | 'quorum', name: string];
 
 const same = (section: Place[0], ...names: readonly string[]): [string, Place][] =>
@@ -14,16 +14,16 @@ const PLACES: ReadonlyMap<string, Place> = new Map([
 ]);
 
 /**
- * `pcs cluster setup --name …`, as guides for pcs 0.9 have it, in the words of today.
- * @param argv what follows `pcs`
- * @returns nothing if it is another command
+ * Translates `pcs cluster setup --name …` of pcs 0.9 to the current syntax.
+ * @param argv the arguments after `pcs`
+ * @returns undefined for any other command
  */
 export function renewedSetup(argv: readonly string[]): readonly string[] | undefined {
   const rest: string[] = [];
   const sections: Record<Place[0], string[]> = { link: [], totem: [], quorum: [] };
   let name: string | undefined;
   let transport: string | undefined;
-  let isPlain = false;
+  let isUnencrypted = false;
   for (let at = 0; at < argv.length; at++) {
     const word = argv[at] as string;
     const [, option = '', attached] = /^(--\w+)(?:=(.*))?$/s.exec(word) ?? [];
@@ -32,19 +32,21 @@ export function renewedSetup(argv: readonly string[]): readonly string[] | undef
     if (place) sections[place[0]].push(`${place[1]}=${value()}`);
     else if (option === '--name') name = value();
     else if (option === '--transport') transport = value();
-    else if (option === '--encryption') isPlain = value() === '0';
-    // All nodes are set up, said or not
+    else if (option === '--encryption') isUnencrypted = value() === '0';
+    // --all is implied.
     else if (option !== '--all') rest.push(...(word.startsWith('-') ? [word] : withAddresses(word)));
   }
   const at = rest.indexOf('setup');
   if (name === undefined || at < 1 || rest[at - 1] !== 'cluster') return undefined;
-  const below = [
+  const transportWords = [
     ...keyed('link', sections.link),
-    ...(isPlain && transport === undefined ? ['crypto', 'cipher=none', 'hash=none'] : []),
+    ...(isUnencrypted && transport === undefined ? ['crypto', 'cipher=none', 'hash=none'] : []),
   ];
   return [
     ...rest.toSpliced(at + 1, 0, name),
-    ...(transport !== undefined || below.length > 0 ? ['transport', transport ?? 'knet', ...below] : []),
+    ...(transport !== undefined || transportWords.length > 0
+      ? ['transport', transport ?? 'knet', ...transportWords]
+      : []),
     ...keyed('totem', sections.totem),
     ...keyed('quorum', sections.quorum),
   ];

@@ -27,13 +27,13 @@ import { localRunner } from '../system/services.js';
 import { runTool } from '../system/tool.js';
 import { joinState, type NodeQueries } from './joined.js';
 
-/** `pcs cluster start`, `stop` and the like: on this host, on those that are named, or on all. */
+/** `pcs cluster start`, `stop` and related commands, on the local node, the named nodes or all nodes. */
 
-/** Root needs no pcsd for this host. Where settings name another corosync.conf, this host's services are not meant. */
+/** Root controls the local services without pcsd, unless a setting names another corosync.conf. */
 const actsDirectly = (context: PcsContext): boolean =>
   process.geteuid?.() === 0 && !labOf(context) && pathOf(context) === PATHS.corosync;
 
-/** This host alone if none is named. */
+/** Defaults to the local node. */
 function targetsIn(words: readonly string[], context: PcsContext): Targets {
   if (words.length > 0 && context.has('all')) throw new Refused('Cannot specify both --all and a list of nodes.');
   if (context.has('all')) return { nodes: nodeNames(readCorosync(context)) };
@@ -41,7 +41,7 @@ function targetsIn(words: readonly string[], context: PcsContext): Targets {
   return actsDirectly(context) ? { nodes: [hostname()], isDirect: true } : { nodes: [ownName(context)] };
 }
 
-/** The name by which pcsd of this host is known, which is that of its node. */
+/** The local node's name, which is also its name in known-hosts. */
 function findOwnName(context: PcsContext): string | undefined {
   const { METRONOME_NODE: node } = context.env;
   if (node !== undefined || labOf(context)) return node;
@@ -125,7 +125,7 @@ export async function stop(words: readonly string[], context: PcsContext): Promi
   );
 }
 
-/** Nodes that go on need quorum. @throws Refused if they would lose it */
+/** @throws Refused if the remaining nodes would lose quorum */
 async function checkQuorum(context: PcsContext, { nodes, isDirect }: Targets): Promise<void> {
   // The node may have another name than its host.
   const stopping = isDirect ? [ownName(context)] : nodes;
@@ -157,7 +157,7 @@ export const enable = (verb: 'enable' | 'disable') => async (words: readonly str
   ]);
 };
 
-/** `pcs cluster destroy`: a host that belongs to no cluster any more, or all of them with --all. */
+/** `pcs cluster destroy` */
 export async function destroy(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   // As in pcs, scripts need no confirmation
@@ -190,17 +190,17 @@ const DAEMONS = [
   ...['corosync-qdevice', 'corosync'],
 ];
 
-/** `pcs cluster kill`: for daemons that do not stop. Those that do not run are no error. */
+/** `pcs cluster kill`. A daemon that is not running is not an error. */
 export async function killCluster(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
-  // Its host has other nodes.
+  // Lab nodes share a host, so killall would hit the other nodes too.
   const lab = labOf(context);
   if (lab) return killPrograms(lab.nodeDirectory(ownName(context)), DAEMONS);
   const { status, stderr } = await localRunner(context).run(undefined, ['killall', '-9', ...DAEMONS]);
   if (status > 1) throw new Refused(`Unable to run killall: ${stderr.trim()}`);
 }
 
-/** `pcs cluster corosync`: the configuration of a node, as it is. */
+/** `pcs cluster corosync`: prints a node's corosync.conf. */
 export async function showCorosync(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 1) throw new CommandLineError();
   const text =
@@ -209,7 +209,7 @@ export async function showCorosync(words: readonly string[], context: PcsContext
   return { text: () => [(text ?? '').trimEnd()] };
 }
 
-/** `pcs cluster sync`: all nodes get the configuration of this one. */
+/** `pcs cluster sync`: copies the local corosync.conf to all nodes. */
 export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const nodes = nodeNames(readCorosync(context));
@@ -231,7 +231,7 @@ export async function sync(words: readonly string[], context: PcsContext): Promi
 
 const ONLINE = 'Online';
 
-/** @param reply none from a host for which there is no token */
+/** @param reply undefined for a host without a token */
 function pcsdState(reply: Reply | undefined): string {
   if (!reply || (reply.kind === 'answered' && reply.status === 401)) return 'Unable to authenticate';
   if (reply.kind === 'untrusted') return 'Certificate changed';
@@ -251,23 +251,23 @@ interface PcsdState {
 
 const stateLines = (states: readonly PcsdState[]): string[] => states.map(({ name, state }) => `  ${name}: ${state}`);
 
-/** @param seconds that a host may take */
+/** @param seconds the default timeout of each request */
 async function pcsdStates(context: PcsContext, nodes: readonly string[], seconds?: number): Promise<PcsdState[]> {
   const known = nodes.filter((name) => isKnown(context, name));
   const replies = await askHosts(context, known, 'check_auth', { check_auth_only: '1' }, seconds);
   return [...new Set(nodes)].sort(byCharacters).map((name) => ({ name, state: pcsdState(replies.get(name)) }));
 }
 
-/** Seconds after which a host that does not answer is no reason to wait with the rest. */
-const SHORT = 5;
+/** Short, so that an unresponsive host does not delay the status output. */
+const STATUS_TIMEOUT_SECONDS = 5;
 
-/** The same as a part of the cluster's status. */
+/** The pcsd section of `pcs status`. */
 export async function pcsdStatus(context: PcsContext): Promise<string[]> {
   const nodes = membersOf(readCorosync(context)).flatMap(({ name }) => name ?? []);
-  return ['', 'PCSD Status:', ...stateLines(await pcsdStates(context, nodes, SHORT))];
+  return ['', 'PCSD Status:', ...stateLines(await pcsdStates(context, nodes, STATUS_TIMEOUT_SECONDS))];
 }
 
-/** `pcs cluster reload corosync`: Corosync reads its file again, on all nodes. */
+/** `pcs cluster reload corosync`: reloads corosync.conf on all nodes. */
 export async function reloadCorosync(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const run = async (): Promise<void> => {

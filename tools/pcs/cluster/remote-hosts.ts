@@ -8,21 +8,21 @@ import { isKnown, knownAddress } from '../pcsd/known.js';
 import { placeOf } from '../system/settings.js';
 import { checkHosts } from './host-checks.js';
 
-/** Hosts that become remote or guest nodes, or stop being that. */
+/** Sets up and tears down pacemaker_remote on remote and guest nodes. */
 
 const KEY_BYTES = 256;
-const OFFLINE = 'the command does not run on a live cluster (e.g. -f was used)';
+const NOT_LIVE = 'the command does not run on a live cluster (e.g. -f was used)';
 
-/** The address of a node for which none was given: that of its pcsd, or its name. */
+/** A node's default address: that of its pcsd, or else its name. */
 export function addressOf(context: PcsContext, name: string): string {
   const address = knownAddress(context, name) ?? name;
   context.reports.info(`No addresses specified for host '${name}', using '${address}'`);
   return address;
 }
 
-export function sayUnchecked(context: PcsContext): void {
+export function reportSkippedConflictCheck(context: PcsContext): void {
   if (context.isLive) return;
-  context.reports.info(`Unable to check if there is a conflict with nodes set in corosync because ${OFFLINE}`);
+  context.reports.info(`Unable to check if there is a conflict with nodes set in corosync because ${NOT_LIVE}`);
 }
 
 /** Give a host the cluster's key, and start pacemaker_remote on it. */
@@ -30,10 +30,10 @@ export async function prepareHost(context: PcsContext, name: string): Promise<vo
   const { reports } = context;
   if (!context.isLive) {
     reports.info(
-      `Distribution of 'pacemaker authkey' to '${name}' was skipped because ${OFFLINE}. Please, distribute the file(s) manually.`,
+      `Distribution of 'pacemaker authkey' to '${name}' was skipped because ${NOT_LIVE}. Please, distribute the file(s) manually.`,
     );
     reports.info(
-      `Running action(s) 'pacemaker_remote enable', 'pacemaker_remote start' on '${name}' was skipped because ${OFFLINE}. Please, run the action(s) manually.`,
+      `Running action(s) 'pacemaker_remote enable', 'pacemaker_remote start' on '${name}' was skipped because ${NOT_LIVE}. Please, run the action(s) manually.`,
     );
     return;
   }
@@ -44,23 +44,23 @@ export async function prepareHost(context: PcsContext, name: string): Promise<vo
   const { nodeNames } = await import('../corosync/save.js');
   const { readCorosync } = await import('../corosync/file.js');
   const file = { type: 'pcmk_remote_authkey', data: key.toString('base64'), rewrite_existing: true };
-  // A key that is new is new to the cluster, too.
+  // The cluster nodes also need a newly generated key.
   const others = existsSync(place) ? [] : nodeNames(readCorosync(context));
   const recipients = [...others, ...hosts];
   if (recipients.length > 0) await sendFiles(context, recipients, { 'pacemaker authkey': file });
   await services(context, hosts, ['enable', 'start']);
 }
 
-/** Stop pacemaker_remote on hosts, and take the key from them. */
+/** Stops pacemaker_remote on the hosts, and deletes their key. */
 export async function releaseHosts(context: PcsContext, names: readonly string[]): Promise<void> {
   const { reports } = context;
   if (!context.isLive) {
     const nodes = names.map((name) => `'${name}'`).join(', ');
     reports.info(
-      `Running action(s) 'pacemaker_remote disable', 'pacemaker_remote stop' on ${nodes} was skipped because ${OFFLINE}. Please, run the action(s) manually.`,
+      `Running action(s) 'pacemaker_remote disable', 'pacemaker_remote stop' on ${nodes} was skipped because ${NOT_LIVE}. Please, run the action(s) manually.`,
     );
     reports.info(
-      `Removing 'pacemaker authkey' from ${nodes} was skipped because ${OFFLINE}. Please, remove the file(s) manually.`,
+      `Removing 'pacemaker authkey' from ${nodes} was skipped because ${NOT_LIVE}. Please, remove the file(s) manually.`,
     );
     return;
   }

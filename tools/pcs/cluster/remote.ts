@@ -17,9 +17,9 @@ import { checkGuestConflicts, isRemoteAgent, knownNodes } from '../resource/remo
 import { checkStopped } from '../resource/removal.js';
 import { runTool } from '../system/tool.js';
 import { checkNames, checkValue, type Options, PORT, TIME } from '../validation/checks.js';
-import { addressOf, prepareHost, releaseHosts, sayUnchecked } from './remote-hosts.js';
+import { addressOf, prepareHost, releaseHosts, reportSkippedConflictCheck } from './remote-hosts.js';
 
-/** Nodes without Corosync: remote nodes, to which a resource connects, and guests, which a resource runs. */
+/** Adds and removes remote nodes and guest nodes. */
 
 const AGENT = 'ocf:pacemaker:remote';
 
@@ -27,17 +27,17 @@ const AGENT = 'ocf:pacemaker:remote';
 export async function addRemote([name, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (name === undefined) throw new CommandLineError();
   const hasAddress = words[0] !== undefined && !words[0].includes('=') && !['op', 'meta'].includes(words[0]);
-  const made = primitiveWords(hasAddress ? words.slice(1) : words);
+  const settings = primitiveWords(hasAddress ? words.slice(1) : words);
   const wait = prepareWait(context);
   wait.check();
   const { reports } = context;
   const workspace = await context.workspace();
-  sayUnchecked(context);
+  reportSkippedConflictCheck(context);
   const whole = await readAgent(context, await namedAgent(context, AGENT));
-  // The address has a place of its own in the line.
+  // The address is a positional argument.
   const agent = { ...whole, parameters: whole.parameters.filter((parameter) => parameter.name !== 'server') };
   const address = hasAddress ? (words[0] as string) : addressOf(context, name);
-  if (made.parameters.has('server')) {
+  if (settings.parameters.has('server')) {
     const names = agent.parameters.map((parameter) => parameter.name);
     reports.error(unknownOptions(['server'], names, 'resource'));
   }
@@ -45,7 +45,7 @@ export async function addRemote([name, ...words]: readonly string[], context: Pc
   if (nodes.addresses.has(address)) reports.error(taken(address));
   if (nodes.names.has(name) && !(nodes.addresses.has(address) && address === name)) reports.error(taken(name));
   reports.check();
-  const primitive = await checkedPrimitive(context, workspace.cib, { id: name, agent, ...made });
+  const primitive = await checkedPrimitive(context, workspace.cib, { id: name, agent, ...settings });
   const parameters = new Map([...primitive.parameters, ['server', address]]);
   workspace.edit((editor) => {
     editor.section('resources').append(primitiveElement(editor, { ...primitive, parameters }));
@@ -66,7 +66,7 @@ export async function addGuest([name, id, ...words]: readonly string[], context:
   wait.check();
   const { reports } = context;
   const workspace = await context.workspace();
-  sayUnchecked(context);
+  reportSkippedConflictCheck(context);
   if (!options.has('remote-addr')) options.set('remote-addr', addressOf(context, name));
   const { cib } = workspace;
   await checkGuest(context, cib, name, options);
@@ -100,17 +100,17 @@ const primitives = (cib: Element): Element[] =>
   [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(({ name }) => name === 'primitive');
 
 /** Report that there is no such node, or that there are several. */
-function checkFound({ reports }: PcsContext, found: readonly Element[], type: string, which: string): void {
-  if (found.length === 0) reports.error(`${type} node '${which}' does not appear to exist in configuration`);
+function checkFound({ reports }: PcsContext, found: readonly Element[], type: string, identifier: string): void {
+  if (found.length === 0) reports.error(`${type} node '${identifier}' does not appear to exist in configuration`);
   if (found.length > 1) {
-    reports.objection(`more than one resource for '${which}' found: ${listed(found.map(({ id }) => id ?? ''))}`);
+    reports.objection(`more than one resource for '${identifier}' found: ${listed(found.map(({ id }) => id ?? ''))}`);
   }
   reports.check();
 }
 
 /** `pcs cluster node remove-remote` */
 export async function removeRemote(words: readonly string[], context: PcsContext): Promise<void> {
-  const [which = ''] = words;
+  const [identifier = ''] = words;
   if (words.length !== 1) throw new CommandLineError();
   const { reports } = context;
   if (!context.isLive) {
@@ -122,9 +122,9 @@ export async function removeRemote(words: readonly string[], context: PcsContext
   const found = primitives(workspace.cib).filter((primitive) => {
     const agent = ['class', 'provider', 'type'].map((name) => primitive.get(name)).join(':');
     const server = valueIn(primitive, 'instance_attributes', 'server');
-    return isRemoteAgent(agent) && (primitive.id === which || server === which);
+    return isRemoteAgent(agent) && (primitive.id === identifier || server === identifier);
   });
-  checkFound(context, found, 'remote', which);
+  checkFound(context, found, 'remote', identifier);
   const ids = found.map(({ id }) => id ?? '');
   const stopsFirst = !context.has('no-stop');
   await checkStopped(context, ids, stopsFirst);
@@ -136,22 +136,22 @@ export async function removeRemote(words: readonly string[], context: PcsContext
     return [];
   });
   await context.commit(workspace, stopsFirst ? removalPolicy(context) : undefined);
-  await forget(context, ids);
+  await purgeNodes(context, ids);
 }
 
-/** `pcs cluster node remove-guest`: the resource stays, and is no node any more. */
+/** `pcs cluster node remove-guest`: keeps the resource. */
 export async function removeGuest(words: readonly string[], context: PcsContext): Promise<void> {
-  const [which = ''] = words;
+  const [identifier = ''] = words;
   if (words.length !== 1) throw new CommandLineError();
   const wait = prepareWait(context);
   wait.check();
   const workspace = await context.workspace();
   const isGuest = (primitive: Element): boolean => {
     const [node, address] = ['remote-node', 'remote-addr'].map((name) => valueIn(primitive, 'meta_attributes', name));
-    return node !== undefined && [primitive.id, node, address].includes(which);
+    return node !== undefined && [primitive.id, node, address].includes(identifier);
   };
   const found = primitives(workspace.cib).filter(isGuest);
-  checkFound(context, found, 'guest', which);
+  checkFound(context, found, 'guest', identifier);
   const names = found.map((primitive) => valueIn(primitive, 'meta_attributes', 'remote-node') ?? '').sort();
   await releaseHosts(context, names);
   workspace.edit((editor) => {
@@ -161,12 +161,12 @@ export async function removeGuest(words: readonly string[], context: PcsContext)
     return guests.map(({ id }) => id ?? '');
   });
   await context.commit(workspace);
-  await forget(context, names);
+  await purgeNodes(context, names);
   await wait.done();
 }
 
-/** What the cluster remembers of nodes. */
-async function forget(
+/** Purges nodes from the CIB and the daemons' caches. @param severity how a failure is reported */
+async function purgeNodes(
   context: PcsContext,
   names: readonly string[],
   severity: 'warning' | 'error' = 'warning',
@@ -184,7 +184,7 @@ async function forget(
   }
 }
 
-/** `pcs cluster node clear`: forget a node that is gone. */
+/** `pcs cluster node clear`: purges a removed node. */
 export async function clearNode(words: readonly string[], context: PcsContext): Promise<void> {
   const [name = ''] = words;
   if (words.length !== 1) throw new CommandLineError();
@@ -195,6 +195,6 @@ export async function clearNode(words: readonly string[], context: PcsContext): 
     );
   }
   context.reports.check();
-  await forget(context, [name], 'error');
+  await purgeNodes(context, [name], 'error');
   context.reports.check();
 }

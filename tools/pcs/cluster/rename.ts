@@ -90,8 +90,8 @@ const addressesNamed = (root: Section, name: string): string[] =>
     })
     .sort();
 
-/** An attribute of an element that names a node, and what pcs calls both. */
-interface Mention {
+/** An XML attribute that names a node. */
+interface NodeReference {
   readonly element: Element;
   readonly attribute: string;
   /** `Fencing level 'fl-1': target` */
@@ -117,9 +117,9 @@ export async function renameInCib(words: readonly string[], context: PcsContext)
     reports.check();
   }
   const workspace = await context.workspace();
-  let found: readonly Mention[] = [];
+  let found: readonly NodeReference[] = [];
   workspace.edit(({ cib }) => {
-    found = mentions(cib, before, after);
+    found = nodeReferences(cib, before, after);
     for (const { element, attribute, label, value } of found) {
       reports.info(`${label} updated from '${element.get(attribute)}' to '${value}'`);
       element.set(attribute, value);
@@ -143,7 +143,7 @@ export async function renameInCib(words: readonly string[], context: PcsContext)
   else reports.info('No CIB configuration changes needed for node rename');
 }
 
-function mentions(cib: Element, before: string, after: string): Mention[] {
+function nodeReferences(cib: Element, before: string, after: string): NodeReference[] {
   const configuration = cib.child('configuration');
   const all = [...(configuration?.walk() ?? [])];
   const named = (name: string, attribute: string): Element[] =>
@@ -173,7 +173,7 @@ function mentions(cib: Element, before: string, after: string): Mention[] {
 }
 
 /** Fence devices list nodes (`n1,n2`), or map them to ports or delays (`n1:3,4;n2:5`). Spaces separate, too. */
-function hostOptions(all: readonly Element[], before: string, after: string): Mention[] {
+function hostOptions(all: readonly Element[], before: string, after: string): NodeReference[] {
   const renamed = (name: string): string => (name === before ? after : name);
   const inMap = (value: string): string => value.replace(/(?<=^|[;\s])[^;\s:=]+(?=[:=])/g, renamed);
   const forms: Readonly<Record<string, (value: string) => string>> = {

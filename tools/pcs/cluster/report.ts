@@ -14,9 +14,9 @@ import { cibLines } from '../config/show.js';
 import { placeOf } from '../system/settings.js';
 import { setupContext } from '../system/setup-context.js';
 
-const DAY = 86_400_000;
+const DAY_MS = 86_400_000;
 
-/** `pcs cluster report`: logs and state of all nodes in one archive, for whoever has to find out what went wrong. */
+/** `pcs cluster report`: archives the logs and state of all nodes for troubleshooting. */
 export async function report([destination, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (destination === undefined || others.length > 0) throw new CommandLineError();
   const { reports, world } = context;
@@ -29,15 +29,15 @@ export async function report([destination, ...others]: readonly string[], contex
   }
   const now = world.now();
   const [begin, end] = [context.value('from'), context.value('to')];
-  const from = begin === undefined ? now.getTime() - DAY : parseMoment(begin, now);
+  const from = begin === undefined ? now.getTime() - DAY_MS : parseMoment(begin, now);
   const to = end === undefined ? now.getTime() : parseMoment(end, now);
   if (from >= to) throw new Refused('The start time must be before the finish time');
-  const made = await collectReport(await reportContext(context), {
+  const archive = await collectReport(await reportContext(context), {
     ...{ from, to, destination, call: world.argv.join(' '), patterns: CRITICAL, compressor: 'bzip2' },
     ...{ nodes: [], extra: [], without: [], login: {}, hidden: DEFAULT_RULES },
     ...{ single: false, directory: false, overwrite: true, quick: false, verbose: true },
   });
-  reports.info(`The report of ${made.nodes.join(', ')} is saved in ${made.path}`);
+  reports.info(`The report of ${archive.nodes.join(', ')} is saved in ${archive.path}`);
 }
 
 async function reportContext(context: PcsContext): Promise<ReportContext> {

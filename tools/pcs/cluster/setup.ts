@@ -14,15 +14,15 @@ import { setUpHosts } from './live.js';
 import { type NewCluster, newClusterIn, newConfiguration } from './new.js';
 import { startTimeoutSeconds } from './operate.js';
 
-const LIVE: readonly OptionName[] = ['wait', 'start', 'enable', 'no-keys-sync'];
+const LIVE_OPTIONS: readonly OptionName[] = ['wait', 'start', 'enable', 'no-keys-sync'];
 const LOGS = '/var/log/cluster';
 const DEBIAN_LOGS = '/var/log/corosync';
 
 /** `pcs cluster setup` */
 export async function setup(words: readonly string[], context: PcsContext): Promise<void> {
   const isFile = context.has('corosync_conf');
-  if (isFile && LIVE.some((name) => context.has(name))) {
-    const names = quoted([...LIVE].sort().map((name) => `--${name}`));
+  if (isFile && LIVE_OPTIONS.some((name) => context.has(name))) {
+    const names = quoted([...LIVE_OPTIONS].sort().map((name) => `--${name}`));
     throw new CommandLineError(`Cannot specify any of ${names} when '--corosync_conf' is specified`);
   }
   if (!isFile && context.has('overwrite')) {
@@ -47,7 +47,7 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
   await setUpHosts(context, names, text);
 }
 
-/** Nodes without an address get that by which their pcsd is known, or their name. */
+/** A node's address defaults to that of its pcsd, or else to its name. */
 function withAddresses(context: PcsContext, cluster: NewCluster): NewCluster {
   const { known_hosts } = readKnownHosts(context);
   const nodes = cluster.nodes.map((node) => {

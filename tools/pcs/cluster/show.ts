@@ -3,6 +3,7 @@ import type { Section } from '../../../lib/corosync/document.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { sorted } from '../corosync/edit.js';
 import {
   compressionOptions,
   cryptoOptions,
@@ -20,7 +21,7 @@ import { readCorosync } from '../corosync/file.js';
 import { byCharacters, indented } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
 
-/** `pcs cluster config`: as text, as JSON, and as the command that makes the same cluster. */
+/** `pcs cluster config`: as text, as JSON, or as the command that recreates the cluster. */
 export function showConfiguration(words: readonly string[], context: PcsContext): Answer {
   if (words.length > 0) throw new CommandLineError();
   const root = readCorosync(context);
@@ -41,8 +42,6 @@ export function showConfiguration(words: readonly string[], context: PcsContext)
     },
   };
 }
-
-const sorted = (options: Options): (readonly [string, string])[] => [...options].sort(([a], [b]) => byCharacters(a, b));
 
 const section = (title: string, options: Options | undefined): string[] =>
   options && options.size > 0
@@ -128,7 +127,7 @@ const group = (options: Options, keyword?: string): string[] =>
         ...indented(sorted(options).map(([name, value]) => `${name}=${value}`)),
       ]);
 
-/** Lines of one command, without the marks that join them. */
+/** The lines of the setup command, without continuation backslashes. */
 function commandOf(root: Section): string[] {
   const members = [...namedMembers(root)].sort((a, b) => byCharacters(a.id ?? '', b.id ?? ''));
   const links = [...linkOptions(root)].sort(([a], [b]) => byCharacters(a, b));

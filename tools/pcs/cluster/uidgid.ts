@@ -7,7 +7,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { reasonOf } from '../corosync/file.js';
 import { placeOf } from '../system/settings.js';
 
-/** Users and groups that may speak to Corosync: a file for each in uidgid.d, see corosync.conf(5). */
+/** Users and groups that may connect to Corosync. Each has a file in uidgid.d; see corosync.conf(5). */
 interface Permission {
   readonly uid: string;
   readonly gid: string;

@@ -31,7 +31,7 @@ export function setTransportOptions(root: Section, { transport, compression, cry
 }
 
 /**
- * @param current what encrypts now
+ * @param current the current crypto options
  * @param removable an empty value removes an option
  */
 export function checkTransport(
@@ -78,7 +78,7 @@ export async function updateConfiguration(words: readonly string[], context: Pcs
     checkGroup(context.reports, totem, TOTEM, { removable: true });
     checkTransport(context.reports, transportOf(root), groups, cryptoOptions(root), true);
     context.reports.check();
-    // Corosync takes these only when it starts.
+    // Corosync reads these options only at startup.
     const stopped = ['ip_version', 'netmtu'].some(
       (name) =>
         (groups.transport.get(name) ?? optionOf(root, 'totem', name) ?? '') !== (optionOf(root, 'totem', name) ?? ''),

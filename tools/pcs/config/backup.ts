@@ -13,17 +13,17 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { pathOf, reasonOf } from '../corosync/file.js';
 import { placeOf } from '../system/settings.js';
 
-/** What an archive has in `version.txt`. */
+/** The content of an archive's `version.txt`. */
 export const VERSION = '1';
 
-/** A file or directory that makes this host a node. */
+/** A file or directory in a backup. */
 export interface BackupPart {
-  /** In the archive. */
+  /** Its name in the archive. */
   readonly name: string;
   readonly path: string;
   readonly isRequired: boolean;
   readonly mode: number;
-  /** Whose it is, if not root's. */
+  /** Defaults to root. */
   readonly owner?: string;
 }
 
@@ -47,7 +47,7 @@ export function partsOf(context: PcsContext): readonly BackupPart[] {
 
 /** The live configuration, since this node's disk may be failing or behind; with the cluster stopped, the stored one. */
 async function currentCib(context: PcsContext, directory: string): Promise<string> {
-  // Read in any case: the backup is only for those who may read the CIB directory.
+  // Always read, as a permission check: a backup requires access to the CIB directory.
   const stored = await readStoredCib(directory);
   try {
     const client = await context.cib();
@@ -76,7 +76,7 @@ async function filesOf(context: PcsContext): Promise<Map<string, Buffer>> {
   return files;
 }
 
-/** `pcs config backup`: to a file, which gets the ending `.tar.bz2`, or to standard output. Keys are in it. */
+/** `pcs config backup`: writes a `.tar.bz2` file or standard output. The archive contains the keys. */
 export async function backup([name, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
   const path = name === undefined || name.endsWith('.tar.bz2') ? name : `${name}.tar.bz2`;

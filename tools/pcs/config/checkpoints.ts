@@ -11,7 +11,7 @@ import { reasonOf } from '../corosync/file.js';
 import { placeOf } from '../system/settings.js';
 import { cibLines } from './show.js';
 
-/** Configurations that were: the CIB manager keeps one for each change, up to a number. */
+/** Checkpoints: the CIB manager keeps a limited number of previous configurations. */
 const directoryOf = ({ env }: PcsContext): string => placeOf(env, 'cib_dir', PATHS.state);
 
 /** The file of a checkpoint; undefined if there is none. */
@@ -20,11 +20,11 @@ function fileOf(context: PcsContext, number: string): string | undefined {
   return /^\d+$/.test(number) && existsSync(path) ? path : undefined;
 }
 
-/** `2026-01-31 03:04:05`, in the zone of this host. */
+/** `2026-01-31 03:04:05`, in the local time zone. */
 function localTime(time: Date): string {
-  const two = (value: number): string => String(value).padStart(2, '0');
-  const day = [time.getFullYear(), two(time.getMonth() + 1), two(time.getDate())].join('-');
-  return `${day} ${[time.getHours(), time.getMinutes(), time.getSeconds()].map(two).join(':')}`;
+  const twoDigits = (value: number): string => String(value).padStart(2, '0');
+  const day = [time.getFullYear(), twoDigits(time.getMonth() + 1), twoDigits(time.getDate())].join('-');
+  return `${day} ${[time.getHours(), time.getMinutes(), time.getSeconds()].map(twoDigits).join(':')}`;
 }
 
 /** `pcs config checkpoint` */
@@ -59,7 +59,7 @@ export async function viewCheckpoint([number, ...others]: readonly string[], con
   return { text: () => lines.slice(1) };
 }
 
-/** `pcs config checkpoint diff`: `live` is what is configured now. */
+/** `pcs config checkpoint diff`: `live` is the current configuration. */
 export async function diffCheckpoints(words: readonly string[], context: PcsContext): Promise<Answer> {
   const [from, to] = words;
   if (from === undefined || to === undefined || words.length > 2) throw new CommandLineError();

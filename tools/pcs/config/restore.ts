@@ -19,10 +19,10 @@ import { demand } from '../pcsd/client.js';
 import { localServices } from '../system/services.js';
 import { type BackupPart, partsOf, VERSION } from './backup.js';
 
-/** What `pcs config backup` has saved makes hosts the nodes that they were. */
+/** Restores an archive from `pcs config backup`. */
 
 const SERVICES = ['corosync', 'pacemaker', 'pacemaker_remote'];
-const RUNNING = 'You need to stop the cluster in order to restore the configuration.';
+const STOP_ADVICE = 'You need to stop the cluster in order to restore the configuration.';
 
 async function archiveOf(path: string | undefined): Promise<Buffer> {
   try {
@@ -32,7 +32,7 @@ async function archiveOf(path: string | undefined): Promise<Buffer> {
   }
 }
 
-/** @throws Refused if this is no backup, or one of a version that is not known */
+/** @throws Refused if the archive is not a backup, or its version is unsupported */
 async function filesIn(context: PcsContext, archive: Buffer): Promise<Files> {
   let files: Files;
   try {
@@ -55,7 +55,7 @@ async function filesIn(context: PcsContext, archive: Buffer): Promise<Files> {
   return files;
 }
 
-/** `pcs config restore`: on all nodes that the backup tells of, or with --local on this host alone. */
+/** `pcs config restore`: on all nodes in the backup, or with --local only on this host. */
 export async function restore([path, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
   const archive = await archiveOf(path);
@@ -70,10 +70,10 @@ async function restoreAll(context: PcsContext, files: Files, archive: Buffer): P
   for (const [name, body] of await demand(context, names, 'check_host')) {
     const { services = {} } = JSON.parse(body) as { services?: Record<string, { running?: boolean }> };
     if (SERVICES.some((service) => services[service]?.running)) {
-      reports.error(`Cluster is currently running on node ${name}. ${RUNNING}`);
+      reports.error(`Cluster is currently running on node ${name}. ${STOP_ADVICE}`);
     }
   }
-  // Nothing is changed anywhere unless all of them can take it
+  // No node is changed unless all are reachable and stopped.
   reports.check('');
   for (const name of (await demand(context, names, 'config_restore', { tarball: archive })).keys()) {
     reports.info(`${name}: Succeeded`);
@@ -86,13 +86,13 @@ async function restoreHere(context: PcsContext, files: Files): Promise<void> {
   const running: string[] = [];
   for (const name of SERVICES) if ((await services.state(undefined, name)).active === 'active') running.push(name);
   if (running.length > 0) {
-    throw new Refused(`Cluster is currently running on this node (${listed(running)}). ${RUNNING}`);
+    throw new Refused(`Cluster is currently running on this node (${listed(running)}). ${STOP_ADVICE}`);
   }
   try {
     for (const part of partsOf(context)) {
       for (const [name, content] of files) {
         if (name !== part.name && !name.startsWith(`${part.name}/`)) continue;
-        put(join(part.path, name.slice(part.name.length)), content, part, isLab(context.env));
+        restoreFile(join(part.path, name.slice(part.name.length)), content, part, isLab(context.env));
       }
     }
     const cib = partsOf(context).find(({ name }) => name === 'cib.xml');
@@ -106,12 +106,12 @@ async function restoreHere(context: PcsContext, files: Files): Promise<void> {
     context.reports.warning("The cluster does not start at boot on this node: run 'pcs cluster enable'");
 }
 
-/** @param isOwn who runs this has all files of the node */
-function put(path: string, content: Buffer, { mode, owner }: BackupPart, isOwn: boolean): void {
+/** @param keepsOwner the caller owns all files of the node, as in a lab */
+function restoreFile(path: string, content: Buffer, { mode, owner }: BackupPart, keepsOwner: boolean): void {
   mkdirSync(dirname(path), { recursive: true, mode: 0o750 });
-  // A file that is there would keep its mode.
+  // An existing file would keep its mode.
   rmSync(path, { force: true });
   writeDurably(path, content, mode);
-  const account = owner === undefined || isOwn ? undefined : systemAccounts().byName(owner);
+  const account = owner === undefined || keepsOwner ? undefined : systemAccounts().byName(owner);
   if (account) lchownSync(path, account.uid, account.gid);
 }

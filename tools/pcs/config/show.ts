@@ -14,8 +14,8 @@ import { unjudged } from '../rules/data.js';
 import { nodeStatus } from '../status/nodes.js';
 import { levelLines, levelsData } from '../stonith/topology.js';
 
-/** What another command shows, without an exit status or messages of its own. */
-const shownBy = async (noun: Noun, context: PcsContext): Promise<readonly string[]> =>
+/** The text output of a noun's `config` command. */
+const configOutput = async (noun: Noun, context: PcsContext): Promise<readonly string[]> =>
   ((await (noun.commands['config'] as PcsCommand).run([], context)) as Answer).text();
 
 const defaultLines = (cib: Element, section: 'rsc_defaults' | 'op_defaults'): string[] =>
@@ -25,13 +25,13 @@ const defaultLines = (cib: Element, section: 'rsc_defaults' | 'op_defaults'): st
 
 type Part = readonly [title: string, lines: readonly string[]];
 
-/** Parts that say anything, an empty line before each. */
+/** The non-empty sections, each preceded by an empty line. */
 const joined = (parts: readonly Part[]): string[] =>
   parts
     .filter(([, lines]) => lines.length > 0)
     .flatMap(([title, lines]) => ['', ...(title === '' ? [] : [title]), ...lines]);
 
-/** What the CIB configures, an empty line before each part. */
+/** The CIB's sections of `pcs config`. */
 export async function cibLines(context: PcsContext): Promise<readonly string[]> {
   const { cib } = await context.workspace();
   const [{ ALERT }, { PROPERTY }, { TAG }] = await Promise.all([
@@ -44,17 +44,17 @@ export async function cibLines(context: PcsContext): Promise<readonly string[]> 
     ['Stonith Devices:', indented((await configuredResources('stonith', [], context)).text())],
     ['Fencing Levels:', indented(levelLines(levelsData(cib)))],
     ['', constraintLines(constraintsIn(cib, unjudged), true)],
-    ['Alerts:', indented(await shownBy(ALERT, context))],
+    ['Alerts:', indented(await configOutput(ALERT, context))],
     ['Resources Defaults:', indented(defaultLines(cib, 'rsc_defaults'))],
     ['Operations Defaults:', indented(defaultLines(cib, 'op_defaults'))],
-    ['', await shownBy(PROPERTY, context)],
-    ['Tags:', indented(await shownBy(TAG, context), 1)],
+    ['', await configOutput(PROPERTY, context)],
+    ['Tags:', indented(await configOutput(TAG, context), 1)],
   ]);
 }
 
 const NAME = '  cluster-name=';
 
-/** `pcs config`: all that is configured, one part after the other. */
+/** `pcs config` */
 export async function show(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
   const root = hasConfiguration(context) ? readCorosync(context) : undefined;

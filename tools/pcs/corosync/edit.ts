@@ -20,7 +20,7 @@ export const sorted = (options: Options): [string, string][] => [...options].sor
 export const setOptions = (sections: readonly Section[], options: Options): void =>
   setValues(sections, sorted(options));
 
-/** Remove sections that say nothing; of a link, its number alone says nothing. */
+/** Removes empty sections, and interfaces that have only a link number. */
 export function prune(parent: Section): void {
   const sections = parent.entries.filter((entry): entry is Section => entry.kind === 'section');
   for (const section of sections) {
@@ -37,7 +37,7 @@ export function setQuorumOptions(root: Section, options: Options): void {
   prune(root);
 }
 
-/** What a quorum device is told: by corosync-qdevice, by its model, and how it finds out who is healthy. */
+/** The three option groups of a quorum device. */
 export interface DeviceOptions {
   readonly generic: Options;
   readonly model: Options;
@@ -45,19 +45,21 @@ export interface DeviceOptions {
 }
 
 /** Options that a cluster with a quorum device cannot have. */
-export const WITHOUT_DEVICE = ['auto_tie_breaker', 'last_man_standing', 'last_man_standing_window'];
+export const INCOMPATIBLE_WITH_DEVICE = ['auto_tie_breaker', 'last_man_standing', 'last_man_standing_window'];
 
-/** Let a quorum device vote. @returns whether the cluster has to be stopped for that */
+/** Adds a quorum device. @returns whether this requires a stopped cluster */
 export function addDevice(root: Section, model: string, options: DeviceOptions): boolean {
   const quorums = ensured(root, 'quorum');
-  const stop = quorums.some((quorum) => WITHOUT_DEVICE.some((name) => Number(valuesIn(quorum).get(name) ?? 0) !== 0));
-  setOptions(quorums, new Map([...WITHOUT_DEVICE, 'allow_downscale', 'two_node'].map((name) => [name, ''])));
+  const stop = quorums.some((quorum) =>
+    INCOMPATIBLE_WITH_DEVICE.some((name) => Number(valuesIn(quorum).get(name) ?? 0) !== 0),
+  );
+  setOptions(quorums, new Map([...INCOMPATIBLE_WITH_DEVICE, 'allow_downscale', 'two_node'].map((name) => [name, ''])));
   for (const node of sectionsAt(root, ['nodelist', 'node'])) setValue(node, 'quorum_votes', undefined);
   replaceDevice(root, [...sorted(options.generic), ['model', model]], {
     [model]: sorted(options.model),
     heuristics: sorted(options.heuristics),
   });
-  settleDevice(root);
+  updateDeviceVotes(root);
   return stop;
 }
 
@@ -71,11 +73,11 @@ export function updateDevice(root: Section, { generic, model, heuristics }: Devi
   setOptions(devices, generic);
   setOptions(own, model);
   setOptions(health, heuristics);
-  settleDevice(root);
+  updateDeviceVotes(root);
 }
 
-/** ffsplit needs exactly one vote; with other algorithms the device finds out how many it has. */
-function settleDevice(root: Section): void {
+/** ffsplit needs exactly one vote; with other algorithms the device calculates its votes. */
+function updateDeviceVotes(root: Section): void {
   const devices = sectionsAt(root, ['quorum', 'device']);
   const algorithm = sectionsAt(root, ['quorum', 'device', 'net']).map((net) => valuesIn(net).get('algorithm'));
   if (deviceModel(root) === 'net') {

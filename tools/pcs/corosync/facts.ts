@@ -3,22 +3,22 @@ import { quorumOption } from '../../../lib/corosync/votes.js';
 import type { Options } from '../validation/checks.js';
 import { LINK_NAMES, NAMES } from './options.js';
 
-/** What corosync.conf says, in the words of pcs. */
+/** Reads corosync.conf, using the option names of pcs. */
 
 export const LINKS = 8;
 
 export interface Member {
   readonly name: string | undefined;
   readonly id: string | undefined;
-  /** By number of the link. */
+  /** By link number. */
   readonly addresses: ReadonlyMap<number, string>;
 }
 
-/** The last value that sections of a name give an option. */
+/** An option's value. If the section is repeated, the last value wins. */
 export const optionOf = (root: Section, section: string, name: string): string | undefined =>
   sectionsIn(root, section).reduce<string | undefined>((before, each) => valueIn(each, name) ?? before, undefined);
 
-/** All values of sections of that name, as one. */
+/** Merges the values of repeated sections. */
 const merged = (sections: readonly Section[]): Map<string, string> =>
   new Map(sections.flatMap((section) => [...valuesIn(section)]));
 
@@ -26,7 +26,7 @@ export const transportOf = (root: Section): string => optionOf(root, 'totem', 't
 
 const NODE_KEYS = new Set(['name', 'nodeid', ...Array.from({ length: LINKS }, (_, link) => `ring${link}_addr`)]);
 
-/** Sections of nodes that say anything about them. */
+/** The node sections that have a name, an id or an address. */
 export const memberSections = (root: Section): Section[] =>
   sectionsAt(root, ['nodelist', 'node']).filter((node) => [...valuesIn(node).keys()].some((key) => NODE_KEYS.has(key)));
 
@@ -41,8 +41,8 @@ export const membersOf = (root: Section): Member[] =>
     ),
   }));
 
-/** Options of a section that pcs knows under a name of its own. @param prefix how their names begin in the file */
-function chosen(root: Section, section: string, names: readonly string[], prefix = ''): Options {
+/** The named options of a section. @param prefix the prefix of their keys in corosync.conf */
+function selectOptions(root: Section, section: string, names: readonly string[], prefix = ''): Options {
   const all = merged(sectionsIn(root, section));
   return new Map(
     [...all].flatMap(([key, value]) => {
@@ -52,13 +52,13 @@ function chosen(root: Section, section: string, names: readonly string[], prefix
   );
 }
 
-export const quorumOptions = (root: Section): Options => chosen(root, 'quorum', NAMES.quorum);
-export const totemOptions = (root: Section): Options => chosen(root, 'totem', NAMES.totem);
+export const quorumOptions = (root: Section): Options => selectOptions(root, 'quorum', NAMES.quorum);
+export const totemOptions = (root: Section): Options => selectOptions(root, 'totem', NAMES.totem);
 export const transportOptions = (root: Section): Options =>
-  chosen(root, 'totem', transportOf(root) === 'knet' ? NAMES.knet : NAMES.udp);
-export const cryptoOptions = (root: Section): Options => chosen(root, 'totem', NAMES.crypto, 'crypto_');
+  selectOptions(root, 'totem', transportOf(root) === 'knet' ? NAMES.knet : NAMES.udp);
+export const cryptoOptions = (root: Section): Options => selectOptions(root, 'totem', NAMES.crypto, 'crypto_');
 export const compressionOptions = (root: Section): Options =>
-  chosen(root, 'totem', NAMES.compression, 'knet_compression_');
+  selectOptions(root, 'totem', NAMES.compression, 'knet_compression_');
 
 /** Options of links, by number. */
 export function linkOptions(root: Section): ReadonlyMap<string, Options> {

@@ -16,7 +16,7 @@ export const pathOf = ({ env, ...context }: PcsContext): string =>
 
 export const hasConfiguration = (context: PcsContext): boolean => existsSync(pathOf(context));
 
-/** @throws Refused if it cannot be read, or is no configuration of Corosync */
+/** @throws Refused if it cannot be read or parsed */
 export const readCorosync = (context: PcsContext): Section => parsed(textOf(context));
 
 /** The named nodes of this host's cluster; none if it has no corosync.conf. */
@@ -49,7 +49,7 @@ export function textOf(context: PcsContext): string {
  */
 export async function editFile(context: PcsContext, edit: (root: Section) => unknown): Promise<void> {
   const path = pathOf(context);
-  const tried = <T>(what: 'read' | 'write', action: () => T): T => {
+  const accessFile = <T>(what: 'read' | 'write', action: () => T): T => {
     try {
       return action();
     } catch (error) {
@@ -57,7 +57,7 @@ export async function editFile(context: PcsContext, edit: (root: Section) => unk
     }
   };
   const root = parsed(
-    tried('read', () => readFileSync(path, 'utf8')),
+    accessFile('read', () => readFileSync(path, 'utf8')),
     (problem) => {
       context.reports.error(problem);
       context.reports.check();
@@ -65,7 +65,7 @@ export async function editFile(context: PcsContext, edit: (root: Section) => unk
   );
   await edit(root);
   context.reports.check();
-  tried('write', () => writeDurably(path, layout(root), 0o644));
+  accessFile('write', () => writeDurably(path, layout(root), 0o644));
 }
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -77,7 +77,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EROFS: 'Read-only file system',
 };
 
-/** Why the system refused, as pcs says it. */
+/** Formats a system error as pcs does. */
 export function reasonOf(error: unknown, path: string): string {
   const { code = '', message } = error as NodeJS.ErrnoException;
   return `${REASONS[code] ?? message}: '${path}'`;
@@ -92,19 +92,19 @@ export function readBytes(path: string): Buffer {
   }
 }
 
-function parsed(text: string, complain?: (problem: string) => void): Section {
+function parsed(text: string, onError?: (problem: string) => void): Section {
   try {
     return parseDocument(text);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     const line = text.split('\n')[(error.place.line ?? 1) - 1] ?? '';
     const problem = `Unable to parse corosync config: ${problemOf(line.trim())}`;
-    complain?.(problem);
+    onError?.(problem);
     throw new Refused(problem);
   }
 }
 
-/** What is wrong with a line that cannot be read. */
+/** Describes the syntax error in a line. */
 function problemOf(line: string): string {
   if (/^[\w.-]+\s*\{$/.test(line)) return 'missing closing brace';
   if (line.includes('{')) {

@@ -14,9 +14,9 @@ import {
 } from '../validation/checks.js';
 import { isInteger } from '../validation/values.js';
 
-/** Options of corosync.conf as pcs names and groups them, and what each may be. */
+/** The options of corosync.conf as pcs names and groups them, with their valid values. */
 
-/** Options of one kind: in messages they are `quorum options`. */
+/** A group of options. `type` names it in messages, as in `quorum options`. */
 export interface Group {
   readonly type: string;
   readonly forms: Readonly<Record<string, Form>>;
@@ -28,9 +28,9 @@ const SWITCH = oneOf(['0', '1']);
 const YES_NO = oneOf(['yes', 'no']);
 const IP_VERSION = oneOf(['ipv4', 'ipv6', 'ipv4-6', 'ipv6-4']);
 const counts = (...names: readonly string[]) => Object.fromEntries(names.map((name) => [name, COUNT]));
-const between = (least: number, most?: number): Form => ({
-  fits: (value) => isInteger(value, least, most),
-  hint: most === undefined ? `an integer greater than or equal to ${least}` : `${least}..${most}`,
+const between = (min: number, max?: number): Form => ({
+  fits: (value) => isInteger(value, min, max),
+  hint: max === undefined ? `an integer greater than or equal to ${min}` : `${min}..${max}`,
 });
 
 export const TOTEM: Group = {
@@ -78,17 +78,16 @@ export const CRYPTO: Group = {
   },
 };
 
-/** What knet can tell apart. */
-const KNET_TICK = 200;
+const KNET_TIMER_RESOLUTION_MS = 200;
 
 export const KNET_LINK: Group = {
   type: 'link',
   forms: {
     link_priority: between(0, 255),
     mcastport: PORT,
-    ping_interval: between(KNET_TICK),
+    ping_interval: between(KNET_TIMER_RESOLUTION_MS),
     ping_precision: COUNT,
-    ping_timeout: between(KNET_TICK),
+    ping_timeout: between(KNET_TIMER_RESOLUTION_MS),
     pong_count: COUNT,
     transport: oneOf(['sctp', 'udp']),
     linknumber: between(0, 7),
@@ -110,7 +109,7 @@ export const HEURISTICS: Group = {
   patterns: ['exec_NAME'],
 };
 
-/** Of a device of model net. @param nodes their ids, any of which may break a tie */
+/** The options of the `net` model. @param nodes the node ids, which are valid tie breakers */
 export const deviceNet = (nodes: readonly string[]): Group => ({
   type: 'quorum device model',
   forms: {
@@ -125,7 +124,7 @@ export const deviceNet = (nodes: readonly string[]): Group => ({
   },
 });
 
-/** Options of links: what pcs calls them, and what corosync.conf does. */
+/** Each link option's name in pcs, and its key in corosync.conf. */
 export const LINK_NAMES: readonly (readonly [name: string, written: string])[] = Object.keys(KNET_LINK.forms).map(
   (name) => [name, ['linknumber', 'mcastport'].includes(name) ? name : `knet_${name}`],
 );
@@ -141,19 +140,19 @@ export const NAMES = {
   udpLink: namesOf(UDP_LINK),
 } as const;
 
-interface Manner {
-  /** --force makes warnings of complaints. */
+interface CheckPolicy {
+  /** --force turns errors into warnings. */
   readonly forceable?: boolean;
-  /** An empty value removes an option; those named here cannot be removed. */
+  /** An empty value removes an option, unless it is required. */
   readonly removable?: boolean;
   readonly required?: readonly string[];
-  /** Leave what the file could not hold to `checkCharacters`. */
+  /** Skips `checkCharacters`, which the caller runs itself. */
   readonly lenient?: boolean;
 }
 
-/** Hold options against what their group allows. */
-export function checkGroup(reports: Reports, options: Options, group: Group, manner: Manner = {}): void {
-  const { forceable = false, removable = false, required = [], lenient = false } = manner;
+/** Validates the names and values of options. */
+export function checkGroup(reports: Reports, options: Options, group: Group, policy: CheckPolicy = {}): void {
+  const { forceable = false, removable = false, required = [], lenient = false } = policy;
   const { type, forms, patterns } = group;
   if (!removable) checkRequired(reports, options, required, { type });
   const others = [...options.keys()].filter((name) => !Object.hasOwn(forms, name));
@@ -172,7 +171,7 @@ export function checkGroup(reports: Reports, options: Options, group: Group, man
   }
 }
 
-/** Names and values that would make something else of corosync.conf; --force does not help them. */
+/** Rejects names and values that would break the syntax of corosync.conf. Not forceable. */
 export function checkCharacters(reports: Reports, options: Options, type: string): void {
   const names = [...options.keys()].filter((name) => !/^[-_/a-zA-Z0-9]+$/.test(name));
   if (names.length > 0) {
@@ -184,7 +183,7 @@ export function checkCharacters(reports: Reports, options: Options, type: string
   for (const [name, value] of options) checkText(reports, name, value);
 }
 
-/** @param name what the text is, for the message */
+/** @param name the value's name in the message */
 export function checkText(reports: Reports, name: string, value: string): void {
   if (/[{}\n\r]/.test(value)) reports.error(`${name} cannot contain {}\\n\\r characters`);
 }

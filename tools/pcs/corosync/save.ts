@@ -15,15 +15,15 @@ import { checkSkipped } from '../quorum/skipped.js';
 import { membersOf } from './facts.js';
 import { layout, pathOf, reasonOf } from './file.js';
 
-/** What a change of corosync.conf asks of the cluster. */
+/** The requirements of a change to corosync.conf. */
 export interface ChangeNeeds {
-  /** Corosync takes it only when it starts. */
+  /** Corosync applies the change only at startup. */
   readonly stopped?: boolean;
-  /** corosync-qdevice has to read it again. */
+  /** corosync-qdevice must reread the configuration. */
   readonly device?: boolean;
   /** It changes which nodes have quorum. */
   readonly quorum?: boolean;
-  /** Steps that precede the new file. @param nodes those that get it */
+  /** Steps to run before the file is distributed. @param nodes its recipients */
   prepare?(engine: HostEngine, nodes: readonly string[]): Promise<Step[]>;
 }
 
@@ -39,7 +39,7 @@ export async function saveCorosync(context: PcsContext, root: Section, needs: Ch
   }
 }
 
-/** Names of the cluster's nodes. @throws Refused if one has none: it could not be told of a change */
+/** The cluster's node names. @throws Refused if a node has no name, which pcs needs to reach it */
 export function nodeNames(root: Section): string[] {
   const members = membersOf(root);
   if (members.some(({ name }) => !name)) {
@@ -50,7 +50,7 @@ export function nodeNames(root: Section): string[] {
   return members.map(({ name }) => name as string);
 }
 
-/** The nodes that are to get a change. @throws Refused if one cannot take it */
+/** The nodes that receive a change. @throws Refused if one is unreachable, or runs although `stopped` is set */
 export async function readyNodes(context: PcsContext, root: Section, stopped = false): Promise<string[]> {
   const { reports } = context;
   const names = nodeNames(root);
@@ -86,13 +86,13 @@ async function update(
   });
 }
 
-/** Does Corosync run, as the answer to `status` has it? */
+/** Whether Corosync runs, according to pcsd's `status` reply. */
 export function isRunning(body: string): boolean {
   const { node } = JSON.parse(body) as { node?: { corosync?: boolean } };
   return node?.corosync !== false;
 }
 
-/** The nodes that can be asked for the traces of an interrupted command. */
+/** The authenticated nodes, which can be checked for an interrupted command. */
 export const knownNodes = (context: PcsContext, root: Section): string[] =>
   context.has('corosync_conf')
     ? []

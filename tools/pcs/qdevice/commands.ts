@@ -3,7 +3,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { onThisHost } from '../pcsd/local.js';
 import { destroy, kill, service, setup, status } from './qnetd.js';
 
-/** Certificates that pcsd of older nodes hands over on standard input, in base64. @param field what the route calls it */
+/** Upstream's pcsd passes a certificate on standard input, in base64. @param field the route's form field for it */
 const certificate = (route: string, help: string, field?: string): PcsCommand => ({
   help,
   hidden: true,

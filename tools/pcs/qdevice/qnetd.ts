@@ -10,18 +10,18 @@ import { joinOutputs, listed } from '../output/text.js';
 import { localRunner, localServices } from '../system/services.js';
 import { placeOf } from '../system/settings.js';
 
-/** The server of quorum devices on this host, which votes in clusters that it is no part of: corosync-qnetd(8). */
+/** Manages the local quorum device server, corosync-qnetd(8). */
 
 const SERVICE = 'corosync-qnetd';
 /** Distributions run the server in this group. */
 const GROUP = 'coroqnetd';
-/** corosync-qnetd-tool exits with it if nobody listens. */
-const NOT_RUNNING = 3;
+/** Exit status of corosync-qnetd-tool. */
+const EXIT_NOT_RUNNING = 3;
 
 const certificates = ({ env }: PcsContext): string =>
   placeOf(env, 'corosync_qdevice_net_server_certs_dir', NODE_PATHS.qnetd);
 
-/** The database of certificates is there, in the form of any version of NSS. */
+/** Whether the NSS certificate database exists, in either format. */
 const isSetUp = (context: PcsContext): boolean =>
   ['cert9.db', 'cert8.db'].some((name) => existsSync(join(certificates(context), name)));
 
@@ -31,17 +31,17 @@ function checkModel(model: string | undefined, others: readonly string[]): void 
   if (model !== 'net') throw new Refused(wrongValue('model', model, ['net']));
 }
 
-/** What the running server says; undefined if it does not run. @throws Refused if it cannot be asked */
-async function asked(context: PcsContext, args: readonly string[]): Promise<string | undefined> {
+/** The output of corosync-qnetd-tool; undefined if the server is not running. @throws Refused on other errors */
+async function queryServer(context: PcsContext, args: readonly string[]): Promise<string | undefined> {
   const { status, stdout, stderr } = await localRunner(context).run(undefined, ['corosync-qnetd-tool', ...args]);
   if (status === 0) return stdout;
-  if (status === NOT_RUNNING && /is qnetd running\?/i.test(stderr)) return undefined;
+  if (status === EXIT_NOT_RUNNING && /is qnetd running\?/i.test(stderr)) return undefined;
   throw new Refused(`Unable to get status of quorum device 'net': ${joinOutputs(stderr, stdout)}`);
 }
 
-/** Clusters would lose a vote with it. @throws Refused if there are any, and no --force */
+/** @throws Refused if a cluster uses the server and would lose its vote, unless forced */
 async function checkUnused(context: PcsContext): Promise<void> {
-  const clusters = [...((await asked(context, ['-l'])) ?? '').matchAll(/^Cluster "([^"]+)":$/gm)];
+  const clusters = [...((await queryServer(context, ['-l'])) ?? '').matchAll(/^Cluster "([^"]+)":$/gm)];
   if (clusters.length === 0) return;
   const names = clusters.map(([, name = '']) => name);
   context.reports.objection(`Quorum device is currently being used by cluster(s): ${listed(names)}`);
@@ -49,10 +49,10 @@ async function checkUnused(context: PcsContext): Promise<void> {
 }
 
 const DONE = { start: 'started', stop: 'stopped', enable: 'enabled', disable: 'disabled' } as const;
-const BEGUN: Readonly<Record<string, string>> = { start: 'Starting', stop: 'Stopping' };
+const PROGRESS: Readonly<Record<string, string>> = { start: 'Starting', stop: 'Stopping' };
 
 async function manage(context: PcsContext, verb: keyof typeof DONE): Promise<void> {
-  if (BEGUN[verb]) context.reports.info(`${BEGUN[verb]} quorum device...`);
+  if (PROGRESS[verb]) context.reports.info(`${PROGRESS[verb]} quorum device...`);
   await localServices(context)[verb](undefined, SERVICE);
   context.reports.info(`quorum device ${DONE[verb]}`);
 }
@@ -65,14 +65,14 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
   if (isSetUp(context)) throw new Refused("Quorum device 'net' has been already initialized");
   const { status, stdout, stderr } = await localRunner(context).run(undefined, ['corosync-qnetd-certutil', '-i']);
   if (status !== 0) throw new Refused(`Unable to initialize quorum device 'net': ${joinOutputs(stderr, stdout)}`);
-  // On Debian the database is now root's alone, and the server could not read it. Without that group it runs as root.
+  // On Debian, only root can read the new database. Where this group does not exist, the server runs as root.
   await localRunner(context).run(undefined, ['chgrp', '-R', GROUP, certificates(context)]);
   context.reports.info("Quorum device 'net' initialized");
   if (context.has('enable')) await manage(context, 'enable');
   if (context.has('start')) await manage(context, 'start');
 }
 
-/** `pcs qdevice destroy`: the certificates of all clusters that use it are gone with it. */
+/** `pcs qdevice destroy`: also invalidates the certificates of all client clusters. */
 export async function destroy([model, ...others]: readonly string[], context: PcsContext): Promise<void> {
   checkModel(model, others);
   await checkUnused(context);
@@ -93,8 +93,8 @@ export async function status(words: readonly string[], context: PcsContext): Pro
   checkModel(model, others);
   const verbose = context.has('full') ? ['-v'] : [];
   const one = cluster === undefined ? [] : ['-c', cluster];
-  const server = await asked(context, ['-s', ...verbose]);
-  const clusters = await asked(context, ['-l', ...verbose, ...one]);
+  const server = await queryServer(context, ['-s', ...verbose]);
+  const clusters = await queryServer(context, ['-l', ...verbose, ...one]);
   if (server === undefined || clusters === undefined) throw new Refused("Quorum device 'net' is not running");
   return { text: () => [`${server}${clusters}`] };
 }
@@ -114,7 +114,7 @@ export async function kill([model, ...others]: readonly string[], context: PcsCo
   checkModel(model, others);
   const argv = ['killall', '--quiet', '--signal', '9', '--', SERVICE];
   const { status: code, stdout, stderr } = await localRunner(context).run(undefined, argv);
-  // It fails without a word if there was nothing to kill.
+  // killall fails silently if no process matches.
   const problem = joinOutputs(stderr, stdout);
   if (code !== 0 && problem !== '') throw new Refused(`Unable to kill ${SERVICE}: ${problem}`);
   context.reports.info('quorum device killed');

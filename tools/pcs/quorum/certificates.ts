@@ -12,7 +12,7 @@ import { checkKnown } from '../pcsd/known.js';
 import { localHost } from '../pcsd/local.js';
 import { reporting } from '../pcsd/steps.js';
 
-/** A cluster and its quorum device know each other by certificates, which the device signs. */
+/** A cluster and its quorum device authenticate with certificates that the device signs. */
 
 /** @param nodes include this host */
 export const exchangeStep = async (engine: PcsdEngine, nodes: readonly string[], device: string, cluster: string) =>
@@ -66,8 +66,8 @@ export const checkHere: PcsCommand = {
     const answers = await demand(context, [device], 'qdevice_net_get_ca_certificate');
     context.reports.check();
     const authority = Buffer.from(answers.get(device) ?? '', 'base64');
-    const isThere = await hasCertificate(context, authority, cluster);
-    return { text: () => [`certificate ${isThere ? 'present' : 'missing'}`] };
+    const isPresent = await hasCertificate(context, authority, cluster);
+    return { text: () => [`certificate ${isPresent ? 'present' : 'missing'}`] };
   },
 };
 

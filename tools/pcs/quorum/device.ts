@@ -20,7 +20,7 @@ import { breakTies } from './tie-breaker.js';
 
 const KEYWORDS = ['model', 'heuristics'];
 
-/** Words by keyword, those before any of them as `''`. @throws CommandLineError if one comes twice, or with nothing */
+/** Groups words by keyword, with leading words under `''`. @throws CommandLineError for a repeated or empty group */
 function grouped(words: readonly string[]): (keyword: string) => readonly string[] {
   const found = byKeyword(words, KEYWORDS);
   for (const keyword of KEYWORDS) {
@@ -75,7 +75,7 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   });
 }
 
-/** Whether this very device is configured, but an interrupted command has not made it vote. */
+/** Whether the same device is already configured, but does not vote because its addition was interrupted. */
 async function isUnfinished(context: PcsContext, model: string, options: DeviceOptions): Promise<boolean> {
   const [current, wanted] = [readCorosync(context), readCorosync(context)];
   removeDevice(wanted);
@@ -144,17 +144,17 @@ function checkDevice(
   { generic, model: own, heuristics }: DeviceOptions,
   removable: boolean,
 ): void {
-  const manner = { forceable: true, removable };
+  const policy = { forceable: true, removable };
   if (model === 'net') {
     const nodes = membersOf(root).flatMap(({ id }) => id ?? []);
-    checkGroup(reports, own, deviceNet(nodes), { ...manner, required: ['algorithm', 'host'], lenient: true });
+    checkGroup(reports, own, deviceNet(nodes), { ...policy, required: ['algorithm', 'host'], lenient: true });
   }
   checkCharacters(reports, own, 'quorum device model');
-  checkGroup(reports, generic, DEVICE, manner);
+  checkGroup(reports, generic, DEVICE, policy);
   checkCharacters(reports, heuristics, 'heuristics');
   const isProgram = ([name]: readonly [string, string]): boolean => name.startsWith('exec_');
   checkGroup(reports, new Map([...heuristics].filter((each) => !isProgram(each))), HEURISTICS, {
-    ...manner,
+    ...policy,
     lenient: true,
   });
   if (removable) return;

@@ -4,7 +4,7 @@ import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
-import { setQuorumOptions, WITHOUT_DEVICE } from '../corosync/edit.js';
+import { INCOMPATIBLE_WITH_DEVICE, setQuorumOptions } from '../corosync/edit.js';
 import { deviceModel, deviceOf, quorumOptions } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { checkGroup, QUORUM } from '../corosync/options.js';
@@ -56,7 +56,7 @@ export async function updateOptions(words: readonly string[], context: PcsContex
 }
 
 /**
- * @param current what is set already
+ * @param current the current options
  * @param removable an empty value removes an option
  */
 export function checkQuorumOptions(
@@ -67,7 +67,7 @@ export function checkQuorumOptions(
   removable: boolean,
 ): void {
   checkGroup(reports, options, QUORUM, { removable });
-  const conflicting = hasDevice ? [...options.keys()].filter((name) => WITHOUT_DEVICE.includes(name)) : [];
+  const conflicting = hasDevice ? [...options.keys()].filter((name) => INCOMPATIBLE_WITH_DEVICE.includes(name)) : [];
   if (conflicting.length > 0) {
     reports.error(`These options cannot be set when the cluster uses a quorum device: ${listed(conflicting)}`);
   }
@@ -84,7 +84,7 @@ export function checkQuorumOptions(
 export async function status(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
   const { status: code, output, complaints } = await runTool(context, 'corosync-quorumtool', ['-p']);
-  // It exits with 2 where all is well and the partition has quorum, too.
+  // Exit status 2 only reports the quorum state, and is not an error.
   if (code === 1 || code > 2) throw new Refused(`Unable to get quorum status: ${joinOutputs(complaints, output)}`);
   return { text: () => [output] };
 }

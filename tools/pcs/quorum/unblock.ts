@@ -10,8 +10,8 @@ import { propertySet, setProperties } from '../property/edit.js';
 import { runTool } from '../system/tool.js';
 
 /**
- * `pcs quorum unblock`: a cluster that waits for all nodes goes on with those that are there. The others count as
- * fenced, which is why somebody has to have seen that they are off.
+ * `pcs quorum unblock`: cancels wait_for_all. The missing nodes are confirmed as fenced, so the operator must have
+ * checked that they are powered off.
  */
 export async function unblock(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
@@ -57,7 +57,7 @@ async function missingNodes(context: PcsContext): Promise<string[]> {
   return members.flatMap(({ name, id }) => (name === undefined || joined.has(id) ? [] : name));
 }
 
-/** The cluster looks at its nodes anew when a property changes: one is changed, and changed back. */
+/** Triggers a new transition by toggling a cluster property and restoring it. */
 async function wakeScheduler(context: PcsContext): Promise<void> {
   const name = 'startup-fencing';
   const set = propertySet((await context.workspace()).cib);
@@ -70,7 +70,7 @@ async function wakeScheduler(context: PcsContext): Promise<void> {
   for (const value of [other, before]) {
     const workspace = await context.workspace();
     workspace.edit((editor) => setProperties(editor, new Map([[name, value]])));
-    // The CIB manager may not have heard of the quorum yet.
+    // The CIB manager may not have been notified of quorum yet.
     await commit(forced(await context.cib()), workspace);
   }
 }

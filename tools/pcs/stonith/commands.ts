@@ -43,13 +43,13 @@ const config: PcsCommand = {
     }
     return {
       ...devices,
-      text: () => [...devices.text(), ...levelsBelow(levelLines(levels))],
+      text: () => [...devices.text(), ...levelsSection(levelLines(levels))],
       cmd: () => [...(devices.cmd?.() ?? []), ...levelCommands(levels)],
     };
   },
 };
 
-const levelsBelow = (lines: readonly string[]): string[] =>
+const levelsSection = (lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : ['', 'Fencing Levels:', ...indented(lines)];
 
 const status: PcsCommand = {
@@ -60,7 +60,7 @@ const status: PcsCommand = {
     const devices = await resourceStatus(words, context, 'stonith');
     if (words.length > 0) return devices;
     const levels = levelLines(levelsData((await context.workspace()).cib));
-    return { ...devices, text: () => [...devices.text(), ...levelsBelow(levels)] };
+    return { ...devices, text: () => [...devices.text(), ...levelsSection(levels)] };
   },
 };
 
@@ -90,7 +90,7 @@ const remove: PcsCommand = {
   run: removeDevices,
 };
 
-/** A command that resources have, too, for fence devices only. @param instead the one for resources */
+/** Restricts a resource command to fence devices. @param instead the command to suggest for other resources */
 const forDevices =
   (
     instead: string,
@@ -103,7 +103,7 @@ const forDevices =
     await run(words, context);
   };
 
-const switched = (on: boolean): PcsCommand => ({
+const enableCommand = (on: boolean): PcsCommand => ({
   syntax: '<stonith id>...',
   help: on ? 'Enable fence devices.' : 'Disable fence devices.',
   options: on ? ['f', 'wait'] : ['f', 'force', 'wait'],
@@ -153,8 +153,8 @@ export const STONITH: Noun = {
     },
     delete: remove,
     remove,
-    enable: switched(true),
-    disable: switched(false),
+    enable: enableCommand(true),
+    disable: enableCommand(false),
     meta: {
       syntax: '<stonith id> <meta attributes>',
       help: 'Set meta-attributes of a fence device; an empty value removes one.',

@@ -4,9 +4,8 @@ import { Refused } from '../cli/errors.js';
 import { findResources } from '../resource/find.js';
 
 /**
- * Resources that are no fence devices have commands of their own.
- * @param instead the one to use
- * @throws Refused if one is named
+ * @param instead the command to suggest
+ * @throws Refused if one of the resources is not a fence device
  */
 export function refuseResources(cib: Element, ids: readonly string[], instead?: string): void {
   if (findResources(cib, ids).every(isFenceDevice)) return;

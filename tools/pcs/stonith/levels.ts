@@ -13,7 +13,7 @@ import { isInteger } from '../validation/values.js';
 import { isFenceDevice, refuseResources } from './find.js';
 import { levelCommands, levelLines, levelsData } from './topology.js';
 
-/** Whom a level is about: attributes of its element. */
+/** A fencing level's target, as XML attributes. */
 type Target = ReadonlyMap<string, string>;
 
 const TARGETS: Readonly<Record<string, (value: string) => Target>> = {
@@ -21,10 +21,10 @@ const TARGETS: Readonly<Record<string, (value: string) => Target>> = {
   node: (value) => new Map([['target', value]]),
   regexp: (value) => new Map([['target-pattern', value]]),
   attrib(value) {
-    const [name, wanted] = pair(value);
+    const [name, expected] = pair(value);
     return new Map([
       ['target-attribute', name],
-      ['target-value', wanted],
+      ['target-value', expected],
     ]);
   },
 };
@@ -40,22 +40,22 @@ function targetIn(word: string): Target {
 const levelsIn = (cib: Element): Element[] =>
   cib.child('configuration')?.child('fencing-topology')?.elements('fencing-level') ?? [];
 
-interface Wanted {
+interface LevelFilter {
   readonly index?: string | undefined;
   readonly target?: Target | undefined;
   readonly devices?: readonly string[] | undefined;
 }
 
 const matches =
-  ({ index, target, devices }: Wanted) =>
+  ({ index, target, devices }: LevelFilter) =>
   (level: Element): boolean =>
     (!index || level.get('index') === index) &&
     (!devices || level.get('devices') === devices.join(',')) &&
     [...(target ?? [])].every(([name, value]) => level.get(name) === value);
 
-const named = (target: Target): string => [...target.values()].join('=');
+const targetText = (target: Target): string => [...target.values()].join('=');
 
-/** Devices that can fence are there. */
+/** Reports ids that do not name a fence device. */
 function checkDevices({ reports }: PcsContext, cib: Element, devices: readonly string[], forceable = true): void {
   if (devices.length === 0) reports.error(missingOptions(['stonith devices']));
   const unknown = devices.filter((id) => {
@@ -96,27 +96,27 @@ const add: PcsCommand = {
     reports.check();
     if (levelsIn(cib).some(matches({ index, target, devices }))) {
       reports.error(
-        `Fencing level for '${named(target)}' at level '${index}' with device(s) ${listed(devices)} already exists`,
+        `Fencing level for '${targetText(target)}' at level '${index}' with device(s) ${listed(devices)} already exists`,
       );
     }
     reports.check();
     workspace.edit((editor) => {
       const label = [...target.values()][0];
-      const made = new Element('fencing-level', {
+      const element = new Element('fencing-level', {
         id: id || freeId(editor, cleaned(`fl-${label}-${index}`)),
         index,
         devices: devices.join(','),
         ...Object.fromEntries(target),
       });
-      editor.section('fencing-topology').append(made);
-      return [made.id ?? ''];
+      editor.section('fencing-topology').append(element);
+      return [element.id ?? ''];
     });
     await context.commit(workspace);
   },
 };
 
 /** `[target <target>] [stonith <stonith id>...]` @throws CommandLineError */
-function limitsIn(words: readonly string[]): Pick<Wanted, 'target' | 'devices'> {
+function filterIn(words: readonly string[]): Pick<LevelFilter, 'target' | 'devices'> {
   const groups = byKeyword(words, ['target', 'stonith'], false);
   const [targets, devices] = [groups.get('target')?.flat(), groups.get('stonith')?.flat()];
   if (targets && targets.length > 1) throw new CommandLineError('At most one target can be specified');
@@ -126,15 +126,15 @@ function limitsIn(words: readonly string[]): Pick<Wanted, 'target' | 'devices'> 
   return { target, devices };
 }
 
-async function removeLevels(context: PcsContext, wanted: Wanted): Promise<void> {
+async function removeLevels(context: PcsContext, expected: LevelFilter): Promise<void> {
   const { reports } = context;
-  const { index, target, devices = [] } = wanted;
+  const { index, target, devices = [] } = expected;
   const workspace = await context.workspace();
   for (const device of devices) for (const problem of idProblems(device, 'stonith id')) reports.error(problem);
   const isAll = !index && !target && devices.length === 0;
-  if (!isAll && !levelsIn(workspace.cib).some(matches(wanted))) {
+  if (!isAll && !levelsIn(workspace.cib).some(matches(expected))) {
     const about = [
-      ...(target ? [`for '${named(target)}'`] : []),
+      ...(target ? [`for '${targetText(target)}'`] : []),
       ...(index ? [`at level '${index}'`] : []),
       ...(devices.length > 0 ? [`with device(s) ${listed(devices)}`] : []),
     ];
@@ -142,7 +142,7 @@ async function removeLevels(context: PcsContext, wanted: Wanted): Promise<void> 
   }
   reports.check();
   workspace.edit((editor) => {
-    for (const level of levelsIn(editor.cib).filter(matches(wanted))) level.remove();
+    for (const level of levelsIn(editor.cib).filter(matches(expected))) level.remove();
     return [];
   });
   await context.commit(workspace);
@@ -153,9 +153,9 @@ const clear: PcsCommand = {
   help: 'Remove the fencing levels of a target or of devices (default: all levels).',
   options: ['f'],
   async run(words, context) {
-    const limits = limitsIn(words);
-    if (limits.target && limits.devices) throw new CommandLineError("Only one of 'target' and 'stonith' can be used");
-    await removeLevels(context, limits);
+    const filter = filterIn(words);
+    if (filter.target && filter.devices) throw new CommandLineError("Only one of 'target' and 'stonith' can be used");
+    await removeLevels(context, filter);
   },
 };
 
@@ -166,7 +166,7 @@ const remove: PcsCommand = {
   async run([index, ...words], context) {
     if (index === undefined) throw new CommandLineError();
     if (index === '') throw new CommandLineError('level cannot be empty, use 1..9');
-    await removeLevels(context, { index, ...limitsIn(words) });
+    await removeLevels(context, { index, ...filterIn(words) });
   },
 };
 

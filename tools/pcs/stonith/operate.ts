@@ -7,7 +7,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { agentLines } from '../resource/agents.js';
 import { runTool } from '../system/tool.js';
 
-/** Fence agents, and what is done by the fencer: nodes fenced, and its memory of that. */
+/** Commands for fence agents, manual fencing and the fencing history. */
 
 export const list: PcsCommand = {
   syntax: '[filter] [--nodesc]',
@@ -43,8 +43,8 @@ export const describe: PcsCommand = {
   },
 };
 
-/** Let the fencer do something. @returns what it says @throws Refused with that, after a headline, if it fails */
-async function ask(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
+/** @param problem the prefix of the error @returns the output @throws Refused on failure */
+async function stonithAdmin(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
   const { status, output, complaints } = await runTool(context, 'stonith_admin', args);
   const text = [complaints, output]
     .map((part) => part.trim())
@@ -60,7 +60,7 @@ export const fence: PcsCommand = {
   options: ['off'],
   async run([node, ...more], context) {
     if (node === undefined || more.length > 0) throw new Refused('must specify one (and only one) node to fence');
-    await ask(context, [context.has('off') ? '-F' : '-B', node], `unable to fence '${node}'\n`);
+    await stonithAdmin(context, [context.has('off') ? '-F' : '-B', node], `unable to fence '${node}'\n`);
     context.reports.info(`Node: ${node} fenced`);
   },
 };
@@ -77,19 +77,18 @@ export const confirm: PcsCommand = {
       context,
       `If node '${node}' is not powered off or it does have access to shared resources, data corruption and/or cluster failure may occur`,
     );
-    await ask(context, ['-C', node], `unable to confirm fencing of node '${node}'\n`);
+    await stonithAdmin(context, ['-C', node], `unable to confirm fencing of node '${node}'\n`);
     return { text: () => [`Node: ${node} confirmed fenced`] };
   },
 };
 
-/** What the fencer remembers: shown, forgotten, or gathered from all nodes. */
-const remembered = (verb: string, option: string, help: string, isAnswer: boolean): PcsCommand => ({
+const historyCommand = (verb: string, option: string, help: string, printsToStdout: boolean): PcsCommand => ({
   ...(verb === 'update' ? {} : { syntax: '[<node>]' }),
   help,
   async run([node, ...more], context): Promise<Answer | undefined> {
     if (more.length > 0 || (verb === 'update' && node !== undefined)) throw new CommandLineError();
-    const text = await ask(context, ['--history', node ?? '*', option], `Unable to ${verb} fence history: `);
-    if (isAnswer) return { text: () => [text] };
+    const text = await stonithAdmin(context, ['--history', node ?? '*', option], `Unable to ${verb} fence history: `);
+    if (printsToStdout) return { text: () => [text] };
     context.reports.info(text);
     return undefined;
   },
@@ -98,8 +97,8 @@ const remembered = (verb: string, option: string, help: string, isAnswer: boolea
 export const HISTORY: Noun = {
   otherwise: 'show',
   commands: {
-    show: remembered('show', '--verbose', 'Show the fencing history.', true),
-    cleanup: remembered('cleanup', '--cleanup', 'Clear the fencing history.', false),
-    update: remembered('update', '--broadcast', 'Synchronize the fencing history from all nodes.', false),
+    show: historyCommand('show', '--verbose', 'Show the fencing history.', true),
+    cleanup: historyCommand('cleanup', '--cleanup', 'Clear the fencing history.', false),
+    update: historyCommand('update', '--broadcast', 'Synchronize the fencing history from all nodes.', false),
   },
 };

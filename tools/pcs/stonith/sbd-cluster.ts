@@ -30,20 +30,19 @@ import { COUNT, checkNames, checkValue, type Options, oneOf } from '../validatio
 
 /** SBD on all nodes of the cluster, through their pcsd. */
 
-/** What a node does whose time is over: what becomes of its disks, how it ends, or both in any order. */
-const [FLUSHES, ENDS] = [
+/** SBD_TIMEOUT_ACTION is a flush mode, a reset action, or both in either order. */
+const [FLUSHES, RESETS] = [
   ['flush', 'noflush'],
   ['crashdump', 'off', 'reboot'],
 ] as const;
 const ACTIONS = [
   ...FLUSHES,
-  ...ENDS,
-  ...FLUSHES.flatMap((flush) => ENDS.flatMap((end) => [`${flush},${end}`, `${end},${flush}`])),
+  ...RESETS,
+  ...FLUSHES.flatMap((flush) => RESETS.flatMap((end) => [`${flush},${end}`, `${end},${flush}`])),
 ].sort();
-/** `pcs` sets these by itself. */
-const OWN = ['SBD_DEVICE', 'SBD_OPTS', 'SBD_PACEMAKER', 'SBD_WATCHDOG_DEV'];
+const DERIVED_SETTINGS = ['SBD_DEVICE', 'SBD_OPTS', 'SBD_PACEMAKER', 'SBD_WATCHDOG_DEV'];
 const OPTIONS = ['SBD_DELAY_START', 'SBD_STARTMODE', 'SBD_TIMEOUT_ACTION', 'SBD_WATCHDOG_TIMEOUT'];
-const INITIAL = {
+const DEFAULT_SETTINGS = {
   SBD_DELAY_START: 'no',
   SBD_PACEMAKER: 'yes',
   SBD_STARTMODE: 'always',
@@ -51,7 +50,7 @@ const INITIAL = {
 };
 const RESTART = 'Cluster restart is required in order to apply these changes.';
 
-/** Values of a word that may come several times, `device=/dev/sdb@node1`: for all nodes, and for one. */
+/** The values of a repeatable argument such as `device=/dev/sdb@node1`: the defaults, and those for specific nodes. */
 interface PerNode {
   readonly all: readonly string[];
   readonly of: ReadonlyMap<string, readonly string[]>;
@@ -70,14 +69,14 @@ function perNode(words: readonly string[], name: string): PerNode {
   return { all, of };
 }
 
-interface Wanted {
+interface SbdRequest {
   readonly watchdogs: PerNode;
   readonly devices: PerNode;
-  /** In capitals, as its file has them. */
+  /** Names are in upper case, as in sbd's configuration file. */
   readonly options: Options;
 }
 
-function wantedIn(words: readonly string[]): Wanted {
+function requestIn(words: readonly string[]): SbdRequest {
   const [watchdogs, devices] = [perNode(words, 'watchdog'), perNode(words, 'device')];
   if (watchdogs.all.length > 1) throw new CommandLineError('Multiple watchdog definitions.');
   for (const [node, paths] of watchdogs.of) {
@@ -87,7 +86,11 @@ function wantedIn(words: readonly string[]): Wanted {
   return { watchdogs, devices, options: new Map([...others].map(([name, value]) => [name.toUpperCase(), value])) };
 }
 
-function checkWanted({ reports }: PcsContext, names: readonly string[], { watchdogs, devices, options }: Wanted): void {
+function checkRequest(
+  { reports }: PcsContext,
+  names: readonly string[],
+  { watchdogs, devices, options }: SbdRequest,
+): void {
   for (const name of new Set([...watchdogs.of.keys(), ...devices.of.keys()])) {
     if (!names.includes(name)) reports.error(`Node '${name}' does not appear to exist in configuration`);
   }
@@ -106,9 +109,11 @@ function checkWanted({ reports }: PcsContext, names: readonly string[], { watchd
       reports.error(`Device path '${path}' on node '${name}' is not absolute`);
     }
   }
-  const own = OWN.filter((name) => options.has(name));
+  const own = DERIVED_SETTINGS.filter((name) => options.has(name));
   if (own.length > 0) reports.error(`Cannot set ${listed(own)}: derived from the other options`);
-  checkNames(reports, new Map([...options].filter(([name]) => !OWN.includes(name))), OPTIONS, { forceable: true });
+  checkNames(reports, new Map([...options].filter(([name]) => !DERIVED_SETTINGS.includes(name))), OPTIONS, {
+    forceable: true,
+  });
   for (const [name, value] of options) checkText(reports, name, value);
   checkValue(reports, options, 'SBD_WATCHDOG_TIMEOUT', COUNT);
   checkValue(reports, options, 'SBD_TIMEOUT_ACTION', oneOf(ACTIONS), { forceable: true });
@@ -119,20 +124,20 @@ export const isSbdWord = (word: string): boolean => /^(watchdog|device)=/.test(w
 
 /** The SBD words of `pcs cluster node add`. @throws Refused */
 export function newNodeDevices(context: PcsContext, name: string, words: readonly string[]) {
-  const wanted = wantedIn(words);
-  checkWanted(context, [name], wanted);
+  const wanted = requestIn(words);
+  checkRequest(context, [name], wanted);
   return { watchdog: wanted.watchdogs.all[0], disks: wanted.devices.all };
 }
 
 const usesDisks = ({ all, of }: PerNode): boolean => all.length > 0 || of.size > 0;
 
-/** `pcs stonith sbd enable`: nothing is changed unless all nodes can have it. */
+/** `pcs stonith sbd enable`: changes nothing unless all nodes pass the checks. */
 async function enable(words: readonly string[], context: PcsContext): Promise<void> {
-  const wanted = wantedIn(words);
+  const wanted = requestIn(words);
   const { reports } = context;
   const root = readCorosync(context);
   const names = nodeNames(root);
-  checkWanted(context, names, wanted);
+  checkRequest(context, names, wanted);
   const { devices, options } = wanted;
   const watchdogOf = (name: string): string =>
     wanted.watchdogs.of.get(name)?.[0] ?? wanted.watchdogs.all[0] ?? WATCHDOG;
@@ -141,7 +146,7 @@ async function enable(words: readonly string[], context: PcsContext): Promise<vo
   if (context.has('no-watchdog-validation')) reports.warning('Not validating the watchdog');
   const needsTieBreaker = !usesDisks(devices) && allowsTie(root);
   const fileOf = (name: string): string => {
-    const settings = new Map([...Object.entries(INITIAL), ...options, ['SBD_OPTS', `"-n ${name}"`]]);
+    const settings = new Map([...Object.entries(DEFAULT_SETTINGS), ...options, ['SBD_OPTS', `"-n ${name}"`]]);
     settings.set('SBD_WATCHDOG_DEV', watchdogOf(name));
     if (disksOf(name).length > 0) settings.set('SBD_DEVICE', `"${disksOf(name).join(';')}"`);
     const lines = [...settings].sort().map(([key, value]) => `${key}=${value}\n`);
@@ -208,8 +213,8 @@ async function switchSteps(engine: PcsdEngine, nodes: readonly string[], change:
   return [...steps, { name: 'report', run: async () => engine.warn(RESTART) }];
 }
 
-/** What nodes answer; those that do not are named in a warning, and have undefined. */
-async function gather(context: PcsContext, action: string, form: Form, what: string) {
+/** Each node's reply. A failed request gives undefined and a warning. */
+async function queryNodes(context: PcsContext, action: string, form: Form, what: string) {
   const replies = await askHosts(context, nodeNames(readCorosync(context)), action, form);
   return [...replies].map(([name, reply]) => {
     const problem = problemOf(name, reply);
@@ -225,7 +230,7 @@ async function gather(context: PcsContext, action: string, form: Form, what: str
 async function status(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
   const form = { watchdog: '', device_list: '[]' };
-  const found = await gather(context, 'check_sbd', form, 'status of SBD from');
+  const found = await queryNodes(context, 'check_sbd', form, 'status of SBD from');
   const word = (value: boolean | undefined): string => (value === undefined ? 'N/A' : value ? 'YES' : ' NO');
   const rows = found.map(([name, body]) => {
     const { installed, enabled, running } = (body === undefined ? {} : JSON.parse(body).sbd) as Partial<
@@ -247,13 +252,13 @@ async function describeDisk(context: PcsContext, disk: string): Promise<string[]
   return ['', `Messages list on device '${disk}':`, await ask('list'), ...header];
 }
 
-/** `pcs stonith sbd config`: what is set on all nodes, and then what is each node's own. */
+/** `pcs stonith sbd config`: the shared settings, then each node's watchdog and devices. */
 async function config(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
-  const found = await gather(context, 'get_sbd_config', {}, 'SBD configuration from');
+  const found = await queryNodes(context, 'get_sbd_config', {}, 'SBD configuration from');
   const first = found.find(([, body]) => body !== undefined)?.[1];
   if (first === undefined) throw new Refused('No config obtained.');
-  const shared = effectiveLines({ text: first }).filter((line) => !OWN.includes(line.split('=')[0] ?? ''));
+  const shared = effectiveLines({ text: first }).filter((line) => !DERIVED_SETTINGS.includes(line.split('=')[0] ?? ''));
   const each = (name: string): string[] =>
     found.map(([node, text]) => `  ${node}: ${(text !== undefined && settingOf({ text }, name)) || '<unknown>'}`);
   const disks = settingOf({ text: first }, 'SBD_DEVICE') === undefined ? [] : ['', 'Devices:', ...each('SBD_DEVICE')];

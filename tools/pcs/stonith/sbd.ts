@@ -22,7 +22,7 @@ import { localRunner } from '../system/services.js';
 import { COUNT, checkNames, checkValue, oneOf } from '../validation/checks.js';
 import { SBD_CLUSTER } from './sbd-cluster.js';
 
-/** SBD of this host: its disks and watchdogs. */
+/** Commands for the local SBD devices and watchdogs. */
 
 const TIMEOUTS = TIMEOUT_NAMES.map((name) => `${name}-timeout`);
 
@@ -55,8 +55,8 @@ const setup: PcsCommand = {
     checkNames(reports, options, TIMEOUTS);
     for (const name of TIMEOUTS) checkValue(reports, options, name, COUNT);
     reports.check();
-    const those = `${plural(devices, 'device')} ${listed(devices)}`;
-    reports.info(`Initializing ${those}...`);
+    const subject = `${plural(devices, 'device')} ${listed(devices)}`;
+    reports.info(`Initializing ${subject}...`);
     const host = await localHost(context);
     if (await isUsedByCluster(context, devices)) {
       const given = [...options].map(([name, value]) => [name.replace('-timeout', ''), Number(value)]);
@@ -67,7 +67,7 @@ const setup: PcsCommand = {
       const times = [...options].sort().flatMap(([name, value]) => [`-${TIMEOUTS.indexOf(name) + 1}`, value]);
       const args = [...devices.flatMap((device) => ['-d', device]), ...times, 'create'];
       const { status, output } = await host.run('sbd', args);
-      if (status !== 0) throw new Refused(`Initialization of ${those} failed: ${output}`);
+      if (status !== 0) throw new Refused(`Initialization of ${subject} failed: ${output}`);
     }
     reports.info(`${devices.length === 1 ? 'Device' : 'Devices'} initialized successfully`);
   },
@@ -98,7 +98,7 @@ interface Watchdog {
   readonly driver: string;
 }
 
-/** Those of this host that `sbd` finds. @throws Refused */
+/** The local watchdogs that `sbd` detects. @throws Refused */
 async function watchdogsOf(words: readonly string[], context: PcsContext): Promise<Watchdog[]> {
   if (words.length > 0) throw new CommandLineError();
   const { status, stdout, stderr } = await localRunner(context).run(undefined, ['sbd', 'query-watchdog']);
@@ -149,9 +149,9 @@ const testWatchdog: PcsCommand = {
     const argv = ['sbd', 'test-watchdog', ...(path === undefined ? [] : ['-w', path])];
     const { status, stdout, stderr } = await localRunner(context).run(undefined, argv);
     if (status === 0) throw new Refused('System should have been reset already');
-    const isUnclear = stdout.includes('Multiple watchdog devices discovered');
+    const isAmbiguous = stdout.includes('Multiple watchdog devices discovered');
     throw new Refused(
-      isUnclear
+      isAmbiguous
         ? 'Multiple watchdog devices available, therefore, watchdog which should be tested has to be specified.'
         : `Unable to initialize test of the watchdog: ${stdout || stderr}`,
     );

@@ -17,9 +17,9 @@ import { askApi, demand } from '../pcsd/client.js';
 import { type NodeAttribute, withAttributes } from './transient-attributes.js';
 
 /**
- * Disks of fence_scsi and fence_mpath change while the cluster runs. A change of parameters would have the device
- * started anew, and everything else with it, as all resources need the disks: so the history is made to say that
- * the device was started with the new ones, and the nodes are let in to the new disks before.
+ * Changes the disks of fence_scsi and fence_mpath on a running cluster. A parameter change would restart the device
+ * and every resource that requires unfencing. To avoid that, the nodes are unfenced on the new disks first, and the
+ * digests in the resource history are rewritten to match the new parameters.
  */
 
 const AGENTS = ['fence_mpath', 'fence_scsi'];
@@ -41,10 +41,10 @@ function wantedDisks(words: readonly string[], current: readonly string[], id: s
   const both = added.filter((disk) => removed.includes(disk));
   if (both.length > 0)
     reports.error(`${plural(both, 'Device')} ${listed(both)} cannot be added and removed at the same time`);
-  const there = added.filter((disk) => current.includes(disk));
-  if (there.length > 0) {
+  const existing = added.filter((disk) => current.includes(disk));
+  if (existing.length > 0) {
     reports.error(
-      `Cannot add ${plural(there, 'device')} ${listed(there)}, already present in the stonith resource '${id}'`,
+      `Cannot add ${plural(existing, 'device')} ${listed(existing)}, already present in the stonith resource '${id}'`,
     );
   }
   const missing = removed.filter((disk) => !current.includes(disk));
@@ -92,7 +92,7 @@ export async function updateDisks([id, ...words]: readonly string[], context: Pc
   const cluster = unpack(after, { now: context.world.now().getTime() });
   rewriteHistory(after, cluster, id);
   const attributes = rewriteUnfencing(after, cluster, id);
-  await letIn(context, device, current, wanted);
+  await unfenceNewDisks(context, device, current, wanted);
   const change = {
     apply: () => patchCib(context, before, after),
     isInEffect: async () =>
@@ -156,8 +156,13 @@ function rewriteHistory(cib: Element, cluster: Cluster, id: string): void {
   }
 }
 
-/** All nodes whose Corosync runs may write to the new disks: the device would do that only when it starts. */
-async function letIn(context: PcsContext, device: Element, current: readonly string[], wanted: readonly string[]) {
+/** Unfences the running nodes on the new disks, which the device would do only when it starts. */
+async function unfenceNewDisks(
+  context: PcsContext,
+  device: Element,
+  current: readonly string[],
+  wanted: readonly string[],
+) {
   if (wanted.every((disk) => current.includes(disk))) return;
   const { reports } = context;
   const status = await demand(context, nodeNames(readCorosync(context)), 'status', { version: '2' });

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { byCharacters, shellWord } from '../output/text.js';
 
-/** Fencing levels in the form that JSON output has. */
+/** A fencing level in the JSON output. */
 
 interface Level {
   readonly id: string;
@@ -49,20 +49,20 @@ export function levelsData(cib: Element): Topology {
   };
 }
 
-/** A level with its target as messages name it, and what the levels are sorted by. */
-interface Named {
+/** A level with its target's label and its sort key. */
+interface LabelledLevel {
   readonly level: Level;
   readonly target: string;
   readonly key: readonly string[];
 }
 
-const byTarget = (a: Named, b: Named): number =>
+const byTarget = (a: LabelledLevel, b: LabelledLevel): number =>
   a.key.map((part, at) => byCharacters(part, b.key[at] as string)).find((order) => order !== 0) ??
   a.level.index - b.level.index;
 
-/** Levels as people read them: by target, then by level. */
+/** The text output, sorted by target and then by level. */
 export function levelLines({ target_node, target_regex, target_attribute }: Topology): string[] {
-  const kinds: readonly (readonly [string, readonly Named[]])[] = [
+  const kinds: readonly (readonly [string, readonly LabelledLevel[]])[] = [
     ['node', target_node.map((level) => ({ level, target: level.target, key: [level.target] }))],
     ['regexp', target_regex.map((level) => ({ level, target: level.target_pattern, key: [level.target_pattern] }))],
     [
@@ -84,7 +84,7 @@ export function levelLines({ target_node, target_regex, target_attribute }: Topo
   );
 }
 
-/** Commands that make the same levels. */
+/** The commands that recreate the levels. */
 export function levelCommands({ target_node, target_regex, target_attribute }: Topology): string[] {
   const command = ({ id, index, devices }: Level, target: string): string =>
     `pcs stonith level add --force -- ${index} ${shellWord(target)} ${devices.join(' ')} id=${id}`;

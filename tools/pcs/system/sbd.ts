@@ -16,7 +16,7 @@ const TIMEOUTS = 'fencing-watchdog-timeout / stonith-watchdog-timeout';
 export async function checkWatchdogTimeout(context: PcsContext, value: string): Promise<void> {
   const { reports } = context;
   const seconds = value === '' ? 0 : secondsIn(value);
-  // A value that is no time was complained of before
+  // The caller has already reported an invalid duration.
   if (seconds === undefined) return;
   const runner = localRunner(context);
   const { enabled } = await servicesBy(runner).state(undefined, 'sbd');
@@ -29,11 +29,11 @@ export async function checkWatchdogTimeout(context: PcsContext, value: string): 
     if (seconds > 0) reports.objection(`${TIMEOUTS} can only be unset or set to 0 while SBD is enabled with devices`);
     return;
   }
-  const least = watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? DEFAULTS.watchdog;
-  const verdict = judgeWatchdogTimeout(seconds, least);
+  const sbdTimeout = watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? DEFAULTS.watchdog;
+  const verdict = judgeWatchdogTimeout(seconds, sbdTimeout);
   if (seconds === 0) {
     reports.objection(`${TIMEOUTS} cannot be unset or set to 0 while SBD is enabled without devices`);
   } else if (verdict === 'too-short' || verdict === 'no-margin') {
-    reports.objection(`The ${TIMEOUTS} must be greater than SBD watchdog timeout '${least}', entered '${value}'`);
+    reports.objection(`The ${TIMEOUTS} must be greater than SBD watchdog timeout '${sbdTimeout}', entered '${value}'`);
   }
 }

@@ -6,7 +6,7 @@ import { isLab } from '../../../lib/os/lab.js';
 import { daemonsOfNode, type Services, servicesBy } from '../../../lib/os/processes/services.js';
 import type { PcsContext } from '../cli/context.js';
 
-/** Programs and files of this host; others are asked through their pcsd. */
+/** Runs programs on the local host only. Other hosts are reached through pcsd. */
 export const localRunner = ({ env }: PcsContext): Runner =>
   sshRunner({ self: [hostname(), 'localhost'], env, users: [], disabled: true, interactive: false });
 
@@ -14,7 +14,7 @@ export function localServices(context: PcsContext): Services {
   const runner = localRunner(context);
   if (!isLab(context.env)) return servicesBy(runner);
   const services = daemonsOfNode(runner, context.env['METRONOME_DIR'] as string);
-  // Asking its daemons is quicker than having a program ask them.
+  // Connecting to the daemons is faster than starting a program that does.
   const state: Services['state'] = async (host, service) => {
     const connect = DAEMONS[service];
     if (host !== undefined || !connect) return services.state(host, service);

@@ -5,13 +5,12 @@ import type { Embedder, ToolAnswer } from '../../embedded.js';
 import type { PcsContext } from '../cli/context.js';
 import { setting } from './settings.js';
 
-/** Milliseconds that a program may take which a setting names. */
+/** Applies to external programs only. */
 const COMMAND_TIMEOUT_MS = 60_000;
 
 /**
- * Run one of the cluster's tools on the CIB at hand: `crm_resource --list-agents ocf:heartbeat`. It runs in
- * this process if it is one of ours, unless a setting names a program to ask.
- * @param input what it finds on standard input
+ * Runs a cluster tool on the current CIB. Our own tools run in this process, unless a setting names a program.
+ * @param input its standard input
  * @throws CibError `ENOENT` if there is no such program
  */
 export async function runTool(
@@ -23,14 +22,11 @@ export async function runTool(
   context.reports.debug(`Running: ${name} ${args.join(' ')}`);
   const program = setting(context.env, `${name}_exec`);
   const { isOurTool, runEmbedded } = await import('../../embedded.js');
-  if (program !== undefined || !isOurTool(name)) return outside(program ?? name, args, context.env);
+  if (program !== undefined || !isOurTool(name)) return runExternal(program ?? name, args, context.env);
   return runEmbedded(embedder(context, input), name, args);
 }
 
-/**
- * Run one of the cluster's tools in this process, and take what it finds as data: the elements that
- * `--output-as=xml` has in `<pacemaker-result>`.
- */
+/** Runs a cluster tool in this process, and returns the children of its `<pacemaker-result>`. */
 export async function askTool(context: PcsContext, name: string, args: readonly string[]): Promise<ToolAnswer> {
   const { askEmbedded } = await import('../../embedded.js');
   return askEmbedded(embedder(context), name, args);
@@ -43,7 +39,7 @@ const embedder = (context: PcsContext, input?: string): Embedder => ({
   cib: () => context.cib(),
 });
 
-async function outside(program: string, args: readonly string[], env: PcsContext['env']): Promise<ToolRun> {
+async function runExternal(program: string, args: readonly string[], env: PcsContext['env']): Promise<ToolRun> {
   const problem = withheld(env, program);
   if (problem !== undefined) return { status: 127, output: '', complaints: problem };
   const { startProgram } = await import('../../../lib/os/processes/program.js');
