@@ -45,6 +45,10 @@ function readOperation(reader: Reader, reading: ParseContext): Element {
   const name = reader.need(NAME, 'Expected identifier', OPERATION_NAME)[0];
   const op = new Element('op', { name });
   const pairs = readPairs(reader, reading, 'op');
+  // A monitor is recurring, so its default interval comes from the agent's metadata.
+  if (name !== 'monitor' && !pairs.some((nvpair) => nvpair.get('name') === 'interval')) {
+    pairs.push(new Element('nvpair', { name: 'interval', value: '0s' }));
+  }
   let parameters: Element | undefined;
   for (const nvpair of pairs) {
     const attribute = nvpair.get('name') ?? '';
@@ -59,8 +63,6 @@ function readOperation(reader: Reader, reading: ParseContext): Element {
       setOption(reader, op, attribute, value);
     }
   }
-  // A monitor is recurring, so its default interval comes from the agent's metadata.
-  if (name !== 'monitor' && !op.has('interval')) op.set('interval', '0s');
   readSets(reader, reading, op, OPERATION_SETS, { implicit: 'op_params' });
   return op;
 }

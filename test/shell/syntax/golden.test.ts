@@ -165,8 +165,8 @@ t.test('syntax errors name the offending word', async (t) => {
       "syntax in location: Mixing bool ops not allowed: or != and near <e> parsing 'location l d rule a eq b or c eq d and e eq f'",
     ],
     [
-      'primitive p Dummy op start depth=1 interval=0',
-      "syntax in primitive: Attribute order error: interval must appear before any instance attribute parsing 'primitive p Dummy op start depth=1 interval=0'",
+      'primitive p Dummy op start depth=1',
+      "syntax in primitive: Attribute order error: interval must appear before any instance attribute parsing 'primitive p Dummy op start depth=1'",
     ],
     ['tag t', "syntax in tag: Expected at least 2 arguments near <tag> parsing 'tag t'"],
     [

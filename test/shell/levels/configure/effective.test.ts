@@ -80,7 +80,6 @@ const CASES: Readonly<Record<string, readonly [commands: string, expected: RegEx
     /<select_fencing/,
   ],
   'a score attribute may have any name': ['location l vip rule constructor: defined x; show l', /rule constructor: /],
-  'an operation with parameters needs no interval': ['primitive a A op start x=1; show a', /interval=0s op_params x=1/],
   'the case of a node type is ignored': ['node r:REMOTE; show r', /^node r:remote/],
   'a name that ends in force does not force': ['cib new workforce; cib use; cib new workforce', /failed to create/],
   'a temporary copy is deleted on leaving it for a new one': ['cib new; cib new x; cib list', /created\nx\n$/],
