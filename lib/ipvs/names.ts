@@ -19,7 +19,7 @@ export const systemNames: Names = {
     }
   },
   port(service) {
-    const line = new RegExp(`^(?:${service}|\\S+)\\s+(\\d+)/(?:tcp|udp)(?=\\s|$)(.*)$`, 'gm');
+    const line = /^\S+\s+(\d+)\/(?:tcp|udp)(?=\s|$)(.*)$/gm;
     for (const [all, port, others = ''] of readServices().matchAll(line)) {
       const names = [all.split(/\s/)[0], ...others.replace(/#.*/, '').split(/\s+/)];
       if (names.includes(service)) return Number(port);

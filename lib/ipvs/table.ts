@@ -77,7 +77,9 @@ export const serviceKey = (service: ServiceId): string =>
 export const serverKey = ({ address, port }: Pick<RealServer, 'address' | 'port'>): string => endpoint(address, port);
 
 /** @throws CibError `EINVAL` if IPVS would refuse such a service */
-export function validateService({ family, port, scheduler, persistent, netmask }: VirtualServer): void {
+export function validateService({ family, port, scheduler, persistent, netmask, flags }: VirtualServer): void {
+  if (flags !== undefined && !/^[\w,-]+$/.test(flags))
+    throw new CibError('EINVAL', `invalid scheduler flags '${flags}': expected names separated by commas`);
   if (!SCHEDULERS.includes(scheduler)) throw new CibError('EINVAL', 'Scheduler or persistence engine not found');
   if (port === 0 && !persistent) throw new CibError('EINVAL', 'Zero port specified for non-persistent service');
   if (netmask === undefined) return;

@@ -8,7 +8,7 @@ import { ipvsEngine } from '../../lib/ipvs/ipvs.js';
 import type { NftablesEngine } from '../../lib/ipvs/nftables.js';
 import { findIpvs, openNftables, PROBE } from '../../lib/ipvs/open.js';
 import { CHANGE_OPTIONS } from '../../lib/ipvs/options.js';
-import { changesBetween, serviceKey } from '../../lib/ipvs/table.js';
+import { changesBetween, type ServiceId, serviceKey, type Table } from '../../lib/ipvs/table.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { readChange, readChanges, resolved } from './changes.js';
@@ -79,8 +79,10 @@ export const ipvsadm = command({
         errors: [`${program}: ${error.located}`],
       };
     }
-    if (format !== 'text' && args.has('list'))
-      return { value: { table: await ipvsEngine(ipvs, env).read(), traffic: {}, view: 'connections' } };
+    if (format !== 'text' && args.has('list')) {
+      const table = select(await ipvsEngine(ipvs, env).read(), serviceOf(await resolved(args)));
+      return { value: { table, traffic: {}, view: 'connections' } };
+    }
     // The command that belongs to IPVS knows best
     return { exit: spawnSync(ipvs, argv, { env, stdio: 'inherit' }).status ?? 'ERROR' };
   },
@@ -102,7 +104,7 @@ async function withNftables(engine: NftablesEngine, args: Args, context: Context
 /** What is done with the service that is named, or else with all. */
 async function withServices(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
   const named = serviceOf(await resolved(args));
-  const table = sorted(await engine.read()).filter((service) => !named || serviceKey(service) === serviceKey(named));
+  const table = select(sorted(await engine.read()), named);
   if (named && table.length === 0) return { exit: STATUS.absent, errors: [`${context.program}: No such service`] };
   if (args.has('zero')) {
     await engine.zero(table);
@@ -122,3 +124,6 @@ async function withServices(engine: NftablesEngine, args: Args, context: Context
   }
   return { value: { table, view, traffic, exact: args.has('exact'), single: named !== undefined } };
 }
+
+const select = (table: Table, named: ServiceId | undefined): Table =>
+  table.filter((service) => !named || serviceKey(service) === serviceKey(named));

@@ -2,7 +2,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { isIP } from 'node:net';
-import { type Check, patternOf } from '../configuration/check.js';
+import { type Check, payloadOf } from '../configuration/check.js';
+import { patternOf } from '../configuration/pattern.js';
 import { sipRequest } from './lines.js';
 
 /** Send one, and take the first that comes back. */
@@ -17,8 +18,9 @@ export async function exchange(
       signal.addEventListener('abort', () => reject(new Error('timed out')), { once: true });
       socket.on('error', reject);
       socket.on('message', resolve);
-      // A connected socket hears that nobody listens
-      socket.connect(port, address, () => socket.send(make(socket.address())));
+      socket.on('connect', () => socket.send(make(socket.address())));
+      // Only a connected socket receives ICMP errors. Without a callback, a failure to connect is an `error` event.
+      socket.connect(port, address);
     });
   } finally {
     socket.close();
@@ -61,7 +63,7 @@ export async function askRadius(check: Check, signal: AbortSignal): Promise<stri
 
 /** Send the request as it is, and look into the answer. */
 export async function askPlainly(check: Check, signal: AbortSignal): Promise<string> {
-  const answer = await exchange(check, () => Buffer.from(check.request.replaceAll('\\n', '\n')), signal);
+  const answer = await exchange(check, () => Buffer.from(payloadOf(check)), signal);
   if (!patternOf(check.receive).test(answer.toString())) throw new Error('Response mismatch');
   return 'Success';
 }

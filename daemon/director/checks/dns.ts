@@ -1,7 +1,8 @@
 /** DNS (RFC 1035), as much of it as looks one name up. The runtime's resolver cannot be told to use TCP. */
 import { randomBytes } from 'node:crypto';
 import { isIPv4, isIPv6 } from 'node:net';
-import { type Check, patternOf } from '../configuration/check.js';
+import type { Check } from '../configuration/check.js';
+import { patternOf } from '../configuration/pattern.js';
 import { Conversation } from './conversation.js';
 import { exchange } from './datagrams.js';
 

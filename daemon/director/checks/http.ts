@@ -1,7 +1,9 @@
 import { type IncomingMessage, type RequestOptions, request } from 'node:http';
 import { request as requestSecurely } from 'node:https';
+import { finished } from 'node:stream';
 import { endpoint } from '../../../lib/ipvs/table.js';
-import { type Check, patternOf } from '../configuration/check.js';
+import type { Check } from '../configuration/check.js';
+import { patternOf } from '../configuration/pattern.js';
 
 /** Bytes of an answer that are searched. */
 const LONGEST = 1024 * 1024;
@@ -31,7 +33,8 @@ export async function checkHttp(check: Check, signal: AbortSignal): Promise<stri
       url = new URL(headers.location, url);
       continue;
     }
-    const page = await textOf(answer);
+    const page = await readBody(answer);
+    signal.throwIfAborted();
     if (code < 200 || code >= 300) throw new Error(status);
     if (check.receive !== '' && !pattern.test(page)) throw new Error(`the page does not match: ${page.slice(0, 80)}`);
     return status;
@@ -51,20 +54,26 @@ function ask(url: URL, check: Check, signal: AbortSignal): Promise<IncomingMessa
     agent: false,
     signal,
     rejectUnauthorized: false,
+    // Health endpoints are often shell scripts, which end their lines with a bare LF
+    insecureHTTPParser: true,
   };
   return new Promise((resolve, reject) => {
     const send = url.protocol === 'https:' && !isProxy ? requestSecurely : request;
-    send(options, resolve).on('error', reject).end();
+    send(options, resolve)
+      .on('error', reject)
+      .on('close', () => reject(new Error('connection closed without a response')))
+      .end();
   });
 }
 
-async function textOf(answer: IncomingMessage): Promise<string> {
+/** As in the Perl program, a body may be shorter than its Content-Length, which scripts often get wrong. */
+function readBody(response: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let length = 0;
-  for await (const chunk of answer) {
+  response.on('data', (chunk: Buffer) => {
     chunks.push(chunk);
     length += chunk.length;
-    if (length > LONGEST) break;
-  }
-  return Buffer.concat(chunks).toString();
+    if (length > LONGEST) response.destroy();
+  });
+  return new Promise((resolve) => finished(response, () => resolve(Buffer.concat(chunks).toString())));
 }

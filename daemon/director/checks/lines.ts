@@ -1,8 +1,9 @@
 /** Checks of services that hold a conversation; here are those that do it in lines of text. */
 
 import { endpoint } from '../../../lib/ipvs/table.js';
-import { type Check, patternOf } from '../configuration/check.js';
+import { type Check, payloadOf } from '../configuration/check.js';
 import type { Protocol } from '../configuration/directives.js';
+import { patternOf } from '../configuration/pattern.js';
 import { Conversation } from './conversation.js';
 
 type Talk = (talk: Conversation, check: Check, signal: AbortSignal) => Promise<unknown>;
@@ -54,8 +55,9 @@ const ftp: Talk = async (talk, { login, password, request, receive, address }, s
     await order(`PASS ${password || 'ldirectord@'}`, /^2/);
   if (request === '') return;
   await order('TYPE I', /^2/);
-  const [, port] = /\|(\d+)\|\)/.exec(await order('EPSV', /^229/)) ?? [];
-  const data = await Conversation.open({ address, port: Number(port) }, signal);
+  const extended = await order('EPSV', /^(?:229|5)/);
+  const port = passivePort(extended.startsWith('229') ? extended : await order('PASV', /^227/));
+  const data = await Conversation.open({ address, port }, signal);
   try {
     await order(`RETR ${request}`, /^1/);
     await find(data, patternOf(receive));
@@ -64,11 +66,17 @@ const ftp: Talk = async (talk, { login, password, request, receive, address }, s
   }
 };
 
+/** The data port in a reply to EPSV or PASV. */
+function passivePort(reply: string): number {
+  const [, port, high, low] = /\|(\d+)\|\)|(?:\d+,){4}(\d+),(\d+)/.exec(reply) ?? [];
+  return port === undefined ? Number(high) * 256 + Number(low) : Number(port);
+}
+
 /** Send what is to be sent, and look for a line. */
-const simpletcp: Talk = async (talk, { request, receive }) => {
-  talk.send(request.replaceAll('\\n', '\n'));
+const simpletcp: Talk = async (talk, check) => {
+  talk.send(payloadOf(check));
   talk.finish();
-  await find(talk, patternOf(receive));
+  await find(talk, patternOf(check.receive));
 };
 
 async function find(talk: Conversation, pattern: RegExp): Promise<void> {

@@ -5,8 +5,9 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
-import { type Check, patternOf } from '../configuration/check.js';
+import type { Check } from '../configuration/check.js';
 import type { Protocol } from '../configuration/directives.js';
+import { patternOf } from '../configuration/pattern.js';
 import { openSocket } from './conversation.js';
 
 /** Turns a connected socket into the one that the library uses. */

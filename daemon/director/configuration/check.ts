@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { endpoint, type ServiceId } from '../../../lib/ipvs/table.js';
 import type { CheckType, Protocol } from './directives.js';
+import { patternOf } from './pattern.js';
 
 /** How it is found out whether a server works: plain data, equal for equal questions, which are asked once. */
 export interface Check {
@@ -74,22 +75,6 @@ function typeOf({
   return (service === 'tcp' || service === 'udp') && !request && !receive ? 'connect' : type;
 }
 
-/** In Perl a text ends before its last line break, too: `^OK$` finds the page that `echo OK` has made. */
-const END = '(?=\\n?$)';
-
-/** What Perl's regular expressions have and ours have not, in our words. */
-const PERL: Readonly<Record<string, string>> = { '\\A': '^', '\\z': '$', '\\Z': END, $: END, '\\h': '[ \\t]' };
-
-/** @throws CibError `EINVAL` */
-export function patternOf(receive: string | undefined): RegExp {
-  const [, flags = '', pattern = ''] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(receive ?? '') ?? [];
-  try {
-    return new RegExp(
-      // Brackets are taken whole, so that what is in them stays
-      pattern.replace(/\\.|\[(?:\\.|[^\]\\])*\]|\$/gs, (part) => PERL[part] ?? part),
-      flags,
-    );
-  } catch {
-    throw new CibError('EINVAL', `invalid regular expression '${receive}'`);
-  }
-}
+/** The data of a plain TCP or UDP check. The Perl program's `simpletcp` drops a leading slash. */
+export const payloadOf = ({ service, request }: Check): string =>
+  (service === 'simpletcp' ? request.replace(/^\//, '') : request).replaceAll('\\n', '\n');

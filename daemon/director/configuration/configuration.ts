@@ -14,9 +14,10 @@ import {
   validateService,
 } from '../../../lib/ipvs/table.js';
 import type { Check } from './check.js';
-import { checkOf, patternOf } from './check.js';
+import { checkOf } from './check.js';
 import { type Given, GLOBAL, OUTDATED, type Phase, SERVICE_PORTS, SHARED, VIRTUAL } from './directives.js';
 import { type Line, readSections, type Section } from './lines.js';
+import { patternOf } from './pattern.js';
 import { readFallback, readRealServers, readVirtual } from './servers.js';
 
 /** A server of a virtual one, and how it is found out whether it works. */
@@ -160,17 +161,19 @@ async function readValues<Readers extends Readonly<Record<string, (given: string
   for (const line of lines) {
     const { name, value } = line;
     if (/^(?:real|fallback)6?$/.test(name) && ('request' in readers || FALLBACK.test(name))) continue;
-    const read = await problems.at(line, () => (readers[name] ?? fail(reasonFor(name)))(value));
+    const reader = Object.hasOwn(readers, name) ? readers[name] : undefined;
+    const read = await problems.at(line, () => (reader ?? fail(reasonFor(name)))(value));
     if (read !== undefined) values[name] = read;
   }
   return values as Given<Readers>;
 }
 
 function reasonFor(name: string): string {
-  if (name in OUTDATED) return `is obsolete: use ${OUTDATED[name]}`;
-  if (name in VIRTUAL || /^real6?$/.test(name))
+  if (Object.hasOwn(OUTDATED, name)) return `is obsolete: use ${OUTDATED[name]}`;
+  if (Object.hasOwn(VIRTUAL, name) || /^real6?$/.test(name))
     return 'is a virtual server directive: indent it under a virtual server';
-  if (name in GLOBAL) return 'is a global directive: put it before the virtual servers, without indentation';
+  if (Object.hasOwn(GLOBAL, name))
+    return 'is a global directive: put it before the virtual servers, without indentation';
   return 'unknown directive';
 }
 

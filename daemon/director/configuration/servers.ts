@@ -117,7 +117,7 @@ export async function readFallback(line: Line, service: ServiceId, names: Names)
   const [, host, port, forwarding = 'gate'] = FALLBACK.exec(line.value.replace(/^"(.*)"$/, '$1')) ?? [];
   if (host === undefined) throw wrong(`'${line.value}' is not ADDRESS[:PORT] [gate|masq|ipip]`);
   const address = await addressOf(host, family, names);
-  const written = port === undefined ? service.port : portNumber(port, names);
+  const written = port === undefined ? 0 : portNumber(port, names);
   const way = forwarding as Forwarding;
   return { address, port: portOf(service, way, written), forwarding: way, weight: 1, upper: 0, lower: 0 };
 }

@@ -162,3 +162,46 @@ t.test('a login fails, and nothing else, at a server that hangs, closes or speak
       );
     }
 });
+
+t.test('HTTP responses of shell scripts', async (t) => {
+  const rows: [response: string, up: boolean][] = [
+    ['HTTP/1.1 200 OK\nContent-Type: text/plain\n\nsynced\n', true],
+    ['HTTP/1.1 503 Unavailable\n\nnot synced\n', false],
+    ['HTTP/1.1 200 OK\r\nContent-Length: 40\r\n\r\nsynced', true],
+    ['HTTP/1.1 200 OK\r\nContent-Length: 40\r\n\r\nsyn', false],
+    ['HTTP/1.1 101 Switching\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n', false],
+  ];
+  for (const [response, up] of rows) {
+    const server = createServer((socket) => socket.on('error', () => {}).once('data', () => socket.end(response)));
+    const result = await served(server, (port) => runCheck({ ...CHECK, port, receive: 'synced' }, true, {}));
+    t.match(result, { up }, JSON.stringify(response));
+  }
+});
+
+t.test('an HTTP body that stalls fails the check', async (t) => {
+  const server = talker(['', 'HTTP/1.1 200 OK\r\nContent-Length: 40\r\n\r\nsyn']);
+  const result = await served(server, (port) => runCheck({ ...CHECK, port, negotiateTime: 200 }, true, {}));
+  t.same(result, { up: false, text: 'timed out' });
+});
+
+t.test('FTP uses EPSV, or PASV if the server lacks it', async (t) => {
+  await served(talker(['content\n']), async (data) => {
+    for (const passive of [[`229 (|||${data}|)`], ['502 unknown', `227 (127,0,0,1,${data >> 8},${data & 255})`]]) {
+      const server = talker(['220', '230', '200', ...passive, '150'].map((line) => `${line}\r\n`));
+      const check: Check = { ...CHECK, service: 'ftp', request: 'file', receive: 'content' };
+      t.match(await served(server, (port) => runCheck({ ...check, port }, true, {})), { up: true });
+    }
+  });
+});
+
+t.test('simpletcp drops a leading slash of the request', async (t) => {
+  const echo = createServer((socket) => socket.on('error', () => {}).pipe(socket));
+  const check: Check = { ...CHECK, service: 'simpletcp', request: '/ping\\n', receive: '^ping' };
+  t.match(await served(echo, (port) => runCheck({ ...check, port }, true, {})), { up: true });
+});
+
+t.test('a UDP socket that cannot connect fails only its check', async (t) => {
+  // The kernel refuses to connect to the loopback broadcast address, as to one without a route.
+  const check: Check = { ...CHECK, service: 'dns', transport: 'udp', address: '127.255.255.255', port: 53 };
+  t.match(await runCheck(check, true, {}), { up: false });
+});

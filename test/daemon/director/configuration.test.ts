@@ -1,6 +1,6 @@
 import t from 'tap';
-import { patternOf } from '../../../daemon/director/configuration/check.js';
 import { type Configuration, readConfiguration } from '../../../daemon/director/configuration/configuration.js';
+import { patternOf } from '../../../daemon/director/configuration/pattern.js';
 import { writeTable } from '../../../lib/ipvs/commands.js';
 
 const names = {
@@ -148,6 +148,21 @@ t.test('patterns are those of Perl', async (t) => {
   t.ok(patternOf('\\Aa\\h+b').test('a \tb'));
   t.ok(patternOf('^OK$').test('OK\n'));
   t.notOk(patternOf('^OK$').test('OK\nnot'));
+  t.ok(patternOf('^up[[:space:]]+[[:digit:].]+$').test('up \t1.5'));
+  t.notOk(patternOf('[^[:alpha:]]').test('up'));
+  t.throws(() => patternOf('[[:nothing:]]'), /invalid regular expression/);
   t.notOk(patternOf('[$]').test('='));
   t.notOk(patternOf('a\\.b').test('a-b'));
+});
+
+t.test('a fallback defaults to the virtual port, never to a firewall mark', async (t) => {
+  const { services } = await read('fallback=127.0.0.1 masq', 'virtual=70000', 'virtual=10.0.0.1:80');
+  t.same(
+    services.map(({ fallback }) => fallback?.port),
+    [0, 80],
+  );
+});
+
+t.test('names of object properties are unknown directives', async (t) => {
+  for (const name of ['__proto__', 'constructor']) await t.rejects(read(`${name}=1`), /unknown directive/);
 });

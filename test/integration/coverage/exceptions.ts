@@ -19,7 +19,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   { reason: ENDLESS, test: 'companions/exporter', commands: ['crm_exporter'] },
   { reason: HOSTS, test: 'companions/migration', commands: ['crm cluster migrate'] },
   { reason: HOSTS, test: 'system/upgrade', commands: ['crm cluster upgrade'] },
-  { reason: HOSTS, test: 'system/director/site', commands: ['ipvsadm', 'ldirectord'] },
+  { reason: HOSTS, test: 'system/director/site', commands: ['ldirectord'] },
   {
     reason: `${HOSTS}; internal, for upstream's pcsd and web UI`,
     commands: [

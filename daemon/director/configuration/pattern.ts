@@ -1,0 +1,45 @@
+/** Translates the Perl regular expressions of `receive` to JavaScript. */
+import { CibError } from '../../../cib/result/error.js';
+
+/** In Perl, `$` also matches before a final newline: `^OK$` matches the output of `echo OK`. */
+const END = '(?=\\n?$)';
+
+const ESCAPES: Readonly<Record<string, string>> = { '\\A': '^', '\\z': '$', '\\Z': END, $: END, '\\h': '[ \\t]' };
+
+const POSIX_CLASSES: Readonly<Record<string, string>> = {
+  '[:alnum:]': 'A-Za-z0-9',
+  '[:alpha:]': 'A-Za-z',
+  '[:ascii:]': '\\x00-\\x7f',
+  '[:blank:]': ' \\t',
+  '[:cntrl:]': '\\x7f\\x00-\\x1f',
+  '[:digit:]': '0-9',
+  '[:graph:]': '!-~',
+  '[:lower:]': 'a-z',
+  '[:print:]': ' -~',
+  '[:punct:]': '!-/:-@[-`{-~',
+  '[:space:]': '\\s',
+  '[:upper:]': 'A-Z',
+  '[:word:]': '\\w',
+  '[:xdigit:]': '0-9A-Fa-f',
+};
+
+/** An escape, a whole character class, or `$`. */
+const TOKEN = /\\.|\[(?:\\.|\[:\^?\w+:\]|[^\]\\])*\]|\$/gs;
+
+function translateClass(name: string): string {
+  const characters = POSIX_CLASSES[name];
+  if (characters === undefined) throw new SyntaxError(`unsupported class ${name}`);
+  return characters;
+}
+
+const translate = (token: string): string => ESCAPES[token] ?? token.replace(/(?!^)\[:\^?\w+:\]/g, translateClass);
+
+/** @throws CibError `EINVAL` */
+export function patternOf(receive: string | undefined): RegExp {
+  const [, flags = '', pattern = ''] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(receive ?? '') ?? [];
+  try {
+    return new RegExp(pattern.replace(TOKEN, translate), flags);
+  } catch {
+    throw new CibError('EINVAL', `invalid regular expression '${receive}'`);
+  }
+}
