@@ -101,7 +101,7 @@ async function inspect(engine: Administration, args: Args<keyof typeof OPTIONS>)
     const given = await engine.get(`totem.interface.${number}.knet_transport`);
     carriers[number] = given?.value ?? (transport === 'knet' ? 'udp' : '');
   }
-  const shown = args.has('nodes') ? 'nodes' : args.has('brief') ? 'brief' : 'links';
+  const shown = args.last('status', 'nodes')?.name === 'nodes' ? 'nodes' : args.has('brief') ? 'brief' : 'links';
   return { self: engine.self, transport, nodes, carriers, shown, only: args.value('if') };
 }
 

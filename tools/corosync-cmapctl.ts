@@ -1,3 +1,5 @@
+import { createInterface } from 'node:readline';
+import { setTimeout as pause } from 'node:timers/promises';
 import { CibError, fromFileError } from '../cib/result/error.js';
 import { Element } from '../cib/xml/element.js';
 import {
@@ -14,8 +16,10 @@ import { flag, value } from '../lib/os/arguments/option.js';
 import type { Args } from '../lib/os/arguments/parse.js';
 import { readWhole } from '../lib/os/fs/read.js';
 
+type Entry = MapValue & { readonly key: string };
+
 interface Value {
-  readonly entries: readonly (MapValue & { readonly key: string })[];
+  readonly entries: readonly Entry[];
   readonly binary: boolean;
   readonly quiet: boolean;
 }
@@ -72,7 +76,7 @@ async function carryOut(
   switch (asked) {
     case 'set':
       if (text === undefined) return { exit: 1, errors: ['At least 3 parameters are expected for set'] };
-      await engine.set(key, await readValue(type, text, context), map);
+      await engine.set(key, readValue(type, text), map);
       return {};
     case 'delete':
       for (const one of args.positional) await engine.delete(one, map);
@@ -88,7 +92,7 @@ async function carryOut(
       return {};
     case 'track':
     case 'track-prefix':
-      return track(engine, asked === 'track-prefix', map, args, context);
+      return track(engine, asked === 'track', map, args, context);
     default:
       return show(engine, asked === 'get', map, args);
   }
@@ -101,7 +105,7 @@ async function show(
   args: Args<keyof typeof OPTIONS>,
 ): Promise<CommandResult<Value>> {
   const prefixes = args.positional.length > 0 ? args.positional : [''];
-  const entries: Value['entries'][number][] = [];
+  const entries: Entry[] = [];
   const errors: string[] = [];
   for (const asked of prefixes) {
     for (const key of exactly ? [asked] : await engine.keys(asked, map)) {
@@ -114,22 +118,43 @@ async function show(
   return { value, errors, exit: errors.length > 0 || entries.length === 0 ? 1 : 0 };
 }
 
-/** Looks again whenever the map says that it has changed. Ends by a signal, or `q` on a terminal. */
+const POLL_INTERVAL_MS = 200;
+
+/** Polls the keys and prints their changes, until `q` or the end of standard input. */
 async function track(
   engine: Administration,
-  prefixes: boolean,
+  exactly: boolean,
   map: MapName,
   args: Args<keyof typeof OPTIONS>,
   context: Context,
 ): Promise<CommandResult<Value>> {
+  const snapshot = async (): Promise<ReadonlyMap<string, Entry>> =>
+    new Map((await show(engine, exactly, map, args)).value?.entries.map((entry) => [entry.key, entry]));
+  const print = (kind: string, entry: Entry) => context.write(`${kind}> ${lineOf(entry, args.has('binary'), false)}\n`);
+  let previous = await snapshot();
+  // `context.stdin` would block until the end of the input.
+  const input = createInterface({ input: process.stdin });
+  let isFinished = false;
+  input.on('line', (line) => line.startsWith('q') && input.close());
+  input.on('close', () => {
+    isFinished = true;
+  });
   context.write('Type "q" to finish\n');
-  const quit = context.stdin().then(() => 'quit' as const);
-  for (;;) {
-    const next = await Promise.race([engine.nextChange(args.positional, prefixes, map), quit]);
-    if (next === 'quit') return {};
-    const { kind, key, value } = next;
-    context.write(`${kind}> ${lineOf({ key, ...value }, args.has('binary'), false)}\n`);
+  try {
+    while (!isFinished) {
+      await pause(POLL_INTERVAL_MS);
+      const current = await snapshot();
+      for (const [key, entry] of previous) if (!current.has(key)) print('delete', entry);
+      for (const [key, entry] of current) {
+        const old = previous.get(key);
+        if (old?.type !== entry.type || old.value !== entry.value) print(old ? 'modify' : 'create', entry);
+      }
+      previous = current;
+    }
+  } finally {
+    process.stdin.destroy();
   }
+  return {};
 }
 
 async function deleteAll(engine: Administration, prefix: string, map: MapName): Promise<void> {
@@ -142,10 +167,12 @@ async function load(engine: Administration, file: string, map: MapName, context:
     const [name = '', type = '', value] = line.trim().split(/\s+/);
     if (name === '' || name.startsWith('#')) continue;
     if (name.startsWith('^^')) await deleteAll(engine, name.slice(2), map);
-    else if (name.startsWith('^')) await engine.delete(name.slice(1), map);
-    else if (value === undefined)
+    else if (name.startsWith('^')) {
+      if (await engine.get(name.slice(1), map)) await engine.delete(name.slice(1), map);
+      else context.warn(`Can't delete key ${name.slice(1)}. Error CS_ERR_NOT_EXIST\n`);
+    } else if (value === undefined)
       throw new CibError('EINVAL', `${file}:${index + 1}: Both type and value for key ${name} are required`);
-    else await engine.set(name, await readValue(type, value, context), map);
+    else await engine.set(name, readValue(type, value), map);
   }
 }
 
@@ -164,11 +191,10 @@ const WIDTHS: Readonly<Partial<Record<MapType, number>>> = {
 };
 
 /** @throws CibError `EINVAL` */
-async function readValue(type: string, text: string, { stdin }: Context): Promise<MapValue> {
+function readValue(type: string, text: string): MapValue {
   if (!(MAP_TYPES as readonly string[]).includes(type)) throw new CibError('EINVAL', `Unknown type ${type}`);
   const kind = type as MapType;
-  if (kind === 'bin')
-    return { type: kind, value: (text === '-' ? Buffer.from(await stdin()) : readText(text)).toString('hex') };
+  if (kind === 'bin') return { type: kind, value: (text === '-' ? readWhole(0) : readText(text)).toString('hex') };
   const width = WIDTHS[kind];
   const isNumber = width === undefined ? /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i : /^[+-]?\d+$/;
   if (kind !== 'str' && !isNumber.test(text)) throw new CibError('EINVAL', `${text} is not valid ${type} type value`);
@@ -180,7 +206,7 @@ async function readValue(type: string, text: string, { stdin }: Context): Promis
   return { type: kind, value: text };
 }
 
-function lineOf({ key, type, value }: Value['entries'][number], binary: boolean, quiet: boolean): string {
+function lineOf({ key, type, value }: Entry, binary: boolean, quiet: boolean): string {
   if (type === 'bin') {
     const shown = binary ? ` = ${value === '' ? '*empty*' : printable(Buffer.from(value, 'hex'))}` : '';
     return `${key} (bin)${shown}`;

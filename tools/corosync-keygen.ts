@@ -28,12 +28,8 @@ export const corosyncKeygen = command({
     const size = Number(args.value('size') ?? SIZES.usual);
     const file = args.value('key-file') ?? nodeFile(env, KEY_FILE);
     const source = args.value('random-file');
-    try {
-      writeDurably(file, source === undefined ? randomBytes(size) : readFrom(source, size), 0o400);
-    } catch (error) {
-      const { message, exit } = fromFileError(error, file);
-      return { exit: exit.number, errors: [message] };
-    }
+    const key = source === undefined ? randomBytes(size) : onFile(source, () => readFrom(source, size));
+    onFile(file, () => writeDurably(file, key, 0o400));
     const printed = [
       'Corosync Cluster Engine Authentication key generator.',
       `Gathering ${size * 8} bits for key from ${source ?? '/dev/urandom'}.`,
@@ -43,6 +39,14 @@ export const corosyncKeygen = command({
   },
   render: { text: () => '', xml: () => [] },
 });
+
+function onFile<Result>(path: string, action: () => Result): Result {
+  try {
+    return action();
+  } catch (error) {
+    throw fromFileError(error, path);
+  }
+}
 
 /** So many bytes of a file that may have no end. */
 function readFrom(path: string, size: number): Buffer {

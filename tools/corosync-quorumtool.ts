@@ -72,13 +72,15 @@ async function run(
   if (args.has('forget-device')) await engine.forgetDevice();
   const isShown = args.has('status') || args.has('list') || args.has('monitor');
   if (!isShown && (votes !== undefined || expected !== undefined || args.has('forget-device'))) return {};
-  let value = await inspect(engine, args, context);
   while (args.has('monitor')) {
-    context.write(corosyncQuorumtool.render.text(value, context));
-    await engine.changed();
-    value = await inspect(engine, args, context);
+    // Subscribe first, so that a change during the queries is not missed.
+    await Promise.all([
+      engine.changed(),
+      inspect(engine, args, context).then((value) => context.write(corosyncQuorumtool.render.text(value, context))),
+    ]);
   }
-  return { value, exit: value.status.quorate ? 0 : NOT_QUORATE };
+  const value = await inspect(engine, args, context);
+  return { value, exit: value.status.quorate || value.shown === 'members' ? 0 : NOT_QUORATE };
 }
 
 async function inspect(engine: Administration, args: Args<keyof typeof OPTIONS>, { now }: Context): Promise<Value> {
@@ -119,7 +121,7 @@ function statusText({ time, provider, self, status, members, hexadecimal }: Valu
     ['Quorum provider:', provider],
     ['Nodes:', members.length],
     ['Node ID:', hexadecimal ? hexadecimalId(self) : self],
-    ['Ring ID:', `${ring.representative}.${ring.sequence.toString(16)}`],
+    ['Ring ID:', `${ring.representative.toString(16)}.${ring.sequence.toString(16)}`],
     ['Quorate:', quorate ? 'Yes' : 'No'],
   ];
   const own = members.find(({ id }) => id === self)?.votes;

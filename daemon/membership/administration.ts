@@ -4,7 +4,6 @@ import {
   type GroupProcess,
   IGNORED_NODES,
   type Link,
-  type MapChange,
   type MapName,
   type MapType,
   type MapValue,
@@ -51,7 +50,6 @@ const isNumber = (key: string, value: string): boolean => /^\d+$/.test(value) &&
 export class EngineAdministration implements Omit<Administration, 'self' | 'close'> {
   /** What was set since the start, and what was deleted. */
   private readonly overlay = new Map<string, MapValue | undefined>();
-  private watching: ((change: MapChange) => void)[] = [];
 
   constructor(private readonly engine: Administered) {}
 
@@ -125,7 +123,9 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
   }
 
   async groups(): Promise<GroupProcess[]> {
-    return this.engine.processes.map(({ group, pid, node }) => ({ group, pid, node }));
+    return this.engine.processes
+      .map(({ group, pid, node }) => ({ group, pid, node }))
+      .sort((a, b) => a.group.localeCompare(b.group));
   }
 
   async keys(prefix: string, map?: MapName): Promise<string[]> {
@@ -139,30 +139,22 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
     return this.valueOf(key);
   }
 
-  async set(key: string, value: MapValue): Promise<void> {
+  async set(key: string, value: MapValue, map?: MapName): Promise<void> {
+    // This engine keeps no statistics, so there are none to clear.
+    if (map === 'stats') return;
     if (this.runtime.has(key)) throw new CibError('EACCES', `Key ${key} is read-only`);
     if (key === CANCEL_WAIT_KEY && Number(value.value) > 0) {
       this.engine.post({ kind: 'expect', votes: this.engine.quorum.expectedVotes, cancelsWait: true });
       return this.set(key, { ...value, value: '0' });
     }
-    const kind = this.valueOf(key) ? 'modify' : 'create';
     this.overlay.set(key, value);
     if (key === IGNORED_NODES) this.engine.ignore(value.value.split(' ').filter(Boolean).map(Number));
-    this.tell({ kind, key, value });
   }
 
   async delete(key: string): Promise<void> {
-    const value = this.valueOf(key);
-    if (!value) throw new CibError('ENXIO', `Can't delete key ${key}. Error CS_ERR_NOT_EXIST`);
+    if (this.runtime.has(key)) throw new CibError('EACCES', `Key ${key} is read-only`);
+    if (!this.valueOf(key)) throw new CibError('ENXIO', `Can't delete key ${key}. Error CS_ERR_NOT_EXIST`);
     this.overlay.set(key, undefined);
-    this.tell({ kind: 'delete', key, value });
-  }
-
-  async nextChange(keys: readonly string[], prefixes: boolean): Promise<MapChange> {
-    for (;;) {
-      const change = await new Promise<MapChange>((resolve) => this.watching.push(resolve));
-      if (keys.some((key) => (prefixes ? change.key.startsWith(key) : change.key === key))) return change;
-    }
   }
 
   async reload(): Promise<undefined> {
@@ -198,9 +190,5 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
     if (value === undefined) return this.runtime.get(key);
     const type: MapType = isNumber(key, value) ? 'u32' : 'str';
     return { type, value };
-  }
-
-  private tell(change: MapChange): void {
-    for (const resolve of this.watching.splice(0)) resolve(change);
   }
 }

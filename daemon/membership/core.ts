@@ -249,9 +249,12 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
 
   private configure(settings: EngineSettings): void {
     const isOther = settings.quorum.expectedVotes !== this.settings.quorum.expectedVotes;
+    const hasNewVotes = settings.votes !== this.settings.votes;
     this.settings = settings;
     this.drive({ kind: 'configure', nodes: settings.nodes, settings: ringSettings(settings) });
     if (isOther) this.change(expectVotes(settings.quorum, this.quorum, settings.quorum.expectedVotes));
+    // Members exchange their votes only when a ring forms.
+    if (hasNewVotes) this.drive({ kind: 'reform', reason: 'the local votes have changed' });
   }
 
   private kill(node: NodeId, by: NodeId): void {

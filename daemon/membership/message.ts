@@ -1,5 +1,4 @@
 /** What engines say to each other in the order of the ring: their own affairs as JSON, messages of groups as they are. */
-import type { GroupMember } from '../../lib/clients/membership/membership.js';
 import type { Process } from './groups.js';
 import type { Voter } from './quorum.js';
 
@@ -18,8 +17,6 @@ export type EngineMessage =
   /** The quorum device of a node votes for the configuration of this sequence, or no longer. */
   | { readonly kind: 'device'; readonly sequence: number; readonly votes: boolean }
   | { readonly kind: 'message'; readonly group: string; readonly pid: number; readonly data: Buffer };
-
-export type GroupMessage = { readonly group: string; readonly from: GroupMember; readonly message: Buffer };
 
 const JSON_MESSAGE = 0;
 const GROUP_MESSAGE = 1;

@@ -21,9 +21,9 @@ export async function withEngine<Value>(
   }
 }
 
-/** Validates a numeric option, such as a node id. */
+/** Validates an unsigned 32-bit option, such as a node id. */
 export const checkNumber = (text: string, option: string): string | undefined =>
-  /^\d{1,10}$/.test(text) ? undefined : `${option}: invalid number '${text}'`;
+  /^\d+$/.test(text) && Number(text) < 2 ** 32 ? undefined : `${option}: invalid number '${text}'`;
 
 /** The names of the configured nodes, by id. Nodes without a name are omitted. */
 export async function nodeNames(engine: Administration): Promise<ReadonlyMap<number, string>> {

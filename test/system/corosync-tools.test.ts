@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import t from 'tap';
+import { administerCorosync } from '../../lib/clients/membership/corosync/administration.js';
 import type { Command } from '../../lib/command/command.js';
 import { TOOLS } from '../../tools/registry.js';
 import { startCorosync } from '../harness/corosync.js';
@@ -28,6 +29,10 @@ const LINES = [
   'corosync-cpgtool -n',
   'corosync-cpgtool -d ,',
   'corosync-quorumtool -e 1',
+  'corosync-quorumtool -v 2 -n 1',
+  'corosync-cfgtool -n -s',
+  'corosync-cfgtool -L',
+  'corosync-cmapctl -C all',
 ];
 
 /** When it was asked differs. */
@@ -49,4 +54,10 @@ if (inNamespace(['corosync', 'corosync-quorumtool']))
       t.equal(withoutDate(ours.stdout), withoutDate(stdout), line);
       t.equal(ours.code, status, `${line}: exit status`);
     }
+    const engine = await administerCorosync();
+    const changed = engine.changed().then(() => engine.quorum());
+    await engine.groups();
+    spawnSync('corosync-cmapctl', ['-s', 'quorum.expected_votes', 'u32', '9']);
+    t.match(await changed, { quorate: false }, 'a monitor wakes only for a change');
+    engine.close();
   });

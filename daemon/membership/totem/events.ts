@@ -14,6 +14,8 @@ export type RingEvent =
   | { readonly kind: 'send'; readonly message: Buffer; readonly early: boolean }
   /** The early messages of this configuration have done their work: others may follow. */
   | { readonly kind: 'ready'; readonly ring: RingId }
+  /** Form a new ring with the same members. */
+  | { readonly kind: 'reform'; readonly reason: string }
   | { readonly kind: 'leave' }
   | { readonly kind: 'configure'; readonly nodes: readonly NodeId[]; readonly settings: TotemSettings };
 

@@ -105,6 +105,9 @@ export class Ring implements Machine<RingEvent, RingEffect> {
         this.stream.open();
         this.wake();
         return;
+      case 'reform':
+        if (this.state.name === 'operational') this.gather(this.consensus.with([]), event.reason);
+        return;
       case 'leave':
         this.sender.send(this.nodes, { kind: 'leave', from: this.me.self, incarnation: this.me.incarnation });
         this.state = { name: 'left' };

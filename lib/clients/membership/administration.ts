@@ -8,13 +8,6 @@ export interface MapValue {
   readonly value: string;
 }
 
-export interface MapChange {
-  readonly kind: 'create' | 'modify' | 'delete';
-  readonly key: string;
-  /** The new value; of what was deleted, the old one. */
-  readonly value: MapValue;
-}
-
 /** Flags of votequorum, in the order in which they are shown. */
 export type QuorumFlag =
   '2Node' | 'Quorate' | 'WaitForAll' | 'LastManStanding' | 'AutoTieBreaker' | 'AllowDownscale' | 'Qdevice';
@@ -86,8 +79,6 @@ export interface Administration {
   get(key: string, map?: MapName): Promise<MapValue | undefined>;
   set(key: string, value: MapValue, map?: MapName): Promise<void>;
   delete(key: string, map?: MapName): Promise<void>;
-  /** The next change of one of these keys or, with `prefixes`, of keys that begin like them. */
-  nextChange(keys: readonly string[], prefixes: boolean, map?: MapName): Promise<MapChange>;
   /** Read corosync.conf again, on all nodes. @returns what is wrong with it, if anything */
   reload(): Promise<string | undefined>;
   reopenLogs(): Promise<void>;

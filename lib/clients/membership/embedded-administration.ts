@@ -13,7 +13,7 @@ export interface AdministrativeRequest {
 
 const CALLS: readonly AdministrativeCall[] = [
   ...(['quorum', 'changed', 'votes', 'setVotes', 'expectVotes', 'forgetDevice', 'addresses', 'links'] as const),
-  ...(['groups', 'keys', 'get', 'set', 'delete', 'nextChange', 'reload', 'reopenLogs', 'kill', 'shutDown'] as const),
+  ...(['groups', 'keys', 'get', 'set', 'delete', 'reload', 'reopenLogs', 'kill', 'shutDown'] as const),
 ];
 
 /** The embedded engine, for administrators: each call goes to its process, and is answered there. */

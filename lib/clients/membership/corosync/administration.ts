@@ -5,7 +5,6 @@ import {
   type GroupProcess,
   type Link,
   MAP_TYPES,
-  type MapChange,
   type MapName,
   type MapValue,
   type QuorumFlag,
@@ -14,7 +13,7 @@ import {
 } from '../administration.js';
 import { listProcesses } from './group.js';
 import { check, isMissing, type Libraries, loadLibraries } from './libraries.js';
-import { addressAt, CODECS, textAt } from './values.js';
+import { addressAt, CODECS, decodeValue, textAt } from './values.js';
 
 /** `CMAP_KEYNAME_MAXLEN` and its end. */
 const LONGEST_KEY = 256;
@@ -43,12 +42,10 @@ type Declared = ReturnType<typeof declare>;
 
 /** Calls that only administrators need. */
 function declare({ native }: Libraries) {
-  const quorum = native.load('libquorum.so.5');
   const votes = native.load('libvotequorum.so.8');
   const cfg = native.load('libcfg.so.7');
   const cmap = native.load('libcmap.so.4');
   return {
-    isQuorate: quorum.func('int quorum_getquorate(uint64_t handle, _Out_ int *quorate)'),
     votesInitialize: votes.func('int votequorum_initialize(_Out_ uint64_t *handle, void *callbacks)'),
     votesInfo: votes.func('int votequorum_getinfo(uint64_t handle, unsigned int node, void *info)'),
     votesSet: votes.func('int votequorum_setvotes(uint64_t handle, unsigned int node, unsigned int votes)'),
@@ -87,8 +84,6 @@ export async function administerCorosync(): Promise<Administration> {
 
 class CorosyncAdministration implements Administration {
   private votesHandle: bigint | undefined;
-  /** Values that were seen last, where changes are wanted. */
-  private seen: Map<string, MapValue> | undefined;
   private readonly maps = new Map<MapName, bigint>();
 
   constructor(
@@ -130,7 +125,7 @@ class CorosyncAdministration implements Administration {
     const { libraries } = this;
     const [handle, fd] = [[0n], [0]];
     check(libraries.quorumInitialize(handle, null, [0]), 'quorum_initialize');
-    check(libraries.quorumTrack(handle[0], TRACK_CHANGES), 'quorum_trackstart');
+    check(libraries.quorumTrack(handle[0], TRACK_CHANGES_ONLY), 'quorum_trackstart');
     check(libraries.quorumDescriptor(handle[0], fd), 'quorum_fd_get');
     await readable(libraries, fd[0] as number);
     libraries.quorumFinalize(handle[0]);
@@ -227,8 +222,7 @@ class CorosyncAdministration implements Administration {
     const status = this.libraries.cmapGet(this.map(map), key, value, length, type);
     if (isMissing(status)) return undefined;
     check(status, `cmap_get ${key}`);
-    const name = MAP_TYPES[(type[0] as number) - 1] ?? 'bin';
-    return { type: name, value: CODECS[name].read(value.subarray(0, length[0])) };
+    return decodeValue(type[0] as number, value.subarray(0, length[0]));
   }
 
   async set(key: string, { type, value }: MapValue, map: MapName = 'icmap'): Promise<void> {
@@ -239,37 +233,6 @@ class CorosyncAdministration implements Administration {
 
   async delete(key: string, map: MapName = 'icmap'): Promise<void> {
     check(this.calls.mapDelete(this.map(map), key), `cmap_delete ${key}`);
-  }
-
-  /** By looking again and again: only a person who watches waits for it. */
-  async nextChange(keys: readonly string[], prefixes: boolean, map: MapName = 'icmap'): Promise<MapChange> {
-    for (;;) {
-      const now = await this.valuesOf(keys, prefixes, map);
-      const before = this.seen ?? now;
-      this.seen = now;
-      for (const key of new Set([...before.keys(), ...now.keys()])) {
-        const [old, value] = [before.get(key), now.get(key)];
-        if (old?.value === value?.value && old?.type === value?.type) continue;
-        const kind = !old ? 'create' : value ? 'modify' : 'delete';
-        // The others are found the next time.
-        this.seen = new Map(before);
-        if (value) this.seen.set(key, value);
-        else this.seen.delete(key);
-        return { kind, key, value: (value ?? old) as MapValue };
-      }
-      await new Promise((resolve) => setTimeout(resolve, TRACK_PAUSE));
-    }
-  }
-
-  private async valuesOf(keys: readonly string[], prefixes: boolean, map: MapName): Promise<Map<string, MapValue>> {
-    const found = new Map<string, MapValue>();
-    for (const asked of keys) {
-      for (const key of prefixes ? await this.keys(asked, map) : [asked]) {
-        const value = await this.get(key, map);
-        if (value) found.set(key, value);
-      }
-    }
-    return found;
   }
 
   async reload(): Promise<string | undefined> {
@@ -313,10 +276,9 @@ class CorosyncAdministration implements Administration {
   }
 }
 
-/** Milliseconds between two looks at values whose changes are wanted. */
-const TRACK_PAUSE = 200;
 const TRACK_CURRENT = 1;
-const TRACK_CHANGES = 2;
+/** `CS_TRACK_CHANGES` would also report the current state at once. */
+const TRACK_CHANGES_ONLY = 4;
 const DISPATCH_ONE = 1;
 /** `COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS`. */
 const SHUTDOWN_REGARDLESS = 1;

@@ -1,26 +1,11 @@
 import { check, isMissing, type Libraries, request } from './libraries.js';
+import { decodeValue } from './values.js';
 
 /** Corosync's reply is as long as the buffer offered, and each page of the shared ring that it touches stays resident. */
 const USUAL_VALUE_BYTES = 256;
 const LONGEST_VALUE = 64 * 1024;
 /** `CS_ERR_INVALID_PARAM`, also for a value that does not fit. */
 const TOO_LONG = 7;
-const CMAP_STRING = 11;
-const CMAP_BINARY = 12;
-
-/** How each number type of the map (`cmap_value_types_t`) is read. */
-const NUMBERS: readonly ((bytes: Buffer) => number | bigint)[] = [
-  (bytes) => bytes.readInt8(),
-  (bytes) => bytes.readUInt8(),
-  (bytes) => bytes.readInt16LE(),
-  (bytes) => bytes.readUInt16LE(),
-  (bytes) => bytes.readInt32LE(),
-  (bytes) => bytes.readUInt32LE(),
-  (bytes) => bytes.readBigInt64LE(),
-  (bytes) => bytes.readBigUInt64LE(),
-  (bytes) => bytes.readFloatLE(),
-  (bytes) => bytes.readDoubleLE(),
-];
 
 /** Corosync's configuration map, one call at a time: `nodelist.node.0.name` … */
 export class ConfigurationMap {
@@ -44,11 +29,7 @@ export class ConfigurationMap {
     if (isMissing(status)) return undefined;
     if (status === TOO_LONG && size < LONGEST_VALUE) return this.get(key, LONGEST_VALUE);
     check(status, `cmap_get ${key}`);
-    const bytes = value.subarray(0, length[0]);
-    const kind = type[0] as number;
-    if (kind === CMAP_STRING) return bytes.toString('utf8').replace(/\0.*$/s, '');
-    if (kind === CMAP_BINARY) return bytes.toString('hex');
-    return String(NUMBERS[kind - 1]?.(bytes));
+    return decodeValue(type[0] as number, value.subarray(0, length[0])).value;
   }
 
   close(): void {

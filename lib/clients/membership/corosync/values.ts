@@ -1,4 +1,4 @@
-import type { MapType } from '../administration.js';
+import { MAP_TYPES, type MapType, type MapValue } from '../administration.js';
 
 /** `AF_INET` and `AF_INET6`. */
 const IPV4 = 2;
@@ -92,3 +92,9 @@ export const CODECS: Readonly<Record<MapType, Codec>> = {
   str: { read: (bytes) => textAt(bytes, 0, bytes.length), write: (text) => Buffer.from(text) },
   bin: { read: (bytes) => bytes.toString('hex'), write: (text) => Buffer.from(text, 'hex') },
 };
+
+/** @param typeCode a `cmap_value_types_t` */
+export function decodeValue(typeCode: number, bytes: Buffer): MapValue {
+  const type = MAP_TYPES[typeCode - 1] ?? 'bin';
+  return { type, value: CODECS[type].read(bytes) };
+}

@@ -16,6 +16,8 @@ const WAIT_TIMEOUT_MS = 60_000;
 export interface ProcessOptions {
   readonly nodes?: number;
   readonly token?: number;
+  /** Used without a network namespace, where concurrent tests need different ports. */
+  readonly firstPort?: number;
   /** `netmtu`, in bytes. */
   readonly mtu?: number | undefined;
   /** More lines for the quorum section. */
@@ -55,7 +57,7 @@ class Network {
 }
 
 export class Processes {
-  private readonly directory = mkdtempSync(join(tmpdir(), 'corosync-'));
+  readonly directory = mkdtempSync(join(tmpdir(), 'corosync-'));
   private readonly running = new Map<number, ChildProcess>();
   private readonly memberships: Membership[] = [];
 
@@ -145,9 +147,11 @@ export class Processes {
   }
 
   private configuration(): string {
-    const { token = 2000, quorum = '', mtu } = this.options;
+    const { token = 2000, quorum = '', mtu, firstPort = 5701 } = this.options;
     const node = (id: number) => {
-      const address = this.network ? `ring0_addr: 10.9.9.${id}` : `ring0_addr: 127.0.0.1\n ring0_port: ${5700 + id}`;
+      const address = this.network
+        ? `ring0_addr: 10.9.9.${id}`
+        : `ring0_addr: 127.0.0.1\n ring0_port: ${firstPort + id - 1}`;
       return `node {\n ${address}\n nodeid: ${id}\n name: node${id}\n}\n`;
     };
     return `totem {
