@@ -16,7 +16,7 @@ interface Value {
   readonly self: number;
   readonly transport: string;
   readonly nodes: readonly LinkedNode[];
-  /** What carries each link, such as `udp`; empty where the transport says it. */
+  /** Each link's knet transport, such as `udp`; empty without knet. */
   readonly carriers: readonly string[];
   readonly shown: 'links' | 'brief' | 'nodes';
   /** The only link to be shown: its number or an address. */
@@ -43,11 +43,11 @@ export const corosyncCfgtool = command({
   formats: ['text', 'xml', 'json'],
   options: OPTIONS,
   run(args, context): Promise<CommandResult<Value>> | CommandResult<Value> {
-    const asked = args.last('status', 'nodes', 'reload', 'reopen', 'kill', 'address', 'shutdown');
-    if (!asked) return { exit: 1, errors: [`${context.program}: no action specified; see --help`] };
+    const requested = args.last('status', 'nodes', 'reload', 'reopen', 'kill', 'address', 'shutdown');
+    if (!requested) return { exit: 1, errors: [`${context.program}: no action specified; see --help`] };
     return withEngine(context, async (engine) => {
-      const { value } = asked;
-      switch (asked.name) {
+      const { value } = requested;
+      switch (requested.name) {
         case 'reload':
           return reload(engine);
         case 'reopen':
@@ -62,7 +62,7 @@ export const corosyncCfgtool = command({
           await engine.shutDown(args.has('force')).catch((error: unknown) => {
             if (error instanceof CibError && error.code === 'EBUSY')
               throw new CibError('EBUSY', 'Could not shutdown: Pacemaker is running; stop it first, or use --force');
-            // It may have ended before it could say so.
+            // Corosync may exit before it replies.
             if (!(error instanceof CibError && error.code === 'ENOTCONN')) throw error;
           });
           return { printed: 'Shutting down corosync\n' };
@@ -105,7 +105,7 @@ async function inspect(engine: Administration, args: Args<keyof typeof OPTIONS>)
   return { self: engine.self, transport, nodes, carriers, shown, only: args.value('if') };
 }
 
-/** The links as another node has them, since a node has only one to itself. */
+/** Takes the list of links from a peer, because a node has only one link to itself. */
 function linksText({ self, nodes, carriers, shown, only }: Value): string {
   const other = nodes.findLast(({ id }) => id !== self) ?? nodes[0];
   const links = (other?.links ?? []).filter(

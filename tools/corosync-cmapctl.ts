@@ -53,11 +53,20 @@ export const corosyncCmapctl = command({
   options: OPTIONS,
   run(args, context): Promise<CommandResult<Value>> | CommandResult<Value> {
     const keys = args.positional;
-    const asked = args.last('get', 'set', 'delete', 'delete-prefix', 'load', 'track', 'track-prefix', 'clear')?.name;
-    if (asked && asked !== 'load' && asked !== 'clear' && keys.length === 0)
+    const requested = args.last(
+      'get',
+      'set',
+      'delete',
+      'delete-prefix',
+      'load',
+      'track',
+      'track-prefix',
+      'clear',
+    )?.name;
+    if (requested && requested !== 'load' && requested !== 'clear' && keys.length === 0)
       return { exit: 1, errors: ['Expected key after options'] };
     const map = args.value('map') === 'stats' ? 'stats' : 'icmap';
-    return withEngine(context, (engine) => carryOut(engine, asked, map, args, context));
+    return withEngine(context, (engine) => perform(engine, requested, map, args, context));
   },
   render: {
     text: ({ entries, binary, quiet }) => entries.map((entry) => `${lineOf(entry, binary, quiet)}\n`).join(''),
@@ -65,15 +74,15 @@ export const corosyncCmapctl = command({
   },
 });
 
-async function carryOut(
+async function perform(
   engine: Administration,
-  asked: keyof typeof OPTIONS | undefined,
+  requested: keyof typeof OPTIONS | undefined,
   map: MapName,
   args: Args<keyof typeof OPTIONS>,
   context: Context,
 ): Promise<CommandResult<Value>> {
   const [key = '', type = '', text] = args.positional;
-  switch (asked) {
+  switch (requested) {
     case 'set':
       if (text === undefined) return { exit: 1, errors: ['At least 3 parameters are expected for set'] };
       await engine.set(key, readValue(type, text), map);
@@ -92,9 +101,9 @@ async function carryOut(
       return {};
     case 'track':
     case 'track-prefix':
-      return track(engine, asked === 'track', map, args, context);
+      return track(engine, requested === 'track', map, args, context);
     default:
-      return show(engine, asked === 'get', map, args);
+      return show(engine, requested === 'get', map, args);
   }
 }
 
@@ -107,8 +116,8 @@ async function show(
   const prefixes = args.positional.length > 0 ? args.positional : [''];
   const entries: Entry[] = [];
   const errors: string[] = [];
-  for (const asked of prefixes) {
-    for (const key of exactly ? [asked] : await engine.keys(asked, map)) {
+  for (const requested of prefixes) {
+    for (const key of exactly ? [requested] : await engine.keys(requested, map)) {
       const value = await engine.get(key, map);
       if (value) entries.push({ key, ...value });
       else if (exactly) errors.push(`Can't get key ${key}. Error CS_ERR_NOT_EXIST`);
@@ -184,7 +193,7 @@ function readText(file: string): Buffer {
   }
 }
 
-/** Bits of whole numbers, by type. */
+/** The bit width of each integer type. */
 const WIDTHS: Readonly<Partial<Record<MapType, number>>> = {
   ...{ i8: 8, i16: 16, i32: 32, i64: 64 },
   ...{ u8: 8, u16: 16, u32: 32, u64: 64 },

@@ -36,7 +36,7 @@ export const corosyncCpgtool = command({
   },
 });
 
-/** A name may hold anything, and goes to a terminal. */
+/** Escape a group name, which may contain control characters. */
 const nameOf = (group: string, raw: boolean): string =>
   raw
     ? group

@@ -6,7 +6,7 @@ import { flag, value } from '../lib/os/arguments/option.js';
 import { writeDurably } from '../lib/os/fs/write.js';
 import { nodeFile } from '../lib/os/lab.js';
 
-/** Bytes: `TOTEM_PRIVATE_KEY_LEN_MIN` and `_MAX`, and what is usual. */
+/** In bytes: `TOTEM_PRIVATE_KEY_LEN_MIN`, `_MAX`, and the default. */
 const SIZES = { least: 128, most: 4096, usual: 256 } as const;
 const KEY_FILE = '/etc/corosync/authkey';
 
@@ -48,7 +48,7 @@ function onFile<Result>(path: string, action: () => Result): Result {
   }
 }
 
-/** So many bytes of a file that may have no end. */
+/** Read exactly `size` bytes, since the file may be an endless device. */
 function readFrom(path: string, size: number): Buffer {
   const bytes = Buffer.alloc(size);
   const file = openSync(path, 'r');

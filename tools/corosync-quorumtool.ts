@@ -9,7 +9,7 @@ import type { Args } from '../lib/os/arguments/parse.js';
 
 interface Member {
   readonly id: number;
-  /** As asked for: a name, or an address. */
+  /** A name or an address, depending on the options. */
   readonly name: string;
   readonly votes?: Votes | undefined;
 }
@@ -21,13 +21,13 @@ interface Value {
   readonly self: number;
   readonly status: QuorumStatus;
   readonly members: readonly Member[];
-  /** What the text shows of it. */
+  /** The sections of the text output. */
   readonly shown: 'all' | 'members';
   readonly hexadecimal: boolean;
   readonly parsable: boolean;
 }
 
-/** Exit status where this part of the cluster has no quorum. */
+/** The exit status if the partition has no quorum. */
 const NOT_QUORATE = 2;
 /** `VOTEQUORUM_QDEVICE_NODEID`. */
 const DEVICE_ID = 0;
@@ -159,7 +159,7 @@ function membersText({ members, self, hexadecimal, parsable }: Value): string {
   return ['', title, '-'.repeat(title.length), `${heads.map(column).join('')}Name`, ...lines, ''].join('\n');
 }
 
-/** Alive or not, votes or not, decides alone or not; `NR` where none is registered. */
+/** The device's flags: alive, voting and master-wins; `NR` if none is registered. */
 function deviceText(votes: Votes | undefined): string {
   const device = votes?.device;
   if (!device) return 'NR';

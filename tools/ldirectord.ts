@@ -12,10 +12,10 @@ import {
 import { type CommandResult, command } from '../lib/command/command.js';
 import { flag } from '../lib/os/arguments/option.js';
 
-const ORDERS = ['start', 'stop', 'restart', 'try-restart', 'reload', 'force-reload', 'status'] as const;
-type Order = (typeof ORDERS)[number];
+const ACTIONS = ['start', 'stop', 'restart', 'try-restart', 'reload', 'force-reload', 'status'] as const;
+type Action = (typeof ACTIONS)[number];
 
-/** Exit statuses that agents and init scripts know. */
+/** The exit statuses that agents and init scripts expect. */
 const STATUS = { failed: 1, misconfigured: 2, stopped: 3 } as const;
 
 export const ldirectord = command({
@@ -32,44 +32,44 @@ export const ldirectord = command({
     version: flag('Display version information, then exit', { short: 'v' }),
   },
   async run(args, context): Promise<CommandResult<undefined>> {
-    const order = ORDERS.find((word) => word === args.positional.at(-1));
-    if (order === undefined || args.positional.length > 2)
+    const action = ACTIONS.find((word) => word === args.positional.at(-1));
+    if (action === undefined || args.positional.length > 2)
       return {
         exit: 'USAGE',
-        errors: [`${context.program}: expected one of ${ORDERS.join(', ')} after the configuration`],
+        errors: [`${context.program}: expected one of ${ACTIONS.join(', ')} after the configuration`],
       };
     const given = args.positional.slice(0, -1);
     const instance = findInstance(given[0]);
     const state = stateOf(instance);
-    let shown = args.has('debug');
-    // A slip in the file does not make a director that runs a failed resource, nor one that can't be stopped
-    if (order !== 'stop' && !(order === 'status' && state.kind === 'running'))
+    let foreground = args.has('debug');
+    // An invalid file must not fail the monitor or the stop of a running director
+    if (action !== 'stop' && !(action === 'status' && state.kind === 'running'))
       try {
-        if ((await loadConfiguration(instance.file)).configuration.supervised) shown = true;
+        if ((await loadConfiguration(instance.file)).configuration.supervised) foreground = true;
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         return { exit: STATUS.misconfigured, errors: [`${context.program}: ${error.located}`, ...error.details] };
       }
-    if (!shown && !args.has('background')) return carryOut(order, instance, () => startInstance(given));
-    return carryOut(order, instance, async () => {
+    if (!foreground && !args.has('background')) return perform(action, instance, () => startInstance(given));
+    return perform(action, instance, async () => {
       const { runDirector } = await import('../daemon/director/main.js');
-      await runDirector(instance, shown, () => {
-        if (!shown) context.write(READY);
+      await runDirector(instance, foreground, () => {
+        if (!foreground) context.write(READY);
       });
     });
   },
   render: { text: () => '', xml: () => [] },
 });
 
-async function carryOut(
-  order: Order,
+async function perform(
+  action: Action,
   instance: Instance,
   start: () => Promise<void>,
 ): Promise<CommandResult<undefined>> {
   const state = stateOf(instance);
   const { file, pidFile } = instance;
   const isRunning = state.kind === 'running';
-  switch (order) {
+  switch (action) {
     case 'status':
       if (isRunning) return { errors: [`ldirectord for ${file} is running with pid: ${state.pid}`] };
       return {
@@ -91,7 +91,7 @@ async function carryOut(
       return {};
     default:
       if (isRunning) await stopInstance(state.pid);
-      if (isRunning || order === 'restart') await start();
+      if (isRunning || action === 'restart') await start();
       return {};
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Decides who takes connections: results of checks and configurations go in, changes of the kernel's
- * table, checks to be made and lines for the log come out.
+ * The director's state machine. It turns configurations and check results into table changes, checks, alerts and log
+ * messages.
  */
 
 import {
@@ -21,49 +21,49 @@ import type { Phase } from './configuration/directives.js';
 
 export interface CheckResult {
   readonly up: boolean;
-  /** What the server said, or what went wrong. */
+  /** The server's response, or the error. */
   readonly text?: string;
-  /** Not to be used, however often a check has to fail. */
+  /** The server is in maintenance, and is removed regardless of `failurecount`. */
   readonly withdrawn?: boolean;
 }
 
 export type DirectorEvent =
-  /** A configuration takes effect, the first or a changed one; `table` is the kernel's. */
+  /** The configuration was loaded or reloaded; `table` is the kernel's. */
   | { readonly kind: 'configured'; readonly configuration: Configuration; readonly table: Table }
   | { readonly kind: 'checked'; readonly id: string; readonly result: CheckResult }
-  /** Changes could not be made: this is what the kernel holds. */
+  /** An update failed; this is the kernel's actual table. */
   | { readonly kind: 'table'; readonly table: Table }
-  /** What an inspection found: services that somebody has removed, such as a firewall that starts, are made again. */
+  /** The result of `inspect`. Services that were removed externally, as by a starting firewall, are recreated. */
   | { readonly kind: 'inspected'; readonly table: Table }
   | { readonly kind: 'stop' };
 
 export type DirectorEffect =
   | { readonly kind: 'apply'; readonly changes: readonly TableChange[] }
-  /** Ask a server; the answer comes as `checked`, in any case. */
+  /** Run a health check. A `checked` event always follows. */
   | { readonly kind: 'check'; readonly id: string; readonly check: Check; readonly negotiate: boolean }
   | { readonly kind: 'log'; readonly text: string }
   | { readonly kind: 'alert'; readonly service: ServiceConfiguration; readonly subject: string }
   | { readonly kind: 'monitor'; readonly file: string; readonly server: string; readonly result: CheckResult }
   | { readonly kind: 'command'; readonly command: string; readonly arguments: readonly string[] }
   /** See whether the configuration has changed. */
-  | { readonly kind: 'look' }
+  | { readonly kind: 'poll' }
   /** Read the kernel's table; the answer comes as `inspected`. */
   | { readonly kind: 'inspect' }
   | { readonly kind: 'exit' };
 
-/** One question, for all the servers that it is asked for. */
-interface Question {
+/** A check, shared by all the targets that configure it. */
+interface ScheduledCheck {
   readonly check: Check;
-  readonly subjects: readonly Subject[];
+  readonly targets: readonly Target[];
   readonly interval: number;
   running: boolean;
   due: number;
-  /** Connections since it was last negotiated. */
+  /** Connect checks since the last negotiate check. */
   connects: number;
 }
 
 /** A server in one of its services. */
-interface Subject {
+interface Target {
   readonly service: ServiceConfiguration;
   readonly server: RealServer;
   readonly health: Health;
@@ -71,36 +71,36 @@ interface Subject {
 
 interface Health {
   up: boolean;
-  /** Checks in a row that failed. */
+  /** Consecutive failed checks. */
   failures: number;
-  /** When it is said again that it is missing. */
+  /** When the next repeated alert is due. */
   reminder?: number;
   since?: number;
 }
 
-/** Milliseconds between looks at the configuration where no server is checked. */
-const LOOK_INTERVAL = 10_000;
-/** Milliseconds between looks at the kernel's table. */
-const INSPECTION_INTERVAL = 10_000;
+/** The interval for polling the configuration file, if it has no services. */
+const DEFAULT_POLL_INTERVAL_MS = 10_000;
+/** The interval for reading the kernel's table. */
+const INSPECTION_INTERVAL_MS = 10_000;
 
 export class Director implements Machine<DirectorEvent, DirectorEffect> {
   private configuration: Configuration | undefined;
-  /** What the kernel holds. */
+  /** The kernel's table. */
   private table: Table = [];
   private phase: Phase = 'starting';
-  private questions = new Map<string, Question>();
+  private checks = new Map<string, ScheduledCheck>();
   /** By service and server. */
   private health = new Map<string, Health>();
-  /** What the commands of services without servers were told last. */
-  private readonly commanded = new Map<string, 'start' | 'stop'>();
-  private nextLook = Number.POSITIVE_INFINITY;
+  /** By service, the last action passed to its `fallbackcommand`. */
+  private readonly fallbackActions = new Map<string, 'start' | 'stop'>();
+  private nextPoll = Number.POSITIVE_INFINITY;
   private nextInspection = Number.POSITIVE_INFINITY;
-  /** No check and no reminder is due before this; it spares each answer a look at all servers. */
+  /** No check or reminder is due earlier. This avoids scanning all servers for each result. */
   private nextDue = Number.POSITIVE_INFINITY;
   private effects: DirectorEffect[] = [];
 
   get deadline(): number | undefined {
-    return this.configuration && Math.min(this.nextLook, this.nextDue);
+    return this.configuration && Math.min(this.nextPoll, this.nextDue);
   }
 
   step(event: DirectorEvent | Tick, now: number): readonly DirectorEffect[] {
@@ -111,10 +111,10 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
         this.configure(event.configuration, event.table, now);
         break;
       case 'checked':
-        this.judge(event.id, event.result, now);
+        this.handleResult(event.id, event.result, now);
         break;
       case 'table':
-        // The next look tries again
+        // The next poll retries
         this.table = event.table;
         break;
       case 'inspected':
@@ -124,11 +124,11 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
         this.stop();
         break;
       case 'tick':
-        this.look(now);
+        this.poll(now);
     }
     if (now >= this.nextDue) {
       this.nextDue = Number.POSITIVE_INFINITY;
-      this.ask(now);
+      this.startDueChecks(now);
       this.remind(now);
     }
     return this.effects;
@@ -144,99 +144,98 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
     this.configuration = configuration;
     const before = this.health;
     this.health = new Map();
-    this.questions = new Map();
+    this.checks = new Map();
     for (const service of configuration.services)
       for (const one of service.servers) {
         if (one.check.type === 'off') continue;
         const key = healthKey(service, one.server);
         const health = this.health.get(key) ?? before.get(key) ?? { up: this.isServing(service, one), failures: 0 };
         this.health.set(key, health);
-        this.addQuestion(one.check, { service, server: one.server, health }, now);
+        this.schedule(one.check, { service, server: one.server, health }, now);
       }
-    for (const service of configuration.services) this.settle(service);
-    this.nextLook = now + this.lookInterval;
-    this.nextInspection = now + INSPECTION_INTERVAL;
+    for (const service of configuration.services) this.reconcile(service);
+    this.nextPoll = now + this.pollInterval;
+    this.nextInspection = now + INSPECTION_INTERVAL_MS;
     this.nextDue = now;
   }
 
-  /** Whether the kernel sends it connections already: it goes on with them until a check fails. */
+  /** Whether the server already receives connections. If so, it keeps them until a check fails. */
   private isServing({ virtual, fallback }: ServiceConfiguration, { server, check }: CheckedServer): boolean {
     if (check.type === 'on' && this.configuration?.maintenance === undefined) return true;
     const key = serverKey(server);
-    const held = this.table.find((service) => serviceKey(service) === serviceKey(virtual));
-    const found = held?.servers.find((one) => serverKey(one) === key);
+    const installed = this.table.find((service) => serviceKey(service) === serviceKey(virtual));
+    const found = installed?.servers.find((one) => serverKey(one) === key);
     return found !== undefined && found.weight > 0 && (!fallback || serverKey(fallback) !== key);
   }
 
-  private addQuestion(check: Check, subject: Subject, now: number): void {
+  private schedule(check: Check, target: Target, now: number): void {
     const id = JSON.stringify(check);
-    const subjects = [...(this.questions.get(id)?.subjects ?? []), subject];
-    const interval = Math.min(...subjects.map(({ service }) => service.interval));
-    this.questions.set(id, { check, subjects, interval, running: false, due: now, connects: check.connects });
+    const targets = [...(this.checks.get(id)?.targets ?? []), target];
+    const interval = Math.min(...targets.map(({ service }) => service.interval));
+    this.checks.set(id, { check, targets, interval, running: false, due: now, connects: check.connects });
   }
 
-  private get lookInterval(): number {
+  private get pollInterval(): number {
     const intervals = this.configuration?.services.map(({ interval }) => interval) ?? [];
-    return intervals.length === 0 ? LOOK_INTERVAL : Math.min(...intervals);
+    return intervals.length === 0 ? DEFAULT_POLL_INTERVAL_MS : Math.min(...intervals);
   }
 
-  private look(now: number): void {
-    if (now < this.nextLook) return;
-    this.nextLook = now + this.lookInterval;
-    this.effects.push({ kind: 'look' });
-    for (const service of this.configuration?.services ?? []) this.settle(service);
+  private poll(now: number): void {
+    if (now < this.nextPoll) return;
+    this.nextPoll = now + this.pollInterval;
+    this.effects.push({ kind: 'poll' });
+    for (const service of this.configuration?.services ?? []) this.reconcile(service);
     if (now < this.nextInspection) return;
-    this.nextInspection = now + INSPECTION_INTERVAL;
+    this.nextInspection = now + INSPECTION_INTERVAL_MS;
     this.effects.push({ kind: 'inspect' });
   }
 
-  /** Only whole services: weights that somebody has set by hand stay. */
+  /** Recreate only missing services, so that manually set weights are preserved. */
   private restore(found: Table): void {
-    const held = new Set(found.map(serviceKey));
-    this.table = this.table.filter((service) => held.has(serviceKey(service)));
-    for (const service of this.configuration?.services ?? []) this.settle(service);
+    const installed = new Set(found.map(serviceKey));
+    this.table = this.table.filter((service) => installed.has(serviceKey(service)));
+    for (const service of this.configuration?.services ?? []) this.reconcile(service);
   }
 
   private wakeAt(time = Number.POSITIVE_INFINITY): void {
     this.nextDue = Math.min(this.nextDue, time);
   }
 
-  /** Ask all that are due, side by side. */
-  private ask(now: number): void {
-    for (const [id, question] of this.questions) {
-      if (question.due > now) this.wakeAt(question.due);
-      if (question.running || question.due > now) continue;
-      question.running = true;
-      question.due = now + question.interval;
-      const { check, connects } = question;
+  private startDueChecks(now: number): void {
+    for (const [id, scheduled] of this.checks) {
+      if (scheduled.due > now) this.wakeAt(scheduled.due);
+      if (scheduled.running || scheduled.due > now) continue;
+      scheduled.running = true;
+      scheduled.due = now + scheduled.interval;
+      const { check, connects } = scheduled;
       const negotiate = check.type === 'negotiate' && connects >= check.connects;
       this.effects.push({ kind: 'check', id, check, negotiate });
     }
   }
 
-  private judge(id: string, result: CheckResult, now: number): void {
-    const question = this.questions.get(id);
-    // It was asked for a configuration that has gone
-    if (!question) return;
-    question.running = false;
-    this.wakeAt(question.due);
-    const { check, connects } = question;
+  private handleResult(id: string, result: CheckResult, now: number): void {
+    const scheduled = this.checks.get(id);
+    // A reload has removed the check
+    if (!scheduled) return;
+    scheduled.running = false;
+    this.wakeAt(scheduled.due);
+    const { check, connects } = scheduled;
     if (check.connects > 0) {
       const negotiated = connects >= check.connects;
-      question.connects = result.up ? (negotiated ? 0 : connects + 1) : check.connects;
+      scheduled.connects = result.up ? (negotiated ? 0 : connects + 1) : check.connects;
     }
     this.phase = 'running';
-    for (const subject of question.subjects) {
-      const { service, server, health } = subject;
+    for (const target of scheduled.targets) {
+      const { service, server, health } = target;
       const wasUp = health.up;
-      this.note(subject, result, now);
+      this.updateHealth(target, result, now);
       if (service.monitorFile !== undefined)
         this.effects.push({ kind: 'monitor', file: service.monitorFile, server: describe(check, server), result });
-      if (health.up !== wasUp) this.settle(service);
+      if (health.up !== wasUp) this.reconcile(service);
     }
   }
 
-  private note({ service, server, health }: Subject, result: CheckResult, now: number): void {
+  private updateHealth({ service, server, health }: Target, result: CheckResult, now: number): void {
     const name = `${serverKey(server)} (${service.virtual.protocol}:${serviceName(service.virtual)})`;
     if (result.up) {
       if (health.up && health.failures > 0) this.log(`Resetting soft failure count: ${name}`);
@@ -246,7 +245,7 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
       return;
     }
     health.failures++;
-    // Also of a server that has never worked, people want to know why
+    // Log the reason even if the server has never been up
     if (health.failures === 1) this.log(`Check failed for real server: ${name}: ${result.text ?? 'no answer'}`);
     else if (!health.up) return;
     if (health.up && !result.withdrawn && health.failures < service.failures) {
@@ -260,52 +259,52 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
   }
 
   private remind(now: number): void {
-    for (const { subjects } of this.questions.values())
-      for (const { service, server, health } of subjects) {
+    for (const { targets } of this.checks.values())
+      for (const { service, server, health } of targets) {
         if (health.reminder !== undefined && health.reminder <= now) {
           health.reminder = now + (service.alerts?.again || Number.POSITIVE_INFINITY);
           const seconds = Math.round((now - (health.since ?? now)) / 1000);
-          this.alert(service, `Inaccessible real server: ${placed(service, server)} (for ${seconds} seconds)`);
+          this.alert(service, `Inaccessible real server: ${serverLabel(service, server)} (for ${seconds} seconds)`);
         }
         this.wakeAt(health.reminder);
       }
   }
 
-  /** Make of a service what its servers' health asks for. */
-  private settle(service: ServiceConfiguration): void {
+  /** Update a service's table entries to match the health of its servers. */
+  private reconcile(service: ServiceConfiguration): void {
     const key = serviceKey(service.virtual);
     const healthy = service.servers.filter(({ server }) => this.health.get(healthKey(service, server))?.up);
-    const wanted = wantedServer(
+    const wanted = desiredService(
       service,
       healthy.map(({ server }) => server),
     );
-    const held = this.table.filter((one) => serviceKey(one) === key);
-    const changes = changesBetween(held, [wanted]);
+    const installed = this.table.filter((one) => serviceKey(one) === key);
+    const changes = changesBetween(installed, [wanted]);
     if (changes.length > 0) {
       this.effects.push({ kind: 'apply', changes });
       this.table = changes.reduce(changeTable, this.table);
-      for (const change of changes) this.tell(service, change);
+      for (const change of changes) this.reportChange(service, change);
     }
-    this.command(service, healthy.length === 0 ? 'start' : 'stop');
+    this.runFallbackCommand(service, healthy.length === 0 ? 'start' : 'stop');
   }
 
-  /** The command of a service without servers is called when the last has gone, and when the first is back. */
-  private command(service: ServiceConfiguration, order: 'start' | 'stop'): void {
+  /** Run `fallbackcommand` when the last server fails, and when the first recovers. */
+  private runFallbackCommand(service: ServiceConfiguration, action: 'start' | 'stop'): void {
     const key = serviceKey(service.virtual);
-    if (service.fallbackCommand === undefined || this.commanded.get(key) === order) return;
-    this.commanded.set(key, order);
+    if (service.fallbackCommand === undefined || this.fallbackActions.get(key) === action) return;
+    this.fallbackActions.set(key, action);
     const { protocol } = service.virtual;
-    const words = [order, serviceName(service.virtual), protocol];
+    const words = [action, serviceName(service.virtual), protocol];
     this.effects.push({ kind: 'command', command: service.fallbackCommand, arguments: words });
   }
 
-  private tell(service: ServiceConfiguration, change: TableChange): void {
+  private reportChange(service: ServiceConfiguration, change: TableChange): void {
     const name = serviceName(service.virtual);
     if (change.kind === 'add-service') this.log(`Added virtual server: ${name}`);
     else if (change.kind === 'edit-service') this.log(`Changed virtual server: ${name}`);
     if (!('server' in change)) return;
     const isFallback = service.fallback !== undefined && serverKey(service.fallback) === serverKey(change.server);
-    const subject = `${isFallback ? 'fallback' : 'real'} server: ${placed(service, change.server)}`;
+    const subject = `${isFallback ? 'fallback' : 'real'} server: ${serverLabel(service, change.server)}`;
     const text =
       change.kind === 'delete-server'
         ? `Deleted ${subject}`
@@ -320,17 +319,17 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
 
   private remove(services: readonly ServiceConfiguration[], when: 'start' | 'stop'): void {
     const keys = new Set(services.map(({ virtual }) => serviceKey(virtual)));
-    const held = this.table.filter((service) => keys.has(serviceKey(service)));
-    if (held.length === 0) return;
-    this.effects.push({ kind: 'apply', changes: changesBetween(held, []) });
-    this.table = this.table.filter((service) => !held.includes(service));
-    for (const service of held) this.log(`Purged virtual server (${when}): ${serviceName(service)}`);
+    const installed = this.table.filter((service) => keys.has(serviceKey(service)));
+    if (installed.length === 0) return;
+    this.effects.push({ kind: 'apply', changes: changesBetween(installed, []) });
+    this.table = this.table.filter((service) => !installed.includes(service));
+    for (const service of installed) this.log(`Purged virtual server (${when}): ${serviceName(service)}`);
   }
 
   private stop(): void {
     this.phase = 'stopping';
     this.remove(this.configuration?.services.filter(({ cleanStop }) => cleanStop) ?? [], 'stop');
-    this.questions.clear();
+    this.checks.clear();
     this.configuration = undefined;
     this.effects.push({ kind: 'exit' });
   }
@@ -342,7 +341,7 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
 
 const healthKey = ({ virtual }: ServiceConfiguration, server: RealServer): string =>
   `${serviceKey(virtual)} ${serverKey(server)}`;
-const placed = ({ virtual }: ServiceConfiguration, server: Pick<RealServer, 'address' | 'port'>): string =>
+const serverLabel = ({ virtual }: ServiceConfiguration, server: Pick<RealServer, 'address' | 'port'>): string =>
   `${serverKey(server)} (${serviceName(virtual)})`;
 
 /** A server as monitor files name it. */
@@ -351,8 +350,8 @@ const describe = ({ type, service, transport, request, receive }: Check, server:
     .join(' ')
     .trim();
 
-/** Who fails stays without new connections, or goes; when all have failed, somebody else steps in. */
-function wantedServer(service: ServiceConfiguration, healthy: readonly RealServer[]): VirtualServer {
+/** Failed servers are removed, or get weight 0 if quiescent. The fallback is added when all have failed. */
+function desiredService(service: ServiceConfiguration, healthy: readonly RealServer[]): VirtualServer {
   const servers = new Map<string, RealServer>();
   if (service.quiescent)
     for (const { server } of service.servers) servers.set(serverKey(server), { ...server, weight: 0 });

@@ -10,12 +10,12 @@ import type { Clock } from '../../lib/os/time/clock.js';
 import { runCheck } from './checks/run.js';
 import { type Configuration, readConfiguration } from './configuration/configuration.js';
 import { Director, type DirectorEffect, type DirectorEvent } from './core.js';
-import { type Write, writeMoment } from './log.js';
+import { formatTime, type Write } from './log.js';
 import { sendAlert } from './mail.js';
-import { isWithdrawn } from './maintenance.js';
+import { isInMaintenance } from './maintenance.js';
 import { TableWriter } from './writer.js';
 
-/** Milliseconds for commands of the configuration. */
+/** For `callback` and `fallbackcommand`. */
 const COMMAND_TIMEOUT_MS = 60_000;
 
 /** Read a configuration file. @throws CibError with the file and the line */
@@ -31,7 +31,7 @@ export async function loadConfiguration(file: string): Promise<{ text: string; c
   }
 }
 
-/** Does what the machine decides, for one configuration file. */
+/** Performs the state machine's effects for one configuration file. */
 export class DirectorDriver {
   private readonly running: Running<DirectorEvent>;
   private readonly writer: TableWriter;
@@ -39,7 +39,7 @@ export class DirectorDriver {
   private modified = 0;
   private configuration: Configuration | undefined;
   private end = () => {};
-  /** Settles when the director has been told to stop, and has put everything back. */
+  /** Resolves when the director has stopped and cleaned up the table. */
   readonly ended = new Promise<void>((resolve) => {
     this.end = resolve;
   });
@@ -51,17 +51,17 @@ export class DirectorDriver {
     private readonly log: Write,
     private readonly env: Environment,
     /** Starts, reloads and stops what `execute` names. */
-    private readonly others: (order: 'start' | 'reload' | 'stop', names: readonly string[]) => void,
+    private readonly others: (action: 'start' | 'reload' | 'stop', names: readonly string[]) => void,
   ) {
     this.writer = new TableWriter(engine, ({ message }) => {
       log(`Could not update the virtual server table: ${message}`);
-      // Somebody else may have changed it
+      // Another program may have changed the table
       this.readTable('table');
     });
     this.running = runMachine(new Director(), clock, (effect) => this.execute(effect));
   }
 
-  /** Returns when the kernel holds the table. @throws CibError */
+  /** Resolves when the table has been written. @throws CibError */
   async start(text: string, configuration: Configuration): Promise<void> {
     this.modified = statSync(this.file).mtimeMs;
     await this.configure(text, configuration);
@@ -74,7 +74,7 @@ export class DirectorDriver {
     this.running.post({ kind: 'stop' });
   }
 
-  /** Read the file again; if it is wrong, the old configuration stays. */
+  /** Reload the file. If it is invalid, the current configuration stays in effect. */
   async reload(): Promise<void> {
     try {
       const { text, configuration } = await loadConfiguration(this.file);
@@ -130,8 +130,8 @@ export class DirectorDriver {
       case 'command':
         this.run(effect.command, effect.arguments);
         return;
-      case 'look':
-        void this.look();
+      case 'poll':
+        void this.pollFile();
         return;
       case 'inspect':
         this.readTable('inspected');
@@ -150,7 +150,7 @@ export class DirectorDriver {
   private async check({ id, check, negotiate }: Extract<DirectorEffect, { kind: 'check' }>): Promise<void> {
     const directory = this.configuration?.maintenance;
     const withdrawn =
-      directory !== undefined && (await isWithdrawn(directory, check.address, check.servingPort ?? check.port));
+      directory !== undefined && (await isInMaintenance(directory, check.address, check.servingPort ?? check.port));
     const result = withdrawn
       ? { up: false, withdrawn, text: 'Server in maintenance' }
       : await runCheck(check, negotiate, this.env);
@@ -159,7 +159,7 @@ export class DirectorDriver {
 
   private monitor({ file, server, result }: Extract<DirectorEffect, { kind: 'monitor' }>): void {
     const escaped = (result.text ?? '-').replace(/[%|\r\n]/g, encodeURIComponent);
-    const line = `[${writeMoment(this.clock.now())}] [${process.pid}] ${server} [${result.up ? 'up' : 'down'}] ${escaped}\n`;
+    const line = `[${formatTime(this.clock.now())}] [${process.pid}] ${server} [${result.up ? 'up' : 'down'}] ${escaped}\n`;
     try {
       appendFileSync(file, line);
     } catch (error) {
@@ -167,7 +167,7 @@ export class DirectorDriver {
     }
   }
 
-  private async look(): Promise<void> {
+  private async pollFile(): Promise<void> {
     let text: string;
     try {
       const { mtimeMs } = statSync(this.file);
@@ -175,7 +175,7 @@ export class DirectorDriver {
       text = readFileSync(this.file, 'utf8');
       this.modified = mtimeMs;
     } catch {
-      // Who replaces it may be in the middle of that.
+      // The file may be missing briefly while it is replaced.
       return;
     }
     if (text === this.text) return;

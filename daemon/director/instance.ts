@@ -1,4 +1,4 @@
-/** The director of one configuration file: where it is, whether it runs, and how it is started and stopped. */
+/** Finds, starts and stops the director process of a configuration file. */
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -7,18 +7,18 @@ import { commandFor } from '../../lib/os/processes/subdaemon.js';
 
 export interface Instance {
   readonly file: string;
-  /** By which it is told from others: the file's, without its directories. */
+  /** The file's base name, which identifies the instance. */
   readonly name: string;
   readonly pidFile: string;
 }
 
-const PLACES = ['/etc/ha.d/', '/etc/ha.d/conf/', ''];
-const USUAL = 'ldirectord.cf';
+const SEARCH_PATH = ['/etc/ha.d/', '/etc/ha.d/conf/', ''];
+const DEFAULT_FILE = 'ldirectord.cf';
 
 /** @throws CibError if there is no such file */
 export function findInstance(given: string | undefined): Instance {
-  const file = PLACES.map((place) => `${place}${given ?? USUAL}`).find((path) => existsSync(path));
-  if (file === undefined) throw new CibError('ENOENT', `Config file ${given ?? USUAL} not found`);
+  const file = SEARCH_PATH.map((place) => `${place}${given ?? DEFAULT_FILE}`).find((path) => existsSync(path));
+  if (file === undefined) throw new CibError('ENOENT', `Config file ${given ?? DEFAULT_FILE} not found`);
   const name = given === undefined ? 'ldirectord' : basename(given);
   return { file, name, pidFile: `/var/run/ldirectord.${name}.pid` };
 }
@@ -35,7 +35,7 @@ export function stateOf({ pidFile }: Instance): State {
   return isDirector(pid) ? { kind: 'running', pid } : { kind: 'died' };
 }
 
-/** Its number may be somebody else's by now; and who has ended has no command line, even if nobody has buried it. */
+/** Checks the command line, because the PID may have been reused. A zombie's is empty. */
 function isDirector(pid: number): boolean {
   try {
     return /ldirectord/.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'));
@@ -44,16 +44,16 @@ function isDirector(pid: number): boolean {
   }
 }
 
-/** What the process in the background says when it has begun. */
+/** Printed by the background process once it has started. */
 export const READY = 'ready\n';
 
-/** Start it in the background. Returns when connections are spread. @throws CibError with what it said otherwise */
+/** Start the background process, and wait until it is ready. @throws CibError with its output if it fails */
 export async function startInstance(given: readonly string[]): Promise<void> {
   const [file, ...first] = commandFor('ldirectord');
   const { METRONOME_ARGV0: _, ...env } = process.env;
   const words = [...first, ...given, 'start', '--background'];
   const child = spawn(file, words, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
-  const said = await new Promise<string>((resolve) => {
+  const output = await new Promise<string>((resolve) => {
     let text = '';
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding('utf8').on('data', (chunk: string) => {
@@ -65,12 +65,12 @@ export async function startInstance(given: readonly string[]): Promise<void> {
   });
   for (const stream of [child.stdout, child.stderr]) stream.destroy();
   child.unref();
-  if (said !== READY) throw new CibError('ECHILD', said.trim().replace(/^ldirectord: /, ''));
+  if (output !== READY) throw new CibError('ECHILD', output.trim().replace(/^ldirectord: /, ''));
 }
 
-const PAUSE = 20;
+const POLL_INTERVAL_MS = 20;
 
-/** @throws CibError `EPERM` if it is somebody else's */
+/** @throws CibError `EPERM` if the process belongs to another user */
 export function signalInstance(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
@@ -79,8 +79,8 @@ export function signalInstance(pid: number, signal: NodeJS.Signals): void {
   }
 }
 
-/** Ask it to end, and wait until it has. @throws CibError `EPERM` */
+/** Send SIGTERM, and wait until the process has exited. @throws CibError `EPERM` */
 export async function stopInstance(pid: number): Promise<void> {
   signalInstance(pid, 'SIGTERM');
-  while (isDirector(pid)) await new Promise((resolve) => setTimeout(resolve, PAUSE));
+  while (isDirector(pid)) await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
 }

@@ -8,8 +8,8 @@ export type Write = (text: string) => void;
 
 const COMMAND_TIMEOUT_MS = 10_000;
 
-/** A moment as C's `ctime` writes it, in local time. */
-export function writeMoment(now: number): string {
+/** Local time in the format of C's `ctime`. */
+export function formatTime(now: number): string {
   const date = new Date(now);
   const [weekday, month] = date.toString().split(' ');
   const time = [date.getHours(), date.getMinutes(), date.getSeconds()].map((part) => String(part).padStart(2, '0'));
@@ -17,10 +17,10 @@ export function writeMoment(now: number): string {
 }
 
 /**
- * Lines as `ldirectord` has always written them.
- * @param target a file, a facility of syslog, or undefined for standard output
- * @param name of the configuration
- * @throws CibError if the file can't be written
+ * Open a log in the Perl program's format.
+ * @param target a file, a syslog facility, or undefined for standard output
+ * @param name the instance name
+ * @throws CibError if the file cannot be written
  */
 export function openDirectorLog(target: string | undefined, name: string, now: () => number): Write {
   try {
@@ -29,18 +29,18 @@ export function openDirectorLog(target: string | undefined, name: string, now: (
     throw new CibError('EIO', `logfile: ${(error as Error).message}`);
   }
   return (text) => {
-    const told = harmless(text).replaceAll('\n', ' ');
+    const line = harmless(text).replaceAll('\n', ' ');
     try {
-      if (target === undefined) writeAll(1, `[${writeMoment(now())}] ${told}\n`);
+      if (target === undefined) writeAll(1, `[${formatTime(now())}] ${line}\n`);
       // Opened for each line, so that it can be rotated at any time
       else if (target.startsWith('/'))
-        appendFileSync(target, `[${writeMoment(now())}|${name}|${process.pid}] ${told}\n`, { mode: 0o640 });
+        appendFileSync(target, `[${formatTime(now())}|${name}|${process.pid}] ${line}\n`, { mode: 0o640 });
       else {
-        const words = ['-t', `ldirectord[${process.pid}]`, '-p', `${target}.info`, '--', told];
+        const words = ['-t', `ldirectord[${process.pid}]`, '-p', `${target}.info`, '--', line];
         startProgram('logger', words, { env: process.env, timeout: COMMAND_TIMEOUT_MS });
       }
     } catch {
-      // Losing a line is no reason to stop.
+      // A logging failure must not stop the director.
     }
   };
 }

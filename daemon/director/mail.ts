@@ -2,11 +2,10 @@ import { startProgram } from '../../lib/os/processes/program.js';
 import { Conversation } from './checks/conversation.js';
 import type { ServiceConfiguration } from './configuration/configuration.js';
 
-/** Milliseconds until a mail is given up. */
 const MAIL_TIMEOUT_MS = 30_000;
 const SMTP = 25;
 
-/** Tell people of a change. @throws if nobody takes the mail */
+/** Send an email alert. @throws if delivery fails */
 export async function sendAlert(
   { alerts, title, comment }: ServiceConfiguration,
   subject: string,
@@ -39,23 +38,23 @@ export async function sendAlert(
 const addressIn = (text: string): string => /<([^>]+)>/.exec(text)?.[1] ?? text.trim();
 
 async function deliver(server: string, from: string, to: string, lines: readonly string[]): Promise<void> {
-  const talk = await Conversation.open({ address: server, port: SMTP }, AbortSignal.timeout(MAIL_TIMEOUT_MS));
-  const order = async (text: string, answer: RegExp) => {
-    talk.send(`${text}\r\n`);
-    let line = await talk.expect(answer);
-    while (line[3] === '-') line = await talk.expect(answer);
+  const connection = await Conversation.open({ address: server, port: SMTP }, AbortSignal.timeout(MAIL_TIMEOUT_MS));
+  const command = async (text: string, answer: RegExp) => {
+    connection.send(`${text}\r\n`);
+    let line = await connection.expect(answer);
+    while (line[3] === '-') line = await connection.expect(answer);
   };
   try {
-    let greeting = await talk.expect(/^220/);
-    while (greeting[3] === '-') greeting = await talk.expect(/^220/);
-    await order('HELO localhost', /^2/);
-    await order(`MAIL FROM:<${addressIn(from)}>`, /^2/);
-    for (const one of to.split(',')) await order(`RCPT TO:<${addressIn(one)}>`, /^2/);
-    await order('DATA', /^3/);
-    await order(`${lines.map((line) => line.replace(/^\./, '..')).join('\r\n')}\r\n.`, /^2/);
-    talk.send('QUIT\r\n');
-    talk.finish();
+    let greeting = await connection.expect(/^220/);
+    while (greeting[3] === '-') greeting = await connection.expect(/^220/);
+    await command('HELO localhost', /^2/);
+    await command(`MAIL FROM:<${addressIn(from)}>`, /^2/);
+    for (const one of to.split(',')) await command(`RCPT TO:<${addressIn(one)}>`, /^2/);
+    await command('DATA', /^3/);
+    await command(`${lines.map((line) => line.replace(/^\./, '..')).join('\r\n')}\r\n.`, /^2/);
+    connection.send('QUIT\r\n');
+    connection.finish();
   } finally {
-    talk.close();
+    connection.close();
   }
 }

@@ -7,26 +7,30 @@ import { DirectorDriver, loadConfiguration } from './driver.js';
 import type { Instance } from './instance.js';
 import { openDirectorLog } from './log.js';
 
-/** Milliseconds that the directors which `execute` names get to stop. */
+/** How long to wait for the `execute` instances to stop. */
 const STOP_TIMEOUT_MS = 10_000;
 
 /**
- * Spread connections as a configuration says, until a signal ends it.
- * @param shown log to standard output
- * @param ready called when connections are spread
- * @throws CibError if the configuration is wrong, or this host can't do it
+ * Run the director until a signal stops it.
+ * @param foreground log to standard output, and write no PID file
+ * @param ready called when the table has been written
+ * @throws CibError if the configuration is invalid, or the host has no forwarding engine
  */
-export async function runDirector({ file, name, pidFile }: Instance, shown: boolean, ready: () => void): Promise<void> {
+export async function runDirector(
+  { file, name, pidFile }: Instance,
+  foreground: boolean,
+  ready: () => void,
+): Promise<void> {
   const { text, configuration } = await loadConfiguration(file);
-  const log = openDirectorLog(shown ? undefined : configuration.log, name, clock.now);
+  const log = openDirectorLog(foreground ? undefined : configuration.log, name, clock.now);
   log(`Starting Linux Director Daemon with pid: ${process.pid}`);
   const engine = await openEngine(process.env);
   log(`Forwarding engine: ${engine.name}`);
   const stopping: Promise<unknown>[] = [];
-  const others = (order: string, names: readonly string[]) => {
+  const others = (action: string, names: readonly string[]) => {
     for (const other of names) {
-      const ended = new Promise((resolve) => startDaemon('ldirectord', resolve, { args: [other, order] }));
-      if (order === 'stop') stopping.push(ended);
+      const ended = new Promise((resolve) => startDaemon('ldirectord', resolve, { args: [other, action] }));
+      if (action === 'stop') stopping.push(ended);
     }
   };
   const driver = new DirectorDriver(file, engine, clock, log, process.env, others);
@@ -40,13 +44,13 @@ export async function runDirector({ file, name, pidFile }: Instance, shown: bool
     void driver.reload();
   });
   await driver.start(text, configuration);
-  // Who stays in the foreground is looked after by somebody else
-  if (!shown) writeFileSync(pidFile, `${process.pid}\n`);
+  // A foreground process is tracked by its supervisor
+  if (!foreground) writeFileSync(pidFile, `${process.pid}\n`);
   ready();
   await driver.ended;
   // A restart would otherwise find them running, just before they end
   await Promise.race([Promise.all(stopping), pause(STOP_TIMEOUT_MS)]);
-  if (!shown) rmSync(pidFile, { force: true });
-  // Checks of servers that are silent would keep it until their time is over
+  if (!foreground) rmSync(pidFile, { force: true });
+  // Pending checks would keep the process alive until they time out
   process.exit();
 }

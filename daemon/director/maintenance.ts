@@ -3,14 +3,14 @@ import { readdirSync } from 'node:fs';
 import { endpoint } from '../../lib/ipvs/table.js';
 
 /**
- * Whether a file in the directory withdraws a server: by its address or its name, short or whole, with
- * its port or for all of them.
+ * Whether a file in the directory puts a server in maintenance. The file is named after the server's address, short
+ * name or FQDN, optionally followed by its port.
  */
-export async function isWithdrawn(directory: string, address: string, port: number): Promise<boolean> {
+export async function isInMaintenance(directory: string, address: string, port: number): Promise<boolean> {
   const files = filesIn(directory);
   const isNamed = (name: string): boolean => files.includes(name) || files.includes(`${name}:${port}`);
   if (isNamed(endpoint(address, 0).slice(0, -2))) return true;
-  // A slow name server would hold up every check, so it is asked only if a file may have the name of a host
+  // A slow name server would delay every check, so resolve only if a file name may be a host name
   const name = files.some((file) => /^[\w-]*[a-z]/i.test(file)) ? await nameOf(address, port) : undefined;
   return name !== undefined && [name, name.replace(/\..*/s, '')].some(isNamed);
 }

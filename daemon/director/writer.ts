@@ -3,9 +3,8 @@ import type { Engine } from '../../lib/ipvs/engine.js';
 import { serviceKey, type Table, type TableChange } from '../../lib/ipvs/table.js';
 
 /**
- * Changes the kernel's table, one call of the engine at a time. What comes up for a service meanwhile goes in
- * one call, so that the last of many servers that fail does not wait for a program to be run for each.
- * Services go apart, so that one which the kernel refuses does not take others with it.
+ * Serialises updates of the kernel's table. Pending changes of a service are batched, so that many failed servers do
+ * not cost one process each. Services have separate batches, so that a rejected one does not affect the others.
  */
 export class TableWriter {
   private readonly waiting = new Map<string, TableChange[]>();
@@ -26,12 +25,12 @@ export class TableWriter {
     }
   }
 
-  /** Settles when all that was asked for until now has been tried. */
+  /** Resolves when all changes queued so far have been attempted. */
   get written(): Promise<void> {
     return this.last;
   }
 
-  /** Hand over the kernel's table at a moment when no change is under way. @throws CibError */
+  /** Call `use` with the kernel's table when no update is in progress. @throws CibError */
   async read(use: (table: Table) => void): Promise<void> {
     for (;;) {
       const { last } = this;

@@ -22,15 +22,15 @@ import type { Quorum, QuorumOptions } from './quorum.js';
 import { expectVotes } from './quorum.js';
 import { CANCEL_WAIT_KEY, runtimeKeys } from './runtime-keys.js';
 
-/** The engine as administrators see it. */
+/** The engine state and operations that administrative calls need. */
 export interface Administered {
   readonly configuration: Configuration;
   readonly quorum: Quorum;
   readonly processes: readonly Process[];
-  /** Of corosync.conf. */
+  /** The keys and values of corosync.conf. */
   readonly map: ReadonlyMap<string, string>;
   post(event: EngineEvent): void;
-  /** Drop what these nodes send, from now on. */
+  /** Drop all further packets from these nodes. */
   ignore(nodes: readonly number[]): void;
   /** Settles at the next view. */
   changed(): Promise<void>;
@@ -43,12 +43,12 @@ const FLAGS: readonly (readonly [keyof QuorumOptions, QuorumFlag])[] = [
   ['allowDownscale', 'AllowDownscale'],
 ];
 
-/** Settings that are numbers: Corosync has most of them as u32. */
+/** Corosync stores most numeric settings as u32. */
 const isNumber = (key: string, value: string): boolean => /^\d+$/.test(value) && !/(?:_addr|name|logfile)$/.test(key);
 
-/** Answers what `Administration` asks for, in the process of the embedded engine. */
+/** The embedded engine's implementation of `Administration`. */
 export class EngineAdministration implements Omit<Administration, 'self' | 'close'> {
-  /** What was set since the start, and what was deleted. */
+  /** Keys changed at runtime; undefined marks a deleted key. */
   private readonly overlay = new Map<string, MapValue | undefined>();
 
   constructor(private readonly engine: Administered) {}
@@ -161,14 +161,14 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
     this.engine.post({ kind: 'reload' });
   }
 
-  /** The log notices by itself that its file has been rotated. */
+  /** The log detects rotation automatically. */
   async reopenLogs(): Promise<void> {}
 
   async kill(node: number): Promise<void> {
     this.engine.post({ kind: 'kill', node: this.nodeOf(node).id });
   }
 
-  /** The end of the connection is the answer: whoever starts the engine again must not find this one. */
+  /** Never replies. The caller waits for the disconnect, so that a restart cannot find this process still running. */
   shutDown(): Promise<void> {
     this.engine.post({ kind: 'shutdown' });
     return new Promise(() => {});

@@ -1,4 +1,4 @@
-/** What corosync.conf says to the embedded engine, with Corosync's names, defaults and formulas. */
+/** Reads corosync.conf for the embedded engine, with Corosync's names, defaults and formulas. */
 import type { CibError } from '../../cib/result/error.js';
 import { pathsOf, type Section, sectionsAt, valueIn, valuesAt } from '../../lib/corosync/document.js';
 import { invalid } from '../../lib/corosync/options.js';
@@ -14,9 +14,9 @@ export interface ConfiguredNode {
   readonly votes: number;
 }
 
-/** What tells this node from the others. */
+/** The data that identifies the local node in the node list. */
 export interface Host {
-  /** The node's name where it is not the host's, as in a lab with many nodes on one. */
+  /** Overrides the host name, as in a lab with several nodes on one host. */
   readonly node?: string | undefined;
   readonly name: string;
   /** Local addresses, and names that resolve to one. */
@@ -30,12 +30,12 @@ export interface Configuration {
 }
 
 const DEFAULT_PORT = 5405;
-/** What the headers of IP, UDP and our own take of a packet. */
-const HEADERS = 150;
+/** Reserved in each packet for the IP, UDP and protocol headers. */
+const HEADER_BYTES = 150;
 const MTU = 1500;
-/** On the loopback device, packets are as large as datagrams can be. */
+/** The loopback device allows large datagrams. */
 const LOOPBACK_MTU = 32_768;
-const MINIMUM_TIMEOUT = 30;
+const MIN_TIMEOUT_MS = 30;
 
 /** @throws CibError `EINVAL`, with the line at fault */
 export function readConfiguration(document: Section, file: string, host: Host): Configuration {
@@ -129,13 +129,13 @@ function readTotem(document: Section, file: string, nodes: readonly ConfiguredNo
     maxMessages: 'max_messages',
     missCount: 'miss_count_const',
   };
-  // As with Corosync, 0 stands for the default, but where it means that more nodes need no more time.
+  // As in Corosync, 0 selects the default, except for token_coefficient.
   const given = Object.entries(named)
     .map(([key, name]) => [key, numberAt(document, `totem.${name}`)] as const)
     .filter(([key, value]) => value || (key === 'tokenCoefficient' && value === 0));
   const isLocal = nodes.every(({ address }) => /^(?:127\.|::1$|localhost$)/.test(address));
   const mtu = numberAt(document, 'totem.netmtu') ?? (isLocal ? LOOPBACK_MTU : MTU);
-  const settings = totemSettings(nodes.length, { ...Object.fromEntries(given), payload: mtu - HEADERS });
+  const settings = totemSettings(nodes.length, { ...Object.fromEntries(given), payload: mtu - HEADER_BYTES });
   const fail = (name: string, problem: string): CibError => {
     const section = sectionsAt(document, ['totem'])[0];
     const pair = section?.entries.find((entry) => entry.kind === 'pair' && entry.key === name);
@@ -144,7 +144,7 @@ function readTotem(document: Section, file: string, nodes: readonly ConfiguredNo
   for (const [key, name] of Object.entries(named)) {
     const value = settings[key as keyof typeof settings];
     const isTime = ['token', 'tokenRetransmit', 'join', 'consensus', 'merge'].includes(key);
-    if (isTime && value < MINIMUM_TIMEOUT) throw fail(name, `${value} ms is less than ${MINIMUM_TIMEOUT} ms`);
+    if (isTime && value < MIN_TIMEOUT_MS) throw fail(name, `${value} ms is less than ${MIN_TIMEOUT_MS} ms`);
   }
   if (settings.consensus < settings.join)
     throw fail('consensus', `${settings.consensus} ms is less than the join timeout`);
@@ -179,7 +179,7 @@ function readQuorum(document: Section, file: string, nodes: readonly ConfiguredN
   return options;
 }
 
-/** Options that do not go together; Corosync refuses them, or drops one with a word in its log. */
+/** Finds incompatible options. Corosync rejects them, or disables one and logs that. */
 function conflict(options: QuorumOptions, votes: number, hasDevice: boolean): string | undefined {
   const { twoNode, autoTieBreaker, lastManStanding, allowDownscale, waitForAll } = options;
   if (hasDevice) {
@@ -198,7 +198,7 @@ function numberAt(document: Section, path: string): number | undefined {
   return value === undefined ? undefined : Number(value);
 }
 
-/** Keys and values of the configuration map, as Corosync names them: nodes and links have numbers. */
+/** The configuration map with Corosync's keys, in which nodes and links are numbered. */
 export function configurationMap(document: Section): Map<string, string> {
   const values = new Map<string, string>();
   for (const path of pathsOf(document)) {

@@ -1,8 +1,8 @@
 /**
- * The embedded engine of one node: the ring, and on it groups of processes and quorum.
+ * The embedded engine of one node: process groups and quorum on top of a Totem ring.
  *
- * When a ring begins, each member says what the others have to know of it, before anything else. Once
- * all have spoken, all know the same, at the same place in the order: there the new view begins.
+ * On a new ring, each member first sends its state. The new view is installed when the last state is delivered, which
+ * is at the same place in the message order on all members.
  */
 import type { GroupMember } from '../../lib/clients/membership/membership.js';
 import type { TotemSettings } from '../../lib/corosync/totem-settings.js';
@@ -17,7 +17,7 @@ import {
   noQuorum,
   type Quorum,
   type QuorumOptions,
-  speakIn,
+  recordStateSent,
   type Voter,
 } from './quorum.js';
 import type { RingEffect, RingEvent } from './totem/events.js';
@@ -25,11 +25,10 @@ import type { NodeId, Packet, RingId } from './totem/packet.js';
 import { Ring } from './totem/ring.js';
 import { Timers } from './totem/timers.js';
 
-/** What the configuration says to the engine. */
 export interface EngineSettings {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
-  /** Of this node. */
+  /** The local node's votes. */
   readonly votes: number;
   readonly quorum: QuorumOptions;
   readonly totem: TotemSettings;
@@ -52,14 +51,14 @@ export type EngineEffect =
   | ({ readonly kind: 'change' } & GroupChange)
   | { readonly kind: 'message'; readonly group: string; readonly from: GroupMember; readonly message: Buffer }
   | { readonly kind: 'log'; readonly level: 'notice' | 'info'; readonly text: string }
-  /** The configuration is to be read again. */
+  /** Reload the configuration. */
   | { readonly kind: 'reload' }
-  /** The others know that this node goes. */
+  /** The node has announced that it leaves. */
   | { readonly kind: 'stopped' };
 
 /**
- * Where less than a majority may have quorum, the others have to hear of each change before the next:
- * nobody is given up faster there than by a consensus.
+ * If a minority can be quorate, the nodes must learn of each membership change before the next. Fast failure detection
+ * is then disabled, so that only the consensus timeout excludes a node.
  */
 const ringSettings = ({ totem, quorum }: EngineSettings): TotemSettings =>
   quorum.lastManStanding || quorum.autoTieBreaker !== undefined
@@ -68,34 +67,34 @@ const ringSettings = ({ totem, quorum }: EngineSettings): TotemSettings =>
 
 type State = Extract<EngineMessage, { kind: 'state' }>;
 
-/** A ring whose members have not all spoken yet. */
-interface Beginning {
+/** A new ring whose members have not all sent their state yet. */
+interface PendingView {
   readonly ring: RingId;
   readonly members: readonly NodeId[];
   readonly states: Map<NodeId, State>;
 }
 
-/** How long to wait for the ring when a node goes, in milliseconds. */
-const FAREWELL = 1000;
+/** How long a stopping node waits for the delivery of its `leaving` message. */
+const LEAVE_TIMEOUT_MS = 1000;
 
 export class Engine implements Machine<EngineEvent, EngineEffect> {
   private readonly ring: Ring;
   private readonly groups = new Groups();
   quorum: Quorum;
-  private beginning: Beginning | undefined;
-  /** Nodes that came along through all rings since the last view. */
+  private pendingView: PendingView | undefined;
+  /** Nodes that were members of every ring since the last view. */
   private together: ReadonlySet<NodeId>;
-  /** Who has said that they go. */
+  /** Nodes that have announced a clean shutdown. */
   private leaving = new Set<NodeId>();
   /** Nodes whose quorum device votes for this configuration. */
   private devices = new Set<NodeId>();
-  private readonly timers = new Timers<'window' | 'farewell'>();
+  private readonly timers = new Timers<'window' | 'leave'>();
   /** Events for the ring; the first is being handled. */
   private readonly waiting: (RingEvent | Tick)[] = [];
   private now = 0;
   private effects: EngineEffect[] = [];
 
-  /** @param incarnation another number each time that the process starts */
+  /** @param incarnation differs for each start of the process */
   constructor(
     private settings: EngineSettings,
     incarnation: number,
@@ -112,7 +111,7 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
     return times.length > 0 ? Math.min(...times) : undefined;
   }
 
-  /** Of all nodes that are there. */
+  /** The group members on all nodes of the partition. */
   get processes(): readonly Process[] {
     return this.quorum.partition.members.flatMap((node) => this.groups.on(node));
   }
@@ -126,8 +125,8 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
     this.now = now;
     this.effects = [];
     for (let timer = this.timers.due(now); timer; timer = this.timers.due(now)) {
-      if (timer === 'farewell') this.leave();
-      else this.change(forgetLost(this.settings.quorum, this.quorum));
+      if (timer === 'leave') this.leave();
+      else this.setQuorum(forgetLost(this.settings.quorum, this.quorum));
     }
     this.handle(event);
     return this.effects;
@@ -136,42 +135,43 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
   private handle(event: EngineEvent | Tick): void {
     const { kind } = event;
     if (kind === 'packet' || kind === 'tick') this.drive(event);
-    else if (kind === 'send') this.say({ kind: 'message', group: event.group, pid: event.pid, data: event.message });
+    else if (kind === 'send')
+      this.multicast({ kind: 'message', group: event.group, pid: event.pid, data: event.message });
     else if (kind === 'join' || kind === 'leave' || kind === 'expect' || kind === 'reload' || kind === 'kill')
-      this.say(event);
+      this.multicast(event);
     else if (kind === 'device') {
-      this.say({ kind: 'device', sequence: this.quorum.partition.sequence, votes: event.votes });
+      this.multicast({ kind: 'device', sequence: this.quorum.partition.sequence, votes: event.votes });
     } else if (kind === 'configure') this.configure(event.settings);
     else {
-      this.say({ kind: 'leaving' });
-      this.timers.set('farewell', this.now + FAREWELL);
+      this.multicast({ kind: 'leaving' });
+      this.timers.set('leave', this.now + LEAVE_TIMEOUT_MS);
     }
   }
 
-  /** What an effect of the ring leads to has its turn after the other effects. */
+  /** Events caused by a ring effect are queued until the remaining effects have been handled. */
   private drive(event: RingEvent | Tick): void {
     this.waiting.push(event);
     if (this.waiting.length > 1) return;
     for (let next: RingEvent | Tick | undefined = event; next; next = this.waiting[0]) {
-      for (const effect of this.ring.step(next, this.now)) this.take(effect);
+      for (const effect of this.ring.step(next, this.now)) this.handleRingEffect(effect);
       this.waiting.shift();
     }
   }
 
-  private say(message: EngineMessage): void {
+  private multicast(message: EngineMessage): void {
     this.drive({ kind: 'send', early: message.kind === 'state', message: encodeMessage(message) });
   }
 
-  private take(effect: RingEffect): void {
+  private handleRingEffect(effect: RingEffect): void {
     if (effect.kind === 'send') this.effects.push(effect);
     else if (effect.kind === 'log') this.effects.push({ kind: 'log', level: 'info', text: effect.text });
-    else if (effect.kind === 'deliver') this.hear(effect.from, decodeMessage(effect.message));
+    else if (effect.kind === 'deliver') this.handleMessage(effect.from, decodeMessage(effect.message));
     else {
       const { ring, members, together } = effect;
       this.together = new Set(together.filter((node) => this.together.has(node)));
-      this.beginning = { ring, members, states: new Map() };
-      this.say({ kind: 'state', voter: this.voter, processes: this.groups.on(this.settings.self) });
-      this.quorum = speakIn(this.quorum, { sequence: ring.sequence, members });
+      this.pendingView = { ring, members, states: new Map() };
+      this.multicast({ kind: 'state', voter: this.voter, processes: this.groups.on(this.settings.self) });
+      this.quorum = recordStateSent(this.quorum, { sequence: ring.sequence, members });
     }
   }
 
@@ -181,17 +181,17 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
     return { node: self, votes, expectedVotes, quorate, memory };
   }
 
-  private hear(from: NodeId, message: EngineMessage): void {
+  private handleMessage(from: NodeId, message: EngineMessage): void {
     const { quorum: options } = this.settings;
-    if (message.kind === 'state') this.begin(from, message);
+    if (message.kind === 'state') this.receiveState(from, message);
     else if (message.kind === 'message') {
       const { group, pid, data } = message;
       this.effects.push({ kind: 'message', group, from: { node: from, pid }, message: data });
-    } else if (message.kind === 'join') this.tell(this.groups.join({ ...message, node: from }));
-    else if (message.kind === 'leave') this.tell(this.groups.leave({ ...message, node: from }));
+    } else if (message.kind === 'join') this.reportGroupChange(this.groups.join({ ...message, node: from }));
+    else if (message.kind === 'leave') this.reportGroupChange(this.groups.leave({ ...message, node: from }));
     else if (message.kind === 'expect') {
       const waiting = this.quorum.waiting && !message.cancelsWait;
-      this.change(expectVotes(options, { ...this.quorum, waiting }, message.votes));
+      this.setQuorum(expectVotes(options, { ...this.quorum, waiting }, message.votes));
     } else if (message.kind === 'device') this.countDevice(from, message);
     else if (message.kind === 'reload') this.effects.push({ kind: 'reload' });
     else if (message.kind === 'kill') this.kill(message.node, from);
@@ -201,14 +201,14 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
     }
   }
 
-  /** A member has spoken; the last one opens the view. */
-  private begin(from: NodeId, state: State): void {
-    const { beginning } = this;
-    if (!beginning) return;
-    const { ring, members, states } = beginning;
+  /** Record a member's state, and install the view after the last one. */
+  private receiveState(from: NodeId, state: State): void {
+    const { pendingView } = this;
+    if (!pendingView) return;
+    const { ring, members, states } = pendingView;
     states.set(from, state);
     if (states.size < members.length) return;
-    this.beginning = undefined;
+    this.pendingView = undefined;
     const all = members.map((node) => states.get(node) as State);
     this.install(ring.sequence, all);
     this.drive({ kind: 'ready', ring });
@@ -220,16 +220,16 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
     const voters = states.map(({ voter }) => voter);
     const hasLeft = before.some((node) => this.leaving.has(node));
     this.devices.clear();
-    this.change(countVotes(options, sequence, voters, hasLeft));
+    this.setQuorum(countVotes(options, sequence, voters, hasLeft));
     const isLost = before.some((node) => !voters.some((voter) => voter.node === node));
     if (options.lastManStanding && isLost) this.timers.set('window', this.now + options.lastManStandingWindow);
     const processes: Process[] = states.flatMap((state) => state.processes);
-    for (const change of this.groups.install(processes, this.together)) this.tell(change);
+    for (const change of this.groups.install(processes, this.together)) this.reportGroupChange(change);
     this.together = new Set(voters.map(({ node }) => node));
     this.leaving.clear();
   }
 
-  private change(quorum: Quorum): void {
+  private setQuorum(quorum: Quorum): void {
     this.quorum = quorum;
     this.effects.push({ kind: 'view', quorum });
   }
@@ -240,19 +240,19 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
     if (votes) this.devices.add(from);
     else this.devices.delete(from);
     const after = this.devices.size > 0;
-    if (before !== after) this.change(countDevice(this.settings.quorum, this.quorum, before, after));
+    if (before !== after) this.setQuorum(countDevice(this.settings.quorum, this.quorum, before, after));
   }
 
-  private tell(change: GroupChange | undefined): void {
+  private reportGroupChange(change: GroupChange | undefined): void {
     if (change) this.effects.push({ kind: 'change', ...change });
   }
 
   private configure(settings: EngineSettings): void {
-    const isOther = settings.quorum.expectedVotes !== this.settings.quorum.expectedVotes;
+    const hasChanged = settings.quorum.expectedVotes !== this.settings.quorum.expectedVotes;
     const hasNewVotes = settings.votes !== this.settings.votes;
     this.settings = settings;
     this.drive({ kind: 'configure', nodes: settings.nodes, settings: ringSettings(settings) });
-    if (isOther) this.change(expectVotes(settings.quorum, this.quorum, settings.quorum.expectedVotes));
+    if (hasChanged) this.setQuorum(expectVotes(settings.quorum, this.quorum, settings.quorum.expectedVotes));
     // Members exchange their votes only when a ring forms.
     if (hasNewVotes) this.drive({ kind: 'reform', reason: 'the local votes have changed' });
   }

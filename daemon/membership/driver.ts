@@ -7,7 +7,7 @@ import type { Clock } from '../../lib/os/time/clock.js';
 import type { Configuration, ConfiguredNode } from './configuration.js';
 import { Engine, type EngineEffect, type EngineEvent } from './core.js';
 import type { Process } from './groups.js';
-import { Hub, type Known } from './hub.js';
+import { type ClientConfiguration, Hub } from './hub.js';
 import type { Quorum } from './quorum.js';
 import type { NodeId, Packet } from './totem/packet.js';
 import { decodePacket, encodePacket } from './wire/codec.js';
@@ -16,21 +16,20 @@ import { Sessions } from './wire/sessions.js';
 export interface MembershipHost {
   readonly clock: Clock;
   readonly log: Log;
-  /** Bytes that nobody can foresee. */
+  /** Cryptographically secure random bytes. */
   readonly random: (size: number) => Buffer;
 }
 
-/** Milliseconds until a name that is not known is looked up again. */
-const RETRY = 1000;
+const RESOLVE_RETRY_MS = 1000;
 
 const addressOf = ({ address, port }: Endpoint): string => `${address} ${port}`;
 
-/** Runs the engine of a node: datagrams in and out, and clients. */
+/** Connects the engine to the network and to local clients. */
 export class Driver {
   readonly hub: Hub;
-  /** Settles when the others know that this node goes. */
+  /** Resolves when the node has announced that it leaves. */
   readonly stopped: Promise<void>;
-  /** As if the network had lost what these nodes send. */
+  /** Packets from these nodes are dropped, to simulate a network failure. */
   ignored: ReadonlySet<NodeId> = new Set();
   private readonly running: Running<EngineEvent>;
   private readonly sessions: Sessions;
@@ -39,20 +38,18 @@ export class Driver {
   private byAddress = new Map<string, NodeId>();
   private before: Quorum | undefined;
   private readonly machine: Engine;
-  /** Who waits for the next view. */
-  private curious: (() => void)[] = [];
+  private viewWaiters: (() => void)[] = [];
   private finish = () => {};
 
   private constructor(
     { engine, nodes }: Configuration,
-    known: Known,
+    known: ClientConfiguration,
     authkey: Buffer,
     private readonly world: MembershipHost,
-    /** The configuration is to be read again. */
     private readonly reload: () => void,
   ) {
     const { clock, random } = world;
-    this.know(nodes);
+    this.setNodes(nodes);
     this.sessions = new Sessions(engine.self, authkey, random);
     this.stopped = new Promise((resolve) => {
       this.finish = resolve;
@@ -64,7 +61,7 @@ export class Driver {
 
   static async start(
     configuration: Configuration,
-    known: Known,
+    known: ClientConfiguration,
     authkey: Buffer,
     world: MembershipHost,
     reload: () => void = () => {},
@@ -84,15 +81,15 @@ export class Driver {
 
   /** Settles at the next view. */
   changed(): Promise<void> {
-    return new Promise((resolve) => this.curious.push(resolve));
+    return new Promise((resolve) => this.viewWaiters.push(resolve));
   }
 
   post(event: EngineEvent): void {
     this.running.post(event);
   }
 
-  configure({ engine, nodes }: Configuration, known: Known): void {
-    this.know(nodes);
+  configure({ engine, nodes }: Configuration, known: ClientConfiguration): void {
+    this.setNodes(nodes);
     this.hub.known = known;
     this.post({ kind: 'configure', settings: engine });
   }
@@ -102,13 +99,13 @@ export class Driver {
     this.datagrams?.close();
   }
 
-  private know(nodes: readonly ConfiguredNode[]): void {
+  private setNodes(nodes: readonly ConfiguredNode[]): void {
     this.byId = new Map(nodes.map((node) => [node.id, node]));
     this.byAddress = new Map(nodes.map((node) => [addressOf(node), node.id]));
     for (const node of nodes) if (!isIP(node.address)) void this.findAddress(node);
   }
 
-  /** Datagrams come from addresses, and a node may be configured by name. */
+  /** Resolve a node that is configured by name, because datagrams are matched by source address. */
   private async findAddress(node: ConfiguredNode): Promise<void> {
     const isGone = () => this.byId.get(node.id) !== node;
     if (isGone()) return;
@@ -119,13 +116,13 @@ export class Driver {
       this.byAddress.set(addressOf({ ...node, address }), node.id);
     } catch (error) {
       this.world.log('warning', `[TOTEM ] cannot resolve ${node.name} yet: ${(error as Error).message}`);
-      this.world.clock.after(RETRY, () => void this.findAddress(node));
+      this.world.clock.after(RESOLVE_RETRY_MS, () => void this.findAddress(node));
     }
   }
 
   private receive(from: Endpoint, datagram: Buffer): void {
     const node = this.byAddress.get(addressOf(from));
-    // Strangers are not worth a look at what they say.
+    // Drop packets from unknown senders before decrypting them.
     if (node === undefined || this.ignored.has(node)) return;
     const { content, reply } = this.sessions.open(node, datagram, this.world.clock.monotonic());
     if (reply) this.datagrams?.send(from, reply);
@@ -148,12 +145,12 @@ export class Driver {
     else if (effect.kind === 'reload') this.reload();
     else {
       if (effect.kind === 'view') this.report(effect.quorum);
-      this.hub.tell(effect);
-      if (effect.kind === 'view') for (const resolve of this.curious.splice(0)) resolve();
+      this.hub.publish(effect);
+      if (effect.kind === 'view') for (const resolve of this.viewWaiters.splice(0)) resolve();
     }
   }
 
-  /** In the words that Corosync has for it: people and scripts look for them. */
+  /** Log a view in Corosync's wording, which operators and scripts search for. */
   private report(quorum: Quorum): void {
     const { log } = this.world;
     const { members, sequence } = quorum.partition;

@@ -1,11 +1,11 @@
-/** Who is in which group of processes: the same at all members of a configuration, by the order of messages. */
+/** Process group membership. Ordered delivery keeps it identical on all members of a configuration. */
 import type { GroupMember } from '../../lib/clients/membership/membership.js';
 
 export interface Process extends GroupMember {
   readonly group: string;
 }
 
-/** What the processes of a group are told. */
+/** A membership change, as reported to a group's processes. */
 export interface GroupChange {
   readonly group: string;
   readonly members: readonly GroupMember[];
@@ -51,9 +51,9 @@ export class Groups {
   }
 
   /**
-   * A new configuration.
-   * @param processes of all its members
-   * @param together nodes that were in all configurations since the last one that was told
+   * Install a new configuration.
+   * @param processes the processes of all its members
+   * @param together nodes that were in every configuration since the last reported one
    */
   install(processes: readonly Process[], together: ReadonlySet<number>): GroupChange[] {
     const changes: GroupChange[] = [];
@@ -61,7 +61,7 @@ export class Groups {
     for (const group of [...groups].sort()) {
       const before = this.of(group);
       const now = processes.filter((process) => process.group === group).map(({ node, pid }) => ({ node, pid }));
-      // Who was elsewhere meanwhile has missed messages: it has left, and joins anew if it is back already.
+      // A process that was in another partition has missed messages, so it leaves and joins again.
       const isKnown = (member: GroupMember) => together.has(member.node) && before.some((one) => isSame(one, member));
       const joined = now.filter((member) => !isKnown(member));
       const left = before.filter((member) => !together.has(member.node));

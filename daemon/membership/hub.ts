@@ -1,25 +1,25 @@
 import { CibError } from '../../cib/result/error.js';
 import {
+  type ConnectReply,
   encodeSender,
   type MembershipEvent,
   type MembershipRequest,
-  type Welcome,
 } from '../../lib/clients/membership/embedded.js';
 import type { Member, MembershipView } from '../../lib/clients/membership/membership.js';
 import type { EngineEffect, EngineEvent } from './core.js';
 import type { GroupChange } from './groups.js';
-import { LONGEST_GROUP } from './message.js';
+import { MAX_GROUP_NAME_BYTES } from './message.js';
 import type { Quorum } from './quorum.js';
 
-/** A process that uses the membership. */
+/** A local client process. */
 export interface HubClient {
   readonly pid: number;
   send(event: MembershipEvent): void;
   sendData(channel: number, ...parts: readonly Buffer[]): void;
 }
 
-/** What the configuration knows, and the hub is asked for. */
-export interface Known {
+/** The configuration data that clients can query. */
+export interface ClientConfiguration {
   readonly self: Member;
   readonly nodes: readonly Member[];
   value(key: string): string | undefined;
@@ -28,20 +28,20 @@ export interface Known {
 interface Attached {
   /** Channels of groups, by the group's name. */
   readonly channels: Map<string, number>;
-  /** Groups whose messages it gets: its own joining has come by. */
+  /** Groups for which the client's own join has been delivered, and whose messages it receives. */
   readonly joined: Set<string>;
   vetoesShutdown?: boolean;
 }
 
-/** Between the engine of a node and the processes there: who gets what. */
+/** Routes requests and events between the engine and its local clients. */
 export class Hub {
   private readonly clients = new Map<HubClient, Attached>();
   private view: MembershipView | undefined;
-  /** Who connects before there is a view. */
-  private readonly waiting: ((welcome: Welcome) => void)[] = [];
+  /** Clients that connected before the first view. */
+  private readonly waiting: ((reply: ConnectReply) => void)[] = [];
 
   constructor(
-    public known: Known,
+    public known: ClientConfiguration,
     private readonly post: (event: EngineEvent) => void,
   ) {}
 
@@ -76,10 +76,10 @@ export class Hub {
     this.clients.delete(client);
   }
 
-  /** What the engine has found out. */
-  tell(effect: Extract<EngineEffect, { kind: 'view' | 'change' | 'message' }>): void {
-    if (effect.kind === 'view') this.tellView(effect.quorum);
-    else if (effect.kind === 'change') this.tellChange(effect);
+  /** Forward an engine effect to the clients that it concerns. */
+  publish(effect: Extract<EngineEffect, { kind: 'view' | 'change' | 'message' }>): void {
+    if (effect.kind === 'view') this.publishView(effect.quorum);
+    else if (effect.kind === 'change') this.publishChange(effect);
     else {
       const sender = encodeSender(effect.from);
       for (const [client, { channels, joined }] of this.clients) {
@@ -89,14 +89,14 @@ export class Hub {
     }
   }
 
-  private connect(client: HubClient): Welcome | Promise<Welcome> {
+  private connect(client: HubClient): ConnectReply | Promise<ConnectReply> {
     this.clients.set(client, { channels: new Map(), joined: new Set() });
     if (this.view) return { self: this.known.self, view: this.view };
     return new Promise((resolve) => this.waiting.push(resolve));
   }
 
   private join(group: string, channel: number, { pid }: HubClient, { channels }: Attached): void {
-    if (typeof group !== 'string' || group === '' || Buffer.byteLength(group) > LONGEST_GROUP) {
+    if (typeof group !== 'string' || group === '' || Buffer.byteLength(group) > MAX_GROUP_NAME_BYTES) {
       throw new CibError('EINVAL', 'invalid group name');
     }
     const isIn = [...this.clients].some(([client, attached]) => client.pid === pid && attached.channels.has(group));
@@ -112,21 +112,21 @@ export class Hub {
     this.post({ kind: 'leave', group, pid });
   }
 
-  private tellView({ partition, quorate }: Quorum): void {
+  private publishView({ partition, quorate }: Quorum): void {
     const { self, nodes } = this.known;
     const members = partition.members.map((id) => nodes.find((node) => node.id === id) ?? { id, name: `node${id}` });
     const view = { sequence: partition.sequence, members, quorate };
     this.view = view;
     for (const client of this.clients.keys()) client.send({ kind: 'view', view });
-    for (const welcome of this.waiting.splice(0)) welcome({ self, view });
+    for (const reply of this.waiting.splice(0)) reply({ self, view });
   }
 
-  private tellChange({ group, members, joined, left }: GroupChange): void {
+  private publishChange({ group, members, joined, left }: GroupChange): void {
     const isOwn = ({ node, pid }: { node: number; pid: number }, client: HubClient) =>
       node === this.known.self.id && pid === client.pid;
     for (const [client, attached] of this.clients) {
       const channel = attached.channels.get(group);
-      // Who has left and joins again is told nothing before its joining.
+      // A client that rejoins receives nothing until its new join is delivered.
       const isIn = attached.joined.has(group) || joined.some((member) => isOwn(member, client));
       if (channel === undefined || !isIn) continue;
       attached.joined.add(group);

@@ -6,13 +6,13 @@ import { invalid } from '../../lib/corosync/options.js';
 import type { Configuration } from './configuration.js';
 import { defaultKeyFile } from './options.js';
 
-/** The shortest key that Corosync takes, and what is usual, in bytes. */
-const SHORTEST_KEY = 128;
-const USUAL_KEY = 256;
+/** Corosync's minimum and default key sizes. */
+const MIN_KEY_BYTES = 128;
+const DEFAULT_KEY_BYTES = 256;
 
 /**
- * What nodes know each other by: anybody can send them datagrams, on one host too, and a node can have
- * others run what it likes. Nodes that share a host share its files: where they have no key, one is made.
+ * Read the authentication key. It is required even on loopback, because any local user can send datagrams, and a member
+ * can run commands on the others. If all nodes are on this host, a missing key is generated.
  * @throws CibError
  */
 export function readKey(document: Section, file: string, { nodes }: Configuration): Buffer {
@@ -36,11 +36,11 @@ export function readKey(document: Section, file: string, { nodes }: Configuratio
   }
 }
 
-/** Nodes that start together agree on the first that is there. */
+/** Creates the key atomically, so that nodes that start concurrently all use the first one. */
 function makeKey(path: string): void {
   const own = `${path}.${process.pid}`;
   rmSync(own, { force: true });
-  writeFileSync(own, randomBytes(USUAL_KEY), { mode: 0o400, flag: 'wx' });
+  writeFileSync(own, randomBytes(DEFAULT_KEY_BYTES), { mode: 0o400, flag: 'wx' });
   try {
     linkSync(own, path);
   } catch (error) {
@@ -51,10 +51,10 @@ function makeKey(path: string): void {
 }
 
 function longEnough(key: Buffer, file: string): Buffer {
-  if (key.length >= SHORTEST_KEY) return key;
+  if (key.length >= MIN_KEY_BYTES) return key;
   throw invalid(
     file,
     undefined,
-    `the key is too short (${key.length} bytes, need ${SHORTEST_KEY}): generate one with corosync-keygen`,
+    `the key is too short (${key.length} bytes, need ${MIN_KEY_BYTES}): generate one with corosync-keygen`,
   );
 }

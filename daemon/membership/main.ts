@@ -26,7 +26,7 @@ import {
   withResolvedNames,
 } from './configuration.js';
 import { Driver } from './driver.js';
-import type { Known } from './hub.js';
+import type { ClientConfiguration } from './hub.js';
 import { readKey } from './key.js';
 import { followConditions } from './lab-copy.js';
 import { readOptions } from './options.js';
@@ -46,7 +46,7 @@ export async function runCorosync(args: readonly string[]): Promise<number> {
   try {
     const settings = readSettings(options.file, await findHost(options.file));
     if (options.kind === 'test') return 0;
-    // By the time that a start in the background returns, there is a log to be watched.
+    // Create the log before a background start returns, so that callers can watch it.
     settings.log('notice', '[MAIN  ] Corosync Cluster Engine starting up');
     if (options.foreground) return await run(settings, options.file);
     detach(NAME, ['-f', ...args]);
@@ -60,7 +60,7 @@ export async function runCorosync(args: readonly string[]): Promise<number> {
 
 interface Settings extends Configuration {
   readonly host: Host;
-  readonly known: Known;
+  readonly known: ClientConfiguration;
   readonly authkey: Buffer;
   /** `system.sched_rr` */
   readonly realTime: boolean;
@@ -75,7 +75,7 @@ function readDocument(file: string): Section {
   return document;
 }
 
-/** Asked once: a reload must not depend on the resolver. */
+/** Called once: a reload must not depend on the resolver. */
 function findHost(file: string): Promise<Host> {
   const addresses = Object.values(networkInterfaces()).flatMap((list) => (list ?? []).map(({ address }) => address));
   const host = { node: process.env['METRONOME_NODE'], name: hostname(), addresses };
@@ -83,7 +83,7 @@ function findHost(file: string): Promise<Host> {
   return withResolvedNames(readDocument(file), file, host, resolve);
 }
 
-/** @throws CibError for what is wrong with the file, or the key */
+/** @throws CibError if the file or the key is invalid */
 function readSettings(file: string, host: Host): Settings {
   const document = readDocument(file);
   const configuration = readConfiguration(document, file, host);
@@ -147,7 +147,7 @@ async function run(first: Settings, file: string): Promise<number> {
     const path = `${runDirectories(process.env)[0]}/membership`;
     const service = {
       request: (body: unknown, caller: Caller) => {
-        // Whoever may speak in a group may change the cluster.
+        // A client that can send to a group can change the cluster.
         if (!caller.privileged) throw new CibError('EACCES');
         const request = body as MembershipRequest | AdministrativeRequest;
         if (request.kind !== 'administer') return driver.hub.request(request, caller);
@@ -160,7 +160,7 @@ async function run(first: Settings, file: string): Promise<number> {
     const close = await serve(service, { path, mode: 0o666, accounts: systemAccounts, log });
     process.on('SIGHUP', reload);
     log('notice', `[MAIN  ] node ${known.self.id} (${known.self.name}) listening on ${path}`);
-    // What scripts wait for that start Corosync.
+    // Scripts that start Corosync wait for this message.
     log('notice', '[MAIN  ] Completed service synchronization, ready to provide service.');
     void stopped.then(() => {
       log('notice', '[MAIN  ] Node was shut down by a signal');
@@ -173,12 +173,12 @@ async function run(first: Settings, file: string): Promise<number> {
     return 0;
   } catch (error) {
     log('error', `[MAIN  ] Fatal error: ${(error as Error).message}`);
-    // What has been opened must not keep a daemon going that serves nobody.
+    // Open sockets would otherwise keep the failed daemon alive.
     process.exit(CANNOT_START);
   }
 }
 
-/** Read the configuration again; a wrong one changes nothing. */
+/** Reload the configuration. An invalid one changes nothing. */
 function reconfigure(driver: Driver, file: string, { host, log }: Settings): Settings | undefined {
   try {
     const settings = readSettings(file, host);

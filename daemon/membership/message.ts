@@ -1,20 +1,20 @@
-/** What engines say to each other in the order of the ring: their own affairs as JSON, messages of groups as they are. */
+/** The ordered messages between engines: control messages as JSON, group messages as raw bytes. */
 import type { Process } from './groups.js';
 import type { Voter } from './quorum.js';
 
 export type EngineMessage =
-  /** At the beginning of a configuration: what the others have to know of a node. */
+  /** A node's state, sent at the start of each configuration. */
   | { readonly kind: 'state'; readonly voter: Voter; readonly processes: readonly Process[] }
   | { readonly kind: 'join' | 'leave'; readonly group: string; readonly pid: number }
-  /** The node goes in order. */
+  /** The sender is shutting down cleanly. */
   | { readonly kind: 'leaving' }
-  /** The administrator says how many votes to expect, or cancels `wait_for_all`. */
+  /** Set the expected votes, or cancel `wait_for_all`. */
   | { readonly kind: 'expect'; readonly votes: number; readonly cancelsWait?: boolean }
-  /** All nodes are to read their configuration again. */
+  /** Reload the configuration on all nodes. */
   | { readonly kind: 'reload' }
-  /** The engine of this node is to end. */
+  /** Stop the engine of the given node. */
   | { readonly kind: 'kill'; readonly node: number }
-  /** The quorum device of a node votes for the configuration of this sequence, or no longer. */
+  /** The sender's quorum device casts or withdraws its votes for the given configuration. */
   | { readonly kind: 'device'; readonly sequence: number; readonly votes: boolean }
   | { readonly kind: 'message'; readonly group: string; readonly pid: number; readonly data: Buffer };
 
@@ -22,7 +22,7 @@ const JSON_MESSAGE = 0;
 const GROUP_MESSAGE = 1;
 const HEADER = 6;
 
-export const LONGEST_GROUP = 128;
+export const MAX_GROUP_NAME_BYTES = 128;
 
 export function encodeMessage(message: EngineMessage): Buffer {
   if (message.kind !== 'message') return Buffer.from(`${String.fromCharCode(JSON_MESSAGE)}${JSON.stringify(message)}`);

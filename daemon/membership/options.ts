@@ -32,5 +32,5 @@ const VERSION = `Corosync Cluster Engine, version '3.1.7'
 The embedded engine of metronome: Totem over one UDP link, encrypted with AES-256-GCM
 `;
 
-/** The key lies beside corosync.conf, unless that says otherwise. */
+/** By default, the key is in the directory of corosync.conf. */
 export const defaultKeyFile = (file: string): string => join(dirname(file), 'authkey');

@@ -1,50 +1,50 @@
 /**
- * Whether a partition may act for the cluster: votequorum(5) as pure functions. All members of a
- * configuration give them the same input, what each of them tells, and come to the same decision.
+ * votequorum(5) as pure functions. All members of a configuration pass the same voter states, and so reach the same
+ * decision.
  */
 import type { NodeId } from './totem/packet.js';
 
 export interface QuorumOptions {
-  /** Votes of all nodes together, and of the device. */
+  /** The votes of all nodes and the quorum device. */
   readonly expectedVotes: number;
-  /** One of two nodes is enough: fencing decides who goes on. */
+  /** One of two nodes is quorate; fencing decides which survives. */
   readonly twoNode: boolean;
-  /** Quorum is not given until all nodes have been there at once. */
+  /** Withhold quorum until all nodes have been members at the same time. */
   readonly waitForAll: boolean;
-  /** Forget nodes that were lost, after a while during which the rest kept quorum. */
+  /** Lower the expected votes after a node loss, if the rest stay quorate for the window. */
   readonly lastManStanding: boolean;
-  /** That while, in milliseconds. */
+  /** In milliseconds. */
   readonly lastManStandingWindow: number;
-  /** Which half goes on when a cluster breaks in two. */
+  /** Selects the half that stays quorate in an even split. */
   readonly autoTieBreaker: 'lowest' | 'highest' | readonly NodeId[] | undefined;
-  /** Expect less when nodes leave in order, down to what is configured. */
+  /** Lower the expected votes when nodes leave cleanly, down to the configured value. */
   readonly allowDownscale: boolean;
   /** Votes of a quorum device; 0 without one. */
   readonly deviceVotes: number;
 }
 
-/** What a node tells the others of itself, when a configuration begins. */
+/** The quorum state that a node sends at the start of a configuration. */
 export interface Voter {
   readonly node: NodeId;
   readonly votes: number;
   readonly expectedVotes: number;
-  /** It comes from a partition that had quorum. */
+  /** Whether the node's previous partition was quorate. */
   readonly quorate: boolean;
-  readonly memory: Memory;
+  readonly memory: QuorumHistory;
 }
 
-/** What a node knows of who had quorum; nothing when it has just started. */
-export interface Memory {
-  /** Sequence of the last configuration in which it has spoken. */
+/** A node's record of quorate partitions; empty after a restart. */
+export interface QuorumHistory {
+  /** The sequence of the last configuration in which the node sent its state. */
   readonly seen: number;
   /** The last partition that is known to have had quorum. */
   readonly last: Partition;
-  /** Younger ones that ended before all members had been heard here: they may have had it. */
+  /** Later partitions that ended before this node received all states. They may have been quorate. */
   readonly uncertain: readonly Partition[];
 }
 
 export interface Partition {
-  /** Of its ring: a higher one is younger. */
+  /** The ring sequence; higher is more recent. */
   readonly sequence: number;
   readonly members: readonly NodeId[];
 }
@@ -53,19 +53,19 @@ export interface Quorum {
   readonly quorate: boolean;
   readonly expectedVotes: number;
   readonly totalVotes: number;
-  /** Votes that are needed. */
+  /** The votes required for quorum. */
   readonly quorum: number;
-  /** All nodes have to come before there is quorum. */
+  /** Whether `wait_for_all` withholds quorum. */
   readonly waiting: boolean;
-  /** No other partition can go on in the place of the last one. */
+  /** Whether this is the only possible successor of the last quorate partition. */
   readonly succeeds: boolean;
   readonly partition: Partition;
-  readonly memory: Memory;
+  readonly memory: QuorumHistory;
 }
 
-const NOWHERE: Partition = { sequence: 0, members: [] };
+const NO_PARTITION: Partition = { sequence: 0, members: [] };
 
-/** Of a node that has just started. */
+/** The initial state. */
 export const noQuorum = ({ expectedVotes, waitForAll }: QuorumOptions): Quorum => ({
   quorate: false,
   expectedVotes,
@@ -73,23 +73,23 @@ export const noQuorum = ({ expectedVotes, waitForAll }: QuorumOptions): Quorum =
   quorum: majority(expectedVotes),
   waiting: waitForAll,
   succeeds: false,
-  partition: NOWHERE,
-  memory: { seen: 0, last: NOWHERE, uncertain: [] },
+  partition: NO_PARTITION,
+  memory: { seen: 0, last: NO_PARTITION, uncertain: [] },
 });
 
 const majority = (votes: number): number => Math.floor(votes / 2) + 1;
 
-/** A node speaks in a configuration that begins: from now on, others may count on it. */
-export const speakIn = (now: Quorum, partition: Partition): Quorum => ({
+/** Record that the node has sent its state in a new configuration. Other members may now count its votes. */
+export const recordStateSent = (now: Quorum, partition: Partition): Quorum => ({
   ...now,
   memory: { ...now.memory, seen: partition.sequence, uncertain: [...now.memory.uncertain, partition] },
 });
 
 /**
- * Decide for a configuration.
- * @param sequence of its ring
+ * Calculate quorum for a configuration.
+ * @param sequence its ring sequence
  * @param voters all its members
- * @param hasLeft somebody has gone in order since the last configuration
+ * @param hasLeft whether a node has left cleanly since the last configuration
  */
 export function countVotes(
   options: QuorumOptions,
@@ -98,32 +98,32 @@ export function countVotes(
   hasLeft = false,
 ): Quorum {
   const totalVotes = voters.reduce((sum, { votes }) => sum + votes, 0);
-  // Who had quorum knows better what to expect than who has just started or was cut off.
+  // Prefer the expected votes of quorate nodes to those of restarted or isolated ones.
   const quorate = voters.filter((voter) => voter.quorate);
-  const told = Math.max(...(quorate.length > 0 ? quorate : voters).map(({ expectedVotes }) => expectedVotes));
+  const reported = Math.max(...(quorate.length > 0 ? quorate : voters).map(({ expectedVotes }) => expectedVotes));
   const shrinks = options.allowDownscale && hasLeft && quorate.length > 0;
-  const memory = remember(sequence, voters);
-  const areAll = totalVotes + options.deviceVotes >= options.expectedVotes;
+  const memory = mergeHistories(sequence, voters);
+  const hasAllVotes = totalVotes + options.deviceVotes >= options.expectedVotes;
   return decide(options, {
     partition: { sequence, members: voters.map(({ node }) => node) },
     totalVotes,
-    expectedVotes: Math.max(shrinks ? options.expectedVotes : told, totalVotes),
-    // Who has no quorum has to wait again, as others may go on without it.
+    expectedVotes: Math.max(shrinks ? options.expectedVotes : reported, totalVotes),
+    // After losing quorum, wait for all nodes again: another partition may have continued.
     waiting: options.waitForAll && quorate.length === 0,
-    succeeds: areAll || [memory.last, ...memory.uncertain].every((before) => follows(options, voters, before)),
+    succeeds: hasAllVotes || [memory.last, ...memory.uncertain].every((before) => isSuccessor(options, voters, before)),
     memory,
   });
 }
 
-/** Expect only who is there: what `last_man_standing` does after its window. */
+/** Lower the expected votes to the current total, as `last_man_standing` does after its window. */
 export const forgetLost = (options: QuorumOptions, now: Quorum): Quorum =>
   now.quorate ? decide(options, { ...now, expectedVotes: now.totalVotes }) : now;
 
-/** The administrator says how many votes to expect, and that there are no others; never fewer than there are. */
+/** Set the expected votes, at least to the current total. The operator vouches that no other partition is quorate. */
 export const expectVotes = (options: QuorumOptions, now: Quorum, expectedVotes: number): Quorum =>
   decide(options, { ...now, expectedVotes: Math.max(expectedVotes, now.totalVotes), succeeds: true });
 
-/** The quorum device has given its votes to this very configuration, or takes them back. */
+/** Add or remove the quorum device's votes for the current configuration. */
 export function countDevice(options: QuorumOptions, now: Quorum, before: boolean, after: boolean): Quorum {
   const change = (Number(after) - Number(before)) * options.deviceVotes;
   return decide(options, { ...now, totalVotes: now.totalVotes + change });
@@ -132,47 +132,46 @@ export function countDevice(options: QuorumOptions, now: Quorum, before: boolean
 type Count = Omit<Quorum, 'quorate' | 'quorum'>;
 
 /**
- * A majority of all votes is enough by itself. Who has less, or a majority only of those who were not
- * forgotten, has to succeed the last partition that had quorum. (votequorum has no such rule, and then
- * two partitions may have it.)
+ * A majority of all votes is sufficient. With a tie or `last_man_standing`, the partition must also be the successor of
+ * the last quorate one. votequorum lacks this rule, and can give quorum to two partitions.
  */
 function decide(options: QuorumOptions, count: Count): Quorum {
   const { partition, totalVotes, expectedVotes, memory } = count;
   const quorum = options.twoNode && partition.members.length <= 2 ? 1 : majority(expectedVotes);
   const isTie = options.autoTieBreaker !== undefined && totalVotes * 2 === expectedVotes;
-  const isAlone = count.succeeds || !(isTie || options.lastManStanding);
-  const quorate = (totalVotes >= quorum || isTie) && isAlone && (!count.waiting || totalVotes >= expectedVotes);
+  const isExclusive = count.succeeds || !(isTie || options.lastManStanding);
+  const quorate = (totalVotes >= quorum || isTie) && isExclusive && (!count.waiting || totalVotes >= expectedVotes);
   const waiting = options.waitForAll && !quorate;
   if (!quorate) return { ...count, quorate, quorum, waiting };
   return { ...count, quorate, quorum, waiting, succeeds: true, memory: { ...memory, last: partition, uncertain: [] } };
 }
 
-/** What the members of a configuration know together. */
-function remember(sequence: number, voters: readonly Voter[]): Memory {
-  const last = voters.reduce((youngest, { memory }) => youngerOf(youngest, memory.last), NOWHERE);
+/** Merge the quorum histories of a configuration's members. */
+function mergeHistories(sequence: number, voters: readonly Voter[]): QuorumHistory {
+  const last = voters.reduce((latest, { memory }) => laterOf(latest, memory.last), NO_PARTITION);
   const uncertain = new Map<string, Partition>();
   for (const { memory } of voters) {
     for (const partition of memory.uncertain) {
-      if (partition.sequence <= last.sequence || voters.some((voter) => knows(voter, partition))) continue;
+      if (partition.sequence <= last.sequence || voters.some((voter) => knowsOutcome(voter, partition))) continue;
       const key = partition.members.join(' ');
-      uncertain.set(key, youngerOf(uncertain.get(key) ?? NOWHERE, partition));
+      uncertain.set(key, laterOf(uncertain.get(key) ?? NO_PARTITION, partition));
     }
   }
   return { seen: sequence, last, uncertain: [...uncertain.values()] };
 }
 
-const youngerOf = (a: Partition, b: Partition): Partition => (b.sequence > a.sequence ? b : a);
+const laterOf = (a: Partition, b: Partition): Partition => (b.sequence > a.sequence ? b : a);
 
-/** A member that has not started anew since. */
+/** Whether the voter was in the partition, and has not restarted since. */
 const wasIn = ({ node, memory }: Voter, { sequence, members }: Partition): boolean =>
   members.includes(node) && memory.seen >= sequence;
 
-/** Whether a node knows how a configuration ended; had there been quorum, it would say so. */
-const knows = (voter: Voter, partition: Partition): boolean =>
+/** Whether the voter knows a partition's outcome. It would have reported a quorate one as `last`. */
+const knowsOutcome = (voter: Voter, partition: Partition): boolean =>
   wasIn(voter, partition) && !voter.memory.uncertain.some(({ sequence }) => sequence === partition.sequence);
 
-/** Whether the larger part of a partition is here, or the half that breaks the tie. */
-function follows(options: QuorumOptions, voters: readonly Voter[], partition: Partition): boolean {
+/** Whether the voters include a majority of a partition, or the half with the tie-breaker. */
+function isSuccessor(options: QuorumOptions, voters: readonly Voter[], partition: Partition): boolean {
   const all = partition.members;
   const here = voters.filter((voter) => wasIn(voter, partition)).map(({ node }) => node);
   if (here.length * 2 !== all.length) return here.length * 2 > all.length;
@@ -180,7 +179,7 @@ function follows(options: QuorumOptions, voters: readonly Voter[], partition: Pa
   if (all.length === 0) return true;
   if (tieBreaker === 'lowest') return here.includes(Math.min(...all));
   if (tieBreaker === 'highest') return here.includes(Math.max(...all));
-  // The first of the list that was there: who had been lost before does not count.
+  // The tie-breaker is the first listed node that was a member of that partition.
   const first = tieBreaker.find((node) => all.includes(node));
   return first !== undefined && here.includes(first);
 }

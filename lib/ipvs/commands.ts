@@ -1,6 +1,6 @@
 /**
- * The language of `ipvsadm`: changes of the table as command lines. IPVS is told and asked in it, and
- * the rules of nftables carry it in their comments, so that they can be read back.
+ * Converts between table changes and `ipvsadm` command lines. The IPVS engine uses them to read and write the table;
+ * the nftables engine stores them in rule comments, from which it reads the table back.
  */
 import { isIP } from 'node:net';
 import { CibError } from '../../cib/result/error.js';
@@ -38,7 +38,7 @@ const PROTOCOLS = {
 const FORWARDING = { gatewaying: 'gate', masquerading: 'masq', ipip: 'ipip' } as const;
 const DEFAULTS = { scheduler: 'wlc', persistent: 360, weight: 1 } as const;
 
-/** The words of the command line that makes a change. */
+/** The `ipvsadm` arguments for a change. */
 export function writeCommand(change: TableChange): string[] {
   const words = [`-${CHANGE_OPTIONS[change.kind].short}`, ...serviceWords(change.service)];
   if (change.kind === 'add-service' || change.kind === 'edit-service') words.push(...settingWords(change.service));
@@ -67,14 +67,14 @@ export function serverWords(server: RealServer): string[] {
   return upper || lower ? [...words, '-x', String(upper), '-y', String(lower)] : words;
 }
 
-/** All of a table as commands that make it: what `ipvsadm -S -n` prints. */
+/** The commands that recreate a table, as `ipvsadm -S -n` prints them. */
 export const writeTable = (table: Table): string[][] =>
   table.flatMap((service) => [
     writeCommand({ kind: 'add-service', service }),
     ...service.servers.map((server) => writeCommand({ kind: 'add-server', service, server })),
   ]);
 
-/** The change that a command line asks for. @throws CibError `EINVAL` */
+/** Parse a command line. @throws CibError `EINVAL` */
 export const readCommand = (words: readonly string[]): TableChange => changeOf(readOptions(words));
 
 /** @throws CibError `EINVAL` */
@@ -82,17 +82,17 @@ export function readOptions(words: readonly string[]): Args {
   try {
     return parseArgs(CHANGE_OPTIONS, words);
   } catch (error) {
-    throw error instanceof UsageError ? wrong(error.message) : error;
+    throw error instanceof UsageError ? invalid(error.message) : error;
   }
 }
 
-/** @param given with addresses and ports as numbers @throws CibError `EINVAL` */
+/** @param given options with numeric addresses and ports @throws CibError `EINVAL` */
 export function changeOf(given: Args): TableChange {
   const [kind, another] = CHANGES.filter((name) => given.has(name));
-  if (!kind || another) throw wrong('exactly one of -A, -E, -D, -a, -e and -d is expected');
-  if (given.positional.length > 0) throw wrong(`unexpected argument ${given.positional[0]}`);
+  if (!kind || another) throw invalid('exactly one of -A, -E, -D, -a, -e and -d is expected');
+  if (given.positional.length > 0) throw invalid(`unexpected argument ${given.positional[0]}`);
   const service = serviceOf(given);
-  if (!service) throw wrong('a service is expected: -t, -u or -f');
+  if (!service) throw invalid('a service is expected: -t, -u or -f');
   switch (kind) {
     case 'add-service':
     case 'edit-service':
@@ -115,7 +115,7 @@ export function serviceOf(given: Args): ServiceId | undefined {
     const { address, port = 0 } = readEndpoint(text);
     return { protocol, family: isIP(address) as 4 | 6, address, port };
   }
-  if (!/^[1-9]\d*$/.test(text)) throw wrong(`invalid fwmark value \`${text}' specified`);
+  if (!/^[1-9]\d*$/.test(text)) throw invalid(`invalid fwmark value \`${text}' specified`);
   return { protocol, family: given.has('ipv6') ? 6 : 4, address: '', port: Number(text) };
 }
 
@@ -132,7 +132,7 @@ function readSettings(given: Args): Omit<VirtualServer, keyof ServiceId | 'serve
 
 function readServerName(given: Args, service: ServiceId): Pick<RealServer, 'address' | 'port'> {
   const text = given.value('real-server');
-  if (text === undefined) throw wrong("You need to supply the 'real-server' option");
+  if (text === undefined) throw invalid("You need to supply the 'real-server' option");
   return { port: service.protocol === 'fwm' ? 0 : service.port, ...readEndpoint(text) };
 }
 
@@ -151,11 +151,11 @@ function readServer(given: Args, service: ServiceId): RealServer {
 
 function readNumber(given: Args, option: Option, otherwise: number): number {
   const text = given.value(option) ?? String(otherwise);
-  if (!/^\d+$/.test(text)) throw wrong(`illegal value '${text}' of --${option}`);
+  if (!/^\d+$/.test(text)) throw invalid(`illegal value '${text}' of --${option}`);
   return Number(text);
 }
 
-/** Only where addresses are translated can ports be, too. With a mark, every port is balanced, and IPVS keeps what is written. */
+/** Only masquerading can translate ports. For a firewall mark, IPVS keeps the configured port. */
 export function portOf(service: ServiceId, forwarding: Forwarding, port: number): number {
   if (service.protocol === 'fwm') return port;
   return forwarding === 'masq' && port !== 0 ? port : service.port;
@@ -164,8 +164,8 @@ export function portOf(service: ServiceId, forwarding: Forwarding, port: number)
 function readEndpoint(text: string): { readonly address: string; readonly port?: number } {
   const [, six, four, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d+))?$/.exec(text) ?? [];
   const address = canonical(six ?? four ?? text);
-  if (!isIP(address) || Number(port ?? 0) > 65535) throw wrong(`illegal address '${text}'`);
+  if (!isIP(address) || Number(port ?? 0) > 65535) throw invalid(`illegal address '${text}'`);
   return port === undefined ? { address } : { address, port: Number(port) };
 }
 
-const wrong = (message: string): CibError => new CibError('EINVAL', message);
+const invalid = (message: string): CibError => new CibError('EINVAL', message);

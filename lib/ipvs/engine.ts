@@ -1,10 +1,10 @@
 import { type RealServer, type ServiceId, serverKey, serviceKey, type Table, type TableChange } from './table.js';
 
-/** What is known of the connections of a service, or of one of its servers. */
+/** The statistics of a service or real server. */
 export interface Traffic {
-  /** Since it was there. */
+  /** The total since the entry was added. */
   readonly connections: number;
-  /** Now: those that are established, and those that are being made or ended. */
+  /** Current connections: established, and opening or closing. */
   readonly active: number;
   readonly inactive: number;
   readonly inPackets: number;
@@ -13,21 +13,21 @@ export interface Traffic {
   readonly outBytes: number;
 }
 
-/** Names a service, or one of its servers, among what was counted. */
+/** The key of a service or real server in a `TrafficTable`. */
 export const trafficKey = (service: ServiceId, server?: Pick<RealServer, 'address' | 'port'>): string =>
   server === undefined ? serviceKey(service) : `${serviceKey(service)} ${serverKey(server)}`;
 
 /** By `trafficKey`. */
 export type TrafficTable = Readonly<Record<string, Traffic>>;
 
-/** What carries the packets. */
+/** A forwarding engine. */
 export interface Engine {
   readonly name: 'ipvs' | 'nftables';
-  /** @throws CibError if the kernel can't be asked */
+  /** @throws CibError if the table cannot be read */
   read(): Promise<Table>;
   /** @throws CibError if any of them fails; others may have been made */
   apply(changes: readonly TableChange[]): Promise<void>;
-  /** What it does in another way than was asked for; for the log. */
+  /** Warnings about settings that this engine ignores or approximates. */
   remarks(table: Table): readonly string[];
   /** Set the host up for a table, before any of it is written. @throws CibError */
   prepare?(table: Table): void;

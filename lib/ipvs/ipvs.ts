@@ -4,10 +4,9 @@ import { readCommand, writeCommand } from './commands.js';
 import type { Engine } from './engine.js';
 import { changeTable, serverKey, type Table, type TableChange } from './table.js';
 
-/** Milliseconds until the command is given up. */
 const COMMAND_TIMEOUT_MS = 10_000;
 
-/** The kernel's own load balancer, by the command that belongs to it. @param program path of `ipvsadm` */
+/** The IPVS engine. @param program the path of the distribution's `ipvsadm` */
 export function ipvsEngine(program: string, env: Readonly<Record<string, string | undefined>>): Engine {
   const run = async (args: readonly string[], input?: string): Promise<string> => {
     const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;
@@ -30,7 +29,7 @@ export function ipvsEngine(program: string, env: Readonly<Record<string, string 
   };
 }
 
-/** What `ipvsadm -S` leaves out, from a listing of the same servers in the same order. */
+/** Add the thresholds, which `ipvsadm -S` omits, from a listing of the same servers in the same order. */
 function withThresholds(table: Table, listing: string): Table {
   const rows = [...listing.matchAll(/^ +-> (\S+) +(\d+) +(\d+)/gm)];
   return table.map((service) => ({

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 
-/** Looks names up. */
+/** Resolves host and service names. */
 export interface Names {
   address(host: string, family: 4 | 6): Promise<string | undefined>;
   port(service: string): number | undefined;
@@ -9,7 +9,7 @@ export interface Names {
 
 const SERVICES = '/etc/services';
 
-/** Names as this host knows them. */
+/** Uses the system resolver and /etc/services. */
 export const systemNames: Names = {
   async address(host, family) {
     try {

@@ -1,7 +1,6 @@
 /**
- * Where the kernel has no IPVS, its packet filter spreads connections: a chain for each service chooses
- * among the chains of its servers, and these translate addresses. Each carries in a comment what it
- * stands for, from which the table is read back.
+ * Load balancing with nftables, for kernels without IPVS. Each service's chain selects a server's chain, which performs
+ * the NAT. Each chain has its `ipvsadm` options in a comment, from which the table is read back.
  */
 import { isIP } from 'node:net';
 import { CibError } from '../../cib/result/error.js';
@@ -21,14 +20,14 @@ import { readCounters, readTraffic } from './traffic.js';
 
 const TABLE = 'inet ipvs';
 
-/** Connections that go on with the address of this host, so that the answers come back here. */
+/** The conntrack label for connections that are masqueraded, so that replies return through this host. */
 const MASQUERADED = 127;
-/** Connections that nobody can take. */
+/** The conntrack label for connections without an available server. */
 const REFUSED = 126;
 
-type Way = 'in' | 'out';
+type Direction = 'in' | 'out';
 
-/** Whose packets are counted: those of servers, by the address that was called and the one that answers. */
+/** The protocols and families whose packets are counted, by virtual and real address. */
 const COUNTED = [
   ['tcp', 4],
   ['tcp', 6],
@@ -39,7 +38,7 @@ const COUNTED = [
 const connectionOf = (family: 4 | 6): string =>
   `type ipv${family}_addr . inet_service . ipv${family}_addr . inet_service : counter;`;
 
-function countingRule(transport: 'tcp' | 'udp', family: 4 | 6, way: Way): string {
+function countingRule(transport: 'tcp' | 'udp', family: 4 | 6, way: Direction): string {
   const ip = family === 4 ? 'ip' : 'ip6';
   const [direction, server] =
     way === 'in' ? ['original', `${ip} daddr . th dport`] : ['reply', `${ip} saddr . th sport`];
@@ -47,7 +46,7 @@ function countingRule(transport: 'tcp' | 'udp', family: 4 | 6, way: Way): string
   return `    meta l4proto ${transport} ct direction ${direction} counter name ${called} . ${server} map @${way}_${transport}${family}`;
 }
 
-/** What every service needs: the way to its chain, and what becomes of connections afterwards. */
+/** The rules that all services share: dispatch, masquerading, counting and rejection. */
 const BASE = `table ${TABLE} {
   map services4 { type ipv4_addr . inet_proto . inet_service : verdict; }
   map services6 { type ipv6_addr . inet_proto . inet_service : verdict; }
@@ -84,20 +83,20 @@ ${COUNTED.map(([transport, family]) => countingRule(transport, family, 'out')).j
 export interface PacketFilter {
   /** The rules of a table as text; undefined if there is no such table. @throws CibError */
   list(table: string): Promise<string | undefined>;
-  /** Carry out a script whole or not at all. @throws CibError */
+  /** Apply a script atomically. @throws CibError */
   run(script: string): Promise<void>;
-  /** Let the host pass on packets that are for others. */
+  /** Enable IP forwarding. */
   allowForwarding(family: 4 | 6): void;
-  /** The connections that are followed, as `/proc/net/nf_conntrack` lists them. */
+  /** The tracked connections, as `/proc/net/nf_conntrack` lists them. */
   connections(): string;
-  /** Whether an address is one of this host. */
+  /** Whether an address belongs to this host. */
   isLocal(address: string): boolean;
 }
 
 export interface NftablesEngine extends Engine {
   /** @throws CibError */
   traffic(): Promise<TrafficTable>;
-  /** Count anew for these services. @throws CibError */
+  /** Reset the counters of these services. @throws CibError */
   zero(services: Table): Promise<void>;
 }
 
@@ -146,7 +145,7 @@ const serverChain = (service: VirtualServer, { address, port }: RealServer): str
 
 const isServer = (chain: string): boolean => chain.includes('/');
 
-/** The services that changes touch are written anew; what they have counted, and who stays with whom, is kept. */
+/** Rewrite the changed services, preserving their counters and persistence entries. */
 function writeRules(
   before: Table,
   after: Table,
@@ -168,21 +167,21 @@ const chainsOf = (service: VirtualServer): string[] => [
   ...service.servers.map((server) => serverChain(service, server)),
 ];
 
-/** Where packets for a service are looked up, and as what. */
+/** The dispatch map and key of a service, without the closing brace. */
 function elementOf({ protocol, family, address, port }: VirtualServer): string {
   if (protocol === 'fwm') return `${TABLE} marks${family} { ${port}`;
   if (port === 0) return `${TABLE} allports${family} { ${address} . ${protocol}`;
   return `${TABLE} services${family} { ${address} . ${protocol} . ${port}`;
 }
 
-const WAYS: readonly Way[] = ['in', 'out'];
+const DIRECTIONS: readonly Direction[] = ['in', 'out'];
 
-/** The counters of a server's packets, and where they are looked up; with a mark there is no address to look up. */
+/** A server's packet counters and their map elements. A firewall mark has no address to key them by. */
 function countersOf(service: VirtualServer, server: RealServer): { name: string; element: string }[] {
   const { protocol, family, address, port } = service;
   if (protocol !== 'tcp' && protocol !== 'udp') return [];
   const connection = `${address} . ${port} . ${server.address} . ${server.port}`;
-  return WAYS.map((way) => ({
+  return DIRECTIONS.map((way) => ({
     name: `${serverChain(service, server)}/${way}`,
     element: `${TABLE} ${way}_${protocol}${family} { ${connection}`,
   }));
@@ -213,7 +212,7 @@ function serviceRules(service: VirtualServer, isLocal: PacketFilter['isLocal']):
     `add chain ${TABLE} ${name}`,
     `flush chain ${TABLE} ${name}`,
     `add counter ${TABLE} ${name}`,
-    // The clients that stay with it; with a size, the kernel would set memory aside for all of them at once
+    // The server's persistent clients. With a size, the kernel would preallocate the whole set
     ...(isServer(name) ? [`add set ${TABLE} ${name} { type ${address}; flags dynamic,timeout; }`] : []),
   ]);
   const command = writeCommand({ kind: 'add-service', service }).join(' ');
@@ -234,13 +233,13 @@ function serviceRules(service: VirtualServer, isLocal: PacketFilter['isLocal']):
   ];
 }
 
-/** What of a client's address counts when it comes again. */
+/** The expression that identifies a client for persistence. */
 function clientOf({ family, netmask }: VirtualServer): string {
   if (family === 4) return netmask === undefined ? 'ip saddr' : `ip saddr & ${netmask}`;
   return netmask === undefined ? 'ip6 saddr' : `ip6 saddr & ${maskOf(Number(netmask))}`;
 }
 
-/** The IPv6 address whose first bits are set. */
+/** The IPv6 netmask for a prefix length. */
 const maskOf = (length: number): string =>
   Array.from({ length: 8 }, (_, i) => {
     const bits = Math.min(Math.max(length - i * 16, 0), 16);
@@ -255,7 +254,7 @@ function serverRules(service: VirtualServer, server: RealServer, isLocal: Packet
     rules.push(`${rule} update @${chain} { ${clientOf(service)} timeout ${service.persistent}s }`);
   const port = service.protocol === 'fwm' && server.forwarding !== 'masq' ? 0 : server.port;
   const transport = 'meta l4proto { tcp, udp, sctp }';
-  // As with IPVS, this host takes packets as they are: for the virtual address
+  // As with IPVS, a local server receives packets with the virtual address unchanged
   if (isLocal(server.address))
     return [
       ...rules,
@@ -267,12 +266,12 @@ function serverRules(service: VirtualServer, server: RealServer, isLocal: Packet
   return [...rules, `${rule} ${port === 0 ? '' : `${transport} `}dnat ${family} to ${target}`];
 }
 
-/** Schedulers that send a client, or those who want an address, always to the same server. */
+/** Schedulers that hash the source or destination address. */
 const HASHED: Readonly<Record<string, 'saddr' | 'daddr'>> = { sh: 'saddr', mh: 'saddr', dh: 'daddr' };
-/** So many connections in a row may go to one server; where weights ask for more, lots are drawn. */
-const LONGEST_TURN = 10;
+/** If the weights would give one server more consecutive connections than this, selection is random. */
+const MAX_CONSECUTIVE = 10;
 
-/** The end of a service's chain: one of the servers that take new connections. */
+/** The last rule of a service's chain, which selects a server with a positive weight. */
 function choiceOf(service: VirtualServer): string {
   const { scheduler, family } = service;
   const ready = service.servers.filter(({ weight }) => weight > 0);
@@ -292,14 +291,14 @@ function choiceOf(service: VirtualServer): string {
   if (ranges.length === 1) return `goto ${serverChain(service, chosen[0] as RealServer)}`;
   const hashed = HASHED[scheduler];
   const map = `vmap { ${ranges.join(', ')} }`;
-  // Without a seed, each director would send a client elsewhere
+  // A fixed seed makes all directors send a client to the same server
   if (hashed) return `jhash ${family === 6 ? 'ip6' : 'ip'} ${hashed} mod ${from} seed 1 ${map}`;
-  return `numgen ${Math.max(...parts) > LONGEST_TURN ? 'random' : 'inc'} mod ${from} ${map}`;
+  return `numgen ${Math.max(...parts) > MAX_CONSECUTIVE ? 'random' : 'inc'} mod ${from} ${map}`;
 }
 
 const commonDivisor = (a: number, b: number): number => (b === 0 ? a : commonDivisor(b, a % b));
 
-/** The table that rules stand for, as `nft list table` shows them. */
+/** Reconstruct the table from the output of `nft list table`. */
 export function readRules(text: string): Table {
   const services = new Map<string, VirtualServer>();
   const servers: [string, readonly string[]][] = [];
@@ -324,14 +323,14 @@ export function readRules(text: string): Table {
   return [...services.values()];
 }
 
-/** Schedulers that are carried out as they are meant. */
-const FAITHFUL: ReadonlySet<string> = new Set(['rr', 'wrr', 'fo', ...Object.keys(HASHED)]);
+/** Other schedulers fall back to wrr. */
+const SUPPORTED_SCHEDULERS: ReadonlySet<string> = new Set(['rr', 'wrr', 'fo', ...Object.keys(HASHED)]);
 
 function remarksOn(service: VirtualServer, isLocal: PacketFilter['isLocal']): string[] {
   const name = serviceName(service);
   const { scheduler, servers } = service;
   const remarks: string[] = [];
-  if (!FAITHFUL.has(scheduler))
+  if (!SUPPORTED_SCHEDULERS.has(scheduler))
     remarks.push(`${name}: without IPVS, scheduler ${scheduler} falls back to weighted round robin (wrr)`);
   if (servers.some(({ address, forwarding }) => forwarding !== 'masq' && !isLocal(address)))
     remarks.push(`${name}: without IPVS, real servers see this host as the source address instead of the client`);

@@ -7,23 +7,22 @@ import type { Engine } from './engine.js';
 import { ipvsEngine } from './ipvs.js';
 import { type NftablesEngine, nftablesEngine, type PacketFilter } from './nftables.js';
 
-/** Milliseconds until a command is given up. */
 const COMMAND_TIMEOUT_MS = 10_000;
 const FORWARDING = { 4: '/proc/sys/net/ipv4/ip_forward', 6: '/proc/sys/net/ipv6/conf/all/forwarding' } as const;
 const CONNECTIONS = '/proc/net/nf_conntrack';
-const ADMINISTRATION = ['/sbin', '/usr/sbin'];
+const SBIN_DIRECTORIES = ['/sbin', '/usr/sbin'];
 
-/** The programs of a name, in the order of the path. */
+/** All programs with this name, in search order. */
 const findPrograms = (name: string, env: Environment): string[] =>
-  [...(env['PATH'] ?? '').split(':'), ...ADMINISTRATION]
+  [...(env['PATH'] ?? '').split(':'), ...SBIN_DIRECTORIES]
     .filter(Boolean)
-    .map((folder) => `${folder}/${name}`)
+    .map((directory) => `${directory}/${name}`)
     .filter((file) => existsSync(file));
 
-/** Our own `ipvsadm`, be it a link, a copy or a script, answers this variable with this status and does not search on. */
+/** With this variable set, our own `ipvsadm` exits with this status, which identifies it even behind a wrapper. */
 export const PROBE = { variable: 'METRONOME_IPVS_PROBE', status: 69 } as const;
 
-/** The command of IPVS, if it is installed and this kernel has any. */
+/** The path of the distribution's `ipvsadm`, if it is installed and the kernel supports IPVS. */
 export async function findIpvs(env: Environment): Promise<string | undefined> {
   const options = { env: { ...env, [PROBE.variable]: '1' }, timeout: COMMAND_TIMEOUT_MS };
   for (const program of findPrograms('ipvsadm', env)) {
@@ -34,7 +33,7 @@ export async function findIpvs(env: Environment): Promise<string | undefined> {
   return undefined;
 }
 
-/** @throws CibError if the host lacks the command */
+/** @throws CibError if `nft` is not installed */
 export function openNftables(env: Environment): NftablesEngine {
   const [nft] = findPrograms('nft', env);
   if (nft !== undefined) return nftablesEngine(packetFilter(nft, env));
@@ -42,7 +41,7 @@ export function openNftables(env: Environment): NftablesEngine {
   throw new CibError('EPROTONOSUPPORT', message);
 }
 
-/** IPVS where there is any, nftables otherwise. @throws CibError if the host lacks the commands of both */
+/** Open IPVS if available, otherwise nftables. @throws CibError if neither is available */
 export async function openEngine(env: Environment): Promise<Engine> {
   const ipvs = await findIpvs(env);
   return ipvs === undefined ? openNftables(env) : ipvsEngine(ipvs, env);
@@ -53,7 +52,7 @@ function packetFilter(nft: string, env: Environment): PacketFilter {
     startProgram(nft, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;
   return {
     async list(table) {
-      // Without the clients in the sets, who may be many thousands
+      // --terse omits the set elements, which may be thousands of clients
       const end = await run(['--terse', 'list', 'table', ...table.split(' ')]);
       if (end.kind === 'exited' && end.status === 0) return end.stdout;
       if (/No such file or directory/.test(end.stderr)) return undefined;
@@ -66,7 +65,7 @@ function packetFilter(nft: string, env: Environment): PacketFilter {
     allowForwarding(family) {
       const file = FORWARDING[family];
       try {
-        // Written only if need be: it resets other settings of the interfaces
+        // Write only if necessary: it resets other interface settings
         if (readFileSync(file, 'utf8').trim() === '0') writeFileSync(file, '1');
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
@@ -77,7 +76,7 @@ function packetFilter(nft: string, env: Environment): PacketFilter {
       try {
         return readFileSync(CONNECTIONS, 'utf8');
       } catch {
-        // Not every kernel shows them.
+        // Not every kernel has this file.
         return '';
       }
     },

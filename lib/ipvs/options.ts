@@ -1,6 +1,6 @@
 import { flag, optional, value } from '../os/arguments/option.js';
 
-/** The options of `ipvsadm` that say a change of the table: on its command line, and in what it saves and restores. */
+/** The `ipvsadm` options that describe a table change, on the command line and in saved tables. */
 export const CHANGE_OPTIONS = {
   'add-service': flag('Add a virtual service', { short: 'A' }),
   'edit-service': flag('Edit a virtual service', { short: 'E' }),

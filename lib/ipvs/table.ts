@@ -1,22 +1,21 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import { CibError } from '../../cib/result/error.js';
 
-/** How packets reach a real server: routed as they are, with its address in place of the virtual one, in a tunnel. */
+/** The forwarding method: direct routing, NAT or tunnelling. */
 export type Forwarding = 'gate' | 'masq' | 'ipip';
 
-/** One of the servers that connections are spread over. */
 export interface RealServer {
   readonly address: string;
   readonly port: number;
   readonly forwarding: Forwarding;
-  /** Its share of new connections; with 0 it keeps those it has. */
+  /** Its share of new connections. With 0, it only keeps existing ones. */
   readonly weight: number;
-  /** Connections above which it gets no more, and below which it does again; 0 for no limit. */
+  /** Connection thresholds at which scheduling stops and resumes; 0 for no limit. */
   readonly upper: number;
   readonly lower: number;
 }
 
-/** What is balanced: an address and port, or packets that a firewall has marked. */
+/** Identifies a virtual service by address and port, or by firewall mark. */
 export interface ServiceId {
   readonly protocol: 'tcp' | 'udp' | 'sctp' | 'fwm';
   readonly family: 4 | 6;
@@ -28,21 +27,21 @@ export interface ServiceId {
 
 export interface VirtualServer extends ServiceId {
   readonly scheduler: string;
-  /** Seconds for which a client stays with a server. */
+  /** The persistence timeout, in seconds. */
   readonly persistent?: number;
-  /** Clients are told apart by this part of their address: a dotted quad, or the length of a prefix. */
+  /** Groups clients for persistence: a dotted quad, or a prefix length. */
   readonly netmask?: string;
   /** Flags of the scheduler, as `ipvsadm -b` takes them. */
   readonly flags?: string;
-  /** Every datagram is balanced by itself. */
+  /** Schedule each datagram separately. */
   readonly onePacket?: boolean;
   readonly servers: readonly RealServer[];
 }
 
-/** All that is balanced by a host: what the kernel holds, or what it should. */
+/** A host's virtual server table, actual or desired. */
 export type Table = readonly VirtualServer[];
 
-/** The smallest steps from one table to another; a service comes and goes with its servers. */
+/** One table operation. Deleting a service also deletes its servers. */
 export type TableChange =
   | { readonly kind: 'add-service' | 'edit-service'; readonly service: VirtualServer }
   | { readonly kind: 'delete-service'; readonly service: ServiceId }
@@ -53,21 +52,21 @@ export type TableChange =
       readonly server: Pick<RealServer, 'address' | 'port'>;
     };
 
-/** Address and port as people write them: IPv6 addresses in brackets. */
+/** Format ADDRESS:PORT, with an IPv6 address in brackets. */
 export const endpoint = (address: string, port: number): string =>
   `${address.includes(':') ? `[${address}]` : address}:${port}`;
 
-/** Of the many ways to write an IPv6 address, the one in which the kernel gives it back (RFC 5952). */
+/** Normalise an IPv6 address to the form that the kernel reports (RFC 5952). */
 export const canonical = (address: string): string =>
   isIPv6(address) && !address.includes('%') ? new URL(`http://[${address}]`).hostname.slice(1, -1) : address;
 
-/** Those of Linux, as ipvsadm(8) describes them. */
+/** The Linux schedulers; see ipvsadm(8). */
 export const SCHEDULERS: readonly string[] = 'rr wrr lc wlc lblc lblcr dh sh sed nq fo ovf mh twos'.split(' ');
 
-/** Netmasks that leave all of an address, and so are none. */
+/** Whether a netmask covers the whole address, and so has no effect. */
 export const isWholeMask = (netmask: string): boolean => netmask === '255.255.255.255' || netmask === '128';
 
-/** What a service is called in logs: its address, or its mark. */
+/** A service's name in logs: its address and port, or its mark. */
 export const serviceName = ({ protocol, address, port }: ServiceId): string =>
   protocol === 'fwm' ? String(port) : endpoint(address, port);
 
@@ -98,7 +97,7 @@ export function validateServer({ weight, lower, upper }: Pick<RealServer, 'weigh
 const SETTINGS = ['scheduler', 'persistent', 'netmask', 'flags', 'onePacket'] as const;
 const SERVER_SETTINGS = ['forwarding', 'weight', 'upper', 'lower'] as const;
 
-/** What leads from one table to another. */
+/** The operations that turn one table into another. */
 export function changesBetween(from: Table, to: Table): TableChange[] {
   const before = new Map(from.map((service) => [serviceKey(service), service]));
   const kept = new Set(to.map(serviceKey));
@@ -115,7 +114,7 @@ function serviceChanges(from: VirtualServer | undefined, to: VirtualServer): Tab
   const changes: TableChange[] = [];
   if (!from) changes.push({ kind: 'add-service', service: { ...to, servers: [] } });
   else if (SETTINGS.some((name) => from[name] !== to[name])) changes.push({ kind: 'edit-service', service: to });
-  // Who comes goes first, so that there is somebody at every moment
+  // Add before deleting, so that the service always has a server
   for (const server of to.servers) {
     const old = servers.get(serverKey(server));
     if (!old) changes.push({ kind: 'add-server', service: to, server });

@@ -1,4 +1,4 @@
-/** What the rules of nftables and the kernel's list of connections tell about traffic. */
+/** Derives traffic statistics from nftables counters and the conntrack table. */
 
 import { type Traffic, type TrafficTable, trafficKey } from './engine.js';
 import { canonical, type Table } from './table.js';
@@ -21,7 +21,7 @@ interface Connections {
   inactive: number;
 }
 
-/** How many connections there are, by the address that was called and the one that answers: `TO FROM`. */
+/** Count connections by virtual address and port, then real address and port. */
 function countConnections(list: string): ReadonlyMap<string, Connections> {
   const counts = new Map<string, Connections>();
   for (const line of list.split('\n')) {
@@ -39,7 +39,7 @@ function countConnections(list: string): ReadonlyMap<string, Connections> {
 
 const NONE = { packets: 0, bytes: 0 } as const;
 
-/** @param names of the counters of a service or server */
+/** @param names returns the counter name of a service or server */
 export function readTraffic(
   table: Table,
   counters: ReadonlyMap<string, Counter>,
@@ -53,7 +53,7 @@ export function readTraffic(
     const servers = service.servers.map((server): Traffic => {
       const name = names(service, server);
       const [into, out] = [counters.get(`${name}/in`) ?? NONE, counters.get(`${name}/out`) ?? NONE];
-      // Who is served by this host itself is answered by the address that was called
+      // A local server replies from the virtual address
       const from = isLocal(server.address) ? service : server;
       const now = connections.get([service.address, service.port, from.address, from.port].join(' '));
       const seen: Traffic = {

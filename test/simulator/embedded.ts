@@ -104,7 +104,7 @@ export class EmbeddedCluster {
           engine?.host.after(0, () => engine.running.post({ kind: 'packet', packet: effect.packet }));
         });
     } else if (effect.kind === 'stopped') this.stop(id);
-    else if (effect.kind !== 'log' && effect.kind !== 'reload') hub.tell(effect);
+    else if (effect.kind !== 'log' && effect.kind !== 'reload') hub.publish(effect);
   }
 }
 

@@ -53,7 +53,7 @@ if (inNamespace(['corosync'])) {
     await nodes.signal(1, 'SIGCONT');
     t.equal((await listed).length, 3);
   });
-  t.test('where there is none, that is said', async (t) => {
+  t.test('a missing Corosync is reported', async (t) => {
     await t.rejects(openCorosync(systemClock), { code: 'ENOTCONN' });
   });
 }

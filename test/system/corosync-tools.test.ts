@@ -43,7 +43,7 @@ async function waitForCorosync(): Promise<void> {
 }
 
 if (inNamespace(['corosync', 'corosync-quorumtool']))
-  t.test('our tools say of a real Corosync what its own say', async (t) => {
+  t.test('our tools match upstream on a real Corosync', async (t) => {
     const corosync = startCorosync(t.testdir());
     t.teardown(() => corosync.kill('SIGKILL'));
     await waitForCorosync();

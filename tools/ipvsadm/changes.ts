@@ -1,4 +1,4 @@
-/** Changes of the table as people type them: with names for hosts and ports, and perhaps wrong. */
+/** Parses and validates table changes from user input, which may contain host and service names. */
 import { CibError } from '../../cib/result/error.js';
 import { changeOf, readOptions } from '../../lib/ipvs/commands.js';
 import { systemNames } from '../../lib/ipvs/names.js';
@@ -7,7 +7,7 @@ import { Args } from '../../lib/os/arguments/parse.js';
 
 const ENDPOINTS: ReadonlySet<string> = new Set(['tcp-service', 'udp-service', 'sctp-service', 'real-server']);
 
-/** The same options with numbers in the place of the names that this host knows. */
+/** Replace host and service names with addresses and port numbers. */
 export async function resolved({ given, positional }: Args): Promise<Args> {
   const options = given.map(async ({ name, value }) => {
     const [, host, port] = /^(\[.*\]|[^:]+)(?::([\w-]+))?$/.exec(value ?? '') ?? [];
@@ -27,7 +27,7 @@ export async function readChange(args: Args): Promise<TableChange> {
   return change;
 }
 
-/** A command in each line. @throws CibError `EINVAL` with the line at fault */
+/** Parse one command per line. @throws CibError `EINVAL` with the line number */
 export async function readChanges(text: string): Promise<TableChange[]> {
   const changes: TableChange[] = [];
   for (const [index, line] of text.split('\n').entries()) {

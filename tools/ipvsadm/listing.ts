@@ -11,7 +11,7 @@ export interface Listing {
   readonly view: View;
   /** Large numbers are not shortened. */
   readonly exact?: boolean;
-  /** One service was asked for. */
+  /** Whether a single service was requested. */
   readonly single?: boolean;
 }
 
@@ -20,7 +20,7 @@ const NOTHING: Traffic = {
   ...{ inPackets: 0, outPackets: 0, inBytes: 0, outBytes: 0 },
 };
 
-/** What has been added to each number from one time to another. */
+/** The increase of each counter between two samples. */
 export function differences(from: TrafficTable, to: TrafficTable): TrafficTable {
   const since = (key: string, now: Traffic): Traffic => {
     const before = from[key] ?? NOTHING;
@@ -102,7 +102,7 @@ const counts = (traffic: Traffic, exact: boolean): string =>
     .map((amount) => ` ${exact ? amount : shortened(amount)}`.padStart(9))
     .join('');
 
-/** Thousands, millions and so on, once it takes more than eight digits. */
+/** Abbreviate a number of more than eight digits with K, M, G or T. */
 function shortened(amount: number): string {
   const power = [1e8, 1e9, 1e11, 1e14].filter((limit) => amount >= limit).length;
   return `${Math.floor(amount / 1000 ** power)}${['', 'K', 'M', 'G', 'T'][power]}`;

@@ -16,11 +16,11 @@ import { differences, elementOf, type Listing, sorted, textOf } from './listing.
 
 const SECOND = 1000;
 
-/** Exit statuses of the command of IPVS. */
+/** The exit statuses of upstream's ipvsadm. */
 const STATUS = { absent: 1, misused: 2, refused: 255 } as const;
 
 const group = 'ipvs';
-/** Rules of nftables have nothing like these. */
+/** Options without an nftables equivalent. */
 const IPVS_ONLY = {
   connection: flag('With --list: the connections', { short: 'c', group }),
   'persistent-conn': flag('With --list: persistent connection counts', { group }),
@@ -83,7 +83,7 @@ export const ipvsadm = command({
       const table = select(await ipvsEngine(ipvs, env).read(), serviceOf(await resolved(args)));
       return { value: { table, traffic: {}, view: 'connections' } };
     }
-    // The command that belongs to IPVS knows best
+    // Delegate to the distribution's ipvsadm
     return { exit: spawnSync(ipvs, argv, { env, stdio: 'inherit' }).status ?? 'ERROR' };
   },
   render: { text: textOf, xml: ({ table }) => table.map(elementOf) },
@@ -101,7 +101,7 @@ async function withNftables(engine: NftablesEngine, args: Args, context: Context
   return {};
 }
 
-/** What is done with the service that is named, or else with all. */
+/** Zero, save or list the selected service, or all services. */
 async function withServices(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
   const named = serviceOf(await resolved(args));
   const table = select(sorted(await engine.read()), named);

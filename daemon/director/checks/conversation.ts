@@ -1,8 +1,8 @@
 import { connect, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 
-/** Bytes that are held until they are read: a server that talks without end must not fill the memory. */
-const MOST_UNREAD = 16 * 1024 * 1024;
+/** Limits the buffer, so that a server that sends endlessly cannot exhaust memory. */
+const MAX_UNREAD_BYTES = 16 * 1024 * 1024;
 
 interface Server {
   readonly address: string;
@@ -11,7 +11,7 @@ interface Server {
 
 /** @param signal destroys the socket @throws if the connection fails */
 export async function openSocket({ address, port }: Server, signal: AbortSignal, secure: boolean): Promise<Socket> {
-  // Who is asked is known by its address: there is no name that a certificate could vouch for
+  // Real servers are identified by address, so there is no name to verify a certificate against
   const socket = secure
     ? connectSecurely({ host: address, port, rejectUnauthorized: false })
     : connect({ host: address, port });
@@ -25,7 +25,7 @@ export async function openSocket({ address, port }: Server, signal: AbortSignal,
   return socket;
 }
 
-/** An end to which one writes, and from which one reads lines or bytes as they are asked for. */
+/** A TCP connection with buffered reads of lines or bytes. */
 export class Conversation {
   private received = Buffer.alloc(0);
   private ended = false;
@@ -35,7 +35,7 @@ export class Conversation {
   private constructor(private readonly socket: Socket) {
     socket.on('data', (chunk: Buffer) => {
       this.received = Buffer.concat([this.received, chunk]);
-      if (this.received.length > MOST_UNREAD) socket.destroy(new Error('response too long'));
+      if (this.received.length > MAX_UNREAD_BYTES) socket.destroy(new Error('response too long'));
       this.wake();
     });
     socket.on('close', () => {
@@ -52,7 +52,7 @@ export class Conversation {
     });
   }
 
-  /** @param signal ends it @throws if nobody answers */
+  /** @param signal closes the connection @throws if the connection fails */
   static async open(server: Server, signal: AbortSignal, secure = false): Promise<Conversation> {
     return new Conversation(await openSocket(server, signal, secure));
   }
@@ -65,7 +65,7 @@ export class Conversation {
     this.socket.write(data);
   }
 
-  /** Say that nothing more will be sent. */
+  /** Close the sending side. */
   finish(): void {
     this.socket.end();
   }
@@ -74,7 +74,7 @@ export class Conversation {
     this.socket.destroy();
   }
 
-  /** The next line, without its end; undefined if there is none. */
+  /** The next line without its terminator; undefined at the end of the stream. */
   async line(): Promise<string | undefined> {
     let end = this.received.indexOf('\n');
     while (end < 0 && (await this.more())) end = this.received.indexOf('\n');
@@ -83,14 +83,14 @@ export class Conversation {
     return line.toString().replace(/\r?\n$/, '');
   }
 
-  /** So many bytes. @throws if the other side ends before */
+  /** @throws if the connection closes before `length` bytes have arrived */
   async bytes(length: number): Promise<Buffer> {
     while (this.received.length < length)
       if (!(await this.more())) throw new Error('connection closed during the response');
     return this.take(length);
   }
 
-  /** The next line, which must begin like this. @throws with the line if it does not */
+  /** Read a line that must match a pattern. @throws with the line if it does not */
   async expect(begin: RegExp): Promise<string> {
     const line = await this.line();
     if (line === undefined) throw new Error('connection closed without a response');
@@ -104,7 +104,7 @@ export class Conversation {
     return taken;
   }
 
-  /** Wait for more. @returns whether there was any */
+  /** Wait for more data. @returns false at the end of the stream */
   private async more(): Promise<boolean> {
     const before = this.received.length;
     while (this.received.length === before) {

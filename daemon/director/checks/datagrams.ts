@@ -1,4 +1,4 @@
-/** Checks of services that answer a datagram with a datagram. */
+/** Health checks over UDP. */
 import { createHash, randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { isIP } from 'node:net';
@@ -6,7 +6,7 @@ import { type Check, payloadOf } from '../configuration/check.js';
 import { patternOf } from '../configuration/pattern.js';
 import { sipRequest } from './lines.js';
 
-/** Send one, and take the first that comes back. */
+/** Send one datagram and return the first response. */
 export async function exchange(
   { address, port }: Check,
   make: (from: { readonly address: string; readonly port: number }) => Buffer,
@@ -27,7 +27,7 @@ export async function exchange(
   }
 }
 
-export async function askSip(check: Check, signal: AbortSignal): Promise<string> {
+export async function checkSip(check: Check, signal: AbortSignal): Promise<string> {
   const answer = await exchange(check, (from) => Buffer.from(sipRequest(check, 'UDP', from)), signal);
   const [status = ''] = answer.toString().split('\r\n');
   if (!/^SIP\/2\.0 200/.test(status)) throw new Error(status);
@@ -38,7 +38,7 @@ const [ACCESS_REQUEST, ACCESS_ACCEPT] = [1, 2];
 const [USER_NAME, USER_PASSWORD] = [1, 2];
 
 /** Log in by RADIUS (RFC 2865). */
-export async function askRadius(check: Check, signal: AbortSignal): Promise<string> {
+export async function checkRadius(check: Check, signal: AbortSignal): Promise<string> {
   const { secret, login, password } = check;
   const authenticator = randomBytes(16);
   const md5 = (...parts: (string | Buffer)[]) =>
@@ -61,8 +61,8 @@ export async function askRadius(check: Check, signal: AbortSignal): Promise<stri
   return 'Success';
 }
 
-/** Send the request as it is, and look into the answer. */
-export async function askPlainly(check: Check, signal: AbortSignal): Promise<string> {
+/** Send `request` and match the response against `receive`. */
+export async function checkUdp(check: Check, signal: AbortSignal): Promise<string> {
   const answer = await exchange(check, () => Buffer.from(payloadOf(check)), signal);
   if (!patternOf(check.receive).test(answer.toString())) throw new Error('Response mismatch');
   return 'Success';

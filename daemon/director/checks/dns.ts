@@ -1,4 +1,4 @@
-/** DNS (RFC 1035), as much of it as looks one name up. The runtime's resolver cannot be told to use TCP. */
+/** A minimal DNS client (RFC 1035). The runtime's resolver cannot be forced to use TCP. */
 import { randomBytes } from 'node:crypto';
 import { isIPv4, isIPv6 } from 'node:net';
 import type { Check } from '../configuration/check.js';
@@ -11,11 +11,11 @@ const INTERNET = 1;
 const HEADER_LENGTH = 12;
 /** The header after its id: recursion is desired, and there is one question. */
 const ONE_QUESTION = [1, 0, 0, 1, 0, 0, 0, 0, 0, 0];
-/** A length from here on says where else in the message a name goes on. */
+/** A length byte of at least this value starts a compression pointer. */
 const COMPRESSED = 0xc0;
 
-/** Ask for the addresses of a name, or the names of an address. @throws unless one of them matches */
-export async function askDns(check: Check, signal: AbortSignal): Promise<string> {
+/** Query the A records of a name, or the PTR records of an address. @throws unless one of them matches */
+export async function checkDns(check: Check, signal: AbortSignal): Promise<string> {
   const query = writeQuery(check.request.replace(/^\//, ''));
   const answer = await (check.transport === 'udp'
     ? exchange(check, () => query, signal)
@@ -26,25 +26,23 @@ export async function askDns(check: Check, signal: AbortSignal): Promise<string>
 }
 
 async function overTcp(check: Check, query: Buffer, signal: AbortSignal): Promise<Buffer> {
-  const talk = await Conversation.open(check, signal);
+  const connection = await Conversation.open(check, signal);
   try {
-    talk.send(Buffer.from([query.length >> 8, query.length & 255, ...query]));
-    return await talk.bytes((await talk.bytes(2)).readUInt16BE());
+    connection.send(Buffer.from([query.length >> 8, query.length & 255, ...query]));
+    return await connection.bytes((await connection.bytes(2)).readUInt16BE());
   } finally {
-    talk.close();
+    connection.close();
   }
 }
 
-function writeQuery(asked: string): Buffer {
-  const reverse = reverseLabels(asked);
-  const labels = (reverse ?? asked.split('.'))
-    .filter(Boolean)
-    .flatMap((label) => [label.length, ...Buffer.from(label)]);
+function writeQuery(name: string): Buffer {
+  const reverse = reverseLabels(name);
+  const labels = (reverse ?? name.split('.')).filter(Boolean).flatMap((label) => [label.length, ...Buffer.from(label)]);
   const type = reverse ? TYPE.pointer : TYPE.address;
   return Buffer.from([...randomBytes(2), ...ONE_QUESTION, ...labels, 0, 0, type, 0, INTERNET]);
 }
 
-/** The name under which an address is found; undefined if it is none. */
+/** The labels for a reverse lookup; undefined unless the argument is an IP address. */
 function reverseLabels(address: string): string[] | undefined {
   if (isIPv4(address)) return [...address.split('.').reverse(), 'in-addr', 'arpa'];
   if (!isIPv6(address)) return undefined;
@@ -54,7 +52,7 @@ function reverseLabels(address: string): string[] | undefined {
   return [...[...head, ...tail.padStart(32 - head.length, '0')].reverse(), 'ip6', 'arpa'];
 }
 
-/** Addresses and names. @throws RangeError if the message is cut short */
+/** The data of the A and PTR records. @throws RangeError if the message is truncated */
 function readAnswers(message: Buffer): string[] {
   const found: string[] = [];
   // The question ends with its type and class; a record has those, a lifetime and a length before its data
@@ -75,7 +73,7 @@ function readName(message: Buffer, start: number): { labels: string[]; end: numb
     const length = message.readUInt8(at);
     if (length === 0) return { labels, end: at + 1 };
     if (length >= COMPRESSED) {
-      // Only what came before can be meant, so there are no circles
+      // A pointer may only refer backwards, which rules out loops
       const rest = readName(message.subarray(0, start), message.readUInt16BE(at) - (COMPRESSED << 8));
       return { labels: [...labels, ...rest.labels], end: at + 2 };
     }

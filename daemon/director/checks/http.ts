@@ -5,22 +5,22 @@ import { endpoint } from '../../../lib/ipvs/table.js';
 import type { Check } from '../configuration/check.js';
 import { patternOf } from '../configuration/pattern.js';
 
-/** Bytes of an answer that are searched. */
-const LONGEST = 1024 * 1024;
-const MOST_REDIRECTIONS = 7;
-/** A pattern that begins like a status line is meant for that, as guides have it. */
-const MEANS_STATUS = /^\^?HTTP\\?\//;
+/** Only this much of a body is matched. */
+const MAX_BODY_BYTES = 1024 * 1024;
+const MAX_REDIRECTS = 7;
+/** A pattern that starts with `HTTP/` is matched against the status line, as many guides assume. */
+const STATUS_LINE_PATTERN = /^\^?HTTP\\?\//;
 
-/** Ask for a page. @throws if it does not come, or is not what it should be */
+/** @throws if the request fails or the response does not match */
 export async function checkHttp(check: Check, signal: AbortSignal): Promise<string> {
   const scheme = check.service === 'https' ? 'https' : 'http';
   const path = check.request.replace(/^\/+/, '');
-  const isWhole = /^https?:\/\//.test(path);
-  let url = new URL(isWhole ? path : `${scheme}://${endpoint(check.address, check.port)}/${path}`);
+  const isAbsolute = /^https?:\/\//.test(path);
+  let url = new URL(isAbsolute ? path : `${scheme}://${endpoint(check.address, check.port)}/${path}`);
   const pattern = patternOf(check.receive);
-  const isStatus = MEANS_STATUS.test(check.receive);
-  for (let step = 0; step <= MOST_REDIRECTIONS; step++) {
-    const answer = await ask(url, check, signal);
+  const isStatus = STATUS_LINE_PATTERN.test(check.receive);
+  for (let step = 0; step <= MAX_REDIRECTS; step++) {
+    const answer = await sendRequest(url, check, signal);
     const status = `HTTP/${answer.httpVersion} ${answer.statusCode} ${answer.statusMessage}`;
     if (isStatus) {
       answer.destroy();
@@ -42,7 +42,7 @@ export async function checkHttp(check: Check, signal: AbortSignal): Promise<stri
   throw new Error('too many redirects');
 }
 
-function ask(url: URL, check: Check, signal: AbortSignal): Promise<IncomingMessage> {
+function sendRequest(url: URL, check: Check, signal: AbortSignal): Promise<IncomingMessage> {
   const isProxy = check.service === 'http_proxy';
   const options: RequestOptions & { rejectUnauthorized: boolean } = {
     host: isProxy ? check.address : url.hostname.replace(/^\[(.*)\]$/, '$1'),
@@ -50,7 +50,7 @@ function ask(url: URL, check: Check, signal: AbortSignal): Promise<IncomingMessa
     path: isProxy ? url.href : `${url.pathname}${url.search}`,
     method: check.method,
     headers: { Host: isProxy ? url.host : (check.virtualHost ?? url.hostname), Connection: 'close' },
-    // Each check must find out whether connections are taken
+    // No connection reuse: each check must prove that the server accepts connections
     agent: false,
     signal,
     rejectUnauthorized: false,
@@ -73,7 +73,7 @@ function readBody(response: IncomingMessage): Promise<string> {
   response.on('data', (chunk: Buffer) => {
     chunks.push(chunk);
     length += chunk.length;
-    if (length > LONGEST) response.destroy();
+    if (length > MAX_BODY_BYTES) response.destroy();
   });
   return new Promise((resolve) => finished(response, () => resolve(Buffer.concat(chunks).toString())));
 }

@@ -1,16 +1,16 @@
 import type { Check } from '../configuration/check.js';
 import type { CheckResult } from '../core.js';
 import { Conversation } from './conversation.js';
-import { askPlainly, askRadius, askSip } from './datagrams.js';
-import { askDns } from './dns.js';
+import { checkRadius, checkSip, checkUdp } from './datagrams.js';
+import { checkDns } from './dns.js';
 import { checkHttp } from './http.js';
-import { talkOf } from './lines.js';
+import { lineCheckFor } from './lines.js';
 import { checkLogin, LOGINS } from './logins.js';
 import { checkExternal, ping } from './program.js';
 
 /**
- * Find out whether a server works. Each check has its own limit of time, and none waits for another.
- * @param negotiate speak with it; otherwise it is enough that it takes a connection
+ * Run one health check. Checks run concurrently, each with its own timeout.
+ * @param negotiate use the service's protocol; otherwise a successful connection is enough
  */
 export async function runCheck(
   check: Check,
@@ -18,21 +18,21 @@ export async function runCheck(
   env: Readonly<Record<string, string | undefined>>,
 ): Promise<CheckResult> {
   try {
-    return { up: true, text: await answerOf(check, negotiate, env) };
+    return { up: true, text: await performCheck(check, negotiate, env) };
   } catch (error) {
     return { up: false, text: error instanceof Error ? error.message : String(error) };
   }
 }
 
-async function answerOf(
+async function performCheck(
   check: Check,
   negotiate: boolean,
   env: Readonly<Record<string, string | undefined>>,
 ): Promise<string> {
   if (check.type === 'on') return 'Success';
   if (check.type === 'external' || check.type === 'external-perl') return checkExternal(check, env);
-  const isMute = check.transport === 'udp' && !negotiate;
-  if (check.type === 'ping' || isMute) return ping(check, env);
+  const isConnectionless = check.transport === 'udp' && !negotiate;
+  if (check.type === 'ping' || isConnectionless) return ping(check, env);
   const limit = new AbortController();
   const timer = setTimeout(() => limit.abort(), negotiate ? check.negotiateTime : check.connectTime);
   try {
@@ -50,14 +50,14 @@ async function connect(check: Check, signal: AbortSignal): Promise<string> {
 }
 
 function negotiateWith(check: Check, signal: AbortSignal): Promise<string> {
-  if (check.service === 'dns') return askDns(check, signal);
-  if (check.service === 'radius') return askRadius(check, signal);
-  if (check.service === 'sip' && check.transport === 'udp') return askSip(check, signal);
+  if (check.service === 'dns') return checkDns(check, signal);
+  if (check.service === 'radius') return checkRadius(check, signal);
+  if (check.service === 'sip' && check.transport === 'udp') return checkSip(check, signal);
   if (check.transport === 'udp' && (check.service === 'udp' || check.service === 'simpletcp'))
-    return askPlainly(check, signal);
+    return checkUdp(check, signal);
   const login = LOGINS[check.service];
   if (login) return checkLogin(login, check, signal);
-  const talk = talkOf(check);
-  if (talk) return talk(check, signal);
+  const lineCheck = lineCheckFor(check);
+  if (lineCheck) return lineCheck(check, signal);
   return checkHttp(check, signal);
 }

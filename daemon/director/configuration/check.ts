@@ -3,22 +3,22 @@ import { endpoint, type ServiceId } from '../../../lib/ipvs/table.js';
 import type { CheckType, Protocol } from './directives.js';
 import { patternOf } from './pattern.js';
 
-/** How it is found out whether a server works: plain data, equal for equal questions, which are asked once. */
+/** A health check as plain data. Equal checks of several services run only once. */
 export interface Check {
   readonly type: CheckType;
-  /** So many connections are tried between two checks that negotiate. */
+  /** The number of connect checks between two negotiate checks. */
   readonly connects: number;
-  /** What a negotiating check speaks. */
+  /** The protocol of a negotiate check. */
   readonly service: Protocol;
   readonly transport: 'tcp' | 'udp';
   readonly address: string;
   readonly port: number;
-  /** Where it serves its clients, if `checkport` is another: files of maintenance are named after it. */
+  /** The service port, if `checkport` differs. Maintenance files are named after it. */
   readonly servingPort?: number;
-  /** Milliseconds that a connection, a ping or a command may take; and a conversation. */
+  /** Timeouts in milliseconds: for a connection, ping or command, and for a negotiate check. */
   readonly connectTime: number;
   readonly negotiateTime: number;
-  /** Pings that are sent before a server is given up. */
+  /** The number of unanswered pings that fail the check. */
   readonly attempts: number;
   readonly request: string;
   /** A regular expression that the answer must match; empty for any answer. */
@@ -29,14 +29,14 @@ export interface Check {
   readonly password: string;
   readonly database: string;
   readonly secret: string;
-  /** Of external checks, and its arguments: virtual address and port, then the server's. */
+  /** The command of an external check. Its arguments are the virtual address and port, then the real ones. */
   readonly command: string;
   readonly arguments: readonly string[];
 }
 
 const DATABASES: ReadonlySet<Protocol> = new Set(['mysql', 'pgsql']);
 
-/** @throws CibError `EINVAL` if the question can't be asked */
+/** @throws CibError `EINVAL` if the settings are invalid or unsupported */
 export function checkOf(
   settings: Omit<Check, 'address' | 'port' | 'arguments'>,
   at: { readonly address: string; readonly port: number },
@@ -62,7 +62,7 @@ export function checkOf(
   };
 }
 
-/** Where there is nothing to say to a server, it is enough that it is there, or it is not asked at all. */
+/** A negotiate check with nothing to negotiate becomes a connect check, or always succeeds. */
 function typeOf({
   type,
   service,

@@ -1,7 +1,4 @@
-/**
- * What ldirectord.cf asks for: read, checked, names looked up and defaults filled in, so that the rest
- * has nothing left to decide about it.
- */
+/** Parses and validates ldirectord.cf, resolves its names and applies the defaults. */
 import { CibError } from '../../../cib/result/error.js';
 import { portOf } from '../../../lib/ipvs/commands.js';
 import type { Names } from '../../../lib/ipvs/names.js';
@@ -15,24 +12,24 @@ import {
 } from '../../../lib/ipvs/table.js';
 import type { Check } from './check.js';
 import { checkOf } from './check.js';
-import { type Given, GLOBAL, OUTDATED, type Phase, SERVICE_PORTS, SHARED, VIRTUAL } from './directives.js';
+import { type Given, GLOBAL, OBSOLETE, type Phase, SERVICE_PORTS, SHARED, VIRTUAL } from './directives.js';
 import { type Line, readSections, type Section } from './lines.js';
 import { patternOf } from './pattern.js';
 import { readFallback, readRealServers, readVirtual } from './servers.js';
 
-/** A server of a virtual one, and how it is found out whether it works. */
+/** A real server and its health check. */
 export interface CheckedServer {
   readonly server: RealServer;
   readonly check: Check;
 }
 
-/** Whom to tell of changes. */
+/** Email alert settings. */
 export interface Alerts {
   readonly to: string;
   readonly from: string | undefined;
-  /** A mail server; the system's own way if absent. */
+  /** The SMTP server; `sendmail` is used if absent. */
   readonly smtp: string | undefined;
-  /** Milliseconds after which it is said again that a server is missing; 0 for once. */
+  /** Milliseconds between repeated alerts for a failed server; 0 for a single alert. */
   readonly again: number;
   readonly during: readonly Phase[];
 }
@@ -40,20 +37,20 @@ export interface Alerts {
 export interface ServiceConfiguration {
   /** Without its servers. */
   readonly virtual: VirtualServer;
-  /** For people. */
+  /** `servicename`, shown in alerts. */
   readonly title: string | undefined;
   readonly comment: string | undefined;
   readonly servers: readonly CheckedServer[];
-  /** Takes the connections when no server can. */
+  /** Receives the connections when all real servers are down. */
   readonly fallback: RealServer | undefined;
   readonly fallbackCommand: string | undefined;
   /** Milliseconds between checks. */
   readonly interval: number;
-  /** So many checks in a row must fail. */
+  /** The number of consecutive failed checks that mark a server as down. */
   readonly failures: number;
   /** Servers that fail stay, with weight 0, so that they keep their connections. */
   readonly quiescent: boolean;
-  /** Whether the service ends with the director. */
+  /** Whether the service is removed when the director stops. */
   readonly cleanStop: boolean;
   readonly alerts: Alerts | undefined;
   readonly monitorFile: string | undefined;
@@ -64,14 +61,14 @@ export interface Configuration {
   readonly reloads: boolean;
   /** Called with the configuration's name when the file has changed. */
   readonly callback: string | undefined;
-  /** A file, or a facility of syslog. */
+  /** A file path or a syslog facility. */
   readonly log: string;
   readonly supervised: boolean;
-  /** Files in it are named after servers that must not be used. */
+  /** A directory whose file names are the servers in maintenance. */
   readonly maintenance: string | undefined;
   /** Other configurations that start and stop with this one. */
   readonly others: readonly string[];
-  /** What is accepted, but not meant any more. */
+  /** Warnings about deprecated directives. */
   readonly remarks: readonly string[];
 }
 
@@ -85,11 +82,11 @@ type Shared = Given<typeof SHARED>;
 type Global = Given<typeof GLOBAL> & Shared;
 type Own = Given<typeof VIRTUAL> & Shared;
 
-/** Everything that is wrong in a file is found, not just the first. */
+/** Collects all errors of a file. */
 class Problems {
   private readonly found: CibError[] = [];
 
-  /** @returns undefined if what `read` reads is wrong */
+  /** @returns undefined if `read` throws, after recording the error */
   async at<Value>(line: Line, read: () => Value | Promise<Value>): Promise<Value | undefined> {
     try {
       return await read();
@@ -100,7 +97,7 @@ class Problems {
     }
   }
 
-  /** @throws CibError with all of them, in the order of their lines */
+  /** @throws CibError with all errors, sorted by line */
   raise(): void {
     const [first, ...others] = this.found.toSorted((a, b) => (a.place.line ?? 0) - (b.place.line ?? 0));
     if (!first) return;
@@ -109,7 +106,7 @@ class Problems {
   }
 }
 
-/** @throws CibError `EINVAL` with the line; its details are the other lines that are wrong */
+/** @throws CibError `EINVAL` for the first invalid line, with the others in its details */
 export async function readConfiguration(text: string, names: Names): Promise<Configuration> {
   const problems = new Problems();
   const sections = readSections(text);
@@ -151,7 +148,7 @@ function fail(message: string): never {
   throw new CibError('EINVAL', message);
 }
 
-/** The values of directives by their readers; servers have readers of their own. */
+/** Parse the values of directives, except `real` and `fallback`, which are parsed separately. */
 async function readValues<Readers extends Readonly<Record<string, (given: string) => unknown>>>(
   lines: readonly Line[],
   readers: Readers,
@@ -169,7 +166,7 @@ async function readValues<Readers extends Readonly<Record<string, (given: string
 }
 
 function reasonFor(name: string): string {
-  if (Object.hasOwn(OUTDATED, name)) return `is obsolete: use ${OUTDATED[name]}`;
+  if (Object.hasOwn(OBSOLETE, name)) return `is obsolete: use ${OBSOLETE[name]}`;
   if (Object.hasOwn(VIRTUAL, name) || /^real6?$/.test(name))
     return 'is a virtual server directive: indent it under a virtual server';
   if (Object.hasOwn(GLOBAL, name))
@@ -191,13 +188,13 @@ async function readService(
     await problems.at(line, () => patternOf(own.receive));
   const service = { ...id, ...settingsOf(own, id), servers: [] };
   await problems.at(virtual, () => validateService(service));
-  const usualPort = (id.protocol !== 'fwm' && id.port) || SERVICE_PORTS[common.service];
+  const defaultPort = (id.protocol !== 'fwm' && id.port) || SERVICE_PORTS[common.service];
   const servers: CheckedServer[] = [];
   for (const line of lines.filter(({ name }) => /^real6?$/.test(name))) {
     const read = await problems.at(line, () => readRealServers(line, id, names));
     for (const { port, request, receive, ...server } of read ?? []) {
       const asked = { ...common, ...(request !== undefined && { request, receive }) };
-      const at = { address: server.address, port: own.checkport ?? (port || usualPort) };
+      const at = { address: server.address, port: own.checkport ?? (port || defaultPort) };
       const check = await problems.at(line, () => checkOf(asked, at, id, port));
       if (check) servers.push({ server: { ...server, port: portOf(id, server.forwarding, port) }, check });
     }
@@ -233,7 +230,7 @@ const settingsOf = (
   ...(own.ops && protocol === 'udp' && { onePacket: true }),
 });
 
-/** What all servers of a service are asked; each of the two limits of time is the other's default. */
+/** The check settings that a service's servers share. Each of the two timeouts defaults to the other. */
 function checkSettings(id: ServiceId, own: Own, global: Global): Omit<Check, 'address' | 'port' | 'arguments'> {
   const { checktimeout, negotiatetimeout } = own;
   const usual = Object.entries(SERVICE_PORTS).find(([, port]) => port !== 0 && port === id.port)?.[0];
@@ -262,7 +259,7 @@ function checkSettings(id: ServiceId, own: Own, global: Global): Omit<Check, 'ad
   };
 }
 
-/** Servers are asked in the way that clients come, unless `service` says another. A mark does not tell. */
+/** Checks use the virtual server's transport, unless `service` overrides it. A firewall mark implies none. */
 function transportOf({ protocol }: ServiceId, { service, checktype }: Own): Check['transport'] {
   if (service === 'tcp' || service === 'udp') return service;
   const isLookup = protocol === 'fwm' && service === 'dns' && checktype !== 'connect';

@@ -1,11 +1,11 @@
-/** The directives of ldirectord.cf: where each may stand, and what its value means. */
+/** The directives of ldirectord.cf, with their scopes and value parsers. */
 import { CibError } from '../../../cib/result/error.js';
 import { SCHEDULERS } from '../../../lib/ipvs/table.js';
 
 const CHECK_TYPES = ['negotiate', 'connect', 'ping', 'external', 'external-perl', 'on', 'off'] as const;
 export type CheckType = (typeof CHECK_TYPES)[number];
 
-/** What a negotiating check speaks, and the usual port of each. */
+/** The protocols of negotiate checks, with their default ports. */
 export const SERVICE_PORTS = {
   ...{ ftp: 21, smtp: 25, dns: 53, http: 80, pop: 110, nntp: 119, imap: 143, ldap: 389, https: 443, submission: 587 },
   ...{ ldaps: 636, imaps: 993, pops: 995, oracle: 1521, radius: 1812, http_proxy: 3128, mysql: 3306, sip: 5060 },
@@ -13,16 +13,16 @@ export const SERVICE_PORTS = {
 } as const;
 export type Protocol = keyof typeof SERVICE_PORTS;
 
-/** Times at which mail is sent: what the director is doing. */
+/** The director's states, as `emailalertstatus` names them. */
 const PHASES = ['starting', 'running', 'stopping', 'reloading'] as const;
 export type Phase = (typeof PHASES)[number];
 
-const wrong = (message: string): CibError => new CibError('EINVAL', message);
+const invalid = (message: string): CibError => new CibError('EINVAL', message);
 
 const text = (given: string): string => {
   const [, quoted] = /^"(.*)"$/.exec(given) ?? [];
   const value = quoted ?? given;
-  if (value === '') throw wrong('a value is missing');
+  if (value === '') throw invalid('a value is missing');
   return value;
 };
 
@@ -30,20 +30,20 @@ const oneOf =
   <const Word extends string>(...words: readonly Word[]) =>
   (given: string): Word => {
     const found = words.find((word) => word === text(given).toLowerCase());
-    if (found === undefined) throw wrong(`invalid value '${given}': expected one of ${words.join(', ')}`);
+    if (found === undefined) throw invalid(`invalid value '${given}': expected one of ${words.join(', ')}`);
     return found;
   };
 
 const yesNo = (given: string): boolean => oneOf('yes', 'no')(given) === 'yes';
 
-const whole =
+const integer =
   (least: number, most = Number.MAX_SAFE_INTEGER) =>
   (given: string): number => {
-    // People write 10s, too
+    // Also accept a unit, as in 10s
     const [, digits] = /^(\d+)s?$/.exec(given) ?? [];
     const value = Number(digits ?? Number.NaN);
     if (value >= least && value <= most) return value;
-    throw wrong(
+    throw invalid(
       `invalid value '${given}': expected an integer ` +
         `${most === 65535 ? `from ${least} to ${most}` : `of at least ${least}`}`,
     );
@@ -53,7 +53,7 @@ const matching =
   (pattern: RegExp, expected: string) =>
   (given: string): string => {
     if (pattern.test(given)) return given;
-    throw wrong(`'${given}' is not ${expected}`);
+    throw invalid(`'${given}' is not ${expected}`);
   };
 
 function checkType(given: string): CheckType | number {
@@ -63,24 +63,24 @@ function checkType(given: string): CheckType | number {
 function phases(given: string): readonly Phase[] {
   const words = given.split(',').map((word) => oneOf('all', 'none', ...PHASES)(word.trim()));
   if (words.includes('none')) {
-    if (words.length > 1) throw wrong("'none' cannot be combined with other values");
+    if (words.length > 1) throw invalid("'none' cannot be combined with other values");
     return [];
   }
   return words.flatMap((word) => (word === 'all' ? PHASES : word === 'none' ? [] : [word]));
 }
 
-/** In front of all virtual servers, or for one of them. */
+/** Directives that are valid both globally and in a virtual server. */
 export const SHARED = {
-  checktimeout: whole(1),
-  negotiatetimeout: whole(1),
-  checkinterval: whole(1),
-  checkcount: whole(1),
-  failurecount: whole(1),
+  checktimeout: integer(1),
+  negotiatetimeout: integer(1),
+  checkinterval: integer(1),
+  checkcount: integer(1),
+  failurecount: integer(1),
   fallbackcommand: text,
   quiescent: yesNo,
   cleanstop: yesNo,
   emailalert: text,
-  emailalertfreq: whole(0),
+  emailalertfreq: integer(0),
   emailalertstatus: phases,
   smtp: text,
 };
@@ -100,7 +100,7 @@ export const GLOBAL = {
 export const VIRTUAL = {
   checktype: checkType,
   checkcommand: text,
-  checkport: whole(1, 65535),
+  checkport: integer(1, 65535),
   service: oneOf(...(Object.keys(SERVICE_PORTS) as Protocol[])),
   request: text,
   receive: text,
@@ -113,7 +113,7 @@ export const VIRTUAL = {
   load: text,
   scheduler: oneOf(...SCHEDULERS),
   schedflags: matching(/^[\w,-]+$/, 'a list of flags'),
-  persistent: whole(0),
+  persistent: integer(0),
   netmask: matching(/^(?:\d+\.\d+\.\d+\.\d+|\d{1,3})$/, 'a netmask'),
   protocol: oneOf('tcp', 'udp', 'fwm'),
   ops: yesNo,
@@ -123,11 +123,11 @@ export const VIRTUAL = {
 };
 
 type Readers = Readonly<Record<string, (given: string) => unknown>>;
-/** What was given of a group of directives. */
+/** The parsed values of a group of directives. */
 export type Given<Group extends Readers> = { -readonly [Name in keyof Group]?: ReturnType<Group[Name]> };
 
-/** Old names, and what took their place. */
-export const OUTDATED: Readonly<Record<string, string>> = {
+/** Obsolete directives and their replacements. */
+export const OBSOLETE: Readonly<Record<string, string>> = {
   timeout: 'checktimeout and negotiatetimeout',
   connecttimeout: 'negotiatetimeout',
 };

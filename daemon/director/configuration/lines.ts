@@ -1,4 +1,4 @@
-/** The lines of ldirectord.cf, and to which virtual server each belongs. */
+/** Splits ldirectord.cf into global lines and virtual server sections. */
 import { GLOBAL, VIRTUAL } from './directives.js';
 
 export interface Line {
@@ -22,8 +22,8 @@ const START = /^virtual6?$/;
 const ONLY_VIRTUAL = (name: string): boolean => name in VIRTUAL || /^real6?$/.test(name);
 
 /**
- * What is indented belongs to the virtual server above it. Many guides have lost the indentation: where
- * none is to be seen down to the next virtual server, all that can belong to this one does.
+ * Indented lines belong to the preceding virtual server. Many guides have lost their indentation, so a section without
+ * any gets all directives that are valid in it.
  */
 export function readSections(text: string): Sections {
   const lines = text.split('\n').flatMap(readLine);
@@ -46,13 +46,13 @@ function isFlat(lines: readonly Line[], start: number): boolean {
 }
 
 function readLine(text: string, index: number): Line[] {
-  const meant = withoutComment(text).trim();
-  if (meant === '') return [];
-  const [, name = '', , value = ''] = /^([^\s=]+)\s*(=\s*(.*))?$/s.exec(meant) ?? [undefined, meant];
-  // It once stood alone
+  const content = withoutComment(text).trim();
+  if (content === '') return [];
+  const [, name = '', , value = ''] = /^([^\s=]+)\s*(=\s*(.*))?$/s.exec(content) ?? [undefined, content];
+  // The old syntax has no value
   const isBare = name === 'supervised' && value === '';
   return [{ number: index + 1, indented: /^\s/.test(text), name, value: isBare ? 'yes' : value }];
 }
 
-/** Passwords and patterns may hold the sign that begins a comment. */
+/** A `#` in quotes, as in a password or pattern, does not start a comment. */
 const withoutComment = (text: string): string => /^(?:[^"#]|"[^"]*"|"(?=[^"]*$))*/.exec(text)?.[0] ?? '';

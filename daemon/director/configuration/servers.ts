@@ -1,4 +1,4 @@
-/** Addresses in ldirectord.cf: of virtual servers, of real ones, and of those that step in. */
+/** Parses the `virtual`, `real` and `fallback` directives. */
 
 import { isIP } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
@@ -23,13 +23,13 @@ const REAL = new RegExp(
 );
 const FALLBACK = new RegExp(`^(${HOST})(?::([\\w-]+))?(?:\\s+(gate|masq|ipip))?$`);
 
-const wrong = (message: string): CibError => new CibError('EINVAL', message);
+const invalid = (message: string): CibError => new CibError('EINVAL', message);
 
-/** Directives of IPv6 have names of their own. */
+/** The names of IPv6 directives end in 6. */
 function familyOf({ name }: Line, service?: ServiceId): 4 | 6 {
   const family = name.endsWith('6') ? 6 : 4;
   if (service === undefined || service.family === family) return family;
-  throw wrong(
+  throw invalid(
     `use ${name.replace(/6$/, '')}${service.family === 6 ? '6' : ''} in a ` +
       `virtual${service.family === 6 ? '6' : ''} section`,
   );
@@ -39,15 +39,15 @@ async function addressOf(host: string, family: 4 | 6, names: Names): Promise<str
   const plain = host.replace(/^\[(.*)\]$/, '$1');
   if (isIP(plain) === family) return canonical(plain);
   if (isIP(plain))
-    throw wrong(`invalid IPv${family} address ${plain}: the IPv6 directives are virtual6, real6 and fallback6`);
+    throw invalid(`invalid IPv${family} address ${plain}: the IPv6 directives are virtual6, real6 and fallback6`);
   const found = await names.address(plain, family);
-  if (found === undefined) throw wrong(`${plain} has no IPv${family} address`);
+  if (found === undefined) throw invalid(`${plain} has no IPv${family} address`);
   return found;
 }
 
 function portNumber(text: string, names: Names): number {
   const port = /^\d+$/.test(text) ? Number(text) : names.port(text);
-  if (port === undefined || port > 65535) throw wrong(`invalid port '${text}'`);
+  if (port === undefined || port > 65535) throw invalid(`invalid port '${text}'`);
   return port;
 }
 
@@ -59,13 +59,14 @@ export async function readVirtual(
 ): Promise<ServiceId> {
   const family = familyOf(line);
   if (/^[1-9]\d*$/.test(line.value)) {
-    if (protocol !== undefined && protocol !== 'fwm') throw wrong(`firewall mark ${line.value} requires protocol fwm`);
+    if (protocol !== undefined && protocol !== 'fwm')
+      throw invalid(`firewall mark ${line.value} requires protocol fwm`);
     return { protocol: 'fwm', family, address: '', port: Number(line.value) };
   }
   const [, host, service] = VIRTUAL.exec(line.value) ?? [];
   if (host === undefined || service === undefined)
-    throw wrong(`'${line.value}' is neither ADDRESS:PORT nor a firewall mark`);
-  if (protocol === 'fwm') throw wrong('protocol fwm requires a firewall mark; use tcp or udp with an address');
+    throw invalid(`'${line.value}' is neither ADDRESS:PORT nor a firewall mark`);
+  if (protocol === 'fwm') throw invalid('protocol fwm requires a firewall mark; use tcp or udp with an address');
   const port = portNumber(service, names);
   return {
     protocol: protocol ?? (port === 53 ? 'udp' : 'tcp'),
@@ -75,16 +76,16 @@ export async function readVirtual(
   };
 }
 
-/** A real server with the port that is written, and what it is asked, if that is its own. */
-export type WrittenServer = RealServer & { readonly request?: string; readonly receive?: string };
+/** A real server with its port as configured, and its own `request` and `receive`, if any. */
+export type ConfiguredServer = RealServer & { readonly request?: string; readonly receive?: string };
 
 /** One line may stand for a range of addresses. */
-export async function readRealServers(line: Line, service: ServiceId, names: Names): Promise<WrittenServer[]> {
+export async function readRealServers(line: Line, service: ServiceId, names: Names): Promise<ConfiguredServer[]> {
   const family = familyOf(line, service);
   const [, first, last, port = '0', forwarding, weight = '1', request, receive, limits = ''] =
     REAL.exec(line.value) ?? [];
   if (first === undefined)
-    throw wrong(`'${line.value}' is not ADDRESS[->ADDRESS][:PORT] gate|masq|ipip [WEIGHT] ["REQUEST", "RECEIVE"]`);
+    throw invalid(`'${line.value}' is not ADDRESS[->ADDRESS][:PORT] gate|masq|ipip [WEIGHT] ["REQUEST", "RECEIVE"]`);
   const limit = (letter: string): number => Number(new RegExp(`${letter}:(\\d+)`).exec(limits)?.[1] ?? 0);
   const server = {
     port: portNumber(port, names),
@@ -100,13 +101,13 @@ export async function readRealServers(line: Line, service: ServiceId, names: Nam
   return addresses.map((address) => ({ address, ...server }));
 }
 
-const MOST = 4096;
+const MAX_RANGE_SIZE = 4096;
 
 function range(first: string, last: string): string[] {
-  if (isIP(first) === 6) throw wrong('address ranges require IPv4');
+  if (isIP(first) === 6) throw invalid('address ranges require IPv4');
   const number = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
   const [from, to] = [number(first), number(last)];
-  if (from > to || to - from >= MOST) throw wrong(`invalid address range ${first} to ${last}`);
+  if (from > to || to - from >= MAX_RANGE_SIZE) throw invalid(`invalid address range ${first} to ${last}`);
   return Array.from({ length: to - from + 1 }, (_, i) =>
     [24, 16, 8, 0].map((shift) => ((from + i) / 2 ** shift) & 255).join('.'),
   );
@@ -115,7 +116,7 @@ function range(first: string, last: string): string[] {
 export async function readFallback(line: Line, service: ServiceId, names: Names): Promise<RealServer> {
   const family = familyOf(line, service);
   const [, host, port, forwarding = 'gate'] = FALLBACK.exec(line.value.replace(/^"(.*)"$/, '$1')) ?? [];
-  if (host === undefined) throw wrong(`'${line.value}' is not ADDRESS[:PORT] [gate|masq|ipip]`);
+  if (host === undefined) throw invalid(`'${line.value}' is not ADDRESS[:PORT] [gate|masq|ipip]`);
   const address = await addressOf(host, family, names);
   const written = port === undefined ? 0 : portNumber(port, names);
   const way = forwarding as Forwarding;

@@ -1,10 +1,10 @@
-/** Who shall be on the next ring, as one processor sees it, and who agrees: the Gather state of the paper. */
+/** One processor's proposal for the next ring, and the processors that agree: the paper's Gather state. */
 import type { Join, NodeId } from './packet.js';
 
 export class Consensus {
   readonly processors: Set<NodeId>;
   readonly failed: Set<NodeId>;
-  /** Who said that they see the same. */
+  /** Processors that have proposed the same sets. */
   private readonly agreeing: Set<NodeId>;
 
   constructor(
@@ -18,7 +18,7 @@ export class Consensus {
     this.agreeing = new Set([self]);
   }
 
-  /** In the order of the ring, which the lowest of them represents. */
+  /** In ring order. The first is the representative. */
   get members(): NodeId[] {
     return [...this.processors].filter((node) => !this.failed.has(node)).sort((a, b) => a - b);
   }
@@ -27,14 +27,14 @@ export class Consensus {
     return this.members.every((node) => this.agreeing.has(node));
   }
 
-  /** Who has not agreed, to be taken for failed once there was time enough. */
+  /** Members that have not agreed. They are marked as failed at the consensus timeout. */
   get missing(): NodeId[] {
     return this.members.filter((node) => !this.agreeing.has(node));
   }
 
   /**
-   * Take in what another processor sees.
-   * @returns the wider view to go on with if it saw more; undefined if nothing is new
+   * Process a join message.
+   * @returns the merged proposal, or undefined if the message adds nothing
    */
   consider({ from, processors, failed }: Join): Consensus | undefined {
     const isSubset =
@@ -45,7 +45,7 @@ export class Consensus {
       return undefined;
     }
     if (this.failed.has(from)) return undefined;
-    // Who has given up on this processor can be no member of its ring.
+    // A sender that considers this processor failed cannot be on the same ring.
     const failures = failed.includes(this.self) ? [from] : failed;
     return this.with(processors, failures);
   }

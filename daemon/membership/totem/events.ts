@@ -1,10 +1,10 @@
 import type { TotemSettings } from '../../../lib/corosync/totem-settings.js';
 import type { NodeId, Packet, RingId } from './packet.js';
 
-/** Who runs the protocol. */
+/** The identity of the local processor. */
 export interface Processor {
   readonly self: NodeId;
-  /** Another number each time that the process starts. */
+  /** Differs for each start of the process. */
   readonly incarnation: number;
 }
 
@@ -12,7 +12,7 @@ export type RingEvent =
   | { readonly kind: 'packet'; readonly packet: Packet }
   /** `early` messages are sent before others, and before `ready`. */
   | { readonly kind: 'send'; readonly message: Buffer; readonly early: boolean }
-  /** The early messages of this configuration have done their work: others may follow. */
+  /** This configuration's early messages have been delivered, so regular ones may be sent. */
   | { readonly kind: 'ready'; readonly ring: RingId }
   /** Form a new ring with the same members. */
   | { readonly kind: 'reform'; readonly reason: string }
@@ -26,7 +26,7 @@ export type RingEffect =
       readonly kind: 'configuration';
       readonly ring: RingId;
       readonly members: readonly NodeId[];
-      /** Those of them who come from the same configuration as this processor. */
+      /** The members that come from the same configuration as this processor. */
       readonly together: readonly NodeId[];
     }
   | { readonly kind: 'log'; readonly text: string };

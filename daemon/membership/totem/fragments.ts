@@ -1,6 +1,6 @@
 /**
- * Messages of any size in packets of a fixed one: small messages share a packet, large ones are cut.
- * A payload is a row of chunks, each `flags u8 | length u32 | bytes`.
+ * Packs small messages into one packet, and fragments large ones. A payload is a sequence of chunks, each `flags u8 |
+ * length u32 | bytes`.
  */
 import type { NodeId } from './packet.js';
 
@@ -15,10 +15,10 @@ interface Waiting {
 
 /** Messages that wait to be sent, in order. */
 export class Outbox {
-  /** From `head` on; the front is cut off now and then, as shifting each time costs. */
+  /** Starts at `head`. It is compacted periodically, which is cheaper than shifting. */
   private queue: Waiting[] = [];
   private head = 0;
-  /** Messages whose last part has been packed, since the last restart. */
+  /** The bytes that have not been sent yet. */
   bytes = 0;
 
   /** @param size of a payload, in bytes */
@@ -28,7 +28,7 @@ export class Outbox {
     return this.head === this.queue.length;
   }
 
-  /** About how many packets the messages will take. */
+  /** The approximate number of packets queued. */
   get backlog(): number {
     return this.isEmpty ? 0 : Math.ceil((this.bytes + (this.queue.length - this.head) * CHUNK_HEADER) / this.size);
   }
@@ -58,7 +58,7 @@ export class Outbox {
     return Buffer.concat(parts);
   }
 
-  /** A message that was sent in part is sent again from its beginning: on a new ring nobody has that part. */
+  /** Resend a partly sent message from its start, because a new ring discards earlier fragments. */
   restart(): void {
     const waiting = this.queue[this.head];
     if (!waiting) return;
@@ -74,7 +74,7 @@ export class Outbox {
   }
 }
 
-/** Puts the messages of each sender together again. */
+/** Reassembles each sender's messages. */
 export class Assembler {
   private readonly parts = new Map<NodeId, Buffer[]>();
 
@@ -91,7 +91,7 @@ export class Assembler {
         continue;
       }
       const before = flags & FIRST ? [] : this.parts.get(from);
-      // Its beginning went to an earlier ring, without this processor.
+      // The first fragment was sent on an earlier ring, without this processor.
       if (!before) continue;
       before.push(part);
       if (flags & LAST) {

@@ -1,37 +1,36 @@
 /**
- * The total ordering protocol on one ring: packets get their places in the order from the token,
- * and what is missing is asked for by it. A new ring has an ordering of its own, so a recovery that
- * fails leaves the old one as it was.
+ * The total ordering protocol on one ring. The token assigns sequence numbers and carries retransmission requests. Each
+ * ring has its own instance, so a failed recovery leaves the old one intact.
  */
 
 import type { TotemSettings } from '../../../lib/corosync/totem-settings.js';
 import type { Multicast, NodeId, RingId, Token } from './packet.js';
 
-/** Sequence numbers that may be missing at the slowest processor before nobody may send more. */
+/** How many packets the slowest processor may lag before all sending stops. */
 const RECEIVE_WINDOW = 1024;
 /** Requests for retransmission that a token may carry. */
 const MAX_REQUESTS = 30;
 
-/** Where the packets that wait to be sent come from. */
+/** A queue of outgoing packets. */
 export interface Source {
-  /** About how many there are. */
+  /** The approximate number of packets queued. */
   readonly backlog: number;
   readonly isEmpty: boolean;
   take(): Pick<Multicast, 'payload' | 'old'>;
 }
 
-/** What a visit of the token leads to. */
+/** The result of processing the token. */
 export interface Visit {
-  /** The token as it goes on. */
+  /** The token to forward. */
   readonly token: Token;
-  /** To be sent before it. */
+  /** The packets to send before the token. */
   readonly packets: readonly Multicast[];
 }
 
 export class Ordering {
-  /** All up to this were received. */
+  /** "All received up to": the highest sequence number without a gap before it. */
   aru = 0;
-  /** Highest that was received. */
+  /** The highest sequence number received. */
   high = 0;
   private readonly packets = new Map<number, Multicast>();
   /** How many visits of the token a packet has been missing for. */
@@ -39,13 +38,13 @@ export class Ordering {
   private delivered = 0;
   private released = 0;
   private lastTokenSeq = -1;
-  /** `aru` of the token as it left the last time. */
+  /** The token's `aru` when it was last forwarded. */
   private lastAru = 0;
   private unchangedAru = 0;
-  /** Successive visits at which no packet was new on the ring, and nobody lacked one. */
+  /** Consecutive token visits with no new or missing packet on the ring. */
   idleVisits = 0;
   private lastSeq = 0;
-  /** Flow control: `my_trc` and `my_pbl` of the paper, what was sent and waited at the last visit. */
+  /** Flow control: packets sent and queued at the last visit (`my_trc` and `my_pbl` in the paper). */
   private sentLast = 0;
   private backlogLast = 0;
 
@@ -70,8 +69,8 @@ export class Ordering {
   }
 
   /**
-   * The token is here: send again what others lack, send what waits, ask for what is missing.
-   * @param source of new packets; undefined if none may be sent
+   * Process the token: retransmit requested packets, send queued ones and request missing ones.
+   * @param source the new packets; undefined if none may be sent
    */
   visit(token: Token, source: Source | undefined): Visit {
     this.lastTokenSeq = token.tokenSeq;
@@ -97,7 +96,7 @@ export class Ordering {
     };
     this.sentLast = packets.length;
     this.backlogLast = backlog;
-    // What was there when the token left, and is still below the mark now, everybody has received.
+    // All processors have the packets that the token's aru covered on two consecutive visits.
     this.release(Math.min(this.lastAru, token.aru, this.delivered));
     this.lastAru = aru.aru;
     return { token: onward, packets };
@@ -108,7 +107,7 @@ export class Ordering {
     return this.unchangedAru > this.settings.failToReceive ? aruId : undefined;
   }
 
-  /** Packets that can be delivered: all before them have been. */
+  /** Take the packets that can be delivered in order. */
   take(): Multicast[] {
     const ready: Multicast[] = [];
     while (this.delivered < this.aru) ready.push(this.packets.get(++this.delivered) as Multicast);
@@ -116,8 +115,8 @@ export class Ordering {
   }
 
   /**
-   * What can be delivered when the ring is over: nothing behind a gap that might depend on what is
-   * missing, so only packets of those who come along, who have everything that they depend on.
+   * Take the remaining deliverable packets when the ring ends. A packet after a gap may depend on the missing one, so
+   * it is delivered only if its sender is in the transitional configuration.
    */
   takeRest(together: ReadonlySet<NodeId>): Multicast[] {
     const ready = this.take();
@@ -128,7 +127,7 @@ export class Ordering {
     return ready;
   }
 
-  /** Packets of this ring in a range, without what is missing. */
+  /** The received packets after `low`, up to and including `high`. */
   between(low: number, high: number): Multicast[] {
     const found: Multicast[] = [];
     for (let seq = low + 1; seq <= high; seq++) {
@@ -157,7 +156,7 @@ export class Ordering {
     let allowed = Math.min(maxMessages, windowSize - token.fcc);
     const total = token.backlog + backlog - this.backlogLast;
     if (total > 0) {
-      // A share of the window as large as this processor's share of what waits.
+      // Share the window in proportion to each processor's backlog.
       const share = Math.floor((windowSize * backlog) / total);
       if (share > 0) allowed = Math.min(allowed, share);
     }

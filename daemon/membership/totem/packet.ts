@@ -1,11 +1,11 @@
 /** The packets of the Totem single ring protocol, as data. A packet is never changed once it is sent. */
 
-/** Names a node; from 1 on. */
+/** Starts at 1. */
 export type NodeId = number;
 
 /**
- * Names a ring. Sequences grow with every ring that a processor enters; the incarnation keeps a
- * representative that has started anew, and forgotten them, from naming two rings alike.
+ * Identifies a ring. The sequence increases with every ring that a processor enters. The incarnation keeps IDs unique
+ * when a representative restarts and loses its sequence.
  */
 export interface RingId {
   readonly representative: NodeId;
@@ -19,7 +19,7 @@ export const sameRing = (a: RingId, b: RingId): boolean =>
 export const sameMembers = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.length === b.length && a.every((node, index) => node === b[index]);
 
-/** A part of the ordered stream of messages: what one datagram holds. */
+/** One datagram of the ordered message stream. */
 export interface Multicast {
   readonly kind: 'multicast';
   readonly ring: RingId;
@@ -27,23 +27,23 @@ export interface Multicast {
   readonly from: NodeId;
   /** Messages and parts of messages, as `Outbox` packs them. */
   readonly payload: Buffer;
-  /** In recovery: a packet of the old ring, which this one brings to who lacks it. */
+  /** In recovery: an encapsulated packet of the old ring. */
   readonly old: Multicast | undefined;
 }
 
-/** The regular token: who has it may send. Fields are named as in the paper. */
+/** The regular token, which permits its holder to send. Fields are named as in the paper. */
 export interface Token {
   readonly kind: 'token';
   readonly ring: RingId;
-  /** Grows with every hop: a token with one that was seen before is a retransmission. */
+  /** Incremented at every hop, to detect retransmitted tokens. */
   readonly tokenSeq: number;
   /** Highest sequence number of any packet on the ring. */
   readonly seq: number;
-  /** All processors have received all up to this. */
+  /** All processors have received all packets up to this sequence number. */
   readonly aru: number;
-  /** Who lowered `aru`; 0 if it equals `seq`. */
+  /** The processor that lowered `aru`; 0 if it equals `seq`. */
   readonly aruId: NodeId;
-  /** Packets that are to be sent again. */
+  /** Retransmission requests. */
   readonly rtr: readonly number[];
   /** Flow control: packets sent during the last rotation. */
   readonly fcc: number;
@@ -53,7 +53,7 @@ export interface Token {
   readonly settled: number;
 }
 
-/** What a processor believes while a membership is sought. */
+/** A processor's membership proposal in the Gather state. */
 export interface Join {
   readonly kind: 'join';
   readonly from: NodeId;
@@ -66,14 +66,14 @@ export interface Join {
   readonly failed: readonly NodeId[];
 }
 
-/** A processor goes on purpose: nobody need wait for it. */
+/** Announces a clean shutdown, so that the others need not wait for a timeout. */
 export interface Leave {
   readonly kind: 'leave';
   readonly from: NodeId;
   readonly incarnation: number;
 }
 
-/** What a member of a new ring has of its old one. */
+/** A member's receive state on its old ring. */
 export interface CommitEntry {
   readonly incarnation: number;
   readonly old: RingId;
@@ -81,17 +81,17 @@ export interface CommitEntry {
   readonly high: number;
 }
 
-/** Goes twice around the members of a new ring: collects what each has, then tells it to all. */
+/** Circulates twice on a new ring: first to collect the members' entries, then to distribute them. */
 export interface CommitToken {
   readonly kind: 'commit';
   readonly ring: RingId;
   /** In the order of the ring. */
   readonly members: readonly NodeId[];
-  /** Of the first so many members. */
+  /** One for each member visited so far. */
   readonly entries: readonly CommitEntry[];
 }
 
-/** The representative of a ring tells others that it is there. */
+/** Announces a ring to the nodes outside it. */
 export interface MergeDetect {
   readonly kind: 'merge';
   readonly ring: RingId;
@@ -106,7 +106,7 @@ export interface HoldCancel {
 
 export type Packet = Multicast | Token | Join | Leave | CommitToken | MergeDetect | HoldCancel;
 
-/** What the representative puts on a new ring. */
+/** The token that the representative creates for a new ring. */
 export const firstToken = (ring: RingId): Token => ({
   kind: 'token',
   ring,

@@ -1,6 +1,6 @@
 /**
- * The Recovery state: those who come from the same old ring exchange its packets, as messages of the
- * new ring, until each has all that any of them has.
+ * The Recovery state. Processors from the same old ring rebroadcast its packets on the new ring, until they all have
+ * the same set.
  */
 
 import type { TotemSettings } from '../../../lib/corosync/totem-settings.js';
@@ -11,9 +11,9 @@ const NOTHING = Buffer.alloc(0);
 
 export class Recovery {
   readonly next: Ordering;
-  /** Who comes along from the old ring: the transitional configuration. */
+  /** The members from the same old ring: the transitional configuration. */
   readonly together: ReadonlySet<NodeId>;
-  /** Old packets that perhaps not all have, by sequence number. */
+  /** Old packets that some member may lack, by sequence number. */
   private readonly unsent: Map<number, Multicast>;
 
   constructor(
@@ -23,12 +23,12 @@ export class Recovery {
     settings: TotemSettings,
   ) {
     this.next = new Ordering(ring, members, self, settings);
-    const companions = entries.filter((entry) => sameRing(entry.old, old.ring));
+    const fromOldRing = entries.filter((entry) => sameRing(entry.old, old.ring));
     this.together = new Set(
-      members.filter((_, index) => companions.includes(entries[index] as (typeof entries)[number])),
+      members.filter((_, index) => fromOldRing.includes(entries[index] as (typeof entries)[number])),
     );
-    const low = Math.min(...companions.map(({ aru }) => aru));
-    const high = Math.max(...companions.map(({ high }) => high));
+    const low = Math.min(...fromOldRing.map(({ aru }) => aru));
+    const high = Math.max(...fromOldRing.map(({ high }) => high));
     this.unsent = new Map(old.between(low, high).map((packet) => [packet.seq, packet]));
   }
 
@@ -36,7 +36,7 @@ export class Recovery {
     this.next.receive(packet);
     const { old } = packet;
     if (!old || !sameRing(old.ring, this.old.ring)) return;
-    // It stays with the old ring, also if this recovery fails.
+    // The old ring keeps the packet even if this recovery fails.
     this.old.receive(old);
     this.unsent.delete(old.seq);
   }
@@ -49,11 +49,11 @@ export class Recovery {
   private settled(token: Token, seq: number): number {
     if (this.isComplete(token)) return token.settled;
     if (this.unsent.size > 0 || this.next.aru < seq) return 0;
-    // What is sent now, those before in the rotation have not received yet.
+    // New packets restart the count, because earlier processors have not received them yet.
     return seq > token.seq ? 1 : token.settled + 1;
   }
 
-  /** A whole rotation found nobody who had anything to send or lacked anything. It stays so. */
+  /** Whether a full rotation found no packet unsent or missing. Once true, it remains true. */
   isComplete({ settled }: Token): boolean {
     return settled >= this.next.members.length;
   }

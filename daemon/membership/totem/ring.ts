@@ -1,10 +1,9 @@
 /**
- * One processor of the Totem single ring protocol (Amir, Moser, Melliar-Smith, Agarwal, Ciarfella:
- * The Totem Single-Ring Ordering and Membership Protocol, 1995).
+ * One processor of the Totem single ring protocol (Amir, Moser, Melliar-Smith, Agarwal, Ciarfella: The Totem
+ * Single-Ring Ordering and Membership Protocol, 1995).
  *
- * In: packets of other processors, messages to send, time. Out: packets, the messages of all in one
- * order, and configurations. Members of a configuration that come from the same one before it have
- * been given the same messages before it.
+ * It takes packets, outgoing messages and the time, and yields packets, totally ordered messages and configurations.
+ * Members that move together from one configuration to the next have delivered the same messages.
  */
 
 import type { TotemSettings } from '../../../lib/corosync/totem-settings.js';
@@ -37,16 +36,15 @@ type Timer = 'join' | 'consensus' | 'token' | 'retransmit' | 'silence' | 'hold' 
 export class Ring implements Machine<RingEvent, RingEffect> {
   private state: State = { name: 'gather', joins: 0 };
   private consensus: Consensus;
-  /** Of the last configuration that was installed; at first this processor alone. */
+  /** The ordering of the last installed configuration, which initially has only this processor. */
   private ordering: Ordering;
-  /** Of the members of that configuration, as far as known. */
+  /** The known incarnations of that configuration's members. */
   private incarnations: ReadonlyMap<NodeId, number> = new Map();
   private previous: RingId | undefined;
   private readonly stream: Stream;
-  /** Highest sequence of any ring that was heard of. */
+  /** The highest ring sequence seen. */
   private ringSequence = 0;
-  /** How often the next on the ring was asked for a sign in vain. */
-  private asked = 0;
+  private unansweredProbes = 0;
   /** The token, while this processor keeps it because the ring is idle. */
   private held: Token | undefined;
   private readonly timers = new Timers<Timer>();
@@ -79,7 +77,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
   step(event: RingEvent | Tick, now: number): readonly RingEffect[] {
     this.now = now;
     this.sender.effects = [];
-    // What should have happened before happens first: after a pause, old packets meet a new state.
+    // Expire overdue timers first, so that packets queued during a pause are handled in the new state.
     for (let timer = this.timers.due(now); timer; timer = this.timers.due(now)) {
       this.expire(timer);
       this.receiveOwn();
@@ -100,7 +98,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
         this.wake();
         return;
       case 'ready':
-        // Meant for an earlier ring, it comes too late.
+        // Ignore a late event for an earlier ring.
         if (!sameRing(event.ring, this.ordering.ring)) return;
         this.stream.open();
         this.wake();
@@ -129,9 +127,9 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     else if (packet.kind === 'join') this.receiveJoin(packet);
     else if (packet.kind === 'leave') this.receiveLeave(packet);
     else if (packet.kind === 'commit') this.receiveCommitToken(packet);
-    else if (packet.kind === 'merge') this.meet(packet.from, packet.ring);
+    else if (packet.kind === 'merge') this.detectForeignRing(packet.from, packet.ring);
     else if (sameRing(packet.ring, this.ordering.ring)) {
-      // The token may be on its way here, and is not to be kept then.
+      // The token may be in transit, and must not be held when it arrives.
       this.ordering.idleVisits = 0;
       this.release();
     }
@@ -149,21 +147,21 @@ export class Ring implements Machine<RingEvent, RingEffect> {
       this.sender.repeat();
       this.timers.set('retransmit', this.now + this.settings.tokenRetransmit);
       if (this.state.name !== 'operational' || this.timers.has('silence')) return;
-      this.asked = 0;
+      this.unansweredProbes = 0;
       this.timers.set('silence', this.now + this.settings.join);
-    } else if (timer === 'silence') this.askNext();
+    } else if (timer === 'silence') this.probeSuccessor();
     else if (timer === 'hold') this.release();
     else this.announce();
   }
 
-  // Gather: who is there?
+  // Gather: agree on the membership.
 
   private gather(consensus: Consensus, reason: string): void {
     this.sender.effects.push({ kind: 'log', text: `gathering: ${reason}` });
     this.consensus = consensus;
     this.state = { name: 'gather', joins: 0 };
     this.held = undefined;
-    // Whoever is silent goes on being suspected.
+    // The silence timer keeps running, so an unresponsive successor remains suspected.
     this.timers.cancel('token', 'retransmit', 'hold', 'merge');
     this.timers.set('consensus', this.now + this.settings.consensus);
     this.join();
@@ -186,13 +184,13 @@ export class Ring implements Machine<RingEvent, RingEffect> {
 
   private receiveJoin(join: Join): void {
     if (this.state.name === 'left' || isStale(join, this.state, this.ordering, this.incarnations)) return;
-    // Who has given up on this processor forms a ring without it, and finds it afterwards.
+    // A sender that considers this processor failed forms its own ring first; the rings merge later.
     if (join.failed.includes(this.me.self)) return;
     this.ringSequence = Math.max(this.ringSequence, join.ringSequence);
     const wider = this.consensus.consider(join);
     if (wider) this.gather(wider, `node ${join.from} proposed a different membership`);
     else if (this.state.name !== 'gather') this.gather(this.consensus.with([join.from]), `node ${join.from} joins`);
-    // A view that has become the same is agreed to at once.
+    // If the merged proposal equals the sender's, count its agreement at once.
     if (wider) this.consensus.consider(join);
     this.agree();
   }
@@ -203,8 +201,8 @@ export class Ring implements Machine<RingEvent, RingEffect> {
       this.gather(this.consensus.with([], [from]), `node ${from} leaves`);
   }
 
-  /** A sign of another ring. */
-  private meet(from: NodeId, ring: RingId): void {
+  /** Handle a packet from another ring. */
+  private detectForeignRing(from: NodeId, ring: RingId): void {
     if (this.state.name === 'operational') {
       const { members, ring: own } = this.ordering;
       // Old packets may still be on their way, from this ring and from the one before it.
@@ -216,7 +214,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     this.gather(this.consensus.with([from]), `foreign ring message from node ${from}`);
   }
 
-  /** The representative tells those who are not on its ring that there is one. */
+  /** The representative announces its ring to the nodes outside it. */
   private announce(): void {
     const { ring, members } = this.ordering;
     const outside = this.nodes.filter((node) => !members.includes(node));
@@ -225,14 +223,14 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     this.timers.set('merge', this.now + this.settings.merge);
   }
 
-  // Commit: all have agreed.
+  // Commit: collect the members' states.
 
-  /** The representative of those who agree begins their ring. */
+  /** Once consensus is reached, the representative creates the commit token. */
   private agree(): void {
     if (this.state.name !== 'gather' || !this.consensus.isReached) return;
     const { members, processors } = this.consensus;
     if (members[0] !== this.me.self) return;
-    // Nobody has answered yet, as nobody was asked.
+    // Give the others one join interval to reply before forming a ring alone.
     if (processors.size === 1 && this.nodes.length > 1 && this.state.joins < 2) return;
     const { self, incarnation } = this.me;
     const ring = { representative: self, sequence: this.ringSequence + 1, incarnation };
@@ -260,14 +258,14 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     } else if (state.name === 'commit' && isCollected && sameRing(ring, state.ring)) {
       this.recover(token);
     } else if (state.name === 'recovery' && !state.started && sameRing(ring, state.recovery.next.ring)) {
-      // It has come around for the second time: all are in recovery, and the ring begins.
+      // After the second rotation all members are in recovery, and the regular token starts.
       if (ring.representative !== this.me.self || !isCollected) return;
       state.started = true;
       this.receive(firstToken(ring));
     }
   }
 
-  // Recovery: all get what any has.
+  // Recovery: exchange the old ring's packets.
 
   private recover(token: CommitToken): void {
     const recovery = new Recovery(token, this.ordering, this.me.self, this.settings);
@@ -289,7 +287,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     if (ring.representative === this.me.self) this.timers.set('merge', this.now + this.settings.merge);
   }
 
-  // Operational: who has the token sends.
+  // Operational: the token holder sends.
 
   private receiveToken(token: Token): void {
     const { state } = this;
@@ -314,7 +312,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     if (this.state.name === 'operational') this.deliver(this.ordering.take());
   }
 
-  /** Send the token on, or keep it for a while if the ring is idle. */
+  /** Forward the token, or hold it if the ring is idle. */
   private pass(token: Token, ordering: Ordering): void {
     const isAlone = ordering.members.length === 1;
     const isIdle = isAlone || ordering.idleVisits > this.settings.seqnoUnchanged;
@@ -328,7 +326,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     else this.timers.set('hold', this.now + this.settings.hold);
   }
 
-  /** There is something to send: the token is needed. */
+  /** End a token hold, because messages are queued. */
   private wake(): void {
     if (this.state.name !== 'operational' || this.stream.isEmpty) return;
     const { ring, idleVisits } = this.ordering;
@@ -341,7 +339,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     }
   }
 
-  /** The token was kept for long enough. */
+  /** Forward a held token. */
   private release(): void {
     const token = this.held;
     this.held = undefined;
@@ -352,9 +350,9 @@ export class Ring implements Machine<RingEvent, RingEffect> {
   private receiveMulticast(packet: Multicast): void {
     const { state, ordering } = this;
     if (state.name === 'recovery' && sameRing(packet.ring, state.recovery.next.ring)) state.recovery.receive(packet);
-    else if (!sameRing(packet.ring, ordering.ring)) this.meet(packet.from, packet.ring);
+    else if (!sameRing(packet.ring, ordering.ring)) this.detectForeignRing(packet.from, packet.ring);
     else if (state.name === 'operational' || state.name === 'gather') {
-      // Once the commit token says what there is, nothing may be added but by recovery.
+      // After the commit token has recorded the receive state, only recovery may add packets.
       ordering.receive(packet);
       this.deliver(ordering.take());
     }
@@ -362,7 +360,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
 
   private deliver(packets: readonly Multicast[]): void {
     for (const packet of packets) {
-      // What recovery brought was delivered with the ring that it belongs to.
+      // Recovered packets were delivered with their old ring.
       if (packet.old) continue;
       for (const message of this.stream.assemble(packet))
         this.sender.effects.push({ kind: 'deliver', from: packet.from, message });
@@ -379,23 +377,23 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     else if (ring.representative === this.me.self) this.timers.set('merge', this.now);
   }
 
-  /** To the next on the ring, and again if nothing is heard from there. */
+  /** Send a token to the successor, and start the retransmit timer. */
   private forward(members: readonly NodeId[], packet: Token | CommitToken): void {
     this.sender.forward(members, packet);
     this.timers.set('retransmit', this.now + this.settings.tokenRetransmit);
   }
 
   /**
-   * The next on the ring is silent. It is asked often, and only questions count, not the time: a processor
-   * that was paused itself, or waits long for its turn on a busy host, gives the other as much time.
+   * Probe an unresponsive successor. Failure detection counts probes instead of elapsed time, so that a pause of this
+   * processor does not shorten the successor's time to reply.
    */
-  private askNext(): void {
+  private probeSuccessor(): void {
     const [{ silence, tokenRetransmit, join }, next] = [this.settings, this.sender.next as NodeId];
-    if (++this.asked * join >= silence - tokenRetransmit) {
+    if (++this.unansweredProbes * join >= silence - tokenRetransmit) {
       this.gather(this.consensus.with([], [next]), `node ${next} did not acknowledge the token`);
       return;
     }
-    // While a membership is sought, it is the join messages that ask: an old token must not come back
+    // In Gather, join messages serve as probes: an old token must not be resent
     if (this.state.name === 'operational') this.sender.repeat();
     this.timers.set('silence', this.now + join);
   }

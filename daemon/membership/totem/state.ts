@@ -2,17 +2,17 @@ import type { Ordering } from './ordering.js';
 import type { Join, NodeId, RingId } from './packet.js';
 import type { Recovery } from './recovery.js';
 
-/** What a processor is doing. */
+/** The states of the membership protocol. */
 export type State =
-  /** Finds out who is there, and agrees with them. */
+  /** Exchanging join messages to agree on a membership. */
   | { readonly name: 'gather'; joins: number }
-  /** Has agreed, and waits for what the commit token collects. */
+  /** Waiting for the commit token's second rotation. */
   | { readonly name: 'commit'; readonly ring: RingId; readonly members: readonly NodeId[] }
   | { readonly name: 'recovery'; readonly recovery: Recovery; started: boolean }
   | { readonly name: 'operational' }
   | { readonly name: 'left' };
 
-/** A join message that says nothing to a processor which has a ring, or is about to. */
+/** Whether a processor that has a ring, or is forming one, must ignore a join message. */
 export function isStale(
   { from, incarnation, ringSequence, failed }: Join,
   state: State,
@@ -23,7 +23,7 @@ export function isStale(
     case 'operational': {
       const { members, ring } = ordering;
       if (members.includes(from)) return incarnation === incarnations.get(from) && ringSequence < ring.sequence;
-      // It will have a ring soon, and be found then.
+      // The sender will form its own ring, and merge afterwards.
       return failed.some((node) => members.includes(node));
     }
     case 'commit':

@@ -2,12 +2,12 @@ import { Assembler, Outbox } from './fragments.js';
 import type { Source } from './ordering.js';
 import type { Multicast } from './packet.js';
 
-/** The messages of this processor on their way to the ring, and those of all on their way back. */
+/** Fragments this processor's outgoing messages, and reassembles incoming ones. */
 export class Stream implements Source {
   private early: Outbox;
   private readonly later: Outbox;
   private assembler = new Assembler();
-  /** Whether others than early messages may be sent in this configuration. */
+  /** Whether regular messages may be sent in this configuration, besides early ones. */
   private isOpen = false;
 
   /** @param size of a payload, in bytes */
@@ -24,7 +24,7 @@ export class Stream implements Source {
     this.isOpen = true;
   }
 
-  /** A new configuration begins: early messages were for the last one, parts of others are of no use. */
+  /** Start a new configuration: discard the previous one's early messages and all fragments. */
   restart(): void {
     this.early = new Outbox(this.size);
     this.later.restart();
@@ -36,7 +36,7 @@ export class Stream implements Source {
     return this.current.backlog;
   }
 
-  /** Bytes of messages that wait. */
+  /** The queued bytes of regular messages. */
   get bytes(): number {
     return this.later.bytes;
   }

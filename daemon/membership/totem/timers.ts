@@ -1,4 +1,4 @@
-/** Named times at which a machine wants to be woken: the earliest of them is its deadline. */
+/** The named timers of a state machine. The earliest is its deadline. */
 export class Timers<Name extends string> {
   private readonly times = new Map<Name, number>();
 
@@ -10,7 +10,7 @@ export class Timers<Name extends string> {
     for (const name of names) this.times.delete(name);
   }
 
-  /** Is one of these set? */
+  /** Whether any of these timers is set. */
   has(...names: readonly Name[]): boolean {
     return names.some((name) => this.times.has(name));
   }
@@ -25,7 +25,7 @@ export class Timers<Name extends string> {
     return first;
   }
 
-  /** Takes out the earliest that is due at `now`. */
+  /** Remove and return the earliest expired timer. */
   due(now: number): Name | undefined {
     let found: Name | undefined;
     let first = now;

@@ -4,12 +4,12 @@ import type { CommitEntry, Multicast, NodeId, Packet, RingId, Token } from '../t
 const KINDS = ['multicast', 'token', 'join', 'leave', 'commit', 'merge', 'cancel'] as const;
 const EMPTY = Buffer.alloc(0);
 
-/** Grows as needed; one is enough, as what it holds is copied out. */
+/** A growing buffer. One instance is reused, because `take` copies its content. */
 class Writer {
   private bytes = Buffer.allocUnsafe(2048);
   private end = 0;
 
-  /** @returns what was written since the last call, and `rest` behind it */
+  /** @returns the bytes written since the last call, followed by `rest` */
   take(rest: Buffer = EMPTY): Buffer {
     const written = Buffer.concat([this.bytes.subarray(0, this.end), rest]);
     this.end = 0;
@@ -33,7 +33,7 @@ class Writer {
   }
 }
 
-/** Throws a RangeError where bytes are missing. */
+/** Throws a RangeError on truncated input. */
 class Reader {
   private at = 0;
 
@@ -93,7 +93,7 @@ const COUNTERS = ['tokenSeq', 'seq', 'aru', 'aruId', 'fcc', 'backlog', 'settled'
 
 const writeMulticast = ({ ring, seq, from }: Multicast) => writer.ring(ring).number(seq, 6).number(from, 4);
 
-/** @returns undefined for what is no packet */
+/** @returns undefined if the packet is malformed */
 export function decodePacket(bytes: Buffer): Packet | undefined {
   try {
     return read(new Reader(bytes));

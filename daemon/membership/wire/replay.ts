@@ -1,15 +1,15 @@
 const WORDS = 32;
 const WINDOW = WORDS * 32;
 
-/** Tells datagrams that were seen from those that are merely out of order: a sliding window of counters. */
+/** A sliding window of counters that distinguishes replayed datagrams from reordered ones. */
 export class ReplayWindow {
   private highest = -1;
   private readonly seen = new Uint32Array(WORDS);
 
-  /** @returns false for a counter that was accepted before, or is too old to know */
+  /** @returns false for a duplicate, or a counter that is older than the window */
   accept(counter: number): boolean {
     if (counter <= this.highest - WINDOW) return false;
-    // Places of counters that are passed over are used again.
+    // Clear the bits that the advancing window reuses.
     const skipped = Math.min(counter - this.highest, WINDOW);
     for (let ahead = 1; ahead <= skipped; ahead++) this.set(this.highest + ahead, false);
     if (counter > this.highest) this.highest = counter;

@@ -1,13 +1,13 @@
 /** Authenticated encryption of datagrams: AES-256-GCM, with a key of its own for each run of a sender. */
 import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto';
 
-/** `version u8 | node u32 | session 8 bytes | counter u48`, then the sealed bytes and their tag. */
+/** `version u8 | node u32 | session 8 bytes | counter u48`, then the ciphertext and its tag. */
 const HEADER = 19;
 const TAG = 16;
 const VERSION = 1;
 const SESSION = 8;
 
-/** What sealing adds to a datagram, in bytes. */
+/** The bytes that encryption adds to a datagram. */
 export const OVERHEAD = HEADER + TAG;
 
 export interface Envelope {
@@ -41,7 +41,7 @@ export function seal(key: Buffer, { node, session, counter }: Envelope, content:
   return Buffer.concat([header, sealed, cipher.getAuthTag()]);
 }
 
-/** Who a datagram claims to be from; nothing is proven yet. */
+/** Read the header, which is not authenticated yet. */
 export function readEnvelope(datagram: Buffer): Envelope | undefined {
   if (datagram.length < OVERHEAD || datagram[0] !== VERSION) return undefined;
   return {
@@ -51,7 +51,7 @@ export function readEnvelope(datagram: Buffer): Envelope | undefined {
   };
 }
 
-/** @returns undefined if it was not sealed with this key, or was changed since */
+/** @returns undefined if authentication fails */
 export function unseal(key: Buffer, { counter }: Envelope, datagram: Buffer): Buffer | undefined {
   const decipher = createDecipheriv('aes-256-gcm', key, nonceOf(counter), { authTagLength: TAG });
   decipher.setAAD(datagram.subarray(0, HEADER));

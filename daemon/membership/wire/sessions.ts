@@ -1,7 +1,6 @@
 /**
- * Who may say something to this node. Whoever has the key can seal a datagram, and whoever listened
- * once can send it again: so a node that is heard with an unknown session is asked to prove, by
- * sending back a number that nobody knew before, that it is there now.
+ * Authenticates peers. An eavesdropper could replay a recorded session, so a new session is accepted only after the
+ * peer has returned a random challenge.
  */
 import type { NodeId } from '../totem/packet.js';
 import { ReplayWindow } from './replay.js';
@@ -10,10 +9,10 @@ import { type Envelope, readEnvelope, seal, sessionKey, unseal } from './seal.js
 const DATA = 0;
 const CHALLENGE = 1;
 const PROOF = 2;
-const NUMBER = 16;
+const CHALLENGE_BYTES = 16;
 const SESSION = 8;
 
-/** Between two questions to the same node, in milliseconds. */
+/** The minimum time between two challenges to the same node. */
 const RETRY_INTERVAL_MS = 20;
 
 interface Session {
@@ -24,12 +23,12 @@ interface Session {
 
 interface Unproven extends Session {
   readonly number: Buffer;
-  askedAt: number;
-  /** What it said last: counts once it has proved itself. */
+  challengedAt: number;
+  /** The latest payload, which is delivered once the challenge has been answered. */
   last: Buffer | undefined;
 }
 
-/** What comes of a datagram: something for the engine, something to send back, or neither. */
+/** The result of a received datagram: a payload for the engine, a reply to send, or neither. */
 export interface Opened {
   readonly content?: Buffer;
   readonly reply?: Buffer;
@@ -43,7 +42,7 @@ export class Sessions {
   private readonly proven = new Map<NodeId, Session>();
   private readonly unproven = new Map<NodeId, Unproven>();
 
-  /** @param random gives bytes that nobody can foresee */
+  /** @param random returns cryptographically secure bytes */
   constructor(
     private readonly self: NodeId,
     private readonly authkey: Buffer,
@@ -53,10 +52,10 @@ export class Sessions {
   }
 
   seal(content: Buffer): Buffer {
-    return this.close(DATA, content);
+    return this.encrypt(DATA, content);
   }
 
-  /** @param from whose address the datagram came from */
+  /** @param from the node that owns the datagram's source address */
   open(from: NodeId, datagram: Buffer, now: number): Opened {
     const envelope = readEnvelope(datagram);
     if (envelope?.node !== from) return NOTHING;
@@ -77,29 +76,29 @@ export class Sessions {
     const content = unseal(session.key, envelope, datagram);
     if (!content || !session.window.accept(envelope.counter)) return NOTHING;
     if (content[0] === CHALLENGE) return this.answer(content);
-    const asked =
+    const pending =
       session === known
         ? known
-        : { ...session, number: this.random(NUMBER), askedAt: -RETRY_INTERVAL_MS, last: undefined };
-    this.unproven.set(from, asked);
-    if (content[0] === PROOF && content.subarray(1).equals(asked.number)) {
+        : { ...session, number: this.random(CHALLENGE_BYTES), challengedAt: -RETRY_INTERVAL_MS, last: undefined };
+    this.unproven.set(from, pending);
+    if (content[0] === PROOF && content.subarray(1).equals(pending.number)) {
       this.proven.set(from, session);
       this.unproven.delete(from);
-      return asked.last ? { content: asked.last } : NOTHING;
+      return pending.last ? { content: pending.last } : NOTHING;
     }
-    if (content[0] === DATA) asked.last = content.subarray(1);
-    if (now - asked.askedAt < RETRY_INTERVAL_MS) return NOTHING;
-    asked.askedAt = now;
-    return { reply: this.close(CHALLENGE, Buffer.concat([Buffer.from(asked.name, 'hex'), asked.number])) };
+    if (content[0] === DATA) pending.last = content.subarray(1);
+    if (now - pending.challengedAt < RETRY_INTERVAL_MS) return NOTHING;
+    pending.challengedAt = now;
+    return { reply: this.encrypt(CHALLENGE, Buffer.concat([Buffer.from(pending.name, 'hex'), pending.number])) };
   }
 
-  /** Another node asks for a proof; only if it means this run of this node. */
+  /** Answer a challenge, if it is for this node's current session. */
   private answer(content: Buffer): Opened {
     if (content[0] !== CHALLENGE || content.toString('hex', 1, 1 + SESSION) !== this.own.name) return NOTHING;
-    return { reply: this.close(PROOF, content.subarray(1 + SESSION)) };
+    return { reply: this.encrypt(PROOF, content.subarray(1 + SESSION)) };
   }
 
-  private close(kind: number, content: Buffer): Buffer {
+  private encrypt(kind: number, content: Buffer): Buffer {
     const envelope = { node: this.self, session: this.own.name, counter: this.counter++ };
     return seal(this.own.key, envelope, Buffer.concat([Buffer.of(kind), content]));
   }

@@ -12,7 +12,7 @@ export interface MapValue {
 export type QuorumFlag =
   '2Node' | 'Quorate' | 'WaitForAll' | 'LastManStanding' | 'AutoTieBreaker' | 'AllowDownscale' | 'Qdevice';
 
-/** What votequorum knows of a node; the totals are the cluster's. */
+/** A node's votequorum information. The totals are cluster-wide. */
 export interface Votes {
   readonly votes: number;
   readonly expected: number;
@@ -32,13 +32,13 @@ export interface Votes {
 
 export interface QuorumStatus {
   readonly quorate: boolean;
-  /** Node and number of the ring's configuration. */
+  /** The ring ID. */
   readonly ring: { readonly representative: number; readonly sequence: number };
   /** In Corosync's order. */
   readonly members: readonly number[];
 }
 
-/** A way to another node, or to oneself. */
+/** A link to a node, which may be the local one. */
 export interface Link {
   readonly number: number;
   readonly connected: boolean;
@@ -54,10 +54,7 @@ export interface GroupProcess {
   readonly node: number;
 }
 
-/**
- * What administrators ask of a membership engine and tell it: the same for a real Corosync and the
- * embedded one. All calls may throw a CibError.
- */
+/** The administrative interface of Corosync and of the embedded engine. All calls may throw a CibError. */
 export interface Administration {
   /** Id of this node. */
   readonly self: number;
@@ -68,7 +65,7 @@ export interface Administration {
   votes(node: number): Promise<Votes | undefined>;
   setVotes(node: number, votes: number): Promise<void>;
   expectVotes(votes: number): Promise<void>;
-  /** Go on without the quorum device, whatever it does. */
+  /** Force the quorum device to unregister. */
   forgetDevice(): Promise<void>;
   addresses(node: number): Promise<readonly string[]>;
   /** Enabled links to a node, if it is reachable. */
@@ -79,17 +76,17 @@ export interface Administration {
   get(key: string, map?: MapName): Promise<MapValue | undefined>;
   set(key: string, value: MapValue, map?: MapName): Promise<void>;
   delete(key: string, map?: MapName): Promise<void>;
-  /** Read corosync.conf again, on all nodes. @returns what is wrong with it, if anything */
+  /** Reload corosync.conf on all nodes. @returns the reload error, if any */
   reload(): Promise<string | undefined>;
   reopenLogs(): Promise<void>;
-  /** End the engine of a node that is unwell. */
+  /** Kill the engine of a node. */
   kill(node: number): Promise<void>;
-  /** End this node's engine. @param force whoever needs it */
+  /** Shut down the local engine. @param force ignore the vetoes of clients */
   shutDown(force: boolean): Promise<void>;
   close(): void;
 }
 
-/** Ids of nodes that the embedded engine does not hear, separated by blanks: how a lab cuts its network. */
+/** Space-separated IDs of the nodes whose packets the embedded engine drops. Labs simulate splits with it. */
 export const IGNORED_NODES = 'metronome.ignored_nodes';
 
 export type MapName = 'icmap' | 'stats';

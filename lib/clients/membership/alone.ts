@@ -1,9 +1,9 @@
 import type { Group, GroupListener, GroupMember, Member, Membership } from './membership.js';
 
 /**
- * Membership of a node that is alone and knows it: for daemons that run without a cluster, and
- * tests. Messages come back in the order in which they were sent, after the sender has gone on.
- * @param pid names this process in groups
+ * A single-node membership, for tests and for daemons that run without a cluster. Messages are delivered
+ * asynchronously, in the order sent.
+ * @param pid identifies this process in groups
  */
 export function aloneMembership(self: Member, pid: number): Membership {
   const me: GroupMember = { node: self.id, pid };
@@ -18,7 +18,7 @@ export function aloneMembership(self: Member, pid: number): Membership {
     close: () => {},
     async join(_name: string, listener: GroupListener): Promise<Group> {
       let joined = true;
-      const later = (tell: () => void) => queueMicrotask(() => joined && tell());
+      const later = (notify: () => void) => queueMicrotask(() => joined && notify());
       later(() => listener.changed([me], [me], []));
       return {
         backlog: 0,

@@ -1,10 +1,10 @@
 import type { Connection } from '../connection.js';
 import type { Administration } from './administration.js';
 
-/** What an engine can be asked for by name; `self` and `close` are the connection's affair. */
+/** The methods that are forwarded to the engine. The client handles `self` and `close`. */
 export type AdministrativeCall = Exclude<keyof Administration, 'self' | 'close'>;
 
-/** A call of `Administration`, as the embedded engine is asked for it. */
+/** An `Administration` call, as sent to the embedded engine. */
 export interface AdministrativeRequest {
   readonly kind: 'administer';
   readonly call: AdministrativeCall | 'self';
@@ -16,7 +16,7 @@ const CALLS: readonly AdministrativeCall[] = [
   ...(['groups', 'keys', 'get', 'set', 'delete', 'reload', 'reopenLogs', 'kill', 'shutDown'] as const),
 ];
 
-/** The embedded engine, for administrators: each call goes to its process, and is answered there. */
+/** A proxy that forwards each `Administration` call to the embedded engine. */
 export async function administerEmbedded(connection: Connection): Promise<Administration> {
   const ask = (call: AdministrativeCall | 'self', args: readonly unknown[] = []) =>
     connection.request<unknown>({ kind: 'administer', call, args } satisfies AdministrativeRequest);

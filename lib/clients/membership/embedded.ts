@@ -3,9 +3,9 @@ import type { Connection } from '../connection.js';
 import { administerEmbedded } from './embedded-administration.js';
 import type { GroupListener, GroupMember, Member, Membership, MembershipView } from './membership.js';
 
-/** What the embedded engine is asked. */
+/** A client's request to the embedded engine. */
 export type MembershipRequest =
-  /** The first: answered, with a `Welcome`, once there is a view. */
+  /** The first request. The engine replies once it has a view. */
   | { readonly kind: 'connect' }
   /** Messages of the group go over this channel from now on. */
   | { readonly kind: 'join'; readonly group: string; readonly channel: number }
@@ -15,12 +15,12 @@ export type MembershipRequest =
   | { readonly kind: 'nodes' }
   | { readonly kind: 'veto-shutdown' };
 
-export interface Welcome {
+export interface ConnectReply {
   readonly self: Member;
   readonly view: MembershipView;
 }
 
-/** What it tells unasked. Messages come as bytes on the channel of their group, behind their sender. */
+/** A notification from the engine. Group messages arrive separately, as data on the group's channel. */
 export type MembershipEvent =
   | { readonly kind: 'view'; readonly view: MembershipView }
   | {
@@ -34,7 +34,7 @@ export type MembershipEvent =
 /** Bytes before a message: its sender's node and process id, u32 each. */
 const SENDER = 8;
 
-/** The sender of a message, as it stands before it. */
+/** Encode the sender prefix of a message. */
 export function encodeSender({ node, pid }: GroupMember): Buffer {
   const bytes = Buffer.allocUnsafe(SENDER);
   bytes.writeUInt32LE(node, 0);
@@ -44,13 +44,13 @@ export function encodeSender({ node, pid }: GroupMember): Buffer {
 
 interface Joined {
   readonly listener: GroupListener;
-  /** Bytes of its own messages that have not come back yet. */
+  /** The bytes that this process has sent, and that have not been delivered yet. */
   waiting: number;
 }
 
 /**
- * Membership by the embedded engine of this node.
- * @param pid of this process, as the engine knows it
+ * A client of the local embedded engine.
+ * @param pid this process's ID, as the engine sees it
  */
 export async function embeddedMembership(connection: Connection, pid: number): Promise<Membership> {
   const ask = <Reply>(request: MembershipRequest) => connection.request<Reply>(request);
@@ -59,8 +59,8 @@ export async function embeddedMembership(connection: Connection, pid: number): P
   let lastChannel = 0;
   let current: MembershipView | undefined;
 
-  connection.onEvent((told) => {
-    const event = told as MembershipEvent;
+  connection.onEvent((received) => {
+    const event = received as MembershipEvent;
     if (event.kind === 'change') {
       groups.get(event.channel)?.listener.changed(event.members, event.joined, event.left);
       return;
@@ -75,7 +75,7 @@ export async function embeddedMembership(connection: Connection, pid: number): P
     if (from.node === self.id && from.pid === pid) group.waiting -= data.length - SENDER;
     group.listener.received(Buffer.from(data.subarray(SENDER)), from);
   });
-  const { self, view } = await ask<Welcome>({ kind: 'connect' });
+  const { self, view } = await ask<ConnectReply>({ kind: 'connect' });
 
   return {
     self,
@@ -111,7 +111,7 @@ export async function embeddedMembership(connection: Connection, pid: number): P
         },
         leave() {
           groups.delete(channel);
-          // An engine that has ended has forgotten the group, too.
+          // If the engine has exited, there is no group to leave.
           ask({ kind: 'leave', channel }).catch((error) => {
             if (!(error instanceof CibError)) throw error;
           });

@@ -4,24 +4,22 @@ const FIRST = 1;
 const LAST = 2;
 
 /**
- * Messages of any size over a group that takes parts of a limited size. A message has its place in
- * the order where its last part has it.
+ * Fragments messages for a group with a size limit. A message is ordered at the position of its last part.
  *
- * A process that joins between the parts of a message could not put it together, though it must
- * get it, being a member when it is delivered. So everybody drops what is not complete when somebody
- * joins, and its sender, who sees the same, sends it again. Until a message in parts has come back,
- * its sender's later ones wait, so that they cannot overtake it.
+ * A process that joins between two parts must receive the message, but cannot reassemble it. So at a join all members
+ * discard incomplete messages, and the senders retransmit them. A sender holds back later messages until its fragmented
+ * one has been delivered, so that they cannot overtake it.
  */
 export class LargeMessages implements GroupListener {
   /** Bytes of messages that have not been transmitted. */
   backlog = 0;
   private readonly waiting: Buffer[] = [];
-  private underWay: Buffer | undefined;
+  private inFlight: Buffer | undefined;
   private readonly incomplete = new Map<string, Buffer[]>();
 
   /**
-   * @param limit largest part, in bytes
-   * @param transmit sends a part to the group, to this process, too
+   * @param limit the maximum part size, in bytes
+   * @param transmit sends a part to the group, including this process
    */
   constructor(
     private readonly self: GroupMember,
@@ -37,12 +35,12 @@ export class LargeMessages implements GroupListener {
   }
 
   changed(members: readonly GroupMember[], joined: readonly GroupMember[], left: readonly GroupMember[]): void {
-    // If its first part is yet to come, the message will be whole.
+    // No retransmission is needed if the first part has not been delivered yet.
     const interrupted = joined.length > 0 && this.incomplete.has(memberKey(this.self));
     if (joined.length > 0) this.incomplete.clear();
     for (const member of left) this.incomplete.delete(memberKey(member));
     this.listener.changed(members, joined, left);
-    if (interrupted && this.underWay) this.transmitParts(this.underWay);
+    if (interrupted && this.inFlight) this.transmitParts(this.inFlight);
   }
 
   received(part: Buffer, from: GroupMember): void {
@@ -61,16 +59,16 @@ export class LargeMessages implements GroupListener {
     this.incomplete.delete(key);
     this.listener.received(Buffer.concat(parts), from);
     if (key !== memberKey(this.self)) return;
-    this.underWay = undefined;
+    this.inFlight = undefined;
     this.proceed();
   }
 
   private proceed(): void {
-    while (!this.underWay) {
+    while (!this.inFlight) {
       const message = this.waiting.shift();
       if (!message) return;
       this.backlog -= message.length;
-      if (message.length > this.limit) this.underWay = message;
+      if (message.length > this.limit) this.inFlight = message;
       this.transmitParts(message);
     }
   }

@@ -5,11 +5,11 @@ export interface Member {
   readonly name: string;
 }
 
-/** Who is there: the same on every member of one configuration. */
+/** The members and quorum state, which are the same on every member of a configuration. */
 export interface MembershipView {
   /** Rises with every configuration that this node sees. */
   readonly sequence: number;
-  /** By id. */
+  /** Sorted by ID. */
   readonly members: readonly Member[];
   readonly quorate: boolean;
 }
@@ -25,30 +25,30 @@ export type MemberKey = string;
 export const memberKey = ({ node, pid }: GroupMember): MemberKey => `${node}:${pid}`;
 
 /**
- * What a group tells its members. All of them get the same calls in the same order; who survives a
- * change of the configuration has been given the same messages before it (virtual synchrony).
+ * Group events. All members receive the same calls in the same order, and those that survive a configuration change
+ * have received the same messages before it (virtual synchrony).
  */
 export interface GroupListener {
   /**
-   * The first call tells of one's own joining. Processes that left include those of lost nodes. What
-   * the membership's `view` says by then is as new as this.
+   * The first call reports this process's own join. `left` includes the processes of lost nodes. The membership's
+   * `view` is at least as recent as the change.
    */
   changed(members: readonly GroupMember[], joined: readonly GroupMember[], left: readonly GroupMember[]): void;
-  /** One's own messages come, too: that is how one learns their place in the order. */
+  /** A process also receives its own messages, which gives their position in the order. */
   received(message: Buffer, from: GroupMember): void;
 }
 
 export interface Group {
-  /** Send to all members. Never blocks: what the engine cannot take yet waits here. */
+  /** Send to all members. Never blocks: messages are queued while the engine is busy. */
   send(message: Buffer): void;
-  /** Bytes that wait. */
+  /** The queued bytes. */
   readonly backlog: number;
   leave(): void;
 }
 
 /**
- * The way to the cluster's membership engine: a real Corosync, or the embedded one. One per process.
- * When the engine ends, `onClosed` is called and nothing works any more: daemons end, too.
+ * A process's connection to Corosync or the embedded engine. When the engine exits, the `onClosed` listeners are
+ * called, the connection is unusable, and daemons exit.
  */
 export interface Membership {
   readonly self: Member;
@@ -58,7 +58,7 @@ export interface Membership {
   join(group: string, listener: GroupListener): Promise<Group>;
   /** A value of the configuration map, such as `totem.cluster_name`. */
   value(key: string): Promise<string | undefined>;
-  /** Names of all configured nodes, also of those that are not there. */
+  /** All configured nodes, including offline ones. */
   nodes(): Promise<readonly Member[]>;
   /**
    * Veto requests to shut the engine down, unless they are forced, for as long as this connection lasts.

@@ -30,7 +30,7 @@ export interface MessageListener<Message> extends Pick<GroupListener, 'changed'>
   echoed?(): void;
 }
 
-/** What a header without a message can say. */
+/** The fields of a header that has no body. */
 interface Notice {
   /** In a greeting: the members that the sender has just seen return. */
   readonly returned?: AbsenceCounts | undefined;

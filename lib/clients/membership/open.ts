@@ -10,7 +10,7 @@ import { administerEmbedded } from './embedded-administration.js';
 import type { Membership } from './membership.js';
 
 /**
- * What administrators ask of the membership engine.
+ * Open an administrative connection to the membership engine.
  * @throws CibError `ENOTCONN` if it does not run
  */
 export async function openAdministration(env: Environment, program: string): Promise<Administration> {
@@ -28,9 +28,8 @@ export async function openAdministration(env: Environment, program: string): Pro
 }
 
 /**
- * The way to the cluster's membership, as the environment has it. `METRONOME_ENGINE` is `embedded`,
- * `corosync` for a real Corosync, or `alone` for a node without others, which `METRONOME_NODE` names;
- * if it is absent, the embedded engine is taken if it runs.
+ * Connect to the engine that `METRONOME_ENGINE` selects: `embedded`, `corosync`, or `alone` for a single node named by
+ * `METRONOME_NODE`. The default is the embedded engine if it runs, and otherwise Corosync.
  * @throws CibError `ENOTCONN` if the engine does not run
  */
 export async function openMembership(env: Environment, clock: Clock): Promise<Membership> {

@@ -1,6 +1,6 @@
 import type { Member } from './membership.js';
 
-/** Who a node is. Names keep their configured case. */
+/** A node's identity. Names keep their configured case. */
 export interface NodeIdentity {
   /** As in the CIB: the Corosync node id of a cluster node, the name of a remote or guest node. */
   readonly id: string;

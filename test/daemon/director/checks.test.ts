@@ -35,7 +35,7 @@ const talker = (lines: readonly string[]): Server =>
     socket.on('error', () => {});
   });
 
-t.test('conversations', async (t) => {
+t.test('line-based protocols', async (t) => {
   const user = { login: 'u', password: 'p' };
   const rows: [given: Partial<Check>, answers: readonly string[], up: boolean][] = [
     [{ service: 'smtp' }, ['220 here\r\n'], true],
@@ -64,7 +64,7 @@ t.test('conversations', async (t) => {
   }
 });
 
-t.test('pages', async (t) => {
+t.test('HTTP checks', async (t) => {
   const rows: [given: Partial<Check>, up: boolean][] = [
     [{ request: 'index.html', receive: 'it w[a-z]+' }, true],
     [{ request: 'index.html', receive: 'nothing' }, false],
@@ -90,7 +90,7 @@ t.test('pages', async (t) => {
   }
 });
 
-t.test('nobody is there, or nobody answers in time', async (t) => {
+t.test('a refused connection or a timeout fails the check', async (t) => {
   const port = await served(createServer(), async (free) => free);
   t.match(await runCheck({ ...CHECK, port }, true, {}), { up: false });
   const mute = (socket: { on(name: string, call: () => void): void }) => socket.on('error', () => {});
@@ -105,7 +105,7 @@ t.test("the user's own commands", async (t) => {
   t.match(await runCheck({ ...external, command: 'true' }, false, env), { up: true });
 });
 
-t.test('datagrams', async (t) => {
+t.test('UDP checks', async (t) => {
   /** The question for `a.b` with one record, whose name points at that. */
   const record = (type: string, data: string) =>
     `id\x81\x80\0\x01\0\x01\0\0\0\0\x01a\x01b\0\0\x01\0\x01\xc0\x0c\0${type}\0\x01\0\0\0\0\0\x04${data}`;

@@ -70,7 +70,7 @@ t.test('virtual servers and real ones', async (t) => {
   for (const [lines, table] of rows) t.same(tableOf(await read(...lines)), table, lines.join(' | '));
 });
 
-t.test('settings hold for the file, or for one virtual server', async (t) => {
+t.test('settings apply globally or to one virtual server', async (t) => {
   const { services, reloads } = await read(
     ...['checkinterval=3', 'negotiatetimeout=7', 'fallback=127.0.0.1', 'autoreload=yes', 'quiescent=yes'],
     ...['virtual=10.0.0.1:80', '  real=10.0.0.2:80 gate', '  checktimeout=4', '  request="a#b"', '  quiescent=no'],
@@ -85,7 +85,7 @@ t.test('settings hold for the file, or for one virtual server', async (t) => {
   t.match(second?.servers[0]?.check, { connectTime: 7000, negotiateTime: 7000, connects: 3, service: 'none' });
 });
 
-t.test('everything that is wrong is told with its line', async (t) => {
+t.test('every error is reported with its line', async (t) => {
   const virtual = 'virtual=10.0.0.1:80';
   type Problem = [line: number, text: RegExp];
   const rows: [lines: readonly string[], first: Problem, ...others: Problem[]][] = [

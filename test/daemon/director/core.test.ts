@@ -56,7 +56,7 @@ virtual=10.0.0.1:80
   fallbackcommand=/bin/tell
 `;
 
-t.test('who fails gets no new connections within one interval, and is back within one', async (t) => {
+t.test('a server is removed and restored within one interval', async (t) => {
   for (const quiescent of [true, false]) {
     const site = new Site();
     const text = `quiescent=${quiescent ? 'yes' : 'no'}\n${CONFIGURATION}`;
@@ -82,7 +82,7 @@ t.test('who fails gets no new connections within one interval, and is back withi
   }
 });
 
-t.test('so many failures in a row as are configured', async (t) => {
+t.test('failurecount counts consecutive failures', async (t) => {
   const site = new Site();
   site.post({ kind: 'configured', configuration: await read(`failurecount=3\n${CONFIGURATION}`), table: [] });
   site.broken.add('10.0.0.2');
@@ -92,7 +92,7 @@ t.test('so many failures in a row as are configured', async (t) => {
   t.equal(site.servers, '10.0.0.3:80=1');
 });
 
-t.test('what is served already goes on without a gap, and what others have made stays', async (t) => {
+t.test('a start preserves active servers and unrelated services', async (t) => {
   const first = new Site();
   first.post({ kind: 'configured', configuration: await read(`cleanstop=no\n${CONFIGURATION}`), table: [] });
   first.post({ kind: 'stop' });
@@ -108,7 +108,7 @@ t.test('what is served already goes on without a gap, and what others have made 
   t.same(next.table, [other]);
 });
 
-t.test('the table is what the health of the servers asks for, whatever happens', async (t) => {
+t.test('the table follows server health under random events', async (t) => {
   const texts = [CONFIGURATION, `quiescent=yes\n${CONFIGURATION}`, CONFIGURATION.replace('10.0.0.3', '10.0.0.4')];
   const configurations = await Promise.all(texts.map(read));
   for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(300); seed++) {
@@ -146,7 +146,7 @@ t.test('the table is what the health of the servers asks for, whatever happens',
   t.pass(`from seed ${FIRST_SEED}`);
 });
 
-t.test('a service that somebody has removed is made again', async (t) => {
+t.test('an externally removed service is recreated', async (t) => {
   const site = new Site();
   site.post({ kind: 'configured', configuration: await read(CONFIGURATION), table: [] });
   site.table = [];
@@ -154,7 +154,7 @@ t.test('a service that somebody has removed is made again', async (t) => {
   t.equal(site.servers, '10.0.0.2:80=3 10.0.0.3:80=1');
 });
 
-t.test('of a server that never worked, the log tells once and mail again and again', async (t) => {
+t.test('a server that was never up is logged once and alerted repeatedly', async (t) => {
   const site = new Site();
   site.broken.add('10.0.0.2');
   site.post({
@@ -167,7 +167,7 @@ t.test('of a server that never worked, the log tells once and mail again and aga
   t.equal(site.log.filter((line) => line.startsWith('mail: Inaccessible')).length, 3);
 });
 
-t.test('servers that are turned off go at a reload, and nothing comes back after the end', async (t) => {
+t.test('a reload removes disabled servers, and nothing is added after a stop', async (t) => {
   const site = new Site();
   const configuration = await read(CONFIGURATION);
   site.post({ kind: 'configured', configuration, table: [] });

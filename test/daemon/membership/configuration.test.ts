@@ -42,7 +42,7 @@ t.test('defaults are those of Corosync', async (t) => {
   t.match(engine.quorum, { expectedVotes: 3, twoNode: false, waitForAll: false });
 });
 
-t.test('what is given counts, and what follows from it', async (t) => {
+t.test('explicit and derived settings', async (t) => {
   const node = (id: number) => `node {\n ring0_addr: 127.0.0.1\n ring0_port: ${6000 + id}\n nodeid: ${id}\n}\n`;
   const text = `totem {\n token: 1000\n}\nnodelist {\n${[1, 2, 3].map(node).join('')}}\nquorum {\n two_node: 1\n}`;
   const { self, engine } = read(text, { ...HOST, node: '3' });
@@ -53,7 +53,7 @@ t.test('what is given counts, and what follows from it', async (t) => {
   t.match(same.engine.totem, { token: 1000 });
 });
 
-t.test('mistakes are told with their line', async (t) => {
+t.test('errors are reported with their line', async (t) => {
   const quorum = (lines: string) => `${NODES}quorum {\n${lines}\n}`;
   const mistakes: readonly (readonly [string, string])[] = [
     ['totem {\n version: 3\n}', "corosync.conf:2: totem.version: must be 2 (got '3')"],

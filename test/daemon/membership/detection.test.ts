@@ -62,7 +62,7 @@ t.test('a node is lost when it was silent for about as long as token says, and n
   }
 });
 
-t.test('who was paused itself does not blame the others', async (t) => {
+t.test('a paused node does not mark its peers as failed', async (t) => {
   const nodes = new Nodes(3, 1);
   for (const host of nodes.hosts) host.freeze();
   nodes.timeline.run(3 * TOKEN);

@@ -18,7 +18,7 @@ t.test('nodes of one host have a key that nobody else can read', async (t) => {
   t.equal(statSync(`${folder}/authkey`).mode & 0o777, 0o400);
 });
 
-t.test('nodes of several hosts are given theirs', async (t) => {
+t.test('no key is generated for nodes on several hosts', async (t) => {
   const folder = t.testdir({ short: 'x'.repeat(127) });
   const file = `${folder}/corosync.conf`;
   t.throws(() => readKey(document, file, nodesAt('127.0.0.1', '192.0.2.7')), { code: 'ENOENT' });

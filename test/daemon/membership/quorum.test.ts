@@ -7,7 +7,7 @@ import {
   noQuorum,
   type Quorum,
   type QuorumOptions,
-  speakIn,
+  recordStateSent,
 } from '../../../daemon/membership/quorum.js';
 import { MAJORITY } from '../../simulator/embedded.js';
 
@@ -30,7 +30,7 @@ class Votes {
     const quorum = countVotes(this.options, ++this.sequence, voters, hasLeft);
     for (const node of deaf) {
       const before = this.known.get(node) ?? noQuorum(this.options);
-      this.known.set(node, speakIn(before, quorum.partition));
+      this.known.set(node, recordStateSent(before, quorum.partition));
     }
     return this.set(
       quorum,
@@ -87,7 +87,7 @@ t.test('wait_for_all: also after quorum was lost', async (t) => {
   t.equal(four.meet([1, 2, 3]), 'yes 3/4 (3)', 'one comes from the partition that had it');
 });
 
-t.test('auto_tie_breaker: one half goes on', async (t) => {
+t.test('auto_tie_breaker: one half stays quorate', async (t) => {
   const lowest = votes(4, { autoTieBreaker: 'lowest' });
   lowest.meet([1, 2, 3, 4]);
   t.equal(lowest.meet([3, 4]), 'no 2/4 (3)');
@@ -101,7 +101,7 @@ t.test('auto_tie_breaker: one half goes on', async (t) => {
   t.equal(odd.meet([1, 2]), 'no 2/5 (3)', 'less than half');
 });
 
-t.test('last_man_standing: who is lost is forgotten', async (t) => {
+t.test('last_man_standing: expected votes drop after a loss', async (t) => {
   const five = votes(5, { lastManStanding: true, waitForAll: true });
   five.meet([1, 2, 3, 4, 5]);
   t.equal(five.meet([1, 2, 3]), 'yes 3/5 (3)');
@@ -111,7 +111,7 @@ t.test('last_man_standing: who is lost is forgotten', async (t) => {
   t.equal(five.meet([3, 4, 5]), 'no 3/3 (2)', 'the other two of the last three have it');
 });
 
-t.test('last_man_standing: who may have given quorum to others does not give it again', async (t) => {
+t.test('last_man_standing: a node never makes two partitions quorate', async (t) => {
   for (const isForgetful of [false, true]) {
     const five = votes(5, { lastManStanding: true, waitForAll: true });
     five.meet([1, 2, 3, 4, 5]);

@@ -25,7 +25,7 @@ const PACKETS: readonly Packet[] = [
   { kind: 'cancel', ring },
 ];
 
-t.test('packets come out as they went in, and pieces of them are nothing', async (t) => {
+t.test('packets round-trip, and truncated ones are rejected', async (t) => {
   for (const packet of PACKETS) {
     const bytes = encodePacket(packet);
     t.same(decodePacket(bytes), packet, packet.kind);
@@ -33,7 +33,7 @@ t.test('packets come out as they went in, and pieces of them are nothing', async
   }
 });
 
-t.test('a counter is taken once, also out of order', async (t) => {
+t.test('a counter is accepted once, even out of order', async (t) => {
   const window = new ReplayWindow();
   const order = [0, 5, 3, 5, 0, 4, 5000, 4999, 4999, 10, 5000 - 1023, 5000 - 1024];
   const taken = order.map((counter) => window.accept(counter));
@@ -69,7 +69,7 @@ function pair(key = KEY) {
   return { one, two, say };
 }
 
-t.test('who proves to be there is heard, and nobody else', async (t) => {
+t.test('only peers that answer the challenge are accepted', async (t) => {
   const { one, two, say } = pair();
   t.same(say('first'), ['first'], 'also what it said before the proof');
   t.same(say('second'), ['second']);
@@ -89,7 +89,7 @@ t.test('who proves to be there is heard, and nobody else', async (t) => {
   t.same(say('still there'), ['still there']);
 });
 
-t.test('no forged or changed datagram is taken', async (t) => {
+t.test('forged and modified datagrams are rejected', async (t) => {
   const count = Number(process.env['DATAGRAMS'] ?? 20_000);
   const random = new Random(FIRST_SEED);
   const { one, two, say } = pair();

@@ -12,7 +12,7 @@ case $1 in
 esac
 `;
 
-t.test('what the command keeps quiet about', async (t) => {
+t.test('thresholds that -S omits, and errors that -R exits 0 for', async (t) => {
   const program = `${t.testdir({ ipvsadm })}/ipvsadm`;
   chmodSync(program, 0o755);
   const engine = ipvsEngine(program, {});

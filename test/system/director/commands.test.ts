@@ -64,7 +64,7 @@ else if (inNamespace(['nft'])) {
     t.equal(run('ipvsadm -Sn').stdout, '');
   });
 
-  t.test('a director whose file has gone wrong runs on, and can be stopped', async (t) => {
+  t.test('a director with an invalid file keeps running, and can be stopped', async (t) => {
     const order = (word: string) => run(`ldirectord ${FILE} ${word}`).status;
     writeFileSync(FILE, 'logfile="/run/log"\nvirtual=7\n');
     t.same(['try-restart', 'status', 'reload', 'start', 'try-restart', 'reload'].map(order), [0, 3, 1, 0, 0, 0]);

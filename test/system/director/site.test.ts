@@ -135,7 +135,7 @@ const missing = [`${AGENTS}/ldirectord`, `${AGENTS}/IPaddr2`, MODULES, `${BIN}/l
 );
 if (missing) t.test('a site', { skip: `${missing} is missing` }, async () => {});
 else if (inNamespace(['nft', 'apache2'])) {
-  t.test('connections go to who answers, also when the director is lost', async (t) => {
+  t.test('connections reach healthy servers, even after a director failover', async (t) => {
     t.setTimeout(10 * WAIT_TIMEOUT_MS);
     // Sockets take short paths
     const directory = mkdtempSync(join(tmpdir(), 'site-'));

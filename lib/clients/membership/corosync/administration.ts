@@ -15,9 +15,9 @@ import { listProcesses } from './group.js';
 import { check, isMissing, type Libraries, loadLibraries } from './libraries.js';
 import { addressAt, CODECS, decodeValue, textAt } from './values.js';
 
-/** `CMAP_KEYNAME_MAXLEN` and its end. */
-const LONGEST_KEY = 256;
-const LONGEST_VALUE = 64 * 1024;
+/** `CMAP_KEYNAME_MAXLEN` plus the terminator. */
+const MAX_KEY_BYTES = 256;
+const MAX_VALUE_BYTES = 64 * 1024;
 
 /** `VOTEQUORUM_INFO_*`, by their bits. */
 const FLAGS: readonly (readonly [number, QuorumFlag])[] = [
@@ -102,7 +102,7 @@ class CorosyncAdministration implements Administration {
         const ids = count === 0 ? [] : [...(native.decode(members, 'uint32_t', count) as number[])];
         found = {
           quorate: quorate !== 0,
-          // The lowest member made the ring.
+          // The member with the lowest ID is the representative.
           ring: { representative: Math.min(...ids), sequence: Number(ring) },
           members: ids,
         };
@@ -210,15 +210,16 @@ class CorosyncAdministration implements Administration {
     const [handle, iteration] = [this.map(map), [0n]];
     check(this.libraries.cmapIterate(handle, prefix, iteration), 'cmap_iter_init');
     const found: string[] = [];
-    const key = Buffer.alloc(LONGEST_KEY);
-    while (this.libraries.cmapNext(handle, iteration[0], key, [0], [0]) === 1) found.push(textAt(key, 0, LONGEST_KEY));
+    const key = Buffer.alloc(MAX_KEY_BYTES);
+    while (this.libraries.cmapNext(handle, iteration[0], key, [0], [0]) === 1)
+      found.push(textAt(key, 0, MAX_KEY_BYTES));
     this.libraries.cmapIterated(handle, iteration[0]);
     return found;
   }
 
   async get(key: string, map: MapName = 'icmap'): Promise<MapValue | undefined> {
-    const value = Buffer.alloc(LONGEST_VALUE);
-    const [length, type] = [[LONGEST_VALUE], [0]];
+    const value = Buffer.alloc(MAX_VALUE_BYTES);
+    const [length, type] = [[MAX_VALUE_BYTES], [0]];
     const status = this.libraries.cmapGet(this.map(map), key, value, length, type);
     if (isMissing(status)) return undefined;
     check(status, `cmap_get ${key}`);

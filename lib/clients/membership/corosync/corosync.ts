@@ -11,14 +11,11 @@ import { HOST_SOURCES, NodeList } from './nodes.js';
 import { type QuorumChange, QuorumTracker } from './quorum.js';
 import { type ShutdownVeto, vetoShutdown } from './shutdown.js';
 
-/**
- * Bytes. Corosync would take more, but its library then sends in parts itself, sleeps meanwhile, and
- * writes to the standard output.
- */
-const LARGEST_PART = 256 * 1024;
+/** Corosync accepts larger messages, but its library then fragments them, blocks, and writes to standard output. */
+const MAX_PART_BYTES = 256 * 1024;
 
 /**
- * The engine of sites with more than one machine: a running Corosync 3, through its own libraries.
+ * Connect to a running Corosync 3 through its client libraries.
  * @throws CibError `ENOTCONN` if Corosync does not run or is not installed
  */
 export async function openCorosync(clock: Clock): Promise<Membership> {
@@ -79,14 +76,14 @@ class CorosyncMembership implements Membership {
 
   onView = (listener: (view: MembershipView) => void): void => void this.views.push(listener);
   onClosed = (listener: () => void): void => void this.ends.push(listener);
-  value = (key: string): Promise<string | undefined> => this.inTurn(() => this.map.get(key));
-  nodes = (): Promise<readonly Member[]> => this.inTurn(() => this.list.read());
+  value = (key: string): Promise<string | undefined> => this.serialised(() => this.map.get(key));
+  nodes = (): Promise<readonly Member[]> => this.serialised(() => this.list.read());
 
   join = async (name: string, listener: GroupListener): Promise<Group> => {
     const held: (() => void)[] = [];
     let hasChanged = false;
     const me = { node: this.self.id, pid: process.pid };
-    const messages: LargeMessages = new LargeMessages(me, LARGEST_PART, (part) => group.send(part), {
+    const messages: LargeMessages = new LargeMessages(me, MAX_PART_BYTES, (part) => group.send(part), {
       received: (message, from) => held.push(() => listener.received(message, from)),
       changed(members, joined, left) {
         hasChanged = true;
@@ -120,9 +117,9 @@ class CorosyncMembership implements Membership {
     this.ends.length = 0;
     this.views.length = 0;
     for (const group of this.groups) this.leave(group);
-    // Memory that a thread still looks at must not be taken away.
+    // Free the handles only when no thread uses them any more.
     void this.watch.stop().then(() =>
-      this.inTurn(async () => {
+      this.serialised(async () => {
         this.quorum.close();
         this.map.close();
         this.veto?.close();
@@ -131,13 +128,13 @@ class CorosyncMembership implements Membership {
   };
 
   private readonly lost = (error?: unknown): void => {
-    // A listener's bug must not pass for the loss of Corosync.
+    // A listener's bug must not be mistaken for the loss of Corosync.
     if (error !== undefined && !(error instanceof CibError)) throw error;
     for (const listener of this.ends.splice(0)) listener();
   };
 
-  /** One call at a time waits for Corosync: a handle takes no more, and the threads also serve file I/O. */
-  private inTurn<Result>(call: () => Promise<Result>): Promise<Result> {
+  /** Serialise calls to Corosync: a handle allows only one at a time, and the thread pool also serves file I/O. */
+  private serialised<Result>(call: () => Promise<Result>): Promise<Result> {
     const result = this.lastCall.then(call);
     this.lastCall = result.catch(() => {});
     return result;
@@ -163,7 +160,7 @@ class CorosyncMembership implements Membership {
 
   /** Make the view, names included, as new as the group changes that have arrived. */
   private async catchUp(): Promise<void> {
-    await this.inTurn(() => this.quorum.synchronise());
+    await this.serialised(() => this.quorum.synchronise());
     await this.updateView();
     const { members, quorate } = this.view;
     if (members.some(({ id }) => this.list.unannounced.has(id))) await this.nodes();

@@ -2,12 +2,12 @@ import { CibError } from '../../../../cib/result/error.js';
 import type { Cancel, Clock } from '../../../os/time/clock.js';
 import type { GroupProcess } from '../administration.js';
 import type { Group, GroupListener, GroupMember } from '../membership.js';
-import { CS_TRY_AGAIN, check, type Libraries, LONGEST_NAME, request } from './libraries.js';
+import { CS_TRY_AGAIN, check, type Libraries, MAX_NAME_BYTES, request } from './libraries.js';
 
 const CPG_AGREED = 2;
 const DISPATCH_ALL = 2;
-/** Milliseconds after which Corosync is asked again when it could take no more. */
-const RETRY = 2;
+/** The delay before a send is retried after `CS_TRY_AGAIN`. */
+const SEND_RETRY_MS = 2;
 
 interface Address {
   readonly nodeid: number;
@@ -26,13 +26,13 @@ export class CorosyncGroup implements Group {
     private readonly handle: bigint,
     private readonly clock: Clock,
     private readonly lost: () => void,
-    /** What the library may call until the group is left. */
+    /** Registered until the group is left. */
     private readonly callbacks: readonly unknown[],
   ) {}
 
   /**
-   * @param lost is called when Corosync refuses a message for good
-   * @throws CibError, `EAGAIN` while Corosync is busy; nothing stays open then
+   * @param lost called when a send fails permanently
+   * @throws CibError, `EAGAIN` while Corosync is busy; the connection is then closed
    */
   static async join(
     libraries: Libraries,
@@ -42,7 +42,7 @@ export class CorosyncGroup implements Group {
     lost: () => void,
   ): Promise<CorosyncGroup> {
     const length = Buffer.byteLength(name);
-    if (length > LONGEST_NAME) throw new CibError('EINVAL', `the name of group ${name} is too long`);
+    if (length > MAX_NAME_BYTES) throw new CibError('EINVAL', `the name of group ${name} is too long`);
     const { native } = libraries;
     const addresses = (pointer: unknown, count: number): GroupMember[] =>
       count === 0
@@ -50,7 +50,7 @@ export class CorosyncGroup implements Group {
         : (native.decode(pointer, 'cpg_address', count) as Address[]).map(({ nodeid: node, pid }) => ({ node, pid }));
     const deliver = native.register(
       (_handle: bigint, _group: unknown, node: number, pid: number, message: unknown, size: number | bigint) => {
-        // A copy: the library takes its memory back.
+        // Copy the message, because the library reuses its buffer.
         const bytes: Uint8Array = native.decode(message, 'uint8_t', Number(size));
         listener.received(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length), { node, pid });
       },
@@ -100,14 +100,14 @@ export class CorosyncGroup implements Group {
     for (const callback of this.callbacks) this.libraries.native.unregister(callback as never);
   }
 
-  /** Give Corosync what waits, as much as it takes. */
+  /** Send queued messages until Corosync is busy. */
   private flush(): void {
     this.retry = undefined;
     for (let message = this.waiting[0]; message !== undefined && !this.left; message = this.waiting[0]) {
       const part = { base: message, length: message.length };
       const status = this.libraries.cpgSend(this.handle, CPG_AGREED, part, 1);
       if (status === CS_TRY_AGAIN) {
-        this.retry = this.clock.after(RETRY, () => this.flush());
+        this.retry = this.clock.after(SEND_RETRY_MS, () => this.flush());
         return;
       }
       if (status !== 1) {
@@ -121,7 +121,7 @@ export class CorosyncGroup implements Group {
 }
 
 /** `struct cpg_iteration_description_t`: the length of the name, the name, the node and the process. */
-const NAME_END = 4 + LONGEST_NAME;
+const NAME_END = 4 + MAX_NAME_BYTES;
 const ALL_PROCESSES = 3;
 
 /** The members of all groups, on all nodes. @throws CibError */

@@ -7,14 +7,14 @@ import { declarePolling } from '../../../os/ffi/descriptor-watch.js';
 import { loadNative, type Native } from '../../../os/ffi/native.js';
 
 /** Longest name of a group, in bytes. */
-export const LONGEST_NAME = 128;
+export const MAX_NAME_BYTES = 128;
 
 const CS_OK = 1;
 /** Corosync is busy: the same call works later. */
 export const CS_TRY_AGAIN = 6;
 const CS_NOT_EXIST = 12;
 
-/** What an error of Corosync's is to us; all others mean that there is no Corosync (any more). */
+/** Maps Corosync's errors to ours. Any other means that Corosync is unreachable. */
 const ERRORS: ReadonlyMap<number, ErrorCode> = new Map([
   [CS_TRY_AGAIN, 'EAGAIN'],
   [7, 'EINVAL'],
@@ -53,7 +53,7 @@ export const isMissing = (status: number): boolean => status === CS_NOT_EXIST;
 
 function declareTypes(native: Native) {
   native.struct('cpg_address', { nodeid: 'uint32_t', pid: 'uint32_t', reason: 'uint32_t' });
-  native.struct('cpg_name', { length: 'uint32_t', value: native.array('char', LONGEST_NAME, 'String') });
+  native.struct('cpg_name', { length: 'uint32_t', value: native.array('char', MAX_NAME_BYTES, 'String') });
   native.struct('iovec', { base: 'const void *', length: 'size_t' });
   native.proto(
     'void cpg_deliver(uint64_t handle, const cpg_name *group, uint32_t node, uint32_t pid, void *message, size_t length)',
@@ -115,7 +115,7 @@ let loaded: Promise<Libraries> | undefined;
 export function loadLibraries(): Promise<Libraries> {
   loaded ??= loadNative().then((native) => {
     try {
-      // Types are known to the process by their names: they are declared once.
+      // FFI type names are global to the process, so declare them once.
       declareTypes(native);
       return declareCalls(native);
     } catch (error) {

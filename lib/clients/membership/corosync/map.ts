@@ -3,7 +3,7 @@ import { decodeValue } from './values.js';
 
 /** Corosync's reply is as long as the buffer offered, and each page of the shared ring that it touches stays resident. */
 const USUAL_VALUE_BYTES = 256;
-const LONGEST_VALUE = 64 * 1024;
+const MAX_VALUE_BYTES = 64 * 1024;
 /** `CS_ERR_INVALID_PARAM`, also for a value that does not fit. */
 const TOO_LONG = 7;
 
@@ -21,13 +21,13 @@ export class ConfigurationMap {
     return new ConfigurationMap(libraries, handle[0] as bigint);
   }
 
-  /** Numbers as digits. */
+  /** Numbers are returned as decimal strings. */
   async get(key: string, size = USUAL_VALUE_BYTES): Promise<string | undefined> {
     const value = Buffer.alloc(size);
     const [length, type] = [[size], [0]];
     const status = await request(this.libraries.cmapGet, this.handle, key, value, length, type);
     if (isMissing(status)) return undefined;
-    if (status === TOO_LONG && size < LONGEST_VALUE) return this.get(key, LONGEST_VALUE);
+    if (status === TOO_LONG && size < MAX_VALUE_BYTES) return this.get(key, MAX_VALUE_BYTES);
     check(status, `cmap_get ${key}`);
     return decodeValue(type[0] as number, value.subarray(0, length[0])).value;
   }

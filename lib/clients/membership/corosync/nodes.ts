@@ -15,7 +15,7 @@ export interface NameSources {
   value(key: string): Promise<string | undefined>;
   /** The members of all groups in the cluster. */
   processes(): Promise<readonly GroupProcess[]>;
-  /** Join a group for good. */
+  /** Join a group for the life of the connection. */
   announce(group: string): Promise<unknown>;
   /** Names by node id, from the CIB on disk. */
   stored(): Promise<ReadonlyMap<number, string>>;

@@ -4,7 +4,7 @@ import { MAP_TYPES, type MapType, type MapValue } from '../administration.js';
 const IPV4 = 2;
 const IPV6 = 10;
 
-/** A text in a field of so many bytes. */
+/** Read a NUL-terminated string from a fixed-size field. */
 export function textAt(bytes: Buffer, from: number, most: number): string {
   const end = bytes.indexOf(0, from);
   return bytes.toString('utf8', from, end < 0 ? from + most : Math.min(end, from + most));
@@ -37,7 +37,7 @@ const number = (
   },
 });
 
-/** How each type of value lies in memory. */
+/** The memory representation of each value type. */
 export const CODECS: Readonly<Record<MapType, Codec>> = {
   i8: number(
     1,
