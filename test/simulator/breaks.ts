@@ -684,7 +684,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'no instance is promoted beside a surplus primary on a node in maintenance',
     file: 'lib/scheduler/kinds/clone/promote.js',
-    from: '|| isUncountedPrimary(each)',
+    from: '|| hasUnmanagedPrimary(each)',
     to: '',
     violation: /db is promoted on \w+ and/,
   },

@@ -1,6 +1,8 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
+import { meta, primitive } from '../../harness/cib.js';
+import { cibOf, type Situation } from './placed.js';
 
 const AGENT = 'class="ocf" provider="pacemaker" type="Stateful"';
 const pair = (name: string, value: string, id = name) => `<nvpair id="${id}" name="${name}" value="${value}"/>`;
@@ -51,4 +53,50 @@ t.test('a promoted group on a node in maintenance counts against promoted-max', 
   t.equal(promotions(8, group), 0, 'nothing is promoted beside it');
   t.equal(promotions(0, group), 1, 'unless it is unpromoted');
   t.equal(promotions(8, { ...group, safeguards: false }), 1, 'Pacemaker promotes a second instance');
+});
+
+/** The promotions and demotions of a transition. All nodes have a promotion score. */
+function roleChanges(situation: Situation): string[] | undefined {
+  const scores = { 'master-a': '10', 'master-b': '10' };
+  const cib = parseXml(cibOf({ attributes: { n1: scores, n2: scores, n3: scores }, ...situation }));
+  const { graph } = schedule(cib, { now: Date.UTC(2026, 0, 1), safeguards: true });
+  return graph?.synapses.flatMap(({ action: { task, pseudo, resource } }) =>
+    !pseudo && /^(promote|demote)$/.test(task) ? `${task} ${resource?.xml.id}` : [],
+  );
+}
+
+const promotable = (child: string, options = {}): string =>
+  `<clone id="c">${meta('c', { promotable: 'true', ...options })}${child}</clone>`;
+const groupWith = (first: string): string => `<group id="g">${first}${primitive('b')}</group>`;
+const TICKET = '<rsc_ticket id="t" rsc="c" rsc-role="Promoted" ticket="site" loss-policy="demote"/>';
+
+t.test('an unmanaged primary counts once, even if it is not eligible for promotion', async (t) => {
+  const base = { transient: { n3: { maintenance: 'on' } }, active: { a: 'n3 promoted' } };
+  const group = groupWith(primitive('a'));
+  t.same(roleChanges({ ...base, resources: promotable(group) }), [], 'a partly promoted group');
+  const optIn = {
+    options: { 'symmetric-cluster': 'false' },
+    constraints: '<rsc_location id="l" rsc="c" node="n1" score="0"/>',
+  };
+  t.same(roleChanges({ ...base, ...optIn, resources: promotable(primitive('a')) }), [], 'its node is not allowed');
+  t.equal(promotions(8, { child: `<group id="stack">${PRIMITIVE}</group>` }), 0, 'a group beyond clone-max');
+  t.same(roleChanges({ ...base, resources: promotable(primitive('a'), { 'promoted-max': 2 }) }), ['promote a']);
+});
+
+t.test('the loss of a ticket demotes the managed members of a partly unmanaged group', async (t) => {
+  const resources = promotable(groupWith(primitive('a', meta('a', { 'is-managed': 'false' }))));
+  t.same(roleChanges({ resources, constraints: TICKET, active: { a: 'n3 promoted', b: 'n3 promoted' } }), ['demote b']);
+});
+
+t.test('promoted-max applies to managed instances of an unmanaged clone', async (t) => {
+  const resources = promotable(primitive('a', meta('a', { 'is-managed': 'true' })), { 'is-managed': 'false' });
+  t.same(roleChanges({ resources, active: { a: 'n3 promoted' } }), []);
+});
+
+t.test('a bundle is promoted only with its ticket', async (t) => {
+  const resources = `<bundle id="c"><docker image="i" replicas="2" promoted-max="1"/><network control-port="3121"/>
+    ${primitive('a', meta('a', { 'container-attribute-target': 'host' }))}</bundle>`;
+  const status = '<tickets><ticket_state id="site" granted="true"/></tickets>';
+  t.same(roleChanges({ resources, constraints: TICKET, status }), ['promote a']);
+  t.same(roleChanges({ resources, constraints: TICKET }), []);
 });

@@ -4,7 +4,7 @@ import { configError, note } from '../../../../cib/cluster/log.js';
 import { forbidEverywhere } from '../../../../cib/cluster/model/candidates.js';
 import type { Location } from '../../../../cib/cluster/model/constraint.js';
 import type { Candidate, Node } from '../../../../cib/cluster/model/node.js';
-import { topResource } from '../../../../cib/cluster/model/relations.js';
+import { isPrimitive, topResource, within } from '../../../../cib/cluster/model/relations.js';
 import type { Clone, Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
@@ -42,26 +42,29 @@ export function chooseRoles(clone: Clone): void {
   for (const candidate of clone.candidates.values()) candidate.count = 0;
   for (const instance of clone.children) setPriority(instance, clone);
   rankInstances(clone);
-  const doubtful = clone.children.filter((each) => mayHidePromotion(each) || isUncountedPrimary(each)).length;
+  const uncounted = new Set(clone.children.filter((each) => mayHidePromotion(each) || hasUnmanagedPrimary(each)));
   let promoted = 0;
   for (const instance of clone.children) {
-    // A doubt is no reason to demote another instance.
-    const taken = promoted + (currentRole(instance) === Role.promoted ? 0 : doubtful);
-    if (setRole(instance, clone, taken)) promoted++;
+    // These instances prevent new promotions, but cause no demotion.
+    const taken = promoted + (currentRole(instance) === Role.promoted ? 0 : uncounted.size);
+    if (!setRole(instance, clone, taken)) continue;
+    promoted++;
+    uncounted.delete(instance);
   }
 }
 
-/** A promoted instance beyond `clone-max` that the cluster may not stop. Pacemaker promotes another beside it. */
-const isUncountedPrimary = (instance: Resource): boolean =>
-  instance.cluster.safeguards &&
-  instance.removed &&
-  !instance.managed &&
-  instance.promotionPriority < 0 &&
-  currentRole(instance) === Role.promoted;
+const isUnmanagedPrimary = (resource: Resource): boolean =>
+  resource.cluster.safeguards && isPrimitive(resource) && !resource.managed && resource.role === Role.promoted;
 
-/** Node maintenance leaves a group managed, but not its members. Pacemaker promotes another instance beside them. */
-const hasUnmanagedPrimary = ({ cluster, children }: Resource): boolean =>
-  cluster.safeguards && children.some(({ managed, role }) => !managed && role === Role.promoted);
+/**
+ * The cluster cannot demote such an instance, so it counts against `promoted-max` even if it is not eligible for
+ * promotion. Pacemaker promotes another beside it.
+ */
+const hasUnmanagedPrimary = (instance: Resource): boolean => [...within(instance)].some(isUnmanagedPrimary);
+
+/** Node maintenance makes only the members unmanaged. The group must keep its role too, for its dependents. */
+const isUnmanagedPromotedGroup = ({ children }: Resource): boolean =>
+  children.length > 0 && children.every(isUnmanagedPrimary);
 
 /** How much an assigned instance is worth to be promoted. */
 function setPriority(instance: Resource, clone: Clone): void {
@@ -144,7 +147,9 @@ function candidateOf(instance: Resource, clone: Clone): Candidate | undefined {
 
 /** Nothing is promoted for want of a ticket. */
 function requireTickets(clone: Clone): void {
-  for (const { role, ticket } of clone.tickets) {
+  // Pacemaker ignores a bundle's ticket constraints here, and promotes it at every site.
+  const bundle = clone.cluster.safeguards ? clone.parent : undefined;
+  for (const { role, ticket } of [...clone.tickets, ...(bundle?.tickets ?? [])]) {
     if (role === Role.promoted && (!ticket.granted || ticket.standby)) {
       forbidEverywhere(clone, { source: 'ticket', other: ticket.id });
     }
@@ -152,7 +157,7 @@ function requireTickets(clone: Clone): void {
 }
 
 function finalPriority(instance: Resource, clone: Clone): number {
-  if ((!instance.managed && instance.nextRole === Role.promoted) || hasUnmanagedPrimary(instance))
+  if ((!instance.managed && instance.nextRole === Role.promoted) || isUnmanagedPromotedGroup(instance))
     return INFINITY_SCORE;
   if (!assignedNode(instance)) return -INFINITY_SCORE;
   const candidate = candidateOf(instance, clone);
@@ -167,8 +172,10 @@ function comparePromotion(a: Resource, b: Resource): number {
 /** Settle whether an instance is promoted. */
 function setRole(instance: Resource, clone: Clone, promoted: number): boolean {
   recordPromotion(instance, assignedNode(instance));
-  const may = instance.promotionPriority >= 0 && (promoted < clone.promotedMax || !clone.managed);
-  const chosen = may ? promotionCandidate(instance) : undefined;
+  // An unmanaged clone keeps its surplus primaries. Pacemaker also promotes all its managed instances.
+  const ignoresLimit = !clone.managed && (!clone.cluster.safeguards || currentRole(instance) === Role.promoted);
+  const isEligible = instance.promotionPriority >= 0 && (promoted < clone.promotedMax || ignoresLimit);
+  const chosen = isEligible ? promotionCandidate(instance) : undefined;
   if (!chosen) {
     unpromoted(instance);
     return false;
@@ -200,7 +207,7 @@ function promotionCandidate(instance: Resource): Candidate | undefined {
   const node = assignedNode(instance);
   if (!node) return undefined;
   const { cluster } = instance;
-  const managed = instance.managed && !hasUnmanagedPrimary(instance);
+  const managed = instance.managed && !isUnmanagedPromotedGroup(instance);
   if (!managed) {
     if (currentRole(instance) !== Role.promoted) return undefined;
     const text = `Unmanaged instance ${instance.id} will be left promoted on ${node.name}`;
