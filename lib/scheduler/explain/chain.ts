@@ -73,7 +73,8 @@ function colocated(
     id === GROUP ? `group ${dependent.parent?.id}` : isImplicit ? 'implicit colocation' : `colocation ${id}`;
   const scope = attribute === '#uname' ? '' : `, by node attribute ${attribute}`;
   const action = dependentRole === Role.promoted ? 'be promoted' : 'run';
-  const text = `${name} ${verb} ${action} with ${promoted ? 'the promoted instance of ' : ''}${primary.id} (${origin}${scope})`;
+  const unpromoted = primaryRole === Role.unpromoted ? 'an unpromoted instance of ' : '';
+  const text = `${name} ${verb} ${action} with ${promoted ? 'the promoted instance of ' : unpromoted}${primary.id} (${origin}${scope})`;
   return { on: primary, promoted, ...(!isImplicit && { constraint: id }), text };
 }
 

@@ -1,3 +1,5 @@
+import { shellLine } from '../../os/processes/shell-line.js';
+
 /** What an operator can do to alter a placement, as data: each front end has its own commands for it. */
 export type Correction =
   | { readonly kind: 'delete-constraint'; readonly id: string }
@@ -37,7 +39,7 @@ export function crmCommand(correction: Correction): string {
     case 'end-node-maintenance':
       return `crm node ready ${correction.node}`;
     case 'delete-attribute':
-      return `crm node attribute ${correction.node} delete ${correction.name}`;
+      return `crm node attribute ${correction.node} delete ${shellLine([correction.name])}`;
     case 'start-nodes':
       return `crm cluster start ${correction.nodes.join(' ')}`;
     case 'grant':

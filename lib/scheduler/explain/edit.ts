@@ -1,5 +1,6 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
+import type { Ticket } from '../../../cib/cluster/model/constraint.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
@@ -129,11 +130,21 @@ export const clearNodeAttribute = (node: string, name: string, text: string, cor
   },
 });
 
-/** The attribute is permanent if any node has it in the configuration, and otherwise one that an agent maintains. */
-export function setNodeAttribute(original: Element, node: string, name: string, value: string): Edit {
-  const isTransient = !configuration(original)
+/** An attribute that no node has in the configuration is maintained by an agent. */
+const isTransientAttribute = (cib: Element, name: string): boolean =>
+  !configuration(cib)
     ?.child('nodes')
     ?.some((each) => each.get('name') === name);
+
+export function clearHealthAttribute(original: Element, node: string, name: string): Edit {
+  const attribute = `the health attribute ${name} of ${node}`;
+  const edit = clearNodeAttribute(node, name, `delete ${attribute}`, { kind: 'delete-attribute', node, name });
+  if (!isTransientAttribute(original, name)) return edit;
+  return { ...edit, text: `fix the problem that ${attribute} reports`, corrections: [] };
+}
+
+export function setNodeAttribute(original: Element, node: string, name: string, value: string): Edit {
+  const isTransient = isTransientAttribute(original, name);
   return {
     text: isTransient
       ? `fix what keeps the node attribute ${name} of ${node} from being ${value}`
@@ -164,9 +175,12 @@ export const setOption = (name: string, value: string): Edit => ({
   },
 });
 
-export const grantTicket = (ticket: string): Edit => ({
-  text: `grant the ticket ${ticket}`,
-  corrections: [{ kind: 'grant', ticket }],
+/** Granting a ticket does not end its standby, and pcs has no command that does. */
+export const enableTicket = ({ id: ticket, granted, standby }: Ticket): Edit => ({
+  text: standby
+    ? `${granted ? '' : 'grant and '}activate the ticket ${ticket} (crm_ticket --ticket ${ticket} --activate)`
+    : `grant the ticket ${ticket}`,
+  corrections: granted ? [] : [{ kind: 'grant', ticket }],
   apply(cib) {
     const status = cib.child('status') ?? cib.append(new Element('status'));
     const tickets = status.child('tickets') ?? status.append(new Element('tickets'));

@@ -1,7 +1,7 @@
 import { failures } from '../../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { intervalOf } from '../../../cib/cluster/history/operation.js';
-import { resultText } from '../../../cib/cluster/history/text.js';
+import { Execution, intervalOf } from '../../../cib/cluster/history/operation.js';
+import { executionText, exitText } from '../../../cib/cluster/history/text.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
@@ -28,8 +28,15 @@ export function operationText({ cluster }: Resource, node: Node, id: string): st
 function resultOf(operation: Element, where = ''): string {
   const task = operation.get('operation') ?? '';
   const name = task === 'monitor' && intervalOf(operation) === 0 ? 'probe' : task;
-  const exitReason = operation.get('exit-reason') ?? '';
-  return `${name} failed${where} (${resultText({ exit: Number(operation.get('rc-code')), exitReason })})`;
+  return `${name} failed${where} (${failureText(operation)})`;
+}
+
+/** The exit status means nothing after a timeout. */
+export function failureText(operation: Element): string {
+  const status = Number(operation.get('op-status'));
+  const result = status === Execution.timeout ? executionText(status) : exitText(Number(operation.get('rc-code')));
+  const reason = operation.get('exit-reason');
+  return reason ? `${result}: ${reason}` : result;
 }
 
 /** Why the failures that were counted keep a resource from a node. */

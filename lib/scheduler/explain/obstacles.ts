@@ -13,7 +13,7 @@ import { promotionScores } from '../kinds/clone/promotion-score.js';
 import { orderingCycles } from '../orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
 import type { Subject } from './subject.js';
-import { blockedStopOf, destinationOf } from './subject.js';
+import { blockedStopOf, destinationOf, withAncestors } from './subject.js';
 
 /** What keeps a resource from running, or the cluster from touching it; not what scores of nodes say. */
 export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
@@ -92,10 +92,10 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
     yield { kind: 'maintenance', resource: id, text: `${id} is active on ${node?.name}, which is in maintenance` };
   } else if (maintenance && !cluster.options.maintenanceMode) {
     yield { kind: 'maintenance', resource: id, text: `${id} is in maintenance` };
-  } else if (!managed && !maintenance && cluster.haveFencing === cluster.options.fencingEnabled) {
+  } else if (!managed && !maintenance && (cluster.haveFencing || !cluster.options.fencingEnabled)) {
     yield { kind: 'unmanaged', resource: id, text: `${id} is unmanaged (is-managed=false)` };
   }
-  for (let up: Resource | undefined = primitive; up; up = up.parent) {
+  for (const up of withAncestors(primitive)) {
     for (const { ticket, id: constraint } of up.tickets) {
       if (ticket.granted && !ticket.standby) continue;
       const how = ticket.granted ? 'in standby' : 'not granted';
@@ -112,9 +112,13 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   } else if (managed && !removed && limit !== Role.stopped) yield* waits(primitive);
 }
 
-function blockedText({ id, tickets, failed }: Primitive): string {
+function blockedText(primitive: Primitive): string {
+  const { id, failed, activeNodes, multipleActive } = primitive;
+  const tickets = [...withAncestors(primitive)].flatMap((each) => each.tickets);
   const frozen = tickets.find(({ ticket, lossPolicy }) => !ticket.granted && lossPolicy === 'freeze');
   if (frozen) return `${id} is frozen, as ticket ${frozen.ticket.id} was lost`;
+  if (activeNodes.length > 1 && multipleActive === 'block')
+    return `${id} is active on several nodes and blocked (multiple-active=block)`;
   return `${id} is blocked${failed ? ' after a failure' : ''}: no recovery until it is cleaned up`;
 }
 
@@ -178,8 +182,7 @@ export const absentBefore = (primitive: Primitive): Resource[] =>
 
 /** The resources that must start or be promoted before it. */
 export function requiredBefore(primitive: Primitive): Resource[] {
-  const whole = new Set<Resource>();
-  for (let up: Resource | undefined = primitive; up; up = up.parent) whole.add(up);
+  const whole = new Set(withAncestors(primitive));
   const firsts = new Set<Resource>();
   for (const { thenResource, thenTask, firstResource, firstTask, flags } of primitive.cluster.orderings) {
     if (!thenResource || !firstResource || (flags & BLOCKS) === 0 || !whole.has(thenResource)) continue;

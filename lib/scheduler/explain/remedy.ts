@@ -13,10 +13,11 @@ import { costOf } from './cost.js';
 import {
   both,
   clearFailures,
+  clearHealthAttribute,
   clearNodeAttribute,
   constraintOf,
   type Edit,
-  grantTicket,
+  enableTicket,
   moveTo,
   removeConstraint,
   setMeta,
@@ -26,7 +27,7 @@ import {
 import type { NodeAccount, Obstacle, Remedy } from './explanation.js';
 import { holdersOf } from './obstacles.js';
 import { attributeEdits } from './rule.js';
-import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
+import { destinationOf, isUp, type Subject, subjectNamed, withAncestors } from './subject.js';
 
 /** Each costs a run of the scheduler. */
 const MOST_TRIES = 60;
@@ -91,7 +92,7 @@ function resultOf(after: Subject): string {
 function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edit> {
   const holders = holdersOf(findings.subject);
   if (holders.length > 0) {
-    yield* handOver(holders.flatMap((holder) => [...around(holder)]));
+    yield* handOver(holders.flatMap((holder) => [...withAncestors(holder)]));
     for (const { xml, failed } of holders) if (failed && xml.id) yield clearFailures(xml.id, undefined);
     return;
   }
@@ -125,10 +126,6 @@ function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edi
 
 const outermostId = (resource: Resource): string => topResource(resource).xml.id ?? resource.id;
 
-function* around(resource: Resource): IterableIterator<Resource> {
-  for (let up: Resource | undefined = resource; up; up = up.parent) yield up;
-}
-
 /** Has the cluster manage resources again. */
 function* handOver(resources: Iterable<Resource>): IterableIterator<Edit> {
   for (const each of resources) {
@@ -140,7 +137,7 @@ function* handOver(resources: Iterable<Resource>): IterableIterator<Edit> {
 
 function* ownState({ subject, node, accounts }: Findings): IterableIterator<Edit> {
   const { resource, primitives } = subject;
-  const involved = new Set([...around(resource), ...primitives.flatMap((each) => [...around(each)])]);
+  const involved = new Set([...withAncestors(resource), ...primitives.flatMap((each) => [...withAncestors(each)])]);
   for (const each of involved) {
     const id = each.xml.id ?? each.id;
     const role = each.meta.get('target-role')?.toLowerCase();
@@ -193,12 +190,12 @@ function* ruleAttributes(cluster: Cluster, { accounts, node: asked }: Findings):
 
 /** Moves of the resources, or promoted roles, that the subject must run with. */
 function* movePrimaries({ primitives }: Subject, node: string): IterableIterator<Edit> {
-  const reached = new Set(primitives.flatMap((each) => [...around(each)]));
+  const reached = new Set(primitives.flatMap((each) => [...withAncestors(each)]));
   for (const { thisWithColocations } of reached) {
     for (const { id, primary, primaryRole, score } of thisWithColocations) {
       if (score < INFINITY_SCORE) continue;
       if (!id.startsWith('#')) yield moveTo(outermost(primary).id, node, primaryRole === Role.promoted);
-      for (const each of around(primary)) reached.add(each);
+      for (const each of withAncestors(primary)) reached.add(each);
     }
   }
 }
@@ -215,15 +212,13 @@ function* nodeStates(cluster: Cluster, { node: asked }: Findings): IterableItera
       });
     }
     for (const attribute of attributes.keys()) {
-      if (!attribute.startsWith('#health')) continue;
-      const correction = { kind: 'delete-attribute', node: name, name: attribute } as const;
-      yield clearNodeAttribute(name, attribute, `delete the health attribute ${attribute} of ${name}`, correction);
+      if (attribute.startsWith('#health')) yield clearHealthAttribute(cluster.cib, name, attribute);
     }
   }
 }
 
 function* orderings(cib: Element, { resource, primitives }: Subject): IterableIterator<Edit> {
-  const ids = new Set([resource, ...primitives].flatMap((each) => [...around(each)].map(({ xml }) => xml.id)));
+  const ids = new Set([resource, ...primitives].flatMap((each) => [...withAncestors(each)].map(({ xml }) => xml.id)));
   for (const constraint of cib.child('configuration')?.child('constraints')?.elements('rsc_order') ?? []) {
     const names = [constraint.get('then'), ...[...constraint.walk()].slice(1).map(({ id }) => id)];
     if (names.some((name) => name !== undefined && ids.has(name))) yield removeConstraint(constraint);
@@ -232,8 +227,8 @@ function* orderings(cib: Element, { resource, primitives }: Subject): IterableIt
 
 function* ticketsOf({ primitives }: Subject): IterableIterator<Edit> {
   for (const primitive of primitives) {
-    for (const each of around(primitive)) {
-      for (const { ticket } of each.tickets) if (!ticket.granted || ticket.standby) yield grantTicket(ticket.id);
+    for (const each of withAncestors(primitive)) {
+      for (const { ticket } of each.tickets) if (!ticket.granted || ticket.standby) yield enableTicket(ticket);
     }
   }
 }
@@ -250,7 +245,7 @@ function* unstick({ subject, accounts }: Findings): IterableIterator<Edit> {
 function othersOf(cluster: Cluster, subject: Subject): Set<Resource> {
   const related = new Set<Resource>();
   for (const primitive of subject.primitives) {
-    for (const each of around(primitive)) {
+    for (const each of withAncestors(primitive)) {
       for (const { primary } of each.thisWithColocations) related.add(primary);
       for (const { firstResource, thenResource } of cluster.orderings) {
         if (thenResource === each && firstResource) related.add(firstResource);

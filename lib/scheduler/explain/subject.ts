@@ -1,5 +1,4 @@
 import { historyKey } from '../../../cib/cluster/history/operation.js';
-import { resultText } from '../../../cib/cluster/history/text.js';
 import { type Action, ActionFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -9,6 +8,7 @@ import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { latestAction } from '../actions/find.js';
 import { stallOf } from '../graph/stall.js';
 import type { Standing } from './explanation.js';
+import { failureText } from './failure.js';
 
 /** What is asked about: a resource (all its instances, if it is inside a clone) and the primitives in it. */
 export interface Subject {
@@ -100,16 +100,12 @@ function failuresOf({ cluster, activeNodes, id, xml }: Primitive): string[] {
     const node = operation.get('uname') ?? '';
     const [, name = '', task = ''] = OPERATION.exec(historyKey(operation)) ?? [];
     if ((name !== id && name !== xml.id) || !activeNodes.some((each) => each.name === node)) return [];
-    const result = resultText({
-      exit: Number(operation.get('rc-code')),
-      exitReason: operation.get('exit-reason') ?? '',
-    });
-    return [`${task} on ${node}: ${result}`];
+    return [`${task} on ${node}: ${failureText(operation)}`];
   });
   return [...new Set(found)];
 }
 
-const OPERATION = /^(.+)_(\w+?)_\d+$/;
+const OPERATION = /^(.+?)_(migrate_to|migrate_from|[^_]+)_\d+$/;
 
 /** Whether all of it will be up: each primitive, by some instance, on the node (or anywhere). */
 export function isUp({ primitives }: Subject, node?: string): boolean {
@@ -129,4 +125,8 @@ export function hostName(node: Node | undefined): string | undefined {
   const container = node?.kind === 'guest' ? node.remote?.container : undefined;
   const inBundle = container && bundleOf(container);
   return inBundle ? destinationOf(container)?.node.name : node?.name;
+}
+
+export function* withAncestors(resource: Resource): IterableIterator<Resource> {
+  for (let up: Resource | undefined = resource; up; up = up.parent) yield up;
 }

@@ -1,3 +1,4 @@
+import { shellLine } from '../../../lib/os/processes/shell-line.js';
 import type { Correction } from '../../../lib/scheduler/explain/correction.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -32,7 +33,7 @@ export function pcsArguments(correction: Correction): string {
     case 'end-node-maintenance':
       return `node unmaintenance ${correction.node}`;
     case 'delete-attribute':
-      return `node attribute ${correction.node} ${correction.name}=`;
+      return `node attribute ${correction.node} ${shellLine([correction.name])}=`;
     case 'start-nodes':
       return `cluster start ${correction.nodes.join(' ')}`;
     case 'grant':

@@ -485,3 +485,48 @@ t.test('a stopped dependency is the one to start', async (t) => {
     t.notMatch(explanationText(explanation), 'vip is ordered after', name);
   }
 });
+
+t.test('the real cause is named', async (t) => {
+  const textOf = (situation: Situation, edit = (xml: string) => xml): string =>
+    explanationText(explain(schedule(parseXml(edit(cibOf(situation))), { now: NOW, explain: true }), 'x'));
+  const device = '<primitive id="f" class="stonith" type="fence_dummy"/>';
+  t.match(textOf({ resources: device + primitive('x', meta('x', { 'is-managed': 'false' })) }), 'x is unmanaged');
+  const running = { resources: `<group id="g">${primitive('x')}</group>`, active: { x: 'n1' } };
+  const freeze = '<rsc_ticket id="t" rsc="g" ticket="site" loss-policy="freeze"/>';
+  t.match(textOf({ ...running, constraints: freeze }), 'x is frozen');
+  const fail = (xml: string) => xml.replace('rc-code="0"', 'rc-code="1"');
+  t.match(
+    textOf(running, (xml) => fail(xml).replace('op-status="0"', 'op-status="2"')),
+    'start on n1: Timed out',
+  );
+  const migration = 'migrate_to_0" operation="migrate_to" migrate_source="n1" migrate_target="n2"';
+  t.match(
+    textOf(running, (xml) => fail(xml).replace('start_0" operation="start"', migration)),
+    'migrate_to on n1: Error',
+  );
+  const twice = {
+    resources: primitive('x', meta('x', { 'multiple-active': 'block' })),
+    active: { x: 'n1', COPY: 'n2' },
+  };
+  t.match(
+    textOf(twice, (xml) => xml.replaceAll('COPY', 'x')),
+    'multiple-active=block',
+  );
+  const resources = `${primitive('x')}<clone id="c">${meta('c', { promotable: 'true' })}${primitive('y')}</clone>`;
+  const constraints = '<rsc_colocation id="k" rsc="x" with-rsc="c" with-rsc-role="Unpromoted" score="-INFINITY"/>';
+  t.match(textOf({ resources, constraints }), 'x must not run with an unpromoted instance of c');
+});
+
+t.test('no command is suggested that would have no effect', async (t) => {
+  const resources = primitive('x');
+  const constraints = '<rsc_ticket id="t" rsc="x" ticket="site"/>';
+  const status = '<tickets><ticket_state id="site" granted="true" standby="true"/></tickets>';
+  t.match(why({ resources, constraints, status }, 'x').remedy, { change: /^activate the ticket site/, command: /^$/ });
+  const health = { resources, options: { 'node-health-strategy': 'migrate-on-red' } };
+  const red = { n1: { '#health-disk': 'red' } };
+  t.equal(
+    why({ ...health, attributes: red }, 'x', 'n1').remedy?.command,
+    "crm node attribute n1 delete '#health-disk'",
+  );
+  t.match(why({ ...health, transient: red }, 'x', 'n1').remedy, { change: /^fix the problem/, command: /^$/ });
+});
