@@ -1,7 +1,7 @@
 /**
- * The scheduler (Pacemaker's `pcmk__schedule_actions`). In: a CIB, read only, the time and options of
- * the run. Out: the cluster with a transition graph and the changes that come of it. Each line of
- * `decide` is a pass; what it leaves in the cluster is what the next ones read.
+ * The scheduler (Pacemaker's `pcmk__schedule_actions`) calculates a transition from a CIB and a time.
+ * Each line of `decide` is a pass, which stores its results in the cluster
+ * for the later passes.
  */
 
 import { epoch, recheckBy } from '../../cib/cluster/context.js';
@@ -19,24 +19,24 @@ import { applyNodeHealth } from './assignment/health.js';
 import { unpackConstraints } from './constraints/constraints.js';
 import { nameChanges } from './graph/changes.js';
 import { makeGraph } from './graph/graph.js';
-import { giveKinds } from './kinds/kinds.js';
+import { attachKinds } from './kinds/kinds.js';
 import { applyOrderings } from './orderings/apply.js';
 import { awaitOperationsInFlight } from './orderings/in-flight.js';
 import { orderParts } from './orderings/order.js';
 import { orderRemoteActions } from './orderings/remote.js';
 
 /**
- * Decide what to do: from a CIB to a transition. The CIB is only read.
- * @throws CibError if the CIB is of a feature set beyond ours
+ * Calculates a transition without modifying the CIB.
+ * @throws CibError if the CIB's feature set is newer than ours
  */
 export function schedule(cib: Element, run: RunOptions): Cluster {
   return decide(unpack(cib, run));
 }
 
-/** The same for a CIB that is unpacked, and not yet looked at by any pass. */
+/** Like `schedule`, for a freshly unpacked cluster. */
 export function decide(cluster: Cluster): Cluster {
   const { run } = cluster;
-  giveKinds(cluster);
+  attachKinds(cluster);
   createRequiredActions(cluster);
   applyNodeHealth(cluster);
   unpackConstraints(cluster);
@@ -48,7 +48,7 @@ export function decide(cluster: Cluster): Cluster {
   handleChanges(cluster);
   assignResources(cluster);
   createActions(cluster);
-  // Connections that are lost make nodes that must be fenced
+  // Precedes node actions, because a lost connection may require fencing.
   orderRemoteActions(cluster);
   scheduleNodeActions(cluster);
   applyOrderings(cluster);

@@ -1,7 +1,7 @@
 import type { ResourceChange, TransitionChange } from '../../cib/cluster/model/graph.js';
 import { roleName } from '../../cib/cluster/model/role.js';
 import { Element } from '../../cib/xml/element.js';
-import { tellsRoles } from '../../lib/scheduler/graph/summary.js';
+import { showsRoles } from '../../lib/scheduler/graph/summary.js';
 
 /** Changes as elements. */
 export function changeElements(changes: readonly TransitionChange[]): Element[] {
@@ -22,7 +22,7 @@ function resourceElement(change: ResourceChange): Element {
 
 function places(change: ResourceChange): [string, string | undefined][] {
   const { origin, destination, role, nextRole } = change;
-  const roles = tellsRoles(change);
+  const roles = showsRoles(change);
   const now: [string, string][] = roles ? [['role', roleName(role)]] : [];
   const then: [string, string] = ['next-role', roleName(nextRole)];
   if (origin === undefined) return roles ? [...now, then, ['dest', destination]] : [['node', destination]];

@@ -1,6 +1,6 @@
 /**
- * The actions that lead from where resources are to where they are assigned. In: assignments. Out:
- * actions on the cluster and its resources, not yet in order; some of them only mark points of the transition.
+ * Creates the actions that move resources to their assigned nodes and roles. The result is a set of
+ * unordered cluster and resource actions, including pseudo-actions.
  */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -10,7 +10,6 @@ import { checkActive } from './changes.js';
 import { clearFailures, clearFailuresOfRemoved } from './clear.js';
 import { scheduleProbes } from './probe.js';
 
-/** Make the actions that lead to where resources were assigned. */
 export function createActions(cluster: Cluster): void {
   checkParameters(cluster);
   if (cluster.options.startupProbes) scheduleProbes(cluster);
@@ -18,7 +17,7 @@ export function createActions(cluster: Cluster): void {
   for (const resource of cluster.resources) kindOf(resource).createActions(resource);
 }
 
-/** Compare parameters that depend on where a container is to run, now that this is decided. */
+/** Runs the digest checks that were deferred until containers had been assigned. */
 export function checkParameters(cluster: Cluster): void {
   for (const { resource, node, operation, isActive } of cluster.parameterChecks.splice(0).reverse()) {
     if (isActive) checkActive(resource, node, operation);

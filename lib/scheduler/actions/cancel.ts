@@ -7,7 +7,7 @@ import { addOrdering } from '../orderings/order.js';
 import { resourceAction } from './create.js';
 import { unfenceAgain } from './unfence.js';
 
-/** End a recurring operation: the action that stands for it becomes the one that cancels it. */
+/** Turns the action of a recurring operation into its cancellation. */
 export function cancelAction(resource: Resource, task: string, intervalMs: number, node: Node | undefined): Action {
   const cancel = resourceAction(resource, 'cancel', node, false, { name: task, intervalMs });
   cancel.task = 'cancel';
@@ -17,7 +17,7 @@ export function cancelAction(resource: Resource, task: string, intervalMs: numbe
   return cancel;
 }
 
-/** End a recurring operation that is active, by the history. */
+/** Cancels a recurring operation that the history shows as active. */
 export function scheduleCancel(
   resource: Resource,
   callId: string | undefined,
@@ -34,7 +34,7 @@ export function scheduleCancel(
   addOrdering(cluster, { resource, task: 'stop' }, cancel, OrderingFlag.ordered);
 }
 
-/** Run a recurring operation anew, since its parameters changed. */
+/** Reschedules a recurring operation whose parameters have changed. */
 export function reschedule(resource: Resource, task: string, intervalMs: number, node: Node): void {
   unfenceAgain(resource, node, 'Device parameters changed (reschedule)');
   resourceAction(resource, task, node, true, { intervalMs }).reschedule = true;

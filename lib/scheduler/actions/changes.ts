@@ -17,11 +17,11 @@ import { cleanUp, clearFailures, hasFailed } from './clear.js';
 import { resourceAction, stopAction } from './create.js';
 import { unfenceAgain } from './unfence.js';
 
-/** Find what is configured otherwise than it was run, by the history: restart, reload, run anew, cancel, forget. */
+/** Compares history with configuration, and schedules restarts, reloads, cancellations and clean-ups. */
 export function handleChanges(cluster: Cluster): void {
   const primitives = primitivesByHistory(cluster);
   for (const node of cluster.nodes) {
-    // In maintenance nothing is done, but recurring operations are ended
+    // Nodes in maintenance mode still need their recurring operations cancelled.
     if (!node.maintenance && !isUp(node)) continue;
     for (const [id, entry] of cluster.history.get(node.name) ?? []) {
       if (entry.children.length === 0) continue;
@@ -30,7 +30,7 @@ export function handleChanges(cluster: Cluster): void {
   }
 }
 
-/** Primitives that histories are about by their names, the last of the configuration first. */
+/** Primitives by history ID, in reverse configuration order. */
 function primitivesByHistory({ resources }: Cluster): ReadonlyMap<string, readonly Resource[]> {
   const found = new Map<string, Resource[]>();
   const add = (name: string, primitive: Resource): void => {
@@ -93,19 +93,19 @@ function handleOperation(resource: Resource, node: Node, operation: Element): vo
     return;
   }
   if (intervalMs === 0 && !ONCE.test(task)) return;
-  // Where its container will run is not known yet
+  // Deferred, because its container is not assigned yet.
   if (needsHostName(resource)) resource.cluster.parameterChecks.push({ resource, node, operation, isActive: true });
   else checkActive(resource, node, operation);
 }
 
-/** If an operation is configured otherwise than it was run, past failures of the resource do not count. */
+/** Clears the resource's failures if the operation's definition has changed. */
 export function checkActive(resource: Resource, node: Node, operation: Element): void {
   if (handleConfig(resource, node, operation) && hasFailed(resource, node)) {
     clearFailures(resource, node, 'action definition changed');
   }
 }
 
-/** Do what a change of an operation's definition or parameters calls for; whether there was one. */
+/** Schedules the response to a changed definition or parameter. Returns whether anything changed. */
 function handleConfig(resource: Resource, node: Node, operation: Element): boolean {
   const { cluster } = resource;
   const task = operation.get('operation') ?? '';
@@ -144,7 +144,7 @@ function forceRestart(resource: Resource, task: string, intervalMs: number, node
   unfenceAgain(resource, node, 'Device parameters changed');
 }
 
-/** Let the agent take up new parameters, unless the resource is stopped or demoted anyway. */
+/** Schedules a reload, which a stop or demotion cancels. */
 function reload(resource: Resource, node: Node): void {
   if (!resource.managed || resource.failed) return;
   if (resource.startPending) {

@@ -7,7 +7,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { addOrdering, orderResourceActions } from '../orderings/order.js';
 import { resourceAction } from './create.js';
 
-/** Forget the failures of a resource on a node. */
+/** Clears the fail count of a resource on a node. */
 export function clearFailures(resource: Resource, node: Node, reason: string): Action {
   const clear = resourceAction(resource, 'clear_failcount', node, false);
   clear.setMeta('op_no_wait', 'true');
@@ -19,7 +19,7 @@ export function clearFailures(resource: Resource, node: Node, reason: string): A
 export const hasFailed = (resource: Resource, node: Node): boolean =>
   failures(resource, node, { effective: true }).failCount !== 0;
 
-/** Failures of what is no longer configured are of no use to anyone. */
+/** Clears the fail counts of orphaned resources. */
 export function clearFailuresOfRemoved(cluster: Cluster): void {
   for (const resource of cluster.resources) {
     if (!resource.removed) continue;
@@ -31,7 +31,7 @@ export function clearFailuresOfRemoved(cluster: Cluster): void {
   }
 }
 
-/** Forget a resource on a node, between its stop and its next start. */
+/** Deletes a resource's history on a node, between its stop and its next start. */
 export function cleanUp(resource: Resource, node: Node): void {
   const { failed, cluster, id } = resource;
   if (failed || node.unclean || !node.online) return;

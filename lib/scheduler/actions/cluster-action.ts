@@ -2,7 +2,7 @@ import { Action, ActionFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 
-/** The action of the cluster with that key, which is no resource's: made if there is none. */
+/** Finds or creates an action that belongs to no resource. */
 export function clusterAction(
   cluster: Cluster,
   key: string,
@@ -29,7 +29,7 @@ export function clusterAction(
   return action;
 }
 
-/** A point in the transition of that name; it is optional until something requires it. */
+/** Finds or creates a pseudo-action. It is optional until an ordering requires it. */
 export function pseudoAction(cluster: Cluster, name: string): Action {
   const known = cluster.actionsByKey.get(name);
   if (known) return known;

@@ -10,13 +10,13 @@ import { updateRunnable } from './runnable.js';
 
 export interface NewAction {
   readonly intervalMs?: number;
-  /** What the key has in the place of the task: of notifications, and of what is cancelled. */
+  /** Replaces the task in the action's key. Used for notifications and cancellations. */
   readonly name?: string;
 }
 
 /**
- * The action of a resource with that key on that node: made if there is none, else made required
- * unless that is optional.
+ * Finds or creates a resource's action on a node. An existing action becomes required
+ * unless `optional` is set.
  */
 export function resourceAction(
   resource: Resource,
@@ -28,7 +28,7 @@ export function resourceAction(
   const { cluster } = resource;
   const key = taskKey(name, intervalMs);
   const action = existing(resource, key, node) ?? newAction(resource, key, { task, name, intervalMs, node, optional });
-  if (isLeftAlone(action)) action.add(ActionFlag.optional);
+  if (isUnmanagedAction(action)) action.add(ActionFlag.optional);
   else if (!optional) action.clear(ActionFlag.optional);
   if (action.config && action.node && !action.attributesEvaluated) {
     if (action.config.children.length > 0) {
@@ -41,10 +41,10 @@ export function resourceAction(
 }
 
 /** A one-time action of a resource that is not managed is never required. */
-const isLeftAlone = ({ node, flags, resource, meta }: Action): boolean =>
+const isUnmanagedAction = ({ node, flags, resource, meta }: Action): boolean =>
   resource?.managed === false && node !== undefined && (flags & ActionFlag.pseudo) === 0 && !meta.has('interval');
 
-/** The oldest action with a key that is on the node; those that have no node yet get it. */
+/** The oldest matching action on the node. Also assigns the node to actions that have none. */
 function existing(resource: Resource, key: string, node: Node | undefined): Action | undefined {
   const actions = resource.actionsByTask.get(key);
   if (!actions || !node) return actions?.[0];
@@ -92,13 +92,13 @@ function newAction(resource: Resource, key: string, { task, name, intervalMs, no
   return action;
 }
 
-/** Only what brings a resource up waits for quorum or fencing. */
+/** Only starts and promotions need quorum or fencing. */
 function needsOf({ requires }: Resource, task: string): Action['needs'] {
   if (!/^(?:start|promote)$/i.test(task)) return 'nothing';
   return requires === 'unfencing' ? 'fencing' : requires;
 }
 
-/** A pseudo-action of a resource as a whole, e.g. that all instances of a clone are started. */
+/** A pseudo-action of a collective resource, such as a clone's `running`. */
 export function resourcePseudoAction(resource: Resource, task: string, optional: boolean, runnable: boolean): Action {
   const action = resourceAction(resource, task, undefined, optional);
   action.add(runnable ? ActionFlag.pseudo | ActionFlag.runnable : ActionFlag.pseudo);

@@ -24,7 +24,7 @@ function orderAround(resource: Resource, fencing: Action): void {
   orderStarts(resource, fencing, fencing.node);
   orderStopsOnMigrationTargets(resource, fencing, fencing.node);
   const { requires } = resource;
-  // Fencing of a guest is but the stop of its container, which all that is inside waits for
+  // A guest is fenced by stopping its container, so all its resources wait for that.
   const waits = requires === 'fencing' || requires === 'unfencing' || isGuest(fencing.node);
   implyStops(resource, fencing, fencing.node, waits);
   implyDemotes(resource, fencing, fencing.node, waits);
@@ -45,7 +45,7 @@ function orderStarts(resource: Resource, fencing: Action, target: Node): void {
       const blocks = action.task === 'start' && mayRunOnGuest(resource, target);
       orderActions(fencing, action, OrderingFlag.ordered | (blocks ? OrderingFlag.unrunnableFirstBlocks : 0));
     } else if (action.needs === 'quorum' && action.task === 'start' && candidates.has(target)) {
-      // It may be active there for all that is known
+      // Without a probe result, it may be active on the target.
       if (!isKnownOn(resource, target))
         orderActions(fencing, action, OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks);
     }
@@ -67,7 +67,7 @@ function isKnownOn(resource: Resource, node: Node): boolean {
   return probed.has(node) || (isPrimitive(resource) && isAnonymousClone(parent) && parent.probed.has(node));
 }
 
-/** What a guest's fencing implies is blocked with it. In Pacemaker it stays in the graph, which cannot complete. */
+/** Implied actions are blocked with a guest's fencing. Pacemaker keeps them in the graph, which then stalls. */
 function afterFencingOf(target: Node, cluster: Cluster): number {
   const blocks = isGuest(target) && cluster.safeguards;
   return OrderingFlag.guestAllowed | (blocks ? OrderingFlag.unrunnableFirstBlocks : 0);
@@ -81,7 +81,7 @@ function implyStops(resource: Resource, fencing: Action, target: Node, waits: bo
     stop.pseudo = true;
     stop.runnable = true;
     if (waits) {
-      // In a bundle the stop of the whole sees to that; this one would close a loop
+      // The parent's stop already orders a bundled resource; this ordering would create a cycle.
       if (!bundleOf(resource)) orderActions(fencing, stop, afterFencingOf(target, resource.cluster));
       orderActions(fencing, whole, OrderingFlag.guestAllowed);
     }
@@ -111,7 +111,7 @@ function implyDemotes(resource: Resource, fencing: Action, target: Node, waits: 
 
 const IMPLIED = OrderingFlag.unrunnableFirstBlocks | OrderingFlag.firstImpliesThen;
 
-/** A guest is fenced by the recovery of its container: a pseudo-event tells when that is so. */
+/** A guest is fenced by recovering its container. A pseudo-action marks the completion. */
 export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): void {
   const { container } = connection;
   const stop = container && latestAction(container, 'stop');

@@ -14,15 +14,15 @@ const DELAY = 'priority-fencing-delay';
 export const UNFENCING_TASK = 'stonith-on';
 
 export interface Fencing {
-  /** What the device is to do: `on`, `off`, `reboot`; by default, as the cluster is configured. */
+  /** `on`, `off` or `reboot`. Defaults to the cluster's fencing action. */
   readonly operation?: string;
   readonly optional: boolean;
   readonly reason?: string | undefined;
-  /** It may be delayed by the priority of what runs on the node. */
+  /** Whether `priority-fencing-delay` applies. */
   readonly priorityDelay?: boolean;
 }
 
-/** The action that fences (or unfences) a node: made if there is none. */
+/** Finds or creates the action that fences or unfences a node. */
 export function fenceAction(node: Node, cluster: Cluster, fencing: Fencing): Action {
   const { operation = cluster.options.fencingAction, reason, priorityDelay = false } = fencing;
   let { optional } = fencing;
@@ -48,13 +48,13 @@ export function fenceAction(node: Node, cluster: Cluster, fencing: Fencing): Act
 export const mayUnfence = (cluster: Cluster, node: Node): boolean =>
   !node.staysFenced && (cluster.quorate || cluster.options.noQuorumPolicy === 'ignore' || !cluster.safeguards);
 
-/** It turns out that a node must be fenced: mark it so, and make the action at once, to come before all later ones. */
+/** Marks a node for fencing. The action is created at once, so that its ID precedes those of later actions. */
 export function scheduleFencing(node: Node, cluster: Cluster, reason: string): void {
   const required = markForFencing(cluster, node, reason);
   if (required) fenceAction(node, cluster, { optional: true, reason: required.reason });
 }
 
-/** Record in the action which devices with which parameters unfence; false if one is not as it was. */
+/** Records the digests of the unfencing devices in the action. Returns false if a device has changed. */
 function recordDevices(action: Action, node: Node, cluster: Cluster): boolean {
   let same = true;
   let all = '';
@@ -76,7 +76,7 @@ function recordDevices(action: Action, node: Node, cluster: Cluster): boolean {
   return same;
 }
 
-/** Whether a device has other parameters than when it unfenced the node last, as the node remembers. */
+/** Whether a device's digest differs from the one stored when the node was last unfenced. */
 function hasChanged({ cluster, id, meta }: Resource, { name, attributes }: Node, digest: OperationDigest): boolean {
   const summary = (value: string | undefined): string => `${id}:${meta.get('type') ?? ''}:${value}`;
   const known = attributes.get('#digests-all');
@@ -91,7 +91,7 @@ function hasChanged({ cluster, id, meta }: Resource, { name, attributes }: Node,
   return true;
 }
 
-/** Devices that unfence, the last of the configuration first, as agents have always seen them. */
+/** Unfencing devices in reverse configuration order, as in Pacemaker. */
 function unfencingDevices(resources: readonly Resource[]): Resource[] {
   const found: Resource[] = [];
   for (const resource of resources) {
@@ -104,7 +104,7 @@ function unfencingDevices(resources: readonly Resource[]): Resource[] {
   return found;
 }
 
-/** A node that holds more than the others gets time to fence them first, if the cluster is split evenly or worse. */
+/** Without a majority, fencing of the highest-priority node is delayed so that it wins a fencing race. */
 function priorityDelaySeconds(node: Node, { nodes, options }: Cluster): number {
   if (node.kind !== 'cluster' || node.online) return 0;
   const members = nodes.filter(({ kind }) => kind === 'cluster');

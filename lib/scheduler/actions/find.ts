@@ -5,8 +5,8 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 const NONE: readonly Action[] = [];
 
 /**
- * Actions of a resource by their key without its id, the oldest first.
- * @param node only those on it; those that have no node yet get it
+ * A resource's actions with a task key, oldest first.
+ * @param node filters by node, and is assigned to actions that have none
  */
 export function findActions(resource: Resource, key: string, node?: Node): readonly Action[] {
   const actions = resource.actionsByTask.get(key) ?? NONE;
@@ -17,16 +17,16 @@ export function findActions(resource: Resource, key: string, node?: Node): reado
   });
 }
 
-/** Actions by key on that node and no other; the oldest first. */
+/** Like `findActions`, but assigns no node. */
 export function findActionsOn(resource: Resource, key: string, node: Node | undefined): readonly Action[] {
   if (!node) return NONE;
   return resource.actionsByTask.get(key)?.filter((action) => action.node === node) ?? NONE;
 }
 
-/** Tasks of which some actions are found by another key: that of what they notify of, or cancel, or with an interval. */
+/** Tasks whose actions may have another key: it can include an interval, or the notified or cancelled task. */
 const AMBIGUOUS = new Set(['monitor', 'notify', 'notified', 'cancel']);
 
-/** Actions of a resource among which are those for a task, oldest first. */
+/** A superset of the resource's actions for a task, oldest first. */
 export const actionsForTask = (resource: Resource, task: string): readonly Action[] =>
   AMBIGUOUS.has(task) ? resource.actions : (resource.actionsByTask.get(task) ?? NONE);
 

@@ -12,41 +12,41 @@ interface InstanceMovement {
   active: boolean;
 }
 
-/** What the instances of a whole do between them. */
-interface WholeActions {
+/** The pseudo-actions of a clone or bundle. */
+interface CollectiveActions {
   readonly start: Action;
   readonly started: Action;
   readonly stop: Action;
   readonly stopped: Action;
 }
 
-/** Make the actions of instances, and those of the clone (or bundle) as a whole that they are ordered by. */
-export function createInstanceActions(whole: Resource, instances: readonly Resource[]): WholeActions {
+/** Creates the actions of the instances, and the pseudo-actions of their clone or bundle. */
+export function createInstanceActions(collective: Resource, instances: readonly Resource[]): CollectiveActions {
   const movement: InstanceMovement = { starting: false, stopping: false, restarting: false, active: false };
   for (const instance of instances) {
     kindOf(instance).createActions(instance);
-    watch(instance, movement);
+    collectMovement(instance, movement);
   }
   const { starting, stopping, restarting, active } = movement;
-  const start = resourcePseudoAction(whole, 'start', !starting, true);
-  const started = resourcePseudoAction(whole, 'running', !starting, false);
+  const start = resourcePseudoAction(collective, 'start', !starting, true);
+  const started = resourcePseudoAction(collective, 'running', !starting, false);
   started.priority = INFINITY_SCORE;
   if (active || starting) started.runnable = true;
-  const stop = resourcePseudoAction(whole, 'stop', !stopping, true);
-  const stopped = resourcePseudoAction(whole, 'stopped', !stopping, true);
+  const stop = resourcePseudoAction(collective, 'stop', !stopping, true);
+  const stopped = resourcePseudoAction(collective, 'stopped', !stopping, true);
   stopped.priority = INFINITY_SCORE;
   if (!restarting) stop.migratable = true;
   return { start, started, stop, stopped };
 }
 
-function watch(resource: Resource, movement: InstanceMovement): void {
+function collectMovement(resource: Resource, movement: InstanceMovement): void {
   if (!isPrimitive(resource)) {
-    for (const child of resource.children) watch(child, movement);
+    for (const child of resource.children) collectMovement(child, movement);
     return;
   }
   const { actionsByTask, activeNodes } = resource;
   const starts = actionsByTask.get('start')?.some(({ optional, runnable }) => !optional && runnable) ?? false;
-  // A stop that fencing implies is one, too
+  // Includes stops implied by fencing.
   const stops =
     actionsByTask.get('stop')?.some(({ optional, runnable, pseudo }) => !optional && (runnable || pseudo)) ?? false;
   movement.active ||= activeNodes.length > 0;

@@ -25,12 +25,12 @@ function canReceive(node: Node): boolean {
   return isConnected(node) && stays && findActions(container, 'start').every(({ optional }) => optional);
 }
 
-/** A migration of which one half failed is ended by a stop at its source. */
+/** Ends each dangling migration with a stop on its source. */
 export function abortDanglingMigrations(resource: Resource): void {
   for (const source of resource.danglingMigrationSources) stopAction(resource, source, false).migrationAbort = true;
 }
 
-/** Move a resource by migration, of which the first half may be done already. */
+/** Creates the actions of a live migration, or of the rest of a partial one. */
 export function migrate(resource: Resource, current: Node): void {
   const { assigned, migrationTarget } = resource;
   const start = startAction(resource, assigned, true);
@@ -56,7 +56,7 @@ export function migrate(resource: Resource, current: Node): void {
   orderResourceActions(resource, 'migrate_from', resource, 'start', done | OrderingFlag.firstElseThen);
   if (to) {
     addNodes(to, current, assigned);
-    // Should the source be lost meanwhile, it must be known that this was under way
+    // If the source is lost, the history must show that a migration was in progress.
     if (!resource.isRemoteConnection) to.setMeta('record-pending', 'true');
   }
   addNodes(from, current, assigned);

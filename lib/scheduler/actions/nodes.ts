@@ -12,14 +12,14 @@ import { fenceGuest, orderAroundFencing } from './fence-order.js';
 
 const SOURCE = 'schedule_fencing_and_shutdowns';
 
-/** What happens to nodes; the latest last. */
+/** Fencing and shutdown actions, in creation order. */
 interface NodeShutdowns {
   readonly fencing: Action[];
   readonly shutdowns: Action[];
   dc: Action | undefined;
 }
 
-/** Fence nodes that must be, shut down those that ask for it; the DC last, to spare elections. */
+/** Schedules fencing and shutdowns. The DC goes last, to avoid extra elections. */
 export function scheduleNodeActions(cluster: Cluster): void {
   const manages = cluster.resources.some(anyManaged);
   if (!manages) note(cluster, 'notice', SOURCE, 'No fencing will be done until there are resources to manage');
@@ -28,19 +28,19 @@ export function scheduleNodeActions(cluster: Cluster): void {
   for (const node of cluster.nodes) {
     if (isGuest(node)) {
       if (node.remoteReset && manages && canFence(cluster, node)) fenceGuest(node, node.remote, cluster);
-    } else if (!bringDown(node, cluster, manages, downs) && node.unclean) {
+    } else if (!fenceOrShutDown(node, cluster, manages, downs) && node.unclean) {
       lost = true;
       configWarning(cluster, SOURCE, `Node ${node.name} is unclean but cannot be fenced`);
     }
   }
-  if (lost) warnOfLoss(cluster);
+  if (lost) warnOfUnfencedNodes(cluster);
   orderNodeShutdowns(cluster, downs);
 }
 
 const anyManaged = ({ managed, children }: Resource): boolean => managed || children.some(anyManaged);
 
-/** Whether the node is fenced. */
-function bringDown(node: Node, cluster: Cluster, manages: boolean, downs: NodeShutdowns): boolean {
+/** Returns whether the node will be fenced. */
+function fenceOrShutDown(node: Node, cluster: Cluster, manages: boolean, downs: NodeShutdowns): boolean {
   const isDc = node === cluster.dc;
   if (manages && node.unclean && canFence(cluster, node)) {
     const fencing = fenceAction(node, cluster, { optional: false, reason: 'node is unclean' });
@@ -76,7 +76,7 @@ function shutDown(node: Node, cluster: Cluster): Action {
   return shutdown;
 }
 
-function warnOfLoss(cluster: Cluster): void {
+function warnOfUnfencedNodes(cluster: Cluster): void {
   if (!cluster.options.fencingEnabled) {
     const text =
       'Resource functionality and data integrity cannot be guaranteed (configure, enable, and test fencing to correct this)';
@@ -92,8 +92,8 @@ function orderNodeShutdowns({ options }: Cluster, { dc, fencing, shutdowns }: No
   const before = (actions: readonly Action[]): void => {
     for (const action of [...actions].reverse()) orderActions(action, dc, OrderingFlag.ordered);
   };
-  // Not before fencing of the DC: that may be ordered before stops which shutdowns wait for
+  // Shutdowns do not precede the DC's fencing, because they may wait for stops that depend on it.
   if (dc.task === 'do_shutdown') before(shutdowns);
-  // One after the other, the last is enough
+  // Serial fencing actions are already chained, so the last one suffices.
   before(options.concurrentFencing ? fencing : fencing.slice(-1));
 }

@@ -13,7 +13,7 @@ import { fenceUnreachable } from './fence.js';
 import { EXPECT_PROMOTED, EXPECT_STOPPED } from './recurring.js';
 import { orderAfterUnfencing } from './unfence.js';
 
-/** Find out what is active where, as far as it is not known. */
+/** Schedules probes wherever a resource's state is unknown. */
 export function scheduleProbes(cluster: Cluster): void {
   for (const node of cluster.nodes) {
     if (!node.online) {
@@ -36,17 +36,17 @@ function wasLostBeforeProbes({ cib, options, resources }: Cluster, node: Node): 
 
 const isUnprobed = (resource: Resource, node: Node): boolean =>
   isPrimitive(resource)
-    ? canProbeOn(resource, node) && isOpen(resource, node)
+    ? canProbeOn(resource, node) && needsProbe(resource, node)
     : resource.children.some((child) => isUnprobed(child, node));
 
-/** Probe resources on a node; whether any probe was made. */
+/** Returns whether any probe was created. */
 export function probeAll(resources: readonly Resource[], node: Node): boolean {
   let any = false;
   for (const resource of resources) if (kindOf(resource).probe(resource, node)) any = true;
   return any;
 }
 
-/** Nothing in a group is probed on nodes that cannot run what is in it. */
+/** Fence devices and connections are not probed on remote nodes, nor a guest's container on guest nodes. */
 export function canProbeOn(resource: Resource, node: Node): boolean {
   const { cluster, fenceDevice, isRemoteConnection } = resource;
   if (!cluster.options.startupProbes) return false;
@@ -56,7 +56,7 @@ export function canProbeOn(resource: Resource, node: Node): boolean {
 
 /** Probe a primitive on a node, unless its state there is known or follows from something else. */
 export function probePrimitive(primitive: Resource, node: Node): boolean {
-  if (!canProbeOn(primitive, node) || !isOpen(primitive, node)) return false;
+  if (!canProbeOn(primitive, node) || !needsProbe(primitive, node)) return false;
   const top = topResource(primitive);
   if (isGuest(node)) {
     const guest = node.remote.container;
@@ -73,7 +73,7 @@ export function probePrimitive(primitive: Resource, node: Node): boolean {
   return true;
 }
 
-function isOpen(primitive: Resource, node: Node): boolean {
+function needsProbe(primitive: Resource, node: Node): boolean {
   const { container, isRemoteConnection, removed, probed, exclusiveProbes, candidates } = primitive;
   if ((container && !isRemoteConnection) || removed || probed.has(node)) return false;
   const candidate = candidates.get(node);
@@ -83,7 +83,7 @@ function isOpen(primitive: Resource, node: Node): boolean {
   return (candidate ?? node).probe !== 'never';
 }
 
-/** If the probe cannot be run the resource is not started; but what is active goes on. */
+/** An unrunnable probe blocks a start, but does not stop an active resource. */
 function orderProbe(primitive: Resource, probe: Action, started: Resource): void {
   const { cluster } = primitive;
   // A probe on a remote node may yet be blocked with its connection.
@@ -109,7 +109,7 @@ function probeThenStart(guest: Resource, resource: Resource): void {
     orderResourceActions(guest, 'monitor', resource, 'start', OrderingFlag.ordered);
 }
 
-/** Whether a guest will not be there for a probe; its actions do not exist yet, so that this is a guess. */
+/** Predicts whether a guest will stop. This is a heuristic, because its actions do not exist yet. */
 function willStop(guest: Resource, node: Node): boolean {
   const { failed, nextRole, role, assigned, activeNodes } = guest;
   if (node.remoteReset || node.unclean || failed || nextRole === Role.stopped) return true;

@@ -21,18 +21,18 @@ interface Recurring {
   readonly id: string;
   readonly name: string;
   readonly intervalMs: number;
-  /** Unknown: any but promoted. */
+  /** `Role.unknown` matches every role except Promoted. */
   readonly role: Role;
 }
 
 const CANNOT_RECUR = /^(?:stop|start|demote|promote|reload-agent|migrate_to|migrate_from)$/;
 
-/** Make the recurring operations of a resource, for where it will be active and for where it will not. */
+/** Creates a resource's recurring operations, including monitors for the Stopped role. */
 export function createRecurring(resource: Resource): void {
   const { assigned, blocked, maintenance, nextRole, managed } = resource;
   if (blocked || maintenance) return;
-  const goesOn = assigned && !assigned.maintenance && (nextRole !== Role.stopped || !managed);
-  const start = goesOn ? startAction(resource, assigned, true) : undefined;
+  const staysActive = assigned && !assigned.maintenance && (nextRole !== Role.stopped || !managed);
+  const start = staysActive ? startAction(resource, assigned, true) : undefined;
   for (const config of configuredOperations(resource)) {
     const recurring = readRecurring(resource, config);
     if (!recurring) continue;
@@ -71,7 +71,7 @@ function readRecurring(resource: Resource, config: OperationConfig): Recurring |
   return { id, name, intervalMs, role };
 }
 
-/** Ids of the first two operations with the name and interval of one, if there are two. */
+/** The IDs of the first two operations with this name and interval, if there is a duplicate. */
 function duplicateOf(
   { name, intervalMs }: OperationConfig,
   configs: readonly OperationConfig[],
@@ -86,8 +86,13 @@ function duplicateOf(
   return undefined;
 }
 
-/** Whether a recurring operation goes on as it is. */
-function goesOn(resource: Resource, node: Node | undefined, { name, intervalMs }: Recurring, start: Action): boolean {
+/** Whether a recurring operation is active and needs no rescheduling. */
+function staysActive(
+  resource: Resource,
+  node: Node | undefined,
+  { name, intervalMs }: Recurring,
+  start: Action,
+): boolean {
   if (!node || (kindOf(resource).flagsOf(start, undefined) & ActionFlag.optional) === 0) return false;
   let isActive = false;
   for (const action of findActions(resource, taskKey(name, intervalMs))) {
@@ -102,7 +107,7 @@ function monitorActive(resource: Resource, start: Action, node: Node | undefined
   const { id, name, intervalMs, role } = recurring;
   const { cluster, nextRole } = resource;
   if (role === Role.stopped) return;
-  const optional = goesOn(resource, node, recurring, start);
+  const optional = staysActive(resource, node, recurring, start);
   const fits = role === Role.unknown ? nextRole !== Role.promoted : nextRole === role;
   if (!fits) {
     if (!optional) return;
@@ -136,14 +141,14 @@ function orderMonitor(resource: Resource, monitor: Action): void {
   addOrdering(cluster, { resource, task }, monitor, isRenewed ? binding : order);
 }
 
-/** The resource goes on in another role: what was to be monitored in this one ends before. */
+/** Cancels the monitor of the current role before a role change. */
 function cancelForRole(resource: Resource, { name, intervalMs }: Recurring, node: Node | undefined): void {
   const cancel = cancelAction(resource, name, intervalMs, node);
-  const task = taskThatChanges(resource);
+  const task = roleChangeTask(resource);
   if (task) addOrdering(resource.cluster, cancel, { resource, task }, OrderingFlag.unrunnableFirstBlocks);
 }
 
-function taskThatChanges({ role, nextRole }: Resource): string | undefined {
+function roleChangeTask({ role, nextRole }: Resource): string | undefined {
   if (role === Role.promoted) return 'demote';
   if (role !== Role.unpromoted && role !== Role.started) return undefined;
   if (nextRole === Role.promoted) return 'promote';
@@ -190,7 +195,7 @@ function orderAfterStops(resource: Resource, node: Node, monitor: Action): void 
   }
 }
 
-/** What watched that the resource stays stopped ends where it will be active. */
+/** Cancels the Stopped-role monitor on the node where the resource will run. */
 function cancelIfRunning(resource: Resource, node: Node, { name, intervalMs }: Recurring): void {
   if (findActionsOn(resource, taskKey(name, intervalMs), node).length === 0) return;
   const cancel = cancelAction(resource, name, intervalMs, node);

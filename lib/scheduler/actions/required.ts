@@ -7,7 +7,7 @@ import { clearFailures } from './clear.js';
 import { resourceAction, stopAction } from './create.js';
 import { fenceAction } from './fence.js';
 
-/** Make the actions that the state was found to call for since this was done last. */
+/** Creates the actions that unpacking has queued. */
 export function createRequiredActions(cluster: Cluster): void {
   if (cluster.requiredActions.length === 0) return;
   for (const required of cluster.requiredActions.splice(0)) perform(cluster, required);

@@ -11,7 +11,7 @@ import { isUnfenced, orderAfterUnfencing } from './unfence.js';
 
 const { unknown, stopped, started, unpromoted, promoted } = Role;
 
-/** The next role on the way: rows are current roles, columns the roles to get to, from unknown to promoted. */
+/** The next intermediate role. Rows are current roles and columns target roles, from unknown to promoted. */
 const NEXT: readonly (readonly Role[])[] = [
   [unknown, stopped, stopped, stopped, stopped],
   [stopped, stopped, started, unpromoted, unpromoted],
@@ -24,7 +24,7 @@ type Step = (resource: Resource, node: Node | undefined, optional: boolean) => v
 
 const nextTo = (role: Role, goal: Role): Role => (NEXT[role] as readonly Role[])[goal] as Role;
 
-/** What takes a resource from one role to the next; undefined if nothing needs to be done. */
+/** The step between two adjacent roles; undefined if none is needed. */
 function stepTo(role: Role, next: Role): Step | undefined {
   if (role === promoted) return next === promoted ? undefined : demote;
   if (next === promoted) return promote;
@@ -33,7 +33,7 @@ function stepTo(role: Role, next: Role): Step | undefined {
   return undefined;
 }
 
-/** Bring a resource down where it is, and up again to the same role where it is to be. */
+/** Stops a resource on its current node, and restores its role on the assigned node. */
 export function restart(
   resource: Resource,
   current: Node | undefined,
@@ -59,7 +59,7 @@ export function restart(
   resource.restarting = false;
 }
 
-/** Bring a resource from the role it has to the one it is to have. */
+/** Schedules the actions that lead from the current role to the next role. */
 export function goToNextRole(resource: Resource): void {
   let role: Role = resource.role;
   while (role !== resource.nextRole) {
@@ -71,7 +71,7 @@ export function goToNextRole(resource: Resource): void {
   }
 }
 
-/** Of a resource that is active too often, the node where it is to stay. */
+/** Whether this is the node where `multiple-active=stop_unexpected` keeps the resource. */
 const isExpected = ({ stopUnexpected, restarting, nextRole, assigned }: Resource, node: Node | undefined): boolean =>
   stopUnexpected && restarting && nextRole > stopped && assigned !== undefined && assigned === node;
 
@@ -115,7 +115,7 @@ function promote(resource: Resource, node: Node | undefined, optional: boolean):
   for (const action of findActionsOn(resource, 'promote', node)) action.runnable = false;
 }
 
-/** On all nodes where it is active, even if it should be on none but one. */
+/** Demotes on every active node, since the resource may be multiply active. */
 function demote(resource: Resource, _node: Node | undefined, optional: boolean): void {
   for (const node of resource.activeNodes) {
     if (!isExpected(resource, node)) resourceAction(resource, 'demote', node, optional);

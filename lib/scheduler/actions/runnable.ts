@@ -12,7 +12,7 @@ import { scheduleFencing } from './fence.js';
 
 const SOURCE = 'update_resource_action_runnable';
 
-/** Settle whether an action of a resource can be run, as far as its node and quorum decide that. */
+/** Updates a resource action's runnable flag from the state of its node and from quorum. */
 export function updateRunnable(action: Action): void {
   const { node } = action;
   if ((action.flags & ActionFlag.pseudo) !== 0) return;
@@ -25,7 +25,7 @@ export function updateRunnable(action: Action): void {
     action.reason = undefined;
     // A guest on a host that is lost and cannot be fenced is out of reach
     action.runnable = !isGuest(node) || canFence(clusterOf(action), node);
-  } else askQuorum(action);
+  } else applyQuorumPolicy(action);
 }
 
 const clusterOf = ({ resource }: Action) => (resource as Resource).cluster;
@@ -39,7 +39,7 @@ function onLostNode(action: Action): void {
   if (resource.managed && action.task === 'stop' && !node.unclean) scheduleFencing(node, cluster, 'stop is unrunnable');
 }
 
-function askQuorum(action: Action): void {
+function applyQuorumPolicy(action: Action): void {
   const resource = action.resource as Resource;
   switch (effectivePolicy(resource)) {
     case 'stop':

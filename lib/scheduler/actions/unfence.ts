@@ -11,7 +11,7 @@ export const isUnfenced = (node: Node): boolean => (node.attributes.get(UNFENCED
 /** A pending node may be one that has just been fenced, and still runs its resources. Pacemaker unfences it. */
 const canBeUnfenced = (node: Node): boolean => node.online && !node.unclean && !node.shutdown && !node.pending;
 
-/** A fence device changed: unfence the node again; if it is not there, all nodes that may run the device. */
+/** Unfences a node after a device has changed. If the node is unavailable, unfences all the device's allowed nodes. */
 export function unfenceAgain(device: Resource, node: Node, reason: string): void {
   const { cluster, fenceDevice, candidates } = device;
   if (!cluster.enableUnfencing || !fenceDevice) return;
@@ -19,7 +19,7 @@ export function unfenceAgain(device: Resource, node: Node, reason: string): void
   for (const each of nodes) fenceAction(each, cluster, { operation: 'on', optional: false, reason });
 }
 
-/** What requires unfencing is started and probed after it; fence devices too, which may not work before. */
+/** Orders a start or probe after unfencing. This includes fence devices, which may not work before it. */
 export function orderAfterUnfencing(resource: Resource, node: Node, action: Action, flags: number): void {
   const { cluster, fenceDevice, requires, id } = resource;
   if (requires !== 'unfencing' && !(fenceDevice && cluster.enableUnfencing)) return;

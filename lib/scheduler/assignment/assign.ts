@@ -14,8 +14,8 @@ import { forbidFullNodes } from './utilization.js';
 /**
  * Assign a resource, or all primitives in it, to a node.
  * @param force even if the node is not available
- * @param stopIfFail without a node it is to be stopped; otherwise nothing but the assignment changes
- * @returns whether that is a change
+ * @param stopIfFail whether to stop the resource if no node is available
+ * @returns whether the assignment changed
  */
 export function assign(
   resource: Resource,
@@ -47,7 +47,7 @@ export function assign(
   return changed;
 }
 
-/** Guests will be there once their containers are. */
+/** An offline guest node is usable, because it comes online with its container. */
 const isUsable = (candidate: Candidate): boolean =>
   candidate.score >= 0 && (isUp(candidate.node) || candidate.node.kind === 'guest');
 
@@ -59,12 +59,12 @@ function stop(resource: Resource): void {
   }
 }
 
-/** Recurring, other than one that expects the resource to be stopped. */
+/** Whether this is a recurring action for an active role. */
 function isForActive({ intervalMs, meta }: Action): boolean {
   return intervalMs > 0 && meta.get('op_target_rc') !== '7';
 }
 
-/** Take a resource, or all primitives in it, off their nodes, to be assigned anew. */
+/** Reverts the assignment of a resource and its descendants. */
 export function unassign(resource: Resource): void {
   resource.unassigned = true;
   for (const child of resource.children) unassign(child);
@@ -76,7 +76,7 @@ export function unassign(resource: Resource): void {
   if (resource.utilization.size > 0) release(node.utilization, resource);
 }
 
-/** A node as the candidate of a resource that stays where it is whatever that is worth. */
+/** A candidate for a forced assignment, which ignores the resource's scores. */
 export const asCandidate = (node: Node): Candidate => ({ node, score: node.score, count: 0, probe: node.probe });
 
 /** Assign a primitive to its best node, if it has one. */
@@ -90,13 +90,13 @@ export function assignBest(primitive: Primitive, preferred: Node | undefined, st
   assign(primitive, chosen, false, stopIfFail);
 }
 
-/** The candidate of the preferred node, unless the best is better. */
+/** The preferred node's candidate, if it is available and has the best score. */
 function usable({ candidates }: Primitive, wanted: Node | undefined, best: Candidate): Candidate | undefined {
   const candidate = wanted && candidates.get(wanted);
   return candidate && candidate.score >= best.score && isAvailable(candidate) ? candidate : undefined;
 }
 
-/** Of nodes with the same score, take the one that the primitive is active on. */
+/** Breaks a tie in favour of the current node. */
 function preferCurrent(primitive: Primitive, best: Candidate, active: Node | undefined): Candidate {
   const { parent, candidates } = primitive;
   // Instances of unique clones are spread by load instead

@@ -1,25 +1,25 @@
 /**
- * Where everything will be (Pacemaker's `assign` methods). In: what is active where, and constraints.
- * Out: of each primitive the node it is assigned to, and its next role.
+ * Resource assignment (Pacemaker's `assign` methods). Uses the current state and the constraints
+ * to choose the node and next role of each primitive.
  */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { kindOf } from '../kinds/kind.js';
-import { forgetStates } from './nodes.js';
+import { invalidateNodeStates } from './nodes.js';
 import { recordCapacities } from './score-output.js';
-import { sortByUrgency } from './sort-resources.js';
+import { sortForAssignment } from './sort-resources.js';
 
-/** Colocations that follow from what resources are: groups, containers and what they launch, bundles. */
+/** Adds the implicit colocations of groups, containers and bundles. */
 export function colocateParts(cluster: Cluster): void {
   for (const resource of cluster.resources) kindOf(resource).colocateParts(resource);
 }
 
 /** Choose a node, and a role, for each resource. */
 export function assignResources(cluster: Cluster): void {
-  if (cluster.options.placementStrategy !== 'default') sortByUrgency(cluster);
+  if (cluster.options.placementStrategy !== 'default') sortForAssignment(cluster);
   recordCapacities(cluster, 'Original');
-  forgetStates(cluster);
-  // Connections first: they decide which remote nodes there will be
+  invalidateNodeStates(cluster);
+  // Connections go first, because they determine which remote nodes are available.
   if (cluster.haveRemoteNodes) {
     for (const resource of [...cluster.resources]) {
       if (resource.isRemoteConnection) kindOf(resource).assign(resource, resource.migrationTarget, true);

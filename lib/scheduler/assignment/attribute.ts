@@ -4,8 +4,8 @@ import { bundleOf, isGuest, topResource } from '../../../cib/cluster/model/relat
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 
 /**
- * A node attribute as a resource sees it: with target `host`, that of the host of the guest node's
- * container (where it is, or will be) takes the place of the guest's own.
+ * Looks up a node attribute. With `container-attribute-target=host`, a guest node uses the attribute of
+ * its container's current or assigned host.
  */
 export function nodeAttribute(
   node: Node,
@@ -22,16 +22,16 @@ function attributeHolder(node: Node, target: string | undefined, when: 'current'
   return when === 'assigned' ? container.assigned : container.activeNodes[0];
 }
 
-/** Values of one node attribute as small numbers: equal when the texts are, case aside. */
+/** Equivalence classes of nodes by the case-insensitive value of one attribute. */
 export interface AttributeClasses {
   /** By node index. */
   readonly of: Int32Array;
   readonly count: number;
-  /** Each node is alone in its class, whoever asks: so it is with names, unless there are guests. */
+  /** Whether each node has a class of its own for every resource, as with `#uname` in a cluster without guests. */
   readonly single: boolean;
 }
 
-/** What nodes without the attribute have in common. */
+/** The class of nodes that lack the attribute. */
 const UNSET = 0;
 
 const classesOf = new WeakMap<Cluster, Map<string, AttributeClasses>>();
@@ -65,7 +65,7 @@ export function attributeClass(node: Node | undefined, classes: AttributeClasses
   return holder ? (classes.of[holder.index] ?? UNSET) : UNSET;
 }
 
-/** A bundled resource on its bundle's nodes is colocated by what the hosts are. */
+/** A bundled resource is colocated by the attributes of its hosts. */
 function colocationTarget(node: Node, resource: Resource): string | undefined {
   const isOnReplica = node.remote?.parent && bundleOf(node.remote);
   if (isOnReplica && topResource(resource) === bundleOf(resource)?.child) return 'host';

@@ -9,24 +9,24 @@ const clip = (value: number): number => Math.max(INT_MIN, Math.min(INT_MAX, valu
 
 const known = new Map<string, number>();
 
-/** A value of utilization: the integer it begins with; without one it is less than any other, as in Pacemaker's `utilization_value`. */
+/** Parses the leading integer, or returns INT_MIN if there is none, like Pacemaker's `utilization_value`. */
 export function utilizationValue(text: string | undefined): number {
   if (text === undefined) return 0;
   let value = known.get(text);
   if (value !== undefined) return value;
   const match = PLAIN.exec(text);
   value = match ? clip(Number(match[0])) : INT_MIN;
-  // Texts come from configurations: few of them, but a daemon sees many configurations
+  // Bounds the cache in a long-running daemon.
   if (known.size > 10_000) known.clear();
   known.set(text, value);
   return value;
 }
 
-/** Numbers of utilization attributes, by which room is kept; there are few of them. */
+/** The index of each utilization attribute in the capacity arrays. */
 const numbers = new Map<string, number>();
 
-/** Room of nodes as numbers, next to the texts that are shown. */
-const rooms = new WeakMap<Node['utilization'], number[]>();
+/** Free capacity as numbers, kept in sync with the displayed strings. */
+const capacities = new WeakMap<Node['utilization'], number[]>();
 
 function numberOf(name: string): number {
   const known = numbers.get(name);
@@ -35,59 +35,58 @@ function numberOf(name: string): number {
   return numbers.size - 1;
 }
 
-function roomOf(utilization: Node['utilization']): number[] {
-  const known = rooms.get(utilization);
+function capacityOf(utilization: Node['utilization']): number[] {
+  const known = capacities.get(utilization);
   if (known) return known;
   const room: number[] = [];
-  for (const [name, text] of utilization) setRoom(room, numberOf(name), utilizationValue(text));
-  rooms.set(utilization, room);
+  for (const [name, text] of utilization) setCapacity(room, numberOf(name), utilizationValue(text));
+  capacities.set(utilization, room);
   return room;
 }
 
-function setRoom(room: number[], number: number, value: number): void {
+function setCapacity(room: number[], number: number, value: number): void {
   while (room.length <= number) room.push(0);
   room[number] = value;
 }
 
-/** Which of two nodes has more room (negative: the first), by number of attributes in which it leads. */
+/** Negative if the first node has more free capacity in more attributes than the second. */
 export function compareCapacities(a: Node, b: Node): number {
-  const roomA = roomOf(a.utilization);
-  const roomB = roomOf(b.utilization);
+  const capacityA = capacityOf(a.utilization);
+  const capacityB = capacityOf(b.utilization);
   let result = 0;
-  for (let i = Math.max(roomA.length, roomB.length) - 1; i >= 0; i--) {
-    const left = roomA[i] ?? 0;
-    const right = roomB[i] ?? 0;
+  for (let i = Math.max(capacityA.length, capacityB.length) - 1; i >= 0; i--) {
+    const left = capacityA[i] ?? 0;
+    const right = capacityB[i] ?? 0;
     if (left !== right) result += left > right ? -1 : 1;
   }
   return result;
 }
 
-/** Take what a resource needs out of a node's room. */
+/** Subtracts a resource's utilization from a node's free capacity. */
 export const consume = (room: Map<string, string>, resource: Resource): void => change(room, resource, -1);
 
-/** Give what a resource needs back to a node. */
+/** Adds a resource's utilization back to a node's free capacity. */
 export const release = (room: Map<string, string>, resource: Resource): void => change(room, resource, 1);
 
 function change(room: Map<string, string>, { utilization }: Resource, sign: number): void {
-  const values = roomOf(room);
+  const values = capacityOf(room);
   for (const [name, text] of utilization) {
     const value = clip(utilizationValue(room.get(name)) + sign * utilizationValue(text));
     room.set(name, String(value));
-    setRoom(values, numberOf(name), value);
+    setCapacity(values, numberOf(name), value);
   }
 }
 
-/** Whether a node has room for something. */
 export function hasRoom(node: Node, needs: ReadonlyMap<string, number>): boolean {
   for (const [name, needed] of needs) if (needed > utilizationValue(node.utilization.get(name))) return false;
   return true;
 }
 
-/** What a resource needs, as numbers. */
+/** A resource's utilization as numbers. */
 export const needsOf = ({ utilization }: Resource): ReadonlyMap<string, number> =>
   new Map([...utilization].map(([name, text]) => [name, utilizationValue(text)]));
 
-/** Add what a resource needs to a sum. */
+/** Adds a resource's utilization to a sum. */
 export function addNeeds(sum: Map<string, number>, { utilization }: Resource): void {
   for (const [name, text] of utilization) sum.set(name, clip((sum.get(name) ?? 0) + utilizationValue(text)));
 }

@@ -3,16 +3,16 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { sortAsList } from '../../../cib/order/sort.js';
 import { addToTable } from './colocation/colocated-scores.js';
-import { colocationsOf, colocationsWithThis, countsFor } from './colocation/lists.js';
-import { candidateAbove, isUp } from './nodes.js';
+import { colocationsOf, colocationsWithThis, influences } from './colocation/lists.js';
+import { isUp, parentCandidate } from './nodes.js';
 import type { ScoreTable } from './score-table.js';
 
 type Compare = (a: Resource, b: Resource) => number;
 
-/** Put first the instances that can best stay where they are. */
+/** Sorts first the instances that are most likely to keep their nodes. */
 export const sortInstances = (instances: Resource[]): Resource[] => sortAsList(instances, byInstance());
 
-/** The order of instances for one sort: what is costly and stays the same meanwhile is reckoned once. */
+/** A comparator for a single sort. It caches the colocation scores, which are expensive. */
 export function byInstance(): Compare {
   const known = new Map<Resource, number>();
   const score = (instance: Resource, node: Node): number => {
@@ -39,8 +39,8 @@ function compareInstances(a: Resource, b: Resource, score: (instance: Resource, 
   const nodeB = allowedB ? activeB.node : undefined;
   if (!nodeA || !nodeB) return Number(!nodeA) - Number(!nodeB);
   if (isUp(nodeA) !== isUp(nodeB)) return isUp(nodeA) ? -1 : 1;
-  const aboveA = candidateAbove(a, nodeA);
-  const aboveB = candidateAbove(b, nodeB);
+  const aboveA = parentCandidate(a, nodeA);
+  const aboveB = parentCandidate(b, nodeB);
   if (!aboveA || !aboveB) return Number(!aboveA) - Number(!aboveB);
   if (aboveA.count !== aboveB.count) return aboveA.count - aboveB.count;
   const failedA = hasFailed(a);
@@ -74,7 +74,7 @@ function colocatedScore(instance: Resource, node: Node): number {
     addToTable(table, instance, primary, colocation, {});
   }
   for (const colocation of colocationsWithThis(instance)) {
-    if (!countsFor(colocation, instance)) continue;
+    if (!influences(colocation, instance)) continue;
     const { dependent } = colocation;
     const follow = { nonNegative: true };
     addToTable(table, instance, dependent, colocation, follow);

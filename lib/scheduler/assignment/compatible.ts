@@ -7,13 +7,13 @@ import { attributeClass, attributeClasses } from './attribute.js';
 import { assignedNode, currentNode } from './destination.js';
 import { bestCandidate } from './nodes.js';
 
-/** What an instance must be like, to go with another. */
+/** Criteria for a compatible instance. */
 export interface InstanceCriteria {
-  /** Unknown: any. */
+  /** `Role.unknown` matches any role. */
   readonly role: Role;
-  /** As it is now, rather than as it will be. */
+  /** Compare the current node and role instead of the assigned ones. */
   readonly current: boolean;
-  /** Its node need only have the same value of this. */
+  /** Match nodes by this attribute instead of by identity. */
   readonly attribute?: string;
 }
 
@@ -33,8 +33,8 @@ export function matches(instance: Resource, node: Node, { role, current, attribu
 export const isBlocked = (resource: Resource): boolean => resource.blocked || resource.children.some(isBlocked);
 
 /**
- * The instance of a clone (or container of a bundle) that goes with a resource: on its node, or while it
- * has none, on the best of its nodes that has one.
+ * The clone instance or bundle container on a resource's node. If the resource has no node,
+ * the instance on its best allowed node that has one.
  */
 export function compatibleInstance(
   resource: Resource,
@@ -45,10 +45,10 @@ export function compatibleInstance(
   if (node) return instances.find((instance) => matches(instance, node, match));
   const { cluster, candidates } = resource;
   const instanceOn = (on: Node) => instances.find((instance) => matches(instance, on, match));
-  // Of the nodes where any instance is, as a rule, there are few
-  const inhabited = match.attribute === undefined ? new Set(instances.map((each) => whereIs(each, match))) : undefined;
+  // Instances usually occupy few nodes, so filter by those first.
+  const occupied = match.attribute === undefined ? new Set(instances.map((each) => whereIs(each, match))) : undefined;
   const best = bestCandidate(cluster, candidates, undefined, (each) => {
-    return inhabited?.has(each) !== false && instanceOn(each) !== undefined;
+    return occupied?.has(each) !== false && instanceOn(each) !== undefined;
   });
   return best && instanceOn(best.node);
 }
@@ -56,7 +56,7 @@ export function compatibleInstance(
 const whereIs = (resource: Resource, { current }: Pick<InstanceCriteria, 'current'>): Node | undefined =>
   current ? currentNode(resource) : assignedNode(resource);
 
-/** Instances by node, in whatever role: where each of many is to be matched with one of many. */
+/** An index of instances by node, regardless of role, for interleaving large clones. */
 export class InstancesByNode {
   private readonly byNode = new Map<Node, Resource>();
 
@@ -75,7 +75,7 @@ export class InstancesByNode {
     const node = whereIs(resource, this.match);
     const found = node && this.byNode.get(node);
     if (node && (!found || whereIs(found, this.match) === node)) return found;
-    // What went with it was taken off its node meanwhile
+    // The indexed instance has since been unassigned.
     if (node) return compatibleInstance(resource, this.instances, { role: Role.unknown, ...this.match });
     const { cluster, candidates } = resource;
     const best = bestCandidate(cluster, candidates, undefined, (each) => this.byNode.has(each));
@@ -83,15 +83,15 @@ export class InstancesByNode {
   }
 }
 
-interface Known {
-  /** How far placement was. */
+interface CacheEntry {
+  /** The value of `cluster.placements` when this was cached. */
   readonly at: number;
   readonly byNode: InstancesByNode;
 }
 
-const known = new WeakMap<Resource, Known>();
+const known = new WeakMap<Resource, CacheEntry>();
 
-/** Where the instances of a clone that is placed will be, looked up once for all instances of another. */
+/** A cached index of an assigned clone's instances. */
 export function placedInstances(clone: Clone): InstancesByNode {
   const { placements } = clone.cluster;
   let found = known.get(clone);

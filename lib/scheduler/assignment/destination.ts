@@ -3,14 +3,14 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { kindOf } from '../kinds/kind.js';
 
-/** The node that a resource, with all inside it, is assigned to; undefined if it is none, or several. */
+/** The assigned node of a resource and its descendants; undefined unless there is exactly one. */
 export function assignedNode(resource: Resource): Node | undefined {
   if (resource.children.length === 0) return resource.assigned;
   const nodes = assignedNodes(resource);
   return nodes.length === 1 ? nodes[0] : undefined;
 }
 
-/** Nodes that a resource and all inside it are assigned to. */
+/** The assigned nodes of a resource and its descendants. */
 export function assignedNodes(resource: Resource): Node[] {
   const found: Node[] = [];
   addAssigned(resource, found);
@@ -23,7 +23,7 @@ function addAssigned(resource: Resource, found: Node[]): void {
   if (resource.children.length === 0 && assigned && !found.includes(assigned)) found.push(assigned);
 }
 
-/** The node that a resource, with all inside it, is active on; undefined if it is none, or several. */
+/** The active node of a resource and its descendants; undefined unless there is exactly one. */
 export function currentNode(resource: Resource): Node | undefined {
   const found: Node[] = [];
   addCurrent(resource, found);
@@ -36,7 +36,7 @@ function addCurrent(resource: Resource, found: Node[]): void {
   for (const node of resource.activeNodes) if (!found.includes(node)) found.push(node);
 }
 
-/** Score that the node had when it was chosen, of the first part of a resource that has one. */
+/** The node's score at assignment, taken from the first assigned descendant. */
 export function assignedScore(resource: Resource): number {
   for (const child of resource.children) {
     const score = child.children.length > 0 || child.assigned ? assignedScore(child) : undefined;
@@ -45,7 +45,7 @@ export function assignedScore(resource: Resource): number {
   return resource.assignedScore;
 }
 
-/** The highest role that anything inside a resource will have. */
+/** The highest next role among a resource's children. */
 export function highestNextRole({ children }: Resource): Role {
   let highest: Role = Role.unknown;
   for (const child of children) {

@@ -9,15 +9,15 @@ import type { Cause } from '../../../cib/cluster/model/score-trace.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { kindOf } from '../kinds/kind.js';
 import { unassign } from './assign.js';
-import { candidateAbove, isUp } from './nodes.js';
+import { isUp, parentCandidate } from './nodes.js';
 
-/** How many instances there may be, in all and on one node. */
+/** Maximum numbers of instances. */
 export interface InstanceLimits {
   readonly total: number;
   readonly perNode: number;
 }
 
-/** Assign the instances of a clone, or the containers of a bundle, in their order; first, where they are. */
+/** Assigns clone instances or bundle containers in order, first those that can keep their current node. */
 export function assignInstances(collective: Resource, instances: readonly Resource[], limits: InstanceLimits): void {
   let available = 0;
   collective.candidates.nodes.forEach((node, i) => {
@@ -50,13 +50,13 @@ function nodeToStayOn(instance: Resource, optimal: number): Node | undefined {
   if (instance.activeNodes.length === 0 || instance.failed) return undefined;
   const { node } = whereActive(instance);
   if (!node || node.score < 0 || !isUp(node)) return undefined;
-  const above = candidateAbove(instance, node);
+  const above = parentCandidate(instance, node);
   return above && above.count >= optimal ? undefined : node;
 }
 
 /**
- * Try to assign an instance to the node that it is active on. When another node wins, one instance is
- * set aside for that node, as others may go there, and it is tried again.
+ * Tries to assign an instance to its current node. If another node scores higher, reserves
+ * one instance for that node and retries.
  * @param available how many instances may still be assigned
  */
 function stayOn(instance: Resource, node: Node, perNode: number, available: number): boolean {
@@ -86,7 +86,7 @@ function stayOn(instance: Resource, node: Node, perNode: number, available: numb
   return chosen !== undefined;
 }
 
-/** An early assignment (with a node to stay on) can be taken back. */
+/** An early assignment (with `stay`) can be reverted. */
 function assignInstance(instance: Resource, stay: Node | undefined, perNode: number): Node | undefined {
   if (instance.assigning) return undefined;
   forbidFull(instance, perNode);
@@ -96,11 +96,11 @@ function assignInstance(instance: Resource, stay: Node | undefined, perNode: num
 }
 
 function countInstance(instance: Resource, node: Node): void {
-  const above = candidateAbove(instance, node);
+  const above = parentCandidate(instance, node);
   if (above) above.count++;
 }
 
-/** Forbid an instance the nodes that cannot take it. */
+/** Bans an instance from nodes that are unavailable or at their instance limit. */
 function forbidFull(instance: Resource, perNode: number): void {
   const { candidates, children, cluster } = instance;
   const { nodes, scores } = candidates;
@@ -128,17 +128,17 @@ function canTake(instance: Resource, node: Node, perNode: number): boolean {
   return false;
 }
 
-/** What keeps a node from taking an instance. */
+/** The limit that keeps an instance off a node. */
 function limitOf(instance: Resource, node: Node): string {
   if (instance.removed || !isUp(node)) return 'node';
-  const above = candidateAbove(instance, node);
+  const above = parentCandidate(instance, node);
   return above && above.score >= 0 ? 'per node' : 'collective';
 }
 
 function noteForbiddenNode(instance: Resource): void {
   if (instance.activeNodes.length === 0) return;
   const { node } = whereActive(instance);
-  if (!node || candidateAbove(instance, node)) return;
+  if (!node || parentCandidate(instance, node)) return;
   const what = instance.managed ? instance.id : `Unmanaged resource ${instance.id}`;
   const text = `${what} is running on ${node.name} which is no longer allowed`;
   note(instance.cluster, 'notice', 'pcmk__assign_instances', text);

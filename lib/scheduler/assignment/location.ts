@@ -6,7 +6,7 @@ import { addScores } from '../../../cib/number/score.js';
 
 const PROBE_ORDER = { always: 0, never: 1, exclusive: 2 } as const;
 
-/** Add a location's scores to those of a resource alone, if it applies to the role that the resource will have. */
+/** Applies a location to the resource, but not its children, if it matches the next role. */
 export function applyLocation(
   resource: Resource,
   location: Location,
@@ -22,7 +22,7 @@ export function applyLocation(
 
 const applies = ({ nextRole }: Resource, { role }: Location): boolean => role === Role.unknown || role === nextRole;
 
-/** The same without a word of where they come from, for scores that are only looked at. */
+/** Like `applyLocation`, without recording a score trace. */
 export function addLocationScores(
   resource: Resource,
   location: Location,

@@ -18,10 +18,10 @@ interface States {
   readonly up: readonly boolean[];
 }
 
-/** The latest list of nodes that was asked about, by cluster: nearly all resources have the same. */
+/** Caches the last node list of each cluster, since nearly all resources share it. */
 const states = new WeakMap<Cluster, States>();
 
-/** Whether nodes can run resources; looked up once while resources are placed, where states hardly ever change. */
+/** Whether each node can run resources. Cached, because node states rarely change during assignment. */
 export function statesOf(cluster: Cluster, nodes: readonly Node[]): readonly boolean[] {
   let known = states.get(cluster);
   if (known?.nodes !== nodes) {
@@ -31,10 +31,10 @@ export function statesOf(cluster: Cluster, nodes: readonly Node[]): readonly boo
   return known.up;
 }
 
-/** The state of a node changed. */
-export const forgetStates = (cluster: Cluster): boolean => states.delete(cluster);
+/** Must be called when a node's state changes. */
+export const invalidateNodeStates = (cluster: Cluster): boolean => states.delete(cluster);
 
-/** A guest is there only if what makes it is assigned to a node. */
+/** A guest node is available only if its container is assigned. */
 export const hasHost = (node: Node): boolean => !isGuest(node) || assignedNode(node.remote.container) !== undefined;
 
 export const isAvailable = (candidate: Candidate | undefined): candidate is Candidate =>
@@ -47,7 +47,7 @@ export function anyCandidateAvailable({ nodes, scores }: Candidates): boolean {
 
 type Ranked = Pick<Candidate, 'node' | 'score'>;
 
-/** Which of two candidates is the better (negative: the first): by score, room, load and name. */
+/** Compares by score, free capacity, load and name. Negative if the first is better. */
 function compareCandidates(cluster: Cluster, a: Ranked, b: Ranked, active: Node | undefined): number {
   const scoreA = isUp(a.node) ? a.score : -INFINITY_SCORE;
   const scoreB = isUp(b.node) ? b.score : -INFINITY_SCORE;
@@ -55,7 +55,7 @@ function compareCandidates(cluster: Cluster, a: Ranked, b: Ranked, active: Node 
   return compareEqual(cluster, a.node, b.node, active);
 }
 
-/** Which of two nodes with the same score is the better: by room, load and name. */
+/** Breaks a tie by free capacity, load, current node and name. */
 function compareEqual({ options }: Cluster, a: Node, b: Node, active: Node | undefined): number {
   const { placementStrategy } = options;
   if (placementStrategy !== 'minimal') {
@@ -69,14 +69,14 @@ function compareEqual({ options }: Cluster, a: Node, b: Node, active: Node | und
   return a.name < b.name ? -1 : Number(a.name > b.name);
 }
 
-/** Put the best candidates first; where the resource is active has the edge over others of the same load. */
+/** Sorts the best candidates first. The current node wins among nodes of equal load. */
 export function sortCandidates<T extends Ranked>(cluster: Cluster, candidates: T[], active?: Node): T[] {
   return sortAsList(candidates, (a, b) => compareCandidates(cluster, a, b, active));
 }
 
 /**
- * All candidates of a resource with the best first. With room of several kinds comparisons can go in a
- * circle: then the result is Pacemaker's only if the sort begins with Pacemaker's order.
+ * Sorts a resource's candidates, best first. With several utilization attributes the comparison is not
+ * transitive, so the result matches Pacemaker's only if the initial order does.
  */
 export function rankCandidates(cluster: Cluster, candidates: Candidates, active?: Node): Candidate[] {
   if (cluster.options.placementStrategy !== 'balanced') {
@@ -85,10 +85,10 @@ export function rankCandidates(cluster: Cluster, candidates: Candidates, active?
   return sortCandidates(cluster, candidatesInHashOrder(cluster, candidates).reverse(), active);
 }
 
-/** The latest order by cluster: nearly all resources have the same nodes, in the same order. */
+/** Caches the last order of each cluster, since nearly all resources share a node list. */
 const orders = new WeakMap<Cluster, { readonly nodes: readonly Node[]; readonly order: readonly number[] }>();
 
-/** Candidates in the order in which Pacemaker comes across them: that of a hash table. */
+/** Candidates in the iteration order of Pacemaker's hash table. */
 export function candidatesInHashOrder(cluster: Cluster, candidates: Candidates): Candidate[] {
   const { nodes } = candidates;
   let known = orders.get(cluster);
@@ -99,7 +99,7 @@ export function candidatesInHashOrder(cluster: Cluster, candidates: Candidates):
   return known.order.map((place) => candidates.at(place));
 }
 
-/** The first of them, or of those that are suitable. */
+/** The best suitable candidate. */
 export function bestCandidate(
   cluster: Cluster,
   candidates: Candidates,
@@ -116,7 +116,6 @@ export function bestCandidate(
     const node = nodes[i] as Node;
     const score = isUp(node) ? (scores[i] as number) : -INFINITY_SCORE;
     if (best >= 0 && score <= highest) {
-      // Of equal scores, it is for the finer points to decide
       if (score < highest || compareEqual(cluster, node, nodes[best] as Node, active) >= 0) continue;
     }
     if (!isSuitable(node)) continue;
@@ -126,6 +125,6 @@ export function bestCandidate(
   return best < 0 ? undefined : candidates.at(best);
 }
 
-/** The candidate for a node among those of what an instance or member is part of. */
-export const candidateAbove = ({ parent, candidates }: Resource, node: Node): Candidate | undefined =>
+/** The parent's candidate for a node, or the resource's own if it has no parent. */
+export const parentCandidate = ({ parent, candidates }: Resource, node: Node): Candidate | undefined =>
   (parent?.candidates ?? candidates).get(node);

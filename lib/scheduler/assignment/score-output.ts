@@ -7,7 +7,7 @@ import type { ScoreEntry } from '../../../cib/cluster/model/score.js';
 import { scoreText } from '../../../cib/number/score.js';
 import { inHashOrder } from '../../../cib/order/hash.js';
 
-/** Keep the scores of a resource, and of all inside it, for display. */
+/** Records the scores of a resource and its descendants for display. */
 export function recordScores(resource: Resource, source: string): void {
   if (!resource.cluster.run.scores || resource.removed) return;
   const candidates = [...resource.candidates.values()].sort((a, b) => compareNames(a.node.name, b.node.name));

@@ -5,18 +5,18 @@ import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Effect } from './colocation/common-effect.js';
 import { statesOf } from './nodes.js';
 
-/** Scores of some nodes apart from any resource: to be added to, and then taken over or dropped. */
+/** A working copy of node scores, which is later committed or discarded. */
 export interface ScoreTable {
   readonly nodes: readonly Node[];
-  /** By place in `nodes`, whether the node can run resources. */
+  /** Indexed like `nodes`: whether the node can run resources. */
   readonly up: readonly boolean[];
-  /** By the same place. Sums go into a new array, so that whoever tries something can put back the one before. */
+  /** Indexed like `nodes`. Updates replace the array, so that a caller can roll back. */
   scores: readonly number[];
-  /** If this is given, what would be added is recorded here instead. */
+  /** If set, additions are recorded here instead of being applied. */
   readonly effect?: Effect;
 }
 
-/** Stands for a node that came to be of no use while scores are summed. */
+/** Marks a node that became unusable while scores were summed. */
 export const UNUSABLE = INFINITY_SCORE * -100;
 
 export function tableOf(cluster: Cluster, { nodes, scores }: Candidates): ScoreTable {
@@ -29,8 +29,8 @@ export function anyAvailable({ up, scores }: ScoreTable): boolean {
   return false;
 }
 
-/** Make the scores of a table those of the candidates it was made of. */
-export function takeOver(candidates: Candidates, { nodes, scores }: ScoreTable): void {
+/** Copies a table's scores back to the candidates. */
+export function commitScores(candidates: Candidates, { nodes, scores }: ScoreTable): void {
   if (nodes === candidates.nodes) {
     candidates.scores = scores.slice();
     return;

@@ -6,7 +6,7 @@ import { integer } from '../../../cib/number/integer.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { resourceAction } from '../actions/create.js';
 
-/** Keep a primitive to a node that is shut down cleanly: by the history, or because it is now. */
+/** Applies `shutdown-lock`, for a recorded lock or for a node that is shutting down now. */
 export function lockToNode(primitive: Primitive): void {
   const { cluster, activeNodes } = primitive;
   if (primitive.fenceDevice || primitive.isRemoteConnection) return;
@@ -26,7 +26,7 @@ export function lockToNode(primitive: Primitive): void {
   }
 }
 
-/** It was started elsewhere: the lock is void, and so is the history that keeps it. */
+/** Clears the lock and its history entry, because the resource is active again. */
 function unlock(primitive: Primitive, node: Node): void {
   resourceAction(primitive, 'lrm_delete', node, false);
   primitive.lockNode = undefined;

@@ -8,11 +8,11 @@ import { sortAsList } from '../../../cib/order/sort.js';
 import { kindOf } from '../kinds/kind.js';
 import { sortCandidates } from './nodes.js';
 
-/** Scores by node index; of no node if the resource has none. */
+/** Scores by node index; -INFINITY where the resource is not allowed. */
 type Scores = Int32Array;
 
-/** Where room is short, put first what matters most: by priority, then by score where it is active, then anywhere. */
-export function sortByUrgency(cluster: Cluster): void {
+/** The assignment order under utilization: by priority, then score on the current node, then other scores. */
+export function sortForAssignment(cluster: Cluster): void {
   const nodes = sortCandidates(
     cluster,
     cluster.nodes.map((node) => candidate(node)),
@@ -26,7 +26,7 @@ export function sortByUrgency(cluster: Cluster): void {
   });
 }
 
-/** Scores with those of what the resource is colocated with; nothing changes them while resources are sorted. */
+/** Scores including those of the resource's primaries. They are constant during the sort. */
 function scoresOf(resource: Resource, known: Map<Resource, Scores>): Scores {
   let scores = known.get(resource);
   if (scores) return scores;

@@ -10,9 +10,9 @@ import { colocationsOf, colocationsWithThis } from './colocation/lists.js';
 import { candidatesInHashOrder, isAvailable } from './nodes.js';
 
 /**
- * Forbid a resource nodes that lack the room for it and all that must be with it; if no node has
- * that, those that lack the room for it alone.
- * @returns if no node has room for all, the one with the most
+ * Bans a resource from nodes without capacity for it and its colocated resources. If no node fits
+ * them all, bans it only from nodes without capacity for the resource itself.
+ * @returns the node with the most free capacity, if no node fits them all
  */
 export function forbidFullNodes(resource: Resource): Node | undefined {
   if (resource.cluster.options.placementStrategy === 'default') return undefined;
@@ -49,7 +49,7 @@ function shortageText(node: Node, needed: ReadonlyMap<string, number>, own: Read
   return shortages.join('; ');
 }
 
-/** The node with the most room; of equals, the one that Pacemaker comes across first. */
+/** The node with the most free capacity. Pacemaker's hash order breaks ties. */
 function roomiestOf({ cluster, candidates }: Resource): Node | undefined {
   let roomiest: Node | undefined;
   for (const candidate of candidatesInHashOrder(cluster, candidates)) {
@@ -59,7 +59,7 @@ function roomiestOf({ cluster, candidates }: Resource): Node | undefined {
   return roomiest;
 }
 
-/** The resource and all that mandatory colocations tie to it, or it to. */
+/** Collects the resources that are linked to this one by mandatory colocations, in either direction. */
 export function collectTogether(resource: Resource, origin: Resource, found: Set<Resource>): void {
   if (found.has(resource)) return;
   found.add(resource);
@@ -73,7 +73,7 @@ export function collectTogether(resource: Resource, origin: Resource, found: Set
   for (const colocation of colocationsWithThis(resource)) {
     const { dependent, score } = colocation;
     if (dependent === origin || score !== INFINITY_SCORE) continue;
-    // One that depends on a clone may be with any instance
+    // A clone's dependent may run with any instance.
     if (isClone(resource) && !isClone(dependent)) continue;
     if (affects(dependent, resource, colocation, true) === 'location') {
       kindOf(dependent).collectTogether(dependent, origin, found);

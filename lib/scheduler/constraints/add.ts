@@ -31,7 +31,7 @@ export function addColocation(
   orderApart(primary, colocation.primaryRole, dependent, colocation.dependentRole);
 }
 
-/** What must not be together stops before the other starts in its place. */
+/** In an anti-colocation, one resource stops before the other starts on the same node. */
 function orderApart(first: Resource, firstRole: Role, then: Resource, thenRole: Role): void {
   for (const firstTask of leaving(firstRole)) {
     for (const thenTask of entering(thenRole)) {
@@ -50,7 +50,7 @@ function entering(role: Role): string[] {
   return role === Role.unpromoted ? ['start', 'demote'] : ['start'];
 }
 
-/** Make it known that nodes have a score, or a probe mode, for a resource. */
+/** Registers a location constraint. */
 export function addLocation(
   id: string,
   resource: Resource,
@@ -66,8 +66,8 @@ export function addLocation(
   return location;
 }
 
-/** All locations are known: put the latest first, the order in which Pacemaker applies them (`pcmk__apply_locations`). */
-export function settleLocations(cluster: Cluster): void {
+/** Reverses the locations once all are unpacked, to match the order of `pcmk__apply_locations`. */
+export function reverseLocations(cluster: Cluster): void {
   for (const resource of new Set(cluster.locations.map((location) => location.resource))) resource.locations.reverse();
   cluster.locations.reverse();
 }

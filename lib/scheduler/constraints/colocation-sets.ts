@@ -7,7 +7,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { addColocation } from './add.js';
 import { constrained, constraintRole, membersOf } from './lookup.js';
 
-/** What all colocations of one constraint have in common. */
+/** Settings shared by all colocations of one constraint. */
 export interface ColocationRule {
   readonly cluster: Cluster;
   readonly id: string;
@@ -52,7 +52,7 @@ export function colocateMembers(rule: ColocationRule, set: Element): void {
   }
 }
 
-/** Members before a resource. One that was named by what it has inside is not found among them: then all count, itself too. */
+/** The members before a resource. If the set names it by a child's ID, all members, including itself. */
 function apartFrom(cluster: Cluster, resource: Resource, members: readonly (string | undefined)[]): Resource[] {
   const own = members.indexOf(resource.id);
   const others = own < 0 ? members : members.slice(0, own);
@@ -79,7 +79,7 @@ export function colocateSets(rule: ColocationRule, first: Element, second: Eleme
   }
 }
 
-/** Those of a set that are colocated with the other set; undefined if the one that stands for it is unknown. */
+/** The members that are colocated with the other set; undefined if the representative member is unknown. */
 function endOfSet(
   rule: ColocationRule,
   first: Element,
@@ -121,7 +121,7 @@ function everyMember(
   return found;
 }
 
-/** Make a configured colocation, unless a role in it is none. */
+/** Adds an explicit colocation, unless one of its roles is invalid. */
 export function colocate(
   { cluster }: ColocationRule,
   id: string,
@@ -140,7 +140,7 @@ export function colocate(
   addColocation({ id, dependent, primary, score, dependentRole, primaryRole, attribute, influence, explicit: true });
 }
 
-/** Whether the dependent counts for the primary: by the constraint, or by how critical the dependent is. */
+/** The constraint's `influence`, which defaults to the dependent's `critical` meta-attribute. */
 export function hasInfluence({ cluster, id, influence }: ColocationRule, dependent: Resource): boolean {
   if (influence !== undefined) {
     const value = booleanValue(influence);

@@ -1,12 +1,12 @@
 /**
- * Constraints. In: a cluster that is unpacked, and its `constraints` section. Out: locations,
- * colocations, orderings and tickets, on the cluster and on the resources that they bind.
+ * Unpacks the `constraints` section into locations, colocations, orderings and ticket
+ * dependencies, stored on the cluster and its resources.
  */
 
 import { configError } from '../../../cib/cluster/log.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { settleLocations } from './add.js';
+import { reverseLocations } from './add.js';
 import { unpackColocation } from './colocation.js';
 import { unpackLocation } from './location.js';
 import { unpackOrder } from './order.js';
@@ -19,7 +19,6 @@ const UNPACK: Readonly<Record<string, (cluster: Cluster, constraint: Element) =>
   rsc_ticket: unpackTicketConstraint,
 };
 
-/** Read the constraints: what belongs where, together, in which order, and by leave of which ticket. */
 export function unpackConstraints(cluster: Cluster): void {
   const constraints = cluster.cib.child('configuration')?.child('constraints');
   for (const constraint of constraints?.elements() ?? []) {
@@ -30,5 +29,5 @@ export function unpackConstraints(cluster: Cluster): void {
     } else if (unpack) unpack(cluster, constraint);
     else configError(cluster, 'pcmk__unpack_constraints', `Unsupported constraint type: ${constraint.name}`);
   }
-  settleLocations(cluster);
+  reverseLocations(cluster);
 }

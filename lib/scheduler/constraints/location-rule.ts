@@ -18,7 +18,7 @@ import { locationRole } from './lookup.js';
 
 type Submatches = readonly (string | undefined)[] | undefined;
 
-/** The rule of an `rsc_location`: nodes that it holds for get its score, or that of a node attribute. */
+/** Gives each node that matches a location rule its `score` or `score-attribute`. */
 export function addLocationRule(
   resource: Resource,
   constraint: Element,
@@ -61,7 +61,7 @@ function faultOf(rule: Element, role: Role | undefined): string | undefined {
   return /^(?:and|or)$/i.test(operator) ? undefined : `rule '${rule.id}' has invalid boolean-op '${operator}'`;
 }
 
-/** By all that a rule is made of; in rules alike, as configurations have many of, that is the same for all resources. */
+/** Matching nodes, cached by rule content: many resources often have identical rules. */
 const passed = new WeakMap<Cluster, Map<string, readonly Node[]>>();
 
 function nodesThatPass(resource: Resource, rule: Element, submatches: Submatches): readonly Node[] {
@@ -73,12 +73,12 @@ function nodesThatPass(resource: Resource, rule: Element, submatches: Submatches
   if (found) return found;
   const lines = cluster.log.length;
   const nodes = cluster.nodes.filter((node) => holds(resource, node, rule, submatches));
-  // What is logged is to be logged for each constraint
+  // Results that log a message are not cached, because each constraint must log it.
   if (key !== undefined && cluster.log.length === lines) known.set(key, nodes);
   return nodes;
 }
 
-/** All that a rule is made of, if that is nothing but node attributes and their values. */
+/** A cache key for a rule that only compares node attributes with literals; otherwise undefined. */
 function keyOfPlain(rule: Element): string | undefined {
   let key = rule.get('boolean-op') ?? '';
   for (const child of rule.children) {

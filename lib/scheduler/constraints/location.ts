@@ -11,7 +11,7 @@ import { addLocationRule } from './location-rule.js';
 import { constrained, locationRole, membersOf } from './lookup.js';
 import { expandTags, setsOf } from './sets.js';
 
-/** What one use of an `rsc_location` adds to the element: the set it comes by, or the match of its pattern. */
+/** Values from a resource set or a pattern match that supplement an `rsc_location`. */
 interface LocationOverrides {
   readonly role?: string | undefined;
   readonly score?: string | undefined;

@@ -8,14 +8,14 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { configuredRole } from '../../../cib/cluster/target-role.js';
 import type { Element } from '../../../cib/xml/element.js';
 
-/** What a constraint means by an id; an id that only the history knows means the clone around it. */
+/** Resolves an ID in a constraint. An instance's history ID resolves to its clone. */
 export function constrained(cluster: Cluster, id: string | undefined): Resource | undefined {
   if (id === undefined) return undefined;
   const found = findResource(cluster, id);
   return found && found.id !== id ? topResource(found) : found;
 }
 
-/** A resource, or the resources of a template or tag; undefined, after a word in the log, if it is none. */
+/** Resolves a resource, template or tag. Logs a message and returns undefined if there is none. */
 export function constrainedOrTag(cluster: Cluster, id: string | undefined): Resource | Tag | undefined {
   return constrained(cluster, id) ?? tagOf(cluster, id ?? '');
 }
@@ -36,14 +36,14 @@ function tagOf(cluster: Cluster, id: string): Tag | undefined {
 
 const SOURCE = 'find_constraint_tag';
 
-/** The role a colocation or ticket is limited to (unknown: none); undefined if the text is no role. */
+/** The role of a colocation or ticket constraint: `Role.unknown` for any role, undefined if invalid. */
 export function constraintRole(journal: ClusterLog, text: string | undefined): Role | undefined {
   const role = configuredRole(journal, text);
   if (role === Role.unknown && text !== undefined) return undefined;
   return role === Role.started ? Role.unknown : role;
 }
 
-/** The role a location is limited to; started and unpromoted mean any. Undefined if the text is no role. */
+/** The role of a location constraint, or undefined if invalid. Started and Unpromoted mean any role. */
 export function locationRole(journal: ClusterLog, text: string | undefined): Role | undefined {
   const role = configuredRole(journal, text);
   if (role === Role.unknown && text !== undefined) return undefined;

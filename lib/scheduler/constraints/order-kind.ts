@@ -59,7 +59,7 @@ export function symmetryOf(
 
 const UP: readonly string[] = ['start', 'promote', 'migrate_from'];
 
-/** How the first action bears on the other, by kind. */
+/** The ordering flags for a constraint's kind and direction. */
 export function orderFlags(kind: OrderKind, first: string, symmetry: Symmetry): number {
   if (kind === 'Optional') return OrderingFlag.ordered;
   if (kind === 'Serialize') return OrderingFlag.serialize;

@@ -11,7 +11,7 @@ import { inverseOf, type OrderKind, orderFlags, orderKind, type Symmetry, symmet
 
 type Parent = Parameters<typeof symmetryOf>[2];
 
-/** Order the members of a set one after the other, or at least not at the same time. */
+/** Orders or serializes the members of a set. */
 export function orderMembers(cluster: Cluster, set: Element, parent: Parent): boolean {
   const action = set.get('action') ?? 'start';
   const kind = set.has('kind') ? orderKind(cluster, set) : parent.kind;
@@ -84,7 +84,7 @@ export function orderSets(
   return true;
 }
 
-/** Of a set that says it is sequential, one end stands for all. */
+/** An explicitly sequential set is represented by its first or last member. */
 function endOfSet(set: Element, end: 'first' | 'last'): (string | undefined)[] {
   const members = membersOf(set);
   if (booleanValue(set.get('sequential')) !== true) return members;
@@ -93,7 +93,7 @@ function endOfSet(set: Element, end: 'first' | 'last'): (string | undefined)[] {
 
 type ResourcesTask = readonly [resources: readonly Resource[], action: string];
 
-/** A point in between is reached when any of the first set is up. */
+/** `require-all=false`: orders through a pseudo-action that needs one runnable member of the first set. */
 function orderAfterAny(
   cluster: Cluster,
   set: Element,

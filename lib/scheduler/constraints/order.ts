@@ -67,7 +67,7 @@ function orderedResource(cluster: Cluster, constraint: Element, attribute: strin
   return undefined;
 }
 
-/** How many instances of a clone must be up before what depends on it; 0 for all that are to run. */
+/** The number of instances that a dependent needs (`clone-min`); 0 means all. */
 function minimumInstances(first: Resource, constraint: Element): number {
   if (!isClone(first)) return 0;
   const minimum = first.meta.get('clone-min');
@@ -82,7 +82,7 @@ function minimumInstances(first: Resource, constraint: Element): number {
 
 type ResourceTask = readonly [resource: Resource, action: string];
 
-/** A point in between is reached when enough instances are up. */
+/** Orders through a pseudo-action that needs `minimum` runnable instances. */
 function orderAfterMinimum(
   id: string,
   minimum: number,

@@ -5,7 +5,7 @@ import { resolveReference } from '../../../cib/rules/reference.js';
 import { Element } from '../../../cib/xml/element.js';
 import { constrainedOrTag, isTag } from './lookup.js';
 
-/** An attribute of a constraint that names a resource, and what goes along when a set takes its place. */
+/** A constraint attribute that names a resource, and the attribute that moves to a set that replaces it. */
 export interface ResourceReference {
   readonly attribute: string;
   /** Attribute of the constraint, and the name it has in a set. */
@@ -13,10 +13,10 @@ export interface ResourceReference {
 }
 
 /**
- * A constraint as it stands once templates and tags are replaced by the resources they mean: sets get
- * a reference for each, and a place that names a template or tag becomes an unordered set. The
- * constraint itself if it needs no change; undefined if it cannot be used.
- * @param pair the places belong together: if one becomes a set, so does the other
+ * Expands templates and tags into their resources. In a set, each becomes a list of references; in an
+ * attribute, it becomes an unordered set. Returns the constraint itself if there is nothing to
+ * expand, and undefined if it is invalid.
+ * @param pair if one reference becomes a set, convert the other too
  */
 export function expandTags(
   cluster: Cluster,
@@ -101,8 +101,8 @@ function expandSets(cluster: Cluster, constraint: Element): Element | undefined 
 }
 
 /**
- * The resource sets of a constraint, references followed; ends with undefined where one leads nowhere.
- * After a set that is elsewhere come, as in Pacemaker, those that follow it there.
+ * Yields a constraint's resource sets, resolving `id-ref`. A dangling reference yields undefined and ends.
+ * As in Pacemaker, iteration continues with the siblings of a referenced set.
  */
 export function* setsOf(cluster: Cluster, constraint: Element): IterableIterator<Element | undefined> {
   const seen = new Set<Element>();

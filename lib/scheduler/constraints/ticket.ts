@@ -89,7 +89,7 @@ function policyOf(
   return role === Role.promoted ? 'demote' : 'stop';
 }
 
-/** The ticket is not granted, or in standby: forbid what needs it, and deal with what is active. */
+/** For a revoked or standby ticket, bans its dependents and applies `loss-policy` to active ones. */
 function withholdTicket(resource: Resource, constraint: TicketConstraint): void {
   const { ticket, role, lossPolicy } = constraint;
   if (resource.children.length > 0) {

@@ -9,7 +9,7 @@ import { ruleFacts } from './rule.js';
 import type { Subject } from './subject.js';
 import { destinationOf } from './subject.js';
 
-/** What each node is worth, and of what that is made. */
+/** Each node's score and its contributions. */
 export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccount[] {
   const ledger = subject.resource.cluster.scoreTrace;
   const known = new Map<Primitive, Contribution[]>();
@@ -27,7 +27,7 @@ export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccoun
   });
 }
 
-/** The primitive that decides about a node: the first of which no instance will be there. */
+/** The primitive whose score explains a node: the first that will have no instance there. */
 function representative({ primitives }: Subject, node: Node): Primitive | undefined {
   // Instances of a primitive share its configuration
   const byConfig = new Map<Element, Primitive[]>();
@@ -95,7 +95,7 @@ function partOf(entry: Contribution): Part {
   };
 }
 
-/** Colocations that follow from what resources are, by their ids. */
+/** Descriptions of implicit colocations, by ID. */
 const IMPLIED: Readonly<Record<string, string>> = {
   '#group-members': 'the previous group member',
   '#ip-with-container': 'the container that uses this IP address',

@@ -8,7 +8,7 @@ import { absentBefore, obstaclesOf } from './obstacles.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
 import { tieOf } from './tie.js';
 
-/** A resource that decides about another, and the sentence that says so. */
+/** A resource that affects another's placement, with a description. */
 interface Dependency {
   readonly on: Resource;
   readonly promoted: boolean;

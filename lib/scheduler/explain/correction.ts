@@ -1,6 +1,6 @@
 import { shellLine } from '../../os/processes/shell-line.js';
 
-/** What an operator can do to alter a placement, as data: each front end has its own commands for it. */
+/** A change that alters a placement. Each front end renders it as its own command. */
 export type Correction =
   | { readonly kind: 'delete-constraint'; readonly id: string }
   | { readonly kind: 'option'; readonly name: string; readonly value: string }

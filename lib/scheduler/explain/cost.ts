@@ -1,4 +1,4 @@
-/** What a suggested change would do to other resources. */
+/** The side effects of a suggested change on other resources. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';

@@ -6,12 +6,12 @@ import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
 import type { Correction } from './correction.js';
 
-/** A change of a CIB that could be made, and how. */
+/** A candidate change to a CIB. */
 export interface Edit {
   /** E.g. `remove the constraint ban-web`. */
   readonly text: string;
   readonly corrections: readonly Correction[];
-  /** Makes it in a copy. @returns false if there is nothing to change */
+  /** Applies the change to a copy. @returns false if there is nothing to change */
   apply(cib: Element): boolean;
 }
 
@@ -24,7 +24,7 @@ function resourceElement(cib: Element, id: string): Element | undefined {
   return undefined;
 }
 
-/** Set a name in a block of pairs, wherever it is set; else in the first block. */
+/** Updates an nvpair in every set that has it, or adds it to the first set. */
 function setPair(owner: Element, block: string, name: string, value: string): void {
   let set = false;
   for (const each of owner.elements(block)) {
@@ -40,7 +40,7 @@ function setPair(owner: Element, block: string, name: string, value: string): vo
   first.append(new Element('nvpair', { id: sanitizeId(`${first.id}-${name}`), name, value }));
 }
 
-/** @param kind of a command that is made for this setting */
+/** @param kind the dedicated command for this setting, if there is one */
 export const setMeta = (
   resource: string,
   name: string,
@@ -56,7 +56,7 @@ export const setMeta = (
   },
 });
 
-/** The constraint that has an id, or something in it that does: a rule, a set. */
+/** The constraint with this ID, or the one that contains a rule or set with it. */
 export function constraintOf(cib: Element, id: string): Element | undefined {
   for (const constraint of configuration(cib)?.child('constraints')?.elements() ?? []) {
     for (const each of constraint.walk()) if (each.id === id) return constraint;
@@ -84,7 +84,7 @@ export const removeConstraint = ({ id = '', name }: Element): Edit => ({
 const isOf = (name: string, resource: string): boolean => withoutInstance(name) === resource;
 const FAILURE = /^(?:fail-count|last-failure)-(.+)#[^#]*$/;
 
-/** Forget failures of a primitive, on a node or everywhere: the history goes with them, as probes will make it anew. */
+/** Cleans up a primitive's fail counts and failed operations, on one node or all. */
 export const clearFailures = (resource: string, node: string | undefined): Edit => ({
   text: `clean up ${resource}${node === undefined ? '' : ` on ${node}`} after fixing the cause of the failure`,
   corrections: [{ kind: 'cleanup', resource, node }],
@@ -111,7 +111,7 @@ function remove(element: Element): boolean {
   return true;
 }
 
-/** Take a node attribute back, permanent or transient. */
+/** Deletes a permanent or transient node attribute. */
 export const clearNodeAttribute = (node: string, name: string, text: string, correction: Correction): Edit => ({
   text,
   corrections: [correction],
@@ -227,7 +227,7 @@ export const startNodes = (nodes: readonly Node[]): Edit => ({
   },
 });
 
-/** One change after the other. */
+/** Combines two edits in sequence. */
 export const both = (first: Edit, second: Edit): Edit => ({
   text: `${first.text} and ${second.text}`,
   corrections: [...first.corrections, ...second.corrections],

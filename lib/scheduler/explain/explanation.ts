@@ -6,45 +6,45 @@ export interface Explanation {
   readonly kind: 'primitive' | 'group' | 'clone' | 'bundle';
   /** The node that was asked about. */
   readonly node?: string;
-  /** It will be there (or, if no node was asked about, somewhere) when the transition is done. */
+  /** Whether it will run after the transition: on the requested node, or else on any. */
   readonly runs: boolean;
-  /** Each primitive of it. */
+  /** One entry for each primitive. */
   readonly standings: readonly Standing[];
   readonly nodes: readonly NodeAccount[];
-  /** Why it is the chosen node, where others are worth as much. */
+  /** How a tie between nodes was broken. */
   readonly tie?: string;
   readonly obstacles: readonly Obstacle[];
   /** The resources that it depends on, nearest first. */
   readonly chain: readonly Link[];
-  /** The smallest single change known to make it otherwise. Of a healthy resource, only if a node was asked about. */
+  /** The smallest change found that alters the result. For a healthy resource, only if a node was given. */
   readonly remedy?: Remedy;
   /** Monitors with `max-fail-ignore` and their ignored failures. A front end adds them from the nodes' logs. */
   readonly tolerance?: readonly string[];
 }
 
-/** Where a primitive, or an instance of one, is and will be. */
+/** The current and next state of a primitive or instance. */
 export interface Standing {
   readonly resource: string;
   readonly managed: boolean;
   readonly activeOn: readonly string[];
   readonly role: string;
   readonly next?: { readonly node: string; readonly role: string };
-  /** What went wrong with it where it is, e.g. `monitor on n1: Not running`. */
+  /** Failures on its current nodes, e.g. `monitor on n1: Not running`. */
   readonly failures: readonly string[];
-  /** What is going to be done with it, and why. */
+  /** Scheduled actions, with their reasons. */
   readonly actions: readonly { readonly task: string; readonly node?: string; readonly reason?: string }[];
 }
 
-/** What one node is worth to the resource (to one primitive of it, which decides). */
+/** A node's score for the resource's representative primitive. */
 export interface NodeAccount {
   readonly node: string;
   readonly resource: string;
   readonly active: boolean;
   readonly chosen: boolean;
-  /** Absent if the node was never allowed: the cluster is opt-in, or guests and remote nodes are meant. */
+  /** Absent if the node is not an allowed node, as in an opt-in cluster. */
   readonly score?: number;
   readonly contributions: readonly Part[];
-  /** What keeps the node from running anything, e.g. `offline`. */
+  /** States that keep the node from running resources, e.g. `offline`. */
   readonly unavailable: readonly string[];
   readonly promotion?: { readonly score: number; readonly contributions: readonly Part[] };
 }
@@ -96,13 +96,13 @@ export interface Link {
 export interface Remedy {
   /** E.g. `remove the location constraint ban-web`. */
   readonly change: string;
-  /** The commands that make it, on one line and as a list. */
+  /** The commands that apply it, on one line and as a list. */
   readonly command: string;
   readonly commands: readonly string[];
   /** Each of `commands` without the program name, for a front end that runs them itself. */
   readonly arguments?: readonly string[];
-  /** What would come of it. */
+  /** The predicted placement. */
   readonly result: string;
-  /** What it would interrupt besides, e.g. `db would stop on n1`. */
+  /** Side effects on other resources, e.g. `db would stop on n1`. */
   readonly cost: readonly string[];
 }

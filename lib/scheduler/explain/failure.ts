@@ -7,7 +7,7 @@ import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 
-/** Which operation failed, and what its agent said of that: a ban is of no help to who is not told its cause. */
+/** Describes the failed operation behind a ban, with the agent's exit reason. */
 export function operationText({ cluster }: Resource, node: Node, id: string): string {
   const here = operationOn(node);
   if (here) return resultOf(here, ' there');
@@ -39,7 +39,7 @@ export function failureText(operation: Element): string {
   return reason ? `${result}: ${reason}` : result;
 }
 
-/** Why the failures that were counted keep a resource from a node. */
+/** Describes a ban caused by the fail count. */
 export function countText(primitive: Primitive, node: Node): string {
   const { failCount } = failures(primitive, node, { effective: true, contained: true });
   if (failCount <= 0) return 'it failed there';
@@ -54,7 +54,7 @@ export function countText(primitive: Primitive, node: Node): string {
   return isFatal(primitive, node, 'stop') ? `${result}: a failed stop bans it from the node` : result;
 }
 
-/** Whether a single failure of an operation was counted as if there had been any number. */
+/** Whether an operation's fail count is INFINITY. */
 function isFatal({ id }: Primitive, { attributes }: Node, task: string): boolean {
   return [...attributes].some(([name, value]) => {
     const [, resource = '', operation] = /^fail-count-([^#]+)#(.+)_0$/.exec(name) ?? [];

@@ -15,7 +15,7 @@ import type { Obstacle } from './explanation.js';
 import type { Subject } from './subject.js';
 import { blockedStopOf, destinationOf, withAncestors } from './subject.js';
 
-/** What keeps a resource from running, or the cluster from touching it; not what scores of nodes say. */
+/** Conditions other than node scores that keep a resource from running or being managed. */
 export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
   const found = [...clusterObstacles(resource.cluster), ...deadlocks(resource.cluster, primitives)];
   found.push(...safeguardObstacles(resource.cluster, primitives), ...promotionObstacles(primitives));
@@ -127,12 +127,12 @@ function* waits(primitive: Primitive): IterableIterator<Obstacle> {
   if (!assigned) {
     const any = [...primitive.candidates.values()].some(isAvailable);
     if (!any) yield { kind: 'no-node', resource: id, text: `no node can run ${id}` };
-    // Instances that interleave are given no node for want of one to come after, or to be with
+    // An interleaved instance is unassigned if the other clone has no matching instance.
     else yield* absentObstacles(primitive);
     return;
   }
   const start = latestAction(primitive, 'start', assigned);
-  // One that cannot be done is never made required
+  // An unrunnable start stays optional.
   if (!start || (start.optional && start.runnable)) return;
   for (const { action } of start.before) {
     if (action.task === 'stonith' && !action.optional) {
@@ -153,7 +153,7 @@ function* waits(primitive: Primitive): IterableIterator<Obstacle> {
 
 const BLOCKS = OrderingFlag.unrunnableFirstBlocks | OrderingFlag.minRunnable;
 
-/** Actions that cannot be done, by no fault of one before them, and keep an action from being done. */
+/** The unrunnable actions that are the root causes of a blocked action. */
 function rootsOf(action: Action, seen: Set<Action>): Action[] {
   const roots: Action[] = [];
   for (const { action: first, flags } of action.before) {
@@ -174,7 +174,7 @@ function* absentObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   }
 }
 
-/** What it is ordered after, and for which nothing is going to be done. */
+/** The resources that it is ordered after and that will not run. */
 export const absentBefore = (primitive: Primitive): Resource[] =>
   requiredBefore(primitive).filter((first) =>
     [...within(first)].every((each) => each.children.length > 0 || !destinationOf(each)),
@@ -220,6 +220,6 @@ function whyUnrunnable({ resource, node, reason, task }: Action): string {
   return resource.assigned ? '' : ': no node can run it';
 }
 
-/** Nodes to be told of: the one that was asked about, or all. */
-export const nodesAsked = ({ nodes }: Cluster, node: string | undefined): readonly Node[] =>
+/** The requested node, or all nodes. */
+export const selectNodes = ({ nodes }: Cluster, node: string | undefined): readonly Node[] =>
   node === undefined ? nodes : nodes.filter(({ name }) => name === node);

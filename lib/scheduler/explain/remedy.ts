@@ -30,11 +30,11 @@ import { attributeEdits } from './rule.js';
 import { destinationOf, isUp, type Subject, subjectNamed, withAncestors } from './subject.js';
 
 /** Each costs a run of the scheduler. */
-const MOST_TRIES = 60;
+const MAX_ATTEMPTS = 60;
 /** Leaves tries for other changes in a large cluster. */
 const MAX_GUARDED_NODES = 4;
 
-/** What is known, to make guesses from. */
+/** The findings from which candidate remedies are derived. */
 export interface Findings {
   readonly subject: Subject;
   /** The node that was asked about. */
@@ -44,7 +44,7 @@ export interface Findings {
   readonly obstacles: readonly Obstacle[];
 }
 
-/** Try changes, the smallest first, on copies of the CIB; the first that makes it otherwise. */
+/** Tries edits on copies of the CIB, smallest first, and returns the first that alters the result. */
 export function findRemedy(
   cluster: Cluster,
   findings: Findings,
@@ -54,13 +54,13 @@ export function findRemedy(
   const { subject } = findings;
   const tried = new Set<string>();
   for (const edit of candidates(cluster, findings)) {
-    if (tried.size >= MOST_TRIES) return undefined;
+    if (tried.size >= MAX_ATTEMPTS) return undefined;
     if (tried.has(edit.text)) continue;
     tried.add(edit.text);
     const cib = cluster.cib.clone();
     if (!edit.apply(cib)) continue;
     const after = subjectNamed(schedule(cib, { now: cluster.run.now }), subject.id);
-    if (!after || !isOtherwise(findings, after)) continue;
+    if (!after || !altersResult(findings, after)) continue;
     const commands = edit.corrections.map(commandOf);
     return {
       change: edit.text,
@@ -74,7 +74,7 @@ export function findRemedy(
   return undefined;
 }
 
-function isOtherwise({ runs, node, subject }: Findings, after: Subject): boolean {
+function altersResult({ runs, node, subject }: Findings, after: Subject): boolean {
   if (holdersOf(subject).length > 0) return holdersOf(after).length === 0;
   return isUp(after, node) !== runs;
 }
@@ -92,20 +92,20 @@ function resultOf(after: Subject): string {
 function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edit> {
   const holders = holdersOf(findings.subject);
   if (holders.length > 0) {
-    yield* handOver(holders.flatMap((holder) => [...withAncestors(holder)]));
+    yield* manageEdits(holders.flatMap((holder) => [...withAncestors(holder)]));
     for (const { xml, failed } of holders) if (failed && xml.id) yield clearFailures(xml.id, undefined);
     return;
   }
   if (findings.runs) {
     yield* constraintsBehind(cluster.cib, findings, (score) => score > 0);
     yield* constraintsBehind(cluster.cib, findings, (score) => score < 0);
-    yield* unstick(findings);
+    yield* stickinessEdits(findings);
     return;
   }
   if (!cluster.quorate) yield startNodes(cluster.nodes.filter(({ kind, online }) => kind === 'cluster' && !online));
   yield* ownState(findings);
-  // Before constraints: what they ask for was wanted, what failed was not
-  yield* othersDown(cluster, findings.subject);
+  // Prefer repairing a dependency to removing a constraint, which is intentional.
+  yield* dependencyEdits(cluster, findings.subject);
   yield* ruleAttributes(cluster, findings);
   if (findings.node !== undefined) yield* movePrimaries(findings.subject, findings.node);
   yield* constraintsBehind(cluster.cib, findings, (score) => score < 0);
@@ -113,21 +113,21 @@ function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edi
   yield* nodeStates(cluster, findings);
   yield* orderings(cluster.cib, findings.subject);
   yield* ticketsOf(findings.subject);
-  yield* unstick(findings);
+  yield* stickinessEdits(findings);
   yield* options(cluster, findings);
   yield* moreInstances(findings);
   if (findings.node === undefined) return;
   const move = moveTo(outermostId(findings.subject.resource), findings.node);
   yield move;
-  // Nothing goes where it is banned, but what bans it may not be all that speaks against the node
+  // A move cannot override a ban, and removing the ban may not suffice, so try both.
   const there = { ...findings, accounts: findings.accounts.filter(({ node }) => node === findings.node) };
   for (const edit of constraintsBehind(cluster.cib, there, (score) => score < 0)) yield both(edit, move);
 }
 
 const outermostId = (resource: Resource): string => topResource(resource).xml.id ?? resource.id;
 
-/** Has the cluster manage resources again. */
-function* handOver(resources: Iterable<Resource>): IterableIterator<Edit> {
+/** Edits that make the resources managed again. */
+function* manageEdits(resources: Iterable<Resource>): IterableIterator<Edit> {
   for (const each of resources) {
     const id = each.xml.id ?? each.id;
     if (each.maintenance) yield setMeta(id, 'maintenance', 'false', 'end-maintenance');
@@ -143,10 +143,10 @@ function* ownState({ subject, node, accounts }: Findings): IterableIterator<Edit
     const role = each.meta.get('target-role')?.toLowerCase();
     if (role === 'stopped') yield setMeta(id, 'target-role', 'Started', 'start');
   }
-  yield* handOver(involved);
+  yield* manageEdits(involved);
   const failed = new Set(primitives.filter(({ blocked, failed }) => blocked || failed).map(({ xml }) => xml.id ?? ''));
   const banned = accounts.filter(({ contributions }) => contributions.some(({ source }) => source === 'failure'));
-  // What failed everywhere is not to be cleared node by node.
+  // A resource that failed on several nodes gets one clean-up for all.
   if (node === undefined && banned.length > 1) {
     for (const { resource: id } of banned) yield clearFailures(withoutInstance(id), undefined);
   }
@@ -162,7 +162,7 @@ function* ownState({ subject, node, accounts }: Findings): IterableIterator<Edit
   for (const id of failed) yield clearFailures(id, undefined);
 }
 
-/** Constraints that give scores: against a node, or for others. */
+/** Removals of the constraints whose scores match the predicate. */
 function* constraintsBehind(
   cib: Element,
   { accounts }: Findings,
@@ -233,7 +233,7 @@ function* ticketsOf({ primitives }: Subject): IterableIterator<Edit> {
   }
 }
 
-function* unstick({ subject, accounts }: Findings): IterableIterator<Edit> {
+function* stickinessEdits({ subject, accounts }: Findings): IterableIterator<Edit> {
   const sticks = accounts.some(({ contributions }) => contributions.some(({ source }) => source === 'stickiness'));
   const id = subject.resource.xml.id ?? subject.id;
   if (sticks || subject.primitives.some(({ stickiness }) => stickiness > 0)) {
@@ -259,8 +259,8 @@ function othersOf(cluster: Cluster, subject: Subject): Set<Resource> {
   return related;
 }
 
-/** Others are stopped on purpose, or because they failed. */
-function* othersDown(cluster: Cluster, subject: Subject): IterableIterator<Edit> {
+/** Edits that enable or clean up dependencies. */
+function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<Edit> {
   const others = othersOf(cluster, subject);
   const disabled = [...others].flatMap((each) => [...within(each)]).filter(isDisabled);
   // The target-role may be inherited, or set on a single member.

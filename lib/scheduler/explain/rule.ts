@@ -9,7 +9,7 @@ function partsOf({ cib }: Cluster, id: string): Element[] {
   return [...(rule?.walk() ?? [])];
 }
 
-/** The name of the node goes without saying. */
+/** Omits `#uname`, since the output already names the node. */
 const attributeOf = (part: Element): string | undefined =>
   [part.get('attribute'), part.get('score-attribute')].find((name) => name !== undefined && name !== '#uname');
 

@@ -10,7 +10,7 @@ import { stallOf } from '../graph/stall.js';
 import type { Standing } from './explanation.js';
 import { failureText } from './failure.js';
 
-/** What is asked about: a resource (all its instances, if it is inside a clone) and the primitives in it. */
+/** The resource to explain and its primitives. Inside a clone, this covers all instances. */
 export interface Subject {
   readonly id: string;
   readonly resource: Resource;
@@ -33,7 +33,7 @@ export interface Destination {
   readonly role: Role;
 }
 
-/** Where a primitive will be once all that can be done is done; undefined if nowhere. */
+/** A primitive's node and role after all runnable actions; undefined if it will be stopped. */
 export function destinationOf(primitive: Resource): Destination | undefined {
   const { assigned, nextRole, activeNodes, managed, role } = primitive;
   if (!managed) {
@@ -74,13 +74,13 @@ const isStalled = (action: Action): boolean =>
 
 const willRun = (action: Action | undefined): boolean => action?.runnable === true && !isStalled(action);
 
-const WORTH_TELLING = new Set(['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from', 'reload-agent']);
+const REPORTED_TASKS = new Set(['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from', 'reload-agent']);
 
 export function standingOf(primitive: Primitive): Standing {
   const next = destinationOf(primitive);
   const actions = primitive.actions.flatMap((action) => {
     const { task, node, reason, optional, pseudo } = action;
-    if (optional || !willRun(action) || pseudo || !WORTH_TELLING.has(task)) return [];
+    if (optional || !willRun(action) || pseudo || !REPORTED_TASKS.has(task)) return [];
     return [{ task, ...(node && { node: node.name }), ...(reason !== undefined && { reason }) }];
   });
   return {
@@ -94,7 +94,7 @@ export function standingOf(primitive: Primitive): Standing {
   };
 }
 
-/** The failed operations that its state stems from. */
+/** Failed operations on the nodes where it is active. */
 function failuresOf({ cluster, activeNodes, id, xml }: Primitive): string[] {
   const found = cluster.failedOperations.flatMap((operation) => {
     const node = operation.get('uname') ?? '';
@@ -107,7 +107,7 @@ function failuresOf({ cluster, activeNodes, id, xml }: Primitive): string[] {
 
 const OPERATION = /^(.+?)_(migrate_to|migrate_from|[^_]+)_\d+$/;
 
-/** Whether all of it will be up: each primitive, by some instance, on the node (or anywhere). */
+/** Whether every primitive will have an instance running, on the node if one is given. */
 export function isUp({ primitives }: Subject, node?: string): boolean {
   const configured = primitives.filter(({ removed }) => !removed);
   const up = new Set<unknown>();
@@ -120,7 +120,7 @@ export function isUp({ primitives }: Subject, node?: string): boolean {
   return configured.length > 0 && configured.every(({ xml }) => up.has(xml));
 }
 
-/** Of a guest node, the node that its container will be on. */
+/** A node's name or, for a bundle node, that of its container's next host. */
 export function hostName(node: Node | undefined): string | undefined {
   const container = node?.kind === 'guest' ? node.remote?.container : undefined;
   const inBundle = container && bundleOf(container);

@@ -1,5 +1,5 @@
 import { scoreText } from '../../../cib/number/score.js';
-import { type ExplainOptions, passes } from './explain.js';
+import { areTransient, type ExplainOptions } from './explain.js';
 import type { Explanation, NodeAccount, Part, Standing } from './explanation.js';
 
 /** An explanation as sentences, a paragraph for each part. */
@@ -9,7 +9,7 @@ export function explanationText(explanation: Explanation, options: Pick<ExplainO
   const noted = obstacles.map(({ text }) => `  ${text}`);
   const paragraphs = [[verdict(explanation), ...states]];
   if (noted.length > 0 && runs) paragraphs.push(['Notes:', ...noted]);
-  // Who asks why it does not run wants to read that first, however many parts it has.
+  // For a stopped resource, the obstacles come before the possibly long list of states.
   if (noted.length > 0 && !runs)
     paragraphs.splice(0, 1, [verdict(explanation)], ['Blocked by:', ...noted], ['State:', ...states]);
   if (explanation.tolerance)
@@ -28,7 +28,7 @@ export function explanationText(explanation: Explanation, options: Pick<ExplainO
       ...(remedy.command ? [`  ${remedy.command}`] : []),
       ...(remedy.cost.length > 0 ? [`Cost: ${remedy.cost.join('; ')}.`] : []),
     ]);
-  else if (options.remedy !== false && !runs && !passes(obstacles))
+  else if (options.remedy !== false && !runs && !areTransient(obstacles))
     paragraphs.push(['No single change was found that would resolve this.']);
   return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
@@ -47,7 +47,7 @@ function verdict({ resource, node, runs, standings, obstacles }: Explanation): s
   if (is && standings.some(({ next }) => next)) return `${resource} is running, but will be partly stopped.`;
   if (is) return `${resource} is running, and will be stopped.`;
   if (runs) return `${resource} is not running${where} yet; a start is scheduled.`;
-  if (passes(obstacles)) return `${resource} is not running${where} yet: its start is waiting.`;
+  if (areTransient(obstacles)) return `${resource} is not running${where} yet: its start is waiting.`;
   return `${resource} is not running${where}, and no start is scheduled.`;
 }
 

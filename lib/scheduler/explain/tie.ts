@@ -1,7 +1,7 @@
 import type { NodeAccount } from './explanation.js';
 import type { Subject } from './subject.js';
 
-/** What decided between nodes of the same score: the order in which `compareEqual` of the assignment asks. */
+/** Describes the tie-break between equal scores. Must match `compareEqual` in the assignment. */
 export function tieOf({ primitives }: Subject, accounts: readonly NodeAccount[]): string | undefined {
   const [primitive, ...others] = primitives;
   if (!primitive?.managed || others.length > 0) return undefined;

@@ -12,7 +12,7 @@ import { kindOf } from '../kinds/kind.js';
 export const metaName = (name: string): string => `CRM_meta_${name.replaceAll('-', '_')}`;
 
 /**
- * What an agent, or whoever runs the action, is told: parameters and meta-attributes by name.
+ * The parameters and meta-attributes that are passed with an action.
  * @param located the action names its node
  */
 export function actionAttributes(action: Action, located: boolean): Map<string, string> {
@@ -22,7 +22,7 @@ export function actionAttributes(action: Action, located: boolean): Map<string, 
     if (!found.has(name)) found.set(name, value);
   };
   const addMeta = (name: string, value: string | undefined): void => {
-    // Names with these are of the cluster's own making
+    // Names with these characters are internal.
     if (value !== undefined && !/[#:]/.test(name)) add(metaName(name), value);
   };
 
@@ -43,7 +43,7 @@ export function actionAttributes(action: Action, located: boolean): Map<string, 
   return found;
 }
 
-/** As an element: sorted, and what cannot be the name of an attribute as a child. */
+/** Sorts the attributes. Names that are invalid as XML attributes become `param` children. */
 export function attributesElement(attributes: ReadonlyMap<string, string>): Element {
   const element = new Element('attributes');
   const names = [...attributes.keys()].sort();
@@ -57,7 +57,7 @@ export function attributesElement(attributes: ReadonlyMap<string, string>): Elem
 
 const IS_HOST = '#uname';
 
-/** Parameters of a resource; a connection into a bundle learns where its container is. */
+/** A resource's parameters. For a bundle's connection, `addr` becomes the container's host. */
 function connectionParameters(resource: Resource, node: Node | undefined): ReadonlyMap<string, string> {
   const values = parameters(resource, node);
   if (values.get('addr') !== IS_HOST && (node || !resource.isRemoteConnection)) return values;
@@ -66,8 +66,8 @@ function connectionParameters(resource: Resource, node: Node | undefined): Reado
 }
 
 /**
- * Name of the node where the container that a bundle's connection leads into will be, or else is;
- * undefined if the resource is none, or its address is known from the configuration.
+ * The assigned, or else current, host of the container behind a bundle's connection.
+ * Undefined for other resources, and if an address is configured.
  */
 export function containerHost(resource: Resource): string | undefined {
   if (!resource.isRemoteConnection || parameters(resource).get('addr')?.toLowerCase() !== IS_HOST) return undefined;

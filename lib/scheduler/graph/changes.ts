@@ -10,8 +10,8 @@ import { findActions } from '../actions/find.js';
 import { kindOf } from '../kinds/kind.js';
 
 /**
- * Name what the transition changes: nodes, then resources, in Pacemaker's order (`pcmk__output_actions`).
- * As there, this settles on which node actions are that had none: so it is done once, before the graph is made.
+ * Lists the transition's changes: nodes, then resources, in the order of `pcmk__output_actions`.
+ * As in Pacemaker, this assigns nodes to actions that have none, so it must run once, before `makeGraph`.
  */
 export function nameChanges(cluster: Cluster): TransitionChange[] {
   const changes: TransitionChange[] = [];
@@ -32,7 +32,7 @@ function nodeChange({ resource, optional, task, meta, node, reason }: Action): N
   return { kind: 'node', task: what, node: node && `${node.name}${guest}`, reason };
 }
 
-/** What is known of a resource and its actions, to name the change by. */
+/** The state and actions from which a resource's change is classified. */
 interface Situation {
   readonly resource: Resource;
   readonly current: Node | undefined;
@@ -49,7 +49,7 @@ function resourceChanges(resource: Resource): ResourceChange[] {
   let current: Node | undefined;
   if (resource.activeNodes.length > 0) {
     current = whereActive(resource).node;
-    // What is being recovered may have been found stopped since
+    // A resource in recovery may have been found stopped.
     if (resource.role === Role.stopped) resource.role = Role.started;
   }
   if (!resource.managed || (!current && (!next || resource.removed))) return [];
@@ -60,7 +60,7 @@ function resourceChanges(resource: Resource): ResourceChange[] {
 function situationOf(resource: Resource, current: Node | undefined, next: Node | undefined): Situation {
   const start = first(resource, 'start', next);
   let stop = first(resource, 'stop', start?.runnable ? current : undefined);
-  // It goes on where it is, and is stopped where it should not be
+  // It keeps running on the expected node, and stops on the others.
   if (!stop && resource.stopUnexpected) stop = first(resource, 'stop', undefined);
   const moving = current !== undefined && next !== undefined && current !== next;
   const promote = first(resource, 'promote', next);
@@ -72,8 +72,8 @@ const first = (resource: Resource, task: string, node: Node | undefined): Action
   findActions(resource, task, node)[0];
 
 /**
- * @param action tells whether it can be done
- * @param source tells the reason, if not the action itself does
+ * @param action determines whether the change is blocked
+ * @param source supplies the reason
  */
 function item(
   change: Verb,

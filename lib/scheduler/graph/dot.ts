@@ -4,15 +4,15 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { intervalText, notificationKey } from './key.js';
 
 export interface DotOptions {
-  /** Also what is optional, or of unmanaged resources. */
+  /** Include optional actions and those of unmanaged resources. */
   readonly allActions?: boolean;
   /** Show action ids. */
   readonly ids?: boolean;
 }
 
 /**
- * The actions and what they wait for, as a drawing in the language of dot(1).
- * Green: to be done; red: needed but impossible; blue: optional. Orange text: only a point in the transition.
+ * Renders the actions and their dependencies for dot(1).
+ * Green: scheduled; red: required but unrunnable; blue: optional. Orange text: pseudo-action.
  */
 export function dotGraph(cluster: Cluster, options: DotOptions = {}): string {
   const lines = [' digraph "g" {'];

@@ -46,7 +46,7 @@ function synapseXml(cluster: Cluster, { id, priority, action, inputs }: Synapse,
   return element;
 }
 
-/** Names of the elements, by who does the action. */
+/** The element names of resource actions, pseudo-actions and cluster actions. */
 export type EventKind = 'rsc_op' | 'pseudo_event' | 'crm_event';
 
 export function eventKind({ task, pseudo }: Action): EventKind {
@@ -55,11 +55,11 @@ export function eventKind({ task, pseudo }: Action): EventKind {
   return task === 'stonith' ? 'crm_event' : 'rsc_op';
 }
 
-/** Whether an action names its node: most that are only points in the transition do not. */
+/** Whether the graph names the action's node. Among pseudo-actions, only fencing has one. */
 export const isLocated = (action: Action): boolean =>
   action.node !== undefined && (action.task === 'stonith' || eventKind(action) !== 'pseudo_event');
 
-/** What tells an action from all others. */
+/** An element with only the action's identifying attributes. */
 function eventXml(action: Action): Element {
   const { id, task, key, node, resource } = action;
   const element = new Element(eventKind(action));
@@ -74,7 +74,7 @@ function eventXml(action: Action): Element {
   return element;
 }
 
-/** An action with all that is needed to do it. */
+/** The full element, with the resource and parameters. */
 function actionXml(cluster: Cluster, action: Action): Element {
   const element = eventXml(action);
   const { resource, pseudo, task } = action;
@@ -113,7 +113,7 @@ function withRecordedName(xml: Element, action: Action, { safeguards, history }:
   return xml.set('id', name);
 }
 
-/** What the graph says of the resource of an action. */
+/** The resource element of a graph action. */
 export function resourceXml(resource: Resource): Element {
   const { id, xml, historyId } = resource;
   const element = new Element(xml.name);
@@ -133,7 +133,7 @@ export function resourceXml(resource: Resource): Element {
   return element;
 }
 
-/** Ids of nodes that are expected to be lost by the action; undefined if it is none that could do that. */
+/** The IDs of the nodes that the action is expected to take down, if any. */
 function downedNodes({ task, node, resource, meta, before }: Action): string[] | undefined {
   if (!node) return undefined;
   if (task === 'do_shutdown') return [node.id];
@@ -159,7 +159,7 @@ function maintenanceXml(cluster: Cluster): Element {
   return new Element('maintenance', {}, nodes);
 }
 
-/** What must be done before the connection to a remote node moves. */
+/** Tasks that run before a remote connection moves. */
 const BEFORE_MOVE = new Set(['cancel', 'stop', 'demote', 'migrate_from', 'migrate_to']);
 
 /** Node through which an action on a remote node is routed: the one that has the connection at that time. */
@@ -172,7 +172,7 @@ export function routerOf({ task, node, meta, precedesConnectionMove }: Action): 
   if (!from || !to || from === to) return from ?? to;
 
   const operation = task === 'notify' ? (meta.get('notify_operation') ?? '') : task;
-  // Half a migration: the connection is at its target before all else
+  // In a partial migration, the connection is already on its target.
   const halfMigrated = !connection.container && connection.migrationTarget !== undefined;
   return (BEFORE_MOVE.has(operation) || precedesConnectionMove) && !halfMigrated ? from : to;
 }

@@ -1,6 +1,6 @@
 /**
- * The transition graph (Pacemaker's `pcmk__create_graph`). In: actions that are settled. Out: those to
- * be done, each with what it waits for; `graph-xml.ts` writes it for the controller, `dot.ts` draws it.
+ * Builds the transition graph from the ordered actions (Pacemaker's `pcmk__create_graph`).
+ * `graph-xml.ts` serializes it for the controller, and `dot.ts` draws it.
  */
 
 import { note } from '../../../cib/cluster/log.js';
@@ -15,8 +15,8 @@ import { breakLoops } from './loops.js';
 import { addProbeGuards } from './probe-guards.js';
 
 /**
- * Collect the actions to be done, each with those it waits for: the transition. Relations between
- * actions lose their meaning on the way, so that nothing may look at them afterwards.
+ * Collects the actions to execute, each with its inputs. This merges and clears the ordering
+ * flags between actions, so it must be the last pass.
  */
 export function makeGraph(cluster: Cluster): Graph {
   const graph: Graph = { synapses: [] };
@@ -28,7 +28,7 @@ export function makeGraph(cluster: Cluster): Graph {
     kindOf(resource).addActions(resource, ({ actions }) => addAll(actions));
   }
   if (nodesToMaintain(cluster).length > 0) pseudoAction(cluster, 'maintenance_nodes').alwaysInGraph = true;
-  for (let i = cluster.actions.length - 1; i >= 0; i--) complain(cluster, cluster.actions[i] as Action);
+  for (let i = cluster.actions.length - 1; i >= 0; i--) logBlockedShutdown(cluster, cluster.actions[i] as Action);
   addAll(cluster.actions);
   if (cluster.haveRemoteNodes || cluster.enableUnfencing) breakLoops(graph);
   addProbeGuards(cluster, graph);
@@ -49,12 +49,12 @@ function addAction(cluster: Cluster, graph: Graph, action: Action): void {
   graph.synapses.push({ id: graph.synapses.length, priority, action, inputs });
 }
 
-/** Remote nodes whose state tells the wrong thing about maintenance. */
+/** Remote nodes whose recorded maintenance state is out of date. */
 export const nodesToMaintain = (cluster: Cluster): Node[] =>
   cluster.nodes.filter((node) => isRemote(node) && node.maintenance !== node.remoteMaintenance);
 
 /** A node cannot be shut down or fenced as long as something on it cannot be stopped. */
-function complain(cluster: Cluster, { resource, node, optional, runnable, task, key }: Action): void {
+function logBlockedShutdown(cluster: Cluster, { resource, node, optional, runnable, task, key }: Action): void {
   if (!resource || !node?.shutdown || resource.maintenance || optional || runnable || task !== 'stop') return;
   if (!cluster.quorate && cluster.options.noQuorumPolicy !== 'ignore') return;
   const what = node.unclean ? 'fence' : 'shut down';

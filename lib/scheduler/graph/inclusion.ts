@@ -10,7 +10,7 @@ const SOURCE = 'should_add_action_to_graph';
 /** Whether an action is part of the transition. */
 export function belongsInGraph(cluster: Cluster, action: Action): boolean {
   const state = action.flags & (runnable | optional | alwaysInGraph);
-  if ((state & runnable) === 0 || state === (runnable | optional) || isLeftAlone(action)) return false;
+  if ((state & runnable) === 0 || state === (runnable | optional) || isUnmanagedAction(action)) return false;
   if (action.pseudo || action.task === 'stonith' || action.task === 'do_shutdown') return true;
 
   const { node } = action;
@@ -21,8 +21,8 @@ export function belongsInGraph(cluster: Cluster, action: Action): boolean {
   return true;
 }
 
-/** Of unmanaged resources only monitors are of interest, and the end of recurring ones. */
-function isLeftAlone({ resource, task, meta }: Action): boolean {
+/** Unmanaged resources get only monitors and cancellations. */
+function isUnmanagedAction({ resource, task, meta }: Action): boolean {
   if (!resource || resource.managed || task === 'monitor') return false;
   return (meta.get('interval') ?? '0') === '0';
 }
@@ -34,12 +34,12 @@ function refuse(cluster: Cluster, { key, id }: Action, cause: string): boolean {
 
 const sameNode = (a: Node | undefined, b: Node | undefined): boolean => a !== undefined && a === b;
 
-/** Relations that tell nothing but the order, or what is to be shown. */
-const HARMLESS = OrderingFlag.thenImpliesFirstInGraph | OrderingFlag.firstImpliesThenInGraph | OrderingFlag.ordered;
+/** Flags with which an unrunnable input does not block. */
+const NON_BLOCKING = OrderingFlag.thenImpliesFirstInGraph | OrderingFlag.firstImpliesThenInGraph | OrderingFlag.ordered;
 
 /**
- * Whether an action waits for one before it. Orderings that turn out to mean nothing, such as those
- * by load between actions on different nodes, are cleared.
+ * Whether an input belongs in the graph. Also clears orderings that do not apply, such as
+ * utilization orderings between different nodes.
  */
 export function inputBelongs(cluster: Cluster, action: Action, input: RelatedAction): boolean {
   if (input.inGraph) return true;
@@ -47,19 +47,19 @@ export function inputBelongs(cluster: Cluster, action: Action, input: RelatedAct
   const first = input.action;
   if (flags === OrderingFlag.none) return false;
   if (!first.runnable) {
-    if ((flags & ~HARMLESS) === 0) return false;
+    if ((flags & ~NON_BLOCKING) === 0) return false;
     if (flags & (OrderingFlag.minRunnable | OrderingFlag.unmigratableThenBlocks)) return false;
   }
   if (first.migratable) {
     if (flags & OrderingFlag.ifFirstUnmigratable) return false;
     if (flags === OrderingFlag.ordered && first.key.endsWith('_stop_0')) return false;
   }
-  if (flags === OrderingFlag.ifOnSameNodeOrTarget) return bearsOnTarget(action, input);
+  if (flags === OrderingFlag.ifOnSameNodeOrTarget) return appliesToTarget(action, input);
   if (flags === OrderingFlag.ifRequiredOnSameNode) {
     const apart = first.node !== undefined && action.node !== undefined && first.node !== action.node;
     return apart || first.optional ? clear(input) : true;
   }
-  if (isHopelessStop(action, first)) {
+  if (isFailedUnmanagedStop(action, first)) {
     const text = `Ignoring requirement that ${first.key} complete before ${action.key}: unmanaged failed resources cannot prevent clone shutdown`;
     note(cluster, 'warning', 'should_add_input_to_graph', text);
     return false;
@@ -72,8 +72,8 @@ function clear(input: RelatedAction): false {
   return false;
 }
 
-/** Ordering by load: a migration bears on the node it goes to, and stays even if what is before it is optional. */
-function bearsOnTarget(action: Action, input: RelatedAction): boolean {
+/** A utilization ordering applies to a migration's target, even if its input is optional. */
+function appliesToTarget(action: Action, input: RelatedAction): boolean {
   const { node, optional } = input.action;
   if (action.resource && action.task === 'migrate_to') {
     return sameNode(node, action.resource.assigned) || clear(input);
@@ -81,13 +81,13 @@ function bearsOnTarget(action: Action, input: RelatedAction): boolean {
   return (sameNode(node, action.node) && !optional) || clear(input);
 }
 
-/** A stop that will never be: it must not keep a clone from shutting down. */
-function isHopelessStop({ resource }: Action, { resource: stopped, key }: Action): boolean {
+/** The stop of a failed, unmanaged resource never runs, and must not block a clone's shutdown. */
+function isFailedUnmanagedStop({ resource }: Action, { resource: stopped, key }: Action): boolean {
   if (!stopped || stopped === resource || !stopped.failed || stopped.managed) return false;
   return key.endsWith('_stop_0') && isClone(resource);
 }
 
-/** Whether an action would wait for itself by way of one that is before another. */
+/** Whether following an input leads back to `start`. */
 export function makesLoop(cluster: Cluster, start: Action, action: Action, input: RelatedAction): boolean {
   const first = input.action;
   if (first.visited || !inputBelongs(cluster, action, input)) return false;
@@ -110,7 +110,7 @@ function isSorted(relations: readonly RelatedAction[]): boolean {
   return true;
 }
 
-/** Make one of several relations to the same action, in order of action ids. */
+/** Sorts the inputs by action ID and merges duplicates. */
 export function mergeInputs(action: Action): void {
   if (action.inputsMerged) return;
   action.inputsMerged = true;

@@ -1,6 +1,6 @@
 import type { Action } from '../../../cib/cluster/model/action.js';
 
-/** Name by which the controller and the history know an action: instances of anonymous clones share it. */
+/** The operation key used by the controller and the history. Anonymous clone instances share it. */
 export function graphKey({ resource, key, task, cancelTask, meta }: Action): string {
   const name = resource?.historyId;
   if (name === undefined) return key;

@@ -5,25 +5,25 @@ import { Role, roleName } from '../../../cib/cluster/model/role.js';
 const pad = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - Buffer.byteLength(text)));
 const padLeft = (text: string, width: number): string => text.padStart(width - Buffer.byteLength(text) + text.length);
 
-const NARROWEST = 5;
+const MIN_WIDTH = 5;
 
-/** Columns that grow with what is in them. */
+/** Column widths that grow with their content. */
 class Columns {
-  private names = NARROWEST;
-  private wide = NARROWEST;
+  private names = MIN_WIDTH;
+  private wide = MIN_WIDTH;
 
   widenFor(change: TransitionChange): void {
     if (change.kind === 'node') return;
     const length = Buffer.byteLength(change.resource);
     if (length > this.names) this.names = length + 2;
-    this.wide = Math.max(this.wide, Buffer.byteLength(whereabouts(change)));
+    this.wide = Math.max(this.wide, Buffer.byteLength(placementText(change)));
   }
 
-  /** Nothing for what has no reason, and is only logged. */
+  /** Undefined for a node change without a reason. */
   line(change: TransitionChange): string | undefined {
     if (change.kind === 'node')
       return change.reason === undefined ? undefined : `${change.task} ${change.node} '${change.reason}'`;
-    const where = padLeft(whereabouts(change), this.wide);
+    const where = padLeft(placementText(change), this.wide);
     return `${change.change.padEnd(8)}   ${pad(change.resource, this.names)}   ( ${where} )${why(change)}`;
   }
 }
@@ -38,7 +38,7 @@ export function changeLines(changes: readonly TransitionChange[]): string[] {
   });
 }
 
-/** The same as they come to the log: no line knows how wide those after it are. */
+/** Lines for the log, where columns widen as longer entries appear. */
 export function* changeLog(changes: readonly TransitionChange[]): Generator<string> {
   const columns = new Columns();
   for (const change of changes) {
@@ -53,13 +53,13 @@ function why({ reason, blocked }: ResourceChange): string {
   return blocked ? '  blocked' : '';
 }
 
-/** Roles are told only of what can be promoted. */
-export const tellsRoles = ({ role, nextRole }: ResourceChange): boolean =>
+/** Roles are shown only for promotable resources. */
+export const showsRoles = ({ role, nextRole }: ResourceChange): boolean =>
   role > Role.started || nextRole > Role.unpromoted;
 
-function whereabouts(change: ResourceChange): string {
+function placementText(change: ResourceChange): string {
   const { origin, destination, role, nextRole } = change;
-  const roles = tellsRoles(change);
+  const roles = showsRoles(change);
   const [now, then] = [roleName(role), roleName(nextRole)];
   if (origin === undefined) return roles ? `${now} -> ${then} ${destination}` : (destination ?? '');
   if (destination === undefined) return roles ? `${now} ${origin}` : origin;

@@ -5,53 +5,52 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Role } from '../../../cib/cluster/model/role.js';
 import type { ScoreTable } from '../assignment/score-table.js';
 
-/** What the passes of the scheduler ask of a kind of resource (Pacemaker's `pcmk__assignment_methods_t`). */
+/** The scheduling methods of a resource kind (Pacemaker's `pcmk__assignment_methods_t`). */
 export interface Kind<R extends Resource = Resource>
   extends AssignmentMethods<R>,
     ActionMethods<R>,
     OrderingMethods<R>,
     GraphMethods<R> {}
 
-/** What the kind of a resource does in each pass, as `giveKinds` has hung it on the resource. */
+/** The methods that `attachKinds` attached to the resource. */
 export const kindOf = (resource: Resource): Kind => resource.scheduling as Kind;
 
-/** How scores are taken along colocations, from one resource to the next. */
+/** How scores propagate along colocations. */
 export interface ColocatedScoreOptions {
-  /** Follow what the source is colocated with, rather than what is colocated with it. */
+  /** Follow the source's primaries instead of its dependents. */
   readonly thisWith?: boolean;
-  /** A node that would go below zero by this is left as it was. */
+  /** Do not let a node's score become negative. */
   readonly nonNegative?: boolean;
-  /** Give up what would leave no node available. */
+  /** Roll back a step that would leave no node available. */
   readonly active?: boolean;
 }
 
-/** What the placement asks of a kind of resource. */
+/** Methods for the assignment pass. */
 export interface AssignmentMethods<R extends Resource = Resource> {
   /**
-   * Choose nodes for the resource and all inside it.
+   * Assigns the resource and its descendants.
    * @param preferred taken if no other node is better
-   * @param stopIfFail if there is no node, the resource is to be stopped; otherwise this can be tried again
-   * @returns the node, of a primitive (or, of a group, its first member)
+   * @param stopIfFail whether to stop the resource if no node is available; if false, the caller may retry
+   * @returns the node of a primitive, or of a group's first member
    */
   assign(resource: R, preferred: Node | undefined, stopIfFail: boolean): Node | undefined;
-  /** Colocations that follow from what the resource is, between it or parts of it and others. */
+  /** Adds implicit colocations. */
   colocateParts(resource: R): void;
   applyLocation(resource: R, location: Location): void;
-  /** Keep it to a node that shuts down, if it is locked to that. */
+  /** Applies `shutdown-lock`. */
   lockToNode(resource: R): void;
-  /** Role it will have. */
   nextRole(resource: R): Role;
 
   /**
-   * As the dependent: take a colocation's effect on node scores, or on the priority of promotion.
-   * @returns what was added to the priority
+   * Applies a colocation to the dependent's node scores or promotion priority.
+   * @returns the change in priority
    */
   applyAsDependent(dependent: R, primary: Resource, colocation: Colocation): number;
-  /** The same, as the primary, of a primitive that depends on it. */
+  /** Like `applyAsDependent`, dispatched on the primary's kind. */
   applyAsPrimary(dependent: Resource, primary: R, colocation: Colocation): number;
-  /** Add to a list the colocations with the resource that bear on the origin: itself or a part of it. */
+  /** Collects the colocations with this primary that affect `origin`, which is the resource or a descendant. */
   collectWithThis(resource: R, origin: Resource, list: Colocation[]): void;
-  /** Likewise those of the resource with others. */
+  /** Like `collectWithThis`, for colocations in which the resource is the dependent. */
   collectThisWith(resource: R, origin: Resource, list: Colocation[]): void;
   /**
    * Add the scores of the source, and of all that is colocated with it, to those of the target.
@@ -67,57 +66,57 @@ export interface AssignmentMethods<R extends Resource = Resource> {
     follow: ColocatedScoreOptions,
   ): ScoreTable | undefined;
 
-  /** Add to the set all that must run where the resource does. */
+  /** Collects the resources that must run on the same node. */
   collectTogether(resource: R, origin: Resource, found: Set<Resource>): void;
-  /** Add what it needs of a node to a sum, but for what is assigned or summed on its own. */
+  /** Adds its utilization to a sum, except for resources that are assigned or counted separately. */
   addUtilization(resource: R, origin: Resource, all: ReadonlySet<Resource>, sum: Map<string, number>): void;
 }
 
-/** What the making of actions asks of a kind of resource. */
+/** Methods for the action pass. */
 export interface ActionMethods<R extends Resource = Resource> {
-  /** Make the actions that bring the resource, with all inside it, where it was assigned. */
+  /** Creates the actions of the resource and its descendants. */
   createActions(resource: R): void;
-  /** Find out whether it is active on a node, if that is not known. Whether any probe was made. */
+  /** Schedules a probe if its state on the node is unknown. Returns whether one was created. */
   probe(resource: R, node: Node): boolean;
 }
 
-/** Which action of a relation changed, the first or the one that comes then; combined by `|`. */
+/** Bit flags for the actions of an ordering that have changed. */
 export const Changed = { none: 0, first: 1 << 0, second: 1 << 1 } as const;
 
-/** What an ordering asks for when it is carried over to the actions of what is inside a resource. */
+/** The arguments for propagating an ordering to a resource's descendants. */
 export interface Update {
   /** The ordering is limited to a node. */
   readonly node: Node | undefined;
-  /** What holds of the first action: a set of `ActionFlag`. */
+  /** The first action's `ActionFlag` bits. */
   readonly flags: number;
-  /** Which of these are looked at. */
+  /** The `ActionFlag` bits to consider. */
   readonly filter: number;
-  /** The kind of relation: one of `Relation`. */
+  /** One `OrderingFlag`. */
   readonly type: number;
 }
 
-/** What the ordering of actions asks of a kind of resource. */
+/** Methods for the ordering pass. */
 export interface OrderingMethods<R extends Resource = Resource> {
-  /** Orderings that follow from what the resource is. */
+  /** Adds implicit orderings. */
   orderParts(resource: R): void;
-  /** What holds of an action of the resource, by those of what is inside it: a set of `ActionFlag`. */
+  /** An action's effective `ActionFlag` bits, derived from the descendants' actions. */
   flagsOf(action: Action, node: Node | undefined): number;
-  /** The same, for an action that it is ordered with, which bears on the node. */
+  /** Like `flagsOf`, for an ordering with an action on the given node. */
   flagsFor(action: Action, node: Node | undefined): number;
-  /** The node that an action of the resource bears on in orderings. */
+  /** The node that orderings use for the action. */
   orderedNode(action: Action): Node | undefined;
   /**
-   * Let an ordering have its effect on an action of the resource and those of what is inside it.
+   * Applies an ordering to an action of the resource and to those of its descendants.
    * @returns a set of `Changed`
    */
   update(first: Action, then: Action, update: Update): number;
 }
 
-/** What the making of the transition asks of a kind of resource. */
+/** Methods for the graph pass. */
 export interface GraphMethods<R extends Resource = Resource> {
-  /** Hand over the resource, and all inside it, in the order in which their actions come into the transition. */
+  /** Visits the resource and its descendants in the order in which their actions enter the graph. */
   addActions(resource: R, add: (resource: Resource) => void): void;
-  /** Meta-attributes that actions of the resource, and of all inside it, carry: names as in the transition. */
+  /** Sets the `CRM_meta_*` attributes for actions of the resource and its descendants. */
   addMeta(resource: R, set: (name: string, value: string) => void): void;
   /** Primitives inside it, in the order in which the summary lists them. */
   listed(resource: R): Iterable<Resource>;

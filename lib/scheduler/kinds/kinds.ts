@@ -8,9 +8,9 @@ import { primitive } from './primitive/primitive.js';
 const KINDS = { primitive, group, clone, bundle };
 
 /**
- * Hang on each resource what its kind does in each pass, for `kindOf` to find (Pacemaker's
- * `pcmk__set_assignment_methods`): so no pass needs to import the kinds, which import the passes.
+ * Attaches each resource's scheduling methods (Pacemaker's `pcmk__set_assignment_methods`).
+ * This avoids an import cycle between the passes and the kinds.
  */
-export function giveKinds({ resources }: Cluster): void {
+export function attachKinds({ resources }: Cluster): void {
   for (const top of resources) for (const resource of within(top)) resource.scheduling = KINDS[resource.kind];
 }

@@ -7,7 +7,7 @@ const BEGINNING = new Map([
   ['demoted', 'demote'],
 ]);
 
-/** Tasks that orderings between wholes and their parts know. */
+/** Tasks that can be ordered between a collective resource and its children. */
 const KNOWN = new Set([
   ...BEGINNING.keys(),
   ...BEGINNING.values(),
@@ -18,7 +18,7 @@ const KNOWN = new Set([
   'stonith',
 ]);
 
-/** The task of a part that belongs to one of the whole: a primitive has no actions that tell that it is done. */
+/** Maps a parent's task to a child's. Primitives have no completion actions such as `running`. */
 export function taskOfPart(part: Resource, task: string): string {
   if (!KNOWN.has(task)) return 'no_action';
   return part.kind === 'primitive' ? (BEGINNING.get(task) ?? task) : task;

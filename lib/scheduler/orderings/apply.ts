@@ -1,6 +1,6 @@
 /**
- * The order of actions (Pacemaker's `pcmk__apply_orderings`). In: actions, and orderings between tasks
- * of resources. Out: each action knows those before and after it, and whether it is still required and runnable.
+ * Applies orderings to actions (Pacemaker's `pcmk__apply_orderings`). Afterwards each action has its
+ * predecessors and successors, and its final optional and runnable flags.
  */
 
 import { currentRole } from '../../../cib/cluster/kinds/status.js';
@@ -17,9 +17,9 @@ import { orderProbes } from './probes.js';
 import { blockDependents, updateAction } from './update.js';
 
 /**
- * Turn orderings into relations between actions, and let these have their effect until nothing
- * changes any more. Orderings come in the order in which they were made: one may make an action that
- * a later one is about.
+ * Turns orderings into relations between actions, and propagates flags to a fixed point.
+ * Orderings are processed in creation order, because one may create an action that
+ * a later one refers to.
  */
 export function applyOrderings(cluster: Cluster): void {
   for (const ordering of cluster.orderings) applyOrdering(ordering);
@@ -44,7 +44,7 @@ function applyOrdering(ordering: Ordering): void {
   else orderActions(firstAction, thenAction, flags);
 }
 
-/** The actions that come first. If there is none it is made, unless the resource is there already. */
+/** An ordering's first actions. A missing one is created, unless the resource already has the resulting role. */
 function firstActions(resource: Resource, { firstTask, firstAction, thenResource }: Ordering): readonly Action[] {
   if (firstAction) return [firstAction];
   let found = findActions(resource, firstTask);
@@ -74,7 +74,7 @@ function orderAfter(first: Action | undefined, resource: Resource, ordering: Ord
   }
 }
 
-/** Clear relations that must not be. */
+/** Disables invalid orderings. */
 export function clearInvalid(cluster: Cluster): void {
   const { actions } = cluster;
   for (let i = actions.length - 1; i >= 0; i--) {

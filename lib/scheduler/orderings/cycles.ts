@@ -80,7 +80,7 @@ function eventsOf({ orderings }: Cluster): EventGraph {
     const [first, then] = [firstResource ?? firstAction, thenResource ?? thenAction];
     if (constraint === undefined || !first || !then || (first === then && firstTask === thenTask)) continue;
     if (firstTask.startsWith('migrate') || thenTask.startsWith('migrate')) continue;
-    // What is ordered after its own container only waits for the container to begin.
+    // A resource that is ordered after its own parent waits only for the parent's action to begin.
     const isOwnPart = firstResource && thenResource && isInside(thenResource, firstResource);
     const from = isOwnPart ? graph.begin(first, firstTask) : graph.end(first, firstTask);
     graph.order(from, graph.begin(then, thenTask), { constraint });

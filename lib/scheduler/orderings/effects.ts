@@ -5,14 +5,14 @@ import type { Update } from '../kinds/kind.js';
 
 const { optional, runnable, migratable, pseudo } = ActionFlag;
 
-/** Whether an update has no effect on any actions, by what holds of the first: so it is with most. */
+/** Whether the first action's flags make the update a no-op, which is the common case. */
 export function isIdle(type: number, flags: number): boolean {
   if (type === OrderingFlag.firstImpliesThen) return (flags & optional) !== 0;
   if (type === OrderingFlag.unrunnableFirstBlocks) return (flags & runnable) !== 0;
   return type === OrderingFlag.ordered;
 }
 
-/** Let one kind of relation have its effect on two actions as such, whatever their resources consist of. */
+/** Applies one ordering flag to two actions, without descending into child resources. */
 export function applyEffect(first: Action, then: Action, { flags, filter, type }: Update, thenFlags: number): void {
   switch (type) {
     case OrderingFlag.asymmetric:
@@ -58,7 +58,7 @@ function requireFirst(first: Action, then: Action, flags: number, filter: number
   if ((flags & migratable) !== 0 && !then.migratable) clearBecauseOf(first, migratable, then);
 }
 
-/** What comes after something that cannot be done cannot be done either, unless it is done already. */
+/** An unrunnable action blocks its successor, unless that one's resource is already in the target state. */
 function blockAfterUnrunnable(first: Action, then: Action): void {
   const { resource, node, task } = then;
   if (!resource || first.runnable) return;
@@ -72,7 +72,7 @@ function blockAfterUnrunnable(first: Action, then: Action): void {
   clearBecauseOf(then, runnable, first);
 }
 
-/** If then is required, or is a start of the same resource that cannot be, first is to be done. */
+/** Makes `first` required if `then` is required, or is an unrunnable start of the same resource. */
 function restart(first: Action, then: Action, filter: number): void {
   const isRestart = (filter & optional) !== 0 && !then.optional;
   const isStop =
@@ -90,7 +90,7 @@ const CHANGES = new Map<number, string>([
   [ActionFlag.optional, 'required'],
 ]);
 
-/** Take a flag from an action because another does not have it, which is the reason. */
+/** Clears an action's flag, and records the causing action as the reason. */
 export function clearBecauseOf(action: Action, flag: number, cause: Action): void {
   if ((action.flags & flag) === 0) return;
   action.clear(flag);

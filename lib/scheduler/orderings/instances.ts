@@ -19,15 +19,15 @@ const DOWN = new Set(['stop', 'demote', 'migrate_to']);
 const MANDATORY = OrderingFlag.unrunnableFirstBlocks | OrderingFlag.firstImpliesThen;
 
 /**
- * What holds of an action of a clone or bundle: it is required if that of any instance is, and
- * runnable if that of any is.
+ * The effective flags of a clone or bundle action: required if any instance's action is required,
+ * and runnable if any is runnable.
  */
 export function flagsOfInstances(action: Action, instances: readonly Resource[], node: Node | undefined): number {
-  // All relations of an action of a clone ask: with many instances, there are many of them
+  // Cached, because every ordering of the action needs them, and a large clone has many.
   const whole = action.resource as Resource;
   if (node) return flagsOnNode(action, whole, instances, node);
   if (action.flagsOfAllAt === whole.actionChanges) return action.flagsOfAll;
-  action.flagsOfAll = reckonFlags(action, instances, node);
+  action.flagsOfAll = calculateFlags(action, instances, node);
   action.flagsOfAllAt = whole.actionChanges;
   return action.flagsOfAll;
 }
@@ -38,7 +38,7 @@ function flagsOnNode(action: Action, whole: Resource, instances: readonly Resour
     action.flagsOnNodeAt = whole.actionChanges;
   }
   const known = action.flagsOnNode.get(node);
-  if (known === undefined && !arePrimitives(instances)) return reckonFlags(action, instances, node);
+  if (known === undefined && !arePrimitives(instances)) return calculateFlags(action, instances, node);
   const flags = known ?? optional | pseudo;
   if ((flags & optional) === 0) action.clear(optional);
   return flags;
@@ -46,7 +46,7 @@ function flagsOnNode(action: Action, whole: Resource, instances: readonly Resour
 
 const arePrimitives = ([first]: readonly Resource[]): boolean => isPrimitive(first);
 
-/** What holds of the instances on each node, where each instance is a primitive. */
+/** The combined flags on each node, for primitive instances. */
 function flagsByNode(action: Action, instances: readonly Resource[]): Map<Node, number> {
   const byNode = new Map<Node, number>();
   const task = instanceTask(action);
@@ -61,7 +61,7 @@ function flagsByNode(action: Action, instances: readonly Resource[]): Map<Node, 
   return byNode;
 }
 
-function reckonFlags(action: Action, instances: readonly Resource[], node: Node | undefined): number {
+function calculateFlags(action: Action, instances: readonly Resource[], node: Node | undefined): number {
   let flags = optional | runnable | pseudo;
   let anyRunnable = false;
   const task = instanceTask(action);
@@ -80,14 +80,14 @@ function reckonFlags(action: Action, instances: readonly Resource[], node: Node 
   return flags & ~runnable;
 }
 
-/** The task of instances that belongs to one of the whole; of notifications, what they notify of. */
+/** Maps a clone's task to its instances' task. A notification maps to the notified task. */
 function instanceTask({ task, key, resource }: Action): string {
   const isNotification = task === 'notify' || task === 'notified';
   const own = isNotification ? (/_notify_(.*)_\d+$/.exec(key)?.[1] ?? task) : task;
   return taskOfPart((resource as Resource).children[0] as Resource, own);
 }
 
-/** Let an ordering have its effect on an action of a clone or bundle and those of its instances. */
+/** Applies an ordering to an action of a clone or bundle and to those of its instances. */
 export function updateInstances(first: Action, then: Action, update: Update): number {
   if (interleaves(first, then)) return updateInterleaved(first, then, update);
   const instances = instancesOf(then.resource as Resource);
@@ -99,7 +99,7 @@ export function updateInstances(first: Action, then: Action, update: Update): nu
   return changed;
 }
 
-/** Instances of two clones go in pairs if that which depends on the other says so. */
+/** The dependent clone's `interleave` meta-attribute decides. */
 function interleaves(first: Action, then: Action): boolean {
   if (!first.resource || !then.resource || first.resource === then.resource) return false;
   if (!isCollective(first.resource) || !isCollective(then.resource)) return false;
@@ -126,7 +126,7 @@ function updateInterleaved(first: Action, then: Action, update: Update): number 
   for (const instance of instancesOf(then.resource as Resource)) {
     const match = matches.compatibleWith(instance);
     if (!match) {
-      if (keepDown(first, then, instance, type, current)) changed |= Changed.second;
+      if (unassignIfMandatory(first, then, instance, type, current)) changed |= Changed.second;
       continue;
     }
     const firstOwn = instanceAction(first, match, task, node, true);
@@ -139,8 +139,8 @@ function updateInterleaved(first: Action, then: Action, update: Update): number 
   return changed;
 }
 
-/** An instance that must follow one of another clone cannot come up where there is none. */
-function keepDown(first: Action, then: Action, instance: Resource, type: number, current: boolean): boolean {
+/** Unassigns an instance that has no counterpart in a mandatory interleaved ordering. */
+function unassignIfMandatory(first: Action, then: Action, instance: Resource, type: number, current: boolean): boolean {
   if (current || (type & MANDATORY) === 0) return false;
   const text = `Inhibiting ${instance.id} from being active because there is no ${first.resource?.id} instance to interleave`;
   note((then.resource as Resource).cluster, 'info', 'unassign_if_mandatory', text);
@@ -149,8 +149,8 @@ function keepDown(first: Action, then: Action, instance: Resource, type: number,
 }
 
 /**
- * The action of an instance; where it is the container of a bundle, of what is in it if that is what
- * the ordering is about: all that comes first but stops, and of what follows, only roles.
+ * An instance's action. For a bundle, the bundled resource's action replaces the container's
+ * if it is a first action other than a stop, or a then action that changes the role.
  */
 function instanceAction(
   action: Action,

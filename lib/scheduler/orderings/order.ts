@@ -4,14 +4,14 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { kindOf } from '../kinds/kind.js';
 
-/** One end of an ordering to be: an action, or a task of a resource. */
+/** One side of an ordering: an action, or a resource's task. */
 export type OrderingEndpoint = Action | { readonly resource: Resource; readonly task: string };
 
 const isAction = (end: OrderingEndpoint): end is Action => 'key' in end;
 
 /**
  * Order actions, which need not exist yet.
- * @param flags set of `Relation`
+ * @param flags `OrderingFlag` bits
  */
 export function addOrdering(cluster: Cluster, first: OrderingEndpoint, second: OrderingEndpoint, flags: number): void {
   const ordering: Ordering = {
@@ -59,7 +59,7 @@ export const orderStarts = (first: Resource, second: Resource, flags: number): v
 export const orderStops = (first: Resource, second: Resource, flags: number): void =>
   orderResourceActions(first, 'stop', second, 'stop', flags);
 
-/** What is ordered as start and stop must be so too if these are done by migration. */
+/** Extends orderings of starts and stops to the migration actions that replace them. */
 function orderMigrations({ firstResource, firstTask, thenResource, thenTask }: Ordering): void {
   if (!firstResource || !thenResource || firstResource === thenResource) return;
   if (!firstResource.migratable && !thenResource.migratable) return;
@@ -93,12 +93,12 @@ export function isInside(resource: Resource, container: Resource): boolean {
 }
 
 /** With more relations than this, those of an action are indexed. */
-const FEW = 8;
+const MAX_UNINDEXED_RELATIONS = 8;
 
 /**
  * Make one action come before another.
- * @param flags set of `Relation`
- * @returns whether it is new; one that shares any flag with a relation of the two that exists is not
+ * @param flags `OrderingFlag` bits
+ * @returns false if the two actions already have a relation with any of these flags
  */
 export function orderActions(first: Action | undefined, then: Action | undefined, flags: number): boolean {
   if (flags === 0 || !first || !then || first === then) return false;
@@ -106,7 +106,7 @@ export function orderActions(first: Action | undefined, then: Action | undefined
   first.after.push(related(then, flags));
   then.before.push(related(first, flags));
   if (first.afterFlags) addFlags(first.afterFlags, then, flags);
-  else if (first.after.length > FEW) first.afterFlags = indexed(first.after);
+  else if (first.after.length > MAX_UNINDEXED_RELATIONS) first.afterFlags = indexed(first.after);
   return true;
 }
 
@@ -135,7 +135,7 @@ function addFlags(index: Map<Action, number>, action: Action, flags: number): vo
   index.set(action, (index.get(action) ?? 0) | flags);
 }
 
-/** What is done with a promotable clone, or the bundle around it: demote, stop, start, promote. */
+/** Orders a promotable clone's or bundle's actions: demote, stop, start, promote. */
 export function orderRestart(resource: Resource): void {
   for (const [first, then] of [
     ['stopped', 'start'],
@@ -150,7 +150,7 @@ export function orderRestart(resource: Resource): void {
   }
 }
 
-/** Orderings that follow from what resources are. */
+/** Adds the implicit orderings of all resources. */
 export function orderParts(cluster: Cluster): void {
   for (const resource of cluster.resources) kindOf(resource).orderParts(resource);
 }

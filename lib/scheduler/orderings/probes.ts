@@ -9,7 +9,7 @@ import { findActions } from '../actions/find.js';
 import { compatibleInstance } from '../assignment/compatible.js';
 import { orderActions } from './order.js';
 
-/** Order probes before what depends on their results: starts, and restarts and stops of other resources. */
+/** Orders probes before starts, and before the restarts and stops of dependent resources. */
 export function orderProbes(cluster: Cluster): void {
   for (const resource of cluster.resources) orderBeforeStarts(resource);
   for (const ordering of cluster.orderings) orderBeforeStops(ordering);
@@ -20,7 +20,7 @@ function orderBeforeStarts(resource: Resource): void {
     for (const child of resource.children) orderBeforeStarts(child);
     return;
   }
-  // All probes of a resource are followed by the same, wherever they run
+  // Cached, because a resource's probes have the same successors on all nodes.
   const restarts = new Map<Action, readonly Action[]>();
   for (const probe of findActions(resource, 'monitor')) {
     for (let i = probe.after.length - 1; i >= 0; i--) {
@@ -38,8 +38,8 @@ function orderBeforeStarts(resource: Resource): void {
 }
 
 /**
- * A probe that cannot be run keeps instances of the clone from starting; but those that are there
- * are not stopped for it.
+ * An unrunnable probe blocks the start of new clone instances, but does not stop
+ * active ones.
  */
 function orderBeforeInstances(probe: Action, { action: start, flags }: RelatedAction): void {
   const clone = start.resource;
@@ -55,7 +55,7 @@ function orderBeforeInstances(probe: Action, { action: start, flags }: RelatedAc
   }
 }
 
-/** Stops (or demotes) of other resources that would restart if something does, depth first. */
+/** The stops and demotions of other resources that a start would restart, depth first. */
 function restartedAfter(probed: Resource, start: Action): Action[] {
   const found: Action[] = [];
   const seen = new Set<Action>();
@@ -82,14 +82,14 @@ interface Interleaved {
   readonly instance: Resource | undefined;
 }
 
-/** Of an interleaved clone, the instance that goes with the probed resource. */
+/** For an interleaved clone, the instance paired with the probed resource. */
 function interleavedWith(probed: Resource, resource: Resource | undefined): Interleaved | undefined {
   if (!resource || !isCollective(resource)) return undefined;
   if (!isTrue(resource.meta.get('interleave'))) return undefined;
   return { instance: compatibleInstance(probed, instancesOf(resource), { role: Role.unknown, current: false }) };
 }
 
-/** From a group or clone on to its parts; of one that is interleaved, to one instance only. */
+/** The search descends into a group's or clone's children, but only into the paired instance if interleaved. */
 function isPartToFollow(
   probed: Resource,
   whole: Resource | undefined,
@@ -101,7 +101,7 @@ function isPartToFollow(
   return !interleaved || interleaved.instance === part;
 }
 
-/** What comes after a stop comes after the probes of that resource too: they may find it active. */
+/** Actions ordered after a stop also wait for that resource's probes, which may find it active. */
 function orderBeforeStops(ordering: Ordering): void {
   const { flags, firstResource, thenResource, thenTask, thenAction } = ordering;
   if (ordering.firstTask !== 'stop' || flags === 0 || !firstResource || firstResource === thenResource) return;
@@ -121,7 +121,7 @@ function probeFlags(flags: number): number {
   return OrderingFlag.ordered | (flags & (OrderingFlag.ifFirstUnmigratable | OrderingFlag.ifOnSameNode));
 }
 
-/** Not before unfencing of the node, which comes first; and of shutdowns, only before that of its own node. */
+/** A probe precedes neither the unfencing of its node nor the shutdown of another node. */
 function isBefore(probe: Action, { task, node, meta }: Action): boolean {
   if (task === 'stonith' && probe.node && probe.node === node)
     return meta.get('stonith_action')?.toLowerCase() !== 'on';

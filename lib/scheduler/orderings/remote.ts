@@ -10,13 +10,12 @@ import { addOrdering } from './order.js';
 
 type ConnectionState = 'unknown' | 'alive' | 'resting' | 'failed' | 'stopped';
 
-/** What can be done over the connection to a remote node. */
 export function connectionState(node: Node, connection: Resource): ConnectionState {
   const current = whereActive(connection).node;
   if (connection.nextRole === Role.stopped || !connection.assigned) {
     if (current?.unclean) return 'failed';
     if (!connection.failed) return 'stopped';
-    // Until it is tried again nobody knows whether it can be recovered
+    // Whether it can recover is unknown until the next reconnection attempt.
     const waits = connection.nextRole === Role.stopped && connection.remoteReconnectMs > 0 && node.remoteFenced;
     return waits && !isShutdownRequested(node) ? 'unknown' : 'failed';
   }
@@ -28,7 +27,7 @@ export function connectionState(node: Node, connection: Resource): ConnectionSta
 
 const isShutdownRequested = (node: Node): boolean => (node.attributes.get('shutdown') ?? '0') !== '0';
 
-/** A remote node that cannot be reached and will not be. */
+/** A remote node whose connection is unrecoverable. */
 export const isLostRemoteNode = (node: Node): boolean =>
   isRemoteNode(node) && node.remote !== undefined && connectionState(node, node.remote) === 'failed';
 
@@ -75,7 +74,7 @@ function orderRemoteAction(cluster: Cluster, action: Action): void {
   else orderOnRemote(action, node, connection);
 }
 
-/** Migrations go with stops: both need the connection as it is. */
+/** Migrations are ordered like stops: both use the existing connection. */
 const kindOfTask = (task: string): string => (/^migrate_(?:to|from)$/i.test(task) ? 'stop' : task);
 
 export const isRecurring = ({ meta }: Action): boolean => Number(meta.get('interval') ?? 0) > 0;
@@ -129,14 +128,14 @@ function orderOnce(action: Action, node: Node, connection: Resource, state: Conn
     const reason = 'resources are in unknown state and connection is unrecoverable';
     fenceUnreachable(node, connection.cluster, reason);
   }
-  // The connection is about to go for good: look while it is there
+  // The connection will stop and not restart, so run the action first.
   if (current && state === 'stopped') beforeStop(action, connection, OrderingFlag.unrunnableFirstBlocks);
   else afterStart(connection, action, OrderingFlag.none);
 }
 
 function orderOnGuest(action: Action, node: Node, connection: Resource, container: Resource): void {
   if (container.failed) scheduleFencing(node, connection.cluster, 'container failed');
-  // No node could pass it on. Pacemaker leaves it in the graph, where it fails.
+  // No node can route the action. Pacemaker leaves it in the graph, where it fails.
   if (connection.cluster.safeguards && !connection.assigned && connection.activeNodes.length === 0)
     action.runnable = false;
   const task = kindOfTask(action.task);

@@ -15,14 +15,14 @@ import { wholeResourceAction } from './whole-resource.js';
 const { optional, runnable } = ActionFlag;
 
 /**
- * Let all orderings before an action have their effect, on it and on those that come before; and
- * then, as far as anything changed, those of all actions that this bears on.
+ * Applies all of an action's incoming orderings, and propagates any changed flags
+ * to the related actions.
  */
 export function updateAction(then: Action): void {
   const before = then.flags;
   let changed: number = Changed.none;
   if (then.requiredRunnableBefore > 0) {
-    // It becomes runnable again when enough of those before it are seen to be
+    // It becomes runnable again once enough runnable inputs have been counted.
     then.runnableBefore = 0;
     then.clear(runnable);
   }
@@ -38,7 +38,7 @@ export function updateAction(then: Action): void {
   updateAfter(then);
 }
 
-/** The action that comes first changed: so may what comes after it, and what it depends on. */
+/** Propagates a change of the first action to its successors and predecessors. */
 function updateFirst({ action: first }: RelatedAction): void {
   updateAfter(first);
   updateAction(first);
@@ -54,7 +54,7 @@ function nodeOf(action: Action): Node | undefined {
   return resource ? kindOf(resource).orderedNode(action) : node;
 }
 
-/** What has no effect has none until something about one of the two changes. */
+/** Skips an ordering that had no effect, until one of its actions changes. */
 function applyUnlessIdle(relation: RelatedAction, then: Action): number {
   const { action: first, flags } = relation;
   const firstState = first.state;
@@ -62,7 +62,7 @@ function applyUnlessIdle(relation: RelatedAction, then: Action): number {
   if (relation.idleAtFirst === firstState && relation.idleAtThen === thenState) return Changed.none;
   const changed = applyRelation(relation, then);
   const isIdle = changed === Changed.none && first.state === firstState && then.state === thenState;
-  // Of those that count how many can be run, each has an effect each time
+  // `minRunnable` orderings must be counted on every pass.
   if (isIdle && relation.flags === flags && (flags & OrderingFlag.minRunnable) === 0) {
     relation.idleAtFirst = firstState;
     relation.idleAtThen = thenState;
@@ -89,12 +89,12 @@ function applyRelation(relation: RelatedAction, then: Action): number {
     return applyFlags(first, then, firstFlags, thenFlags, relation);
   }
   if (!orderActions(first, then, relation.flags)) return Changed.none;
-  // The relation is with the stand-in from now on
+  // The ordering with the completion action replaces this one.
   relation.flags = OrderingFlag.none;
   return Changed.second;
 }
 
-/** What comes after something of another resource comes after all of that. */
+/** An action ordered after another collective resource waits for its completion action. */
 function firstOrWhole(first: Action, then: Action): Action {
   const { resource } = first;
   if (!resource || !then.resource || resource === then.resource) return first;
@@ -102,14 +102,14 @@ function firstOrWhole(first: Action, then: Action): Action {
   return wholeResourceAction(first, resource);
 }
 
-/** What holds of an action for those that are ordered with it. */
+/** An action's effective flags in an ordering. */
 function flagsFor(action: Action, node: Node | undefined): number {
   const { resource } = action;
   return resource ? kindOf(resource).flagsFor(action, node) : action.flags;
 }
 
-/** Let one kind of relation have its effect, as the kind of resource sees to. */
-function ask(
+/** Applies one ordering flag through the resource kind's `update` method. */
+function dispatch(
   resource: Resource | undefined,
   first: Action,
   then: Action,
@@ -118,7 +118,7 @@ function ask(
   flags: number,
   node: Node | undefined,
 ): number {
-  // Of what has no effect, it may be that instances of clones are paired by it
+  // Even a no-op update may pair the instances of interleaved clones.
   if (!resource || (isIdle(type, flags) && !isCollective(resource))) return Changed.none;
   return kindOf(resource).update(first, then, { node, flags, filter, type });
 }
@@ -132,9 +132,9 @@ function applyFlags(
 ): number {
   let changed: number = Changed.none;
   const { resource } = then;
-  // Of use for clones only: their ordering is limited to the node, unless interleaved
+  // Only clones use the node: it limits their ordering, unless they are interleaved.
   let { node } = then;
-  // Flags of the relation are read anew each time, as an effect may take some of them away
+  // `relation.flags` is reread at each step, because an update may clear flags.
   if ((relation.flags & OrderingFlag.firstImpliesSameNodeThen) !== 0) {
     relation.flags = (relation.flags & ~OrderingFlag.firstImpliesSameNodeThen) | OrderingFlag.firstImpliesThen;
     node = first.node;
@@ -142,33 +142,34 @@ function applyFlags(
   if ((relation.flags & OrderingFlag.firstImpliesThen) !== 0) {
     const required = (firstFlags & optional) === 0;
     if (resource)
-      changed |= ask(resource, first, then, OrderingFlag.firstImpliesThen, optional, firstFlags & optional, node);
+      changed |= dispatch(resource, first, then, OrderingFlag.firstImpliesThen, optional, firstFlags & optional, node);
     else if (required && then.optional) changed |= clear(then, optional, Changed.second);
   }
   if ((relation.flags & OrderingFlag.intermediateStop) !== 0) {
-    changed |= ask(resource, first, then, OrderingFlag.intermediateStop, optional | runnable, firstFlags, node);
+    changed |= dispatch(resource, first, then, OrderingFlag.intermediateStop, optional | runnable, firstFlags, node);
   }
   if ((relation.flags & OrderingFlag.thenImpliesFirst) !== 0) {
     const required = (firstFlags & optional) === 0;
     if (first.resource)
-      changed |= ask(first.resource, first, then, OrderingFlag.thenImpliesFirst, optional, firstFlags, node);
+      changed |= dispatch(first.resource, first, then, OrderingFlag.thenImpliesFirst, optional, firstFlags, node);
     else if (required && first.runnable) changed |= clear(first, runnable, Changed.first);
   }
   if ((relation.flags & RARE) !== 0) changed |= applyRare(first, then, firstFlags, relation, node);
   if ((relation.flags & OrderingFlag.unrunnableFirstBlocks) !== 0) {
-    if (resource) changed |= ask(resource, first, then, OrderingFlag.unrunnableFirstBlocks, runnable, firstFlags, node);
+    if (resource)
+      changed |= dispatch(resource, first, then, OrderingFlag.unrunnableFirstBlocks, runnable, firstFlags, node);
     else if ((firstFlags & runnable) === 0 && then.runnable) changed |= clear(then, runnable, Changed.second);
   }
   if ((relation.flags & OF_MIGRATION) !== 0) {
     for (const type of [OrderingFlag.unmigratableThenBlocks, OrderingFlag.firstElseThen]) {
-      if ((relation.flags & type) !== 0) changed |= ask(resource, first, then, type, optional, firstFlags, node);
+      if ((relation.flags & type) !== 0) changed |= dispatch(resource, first, then, type, optional, firstFlags, node);
     }
   }
   if ((relation.flags & OrderingFlag.ordered) !== 0) {
-    changed |= ask(resource, first, then, OrderingFlag.ordered, runnable, firstFlags, node);
+    changed |= dispatch(resource, first, then, OrderingFlag.ordered, runnable, firstFlags, node);
   }
   if ((relation.flags & OrderingFlag.asymmetric) !== 0) {
-    changed |= ask(resource, first, then, OrderingFlag.asymmetric, runnable, firstFlags, node);
+    changed |= dispatch(resource, first, then, OrderingFlag.asymmetric, runnable, firstFlags, node);
   }
 
   if (
@@ -201,23 +202,23 @@ function applyRare(
   const { resource } = then;
   if ((relation.flags & OrderingFlag.promotedThenImpliesFirst) !== 0) {
     const flags = firstFlags & optional;
-    changed |= ask(resource, first, then, OrderingFlag.promotedThenImpliesFirst, optional, flags, node);
+    changed |= dispatch(resource, first, then, OrderingFlag.promotedThenImpliesFirst, optional, flags, node);
   }
   if ((relation.flags & OrderingFlag.minRunnable) !== 0) {
-    if (resource) changed |= ask(resource, first, then, OrderingFlag.minRunnable, runnable, firstFlags, node);
+    if (resource) changed |= dispatch(resource, first, then, OrderingFlag.minRunnable, runnable, firstFlags, node);
     else if ((firstFlags & runnable) !== 0) changed |= countRunnable(then);
   }
   if ((relation.flags & OrderingFlag.nestedRemoteProbe) !== 0 && resource) {
     const isLost = (firstFlags & runnable) === 0 && first.resource && first.resource.activeNodes.length > 0;
     if (isLost) relation.flags = OrderingFlag.none;
-    else changed |= ask(resource, first, then, OrderingFlag.unrunnableFirstBlocks, runnable, firstFlags, node);
+    else changed |= dispatch(resource, first, then, OrderingFlag.unrunnableFirstBlocks, runnable, firstFlags, node);
   }
   return changed;
 }
 
 const BINDING = OrderingFlag.firstImpliesThen | OrderingFlag.thenImpliesFirst | OrderingFlag.intermediateStop;
 
-/** A stop of a resource that failed and that nobody manages. */
+/** An unrunnable stop of a blocked resource. */
 const isBlockedStop = ({ resource, task, runnable: canRun }: Action): boolean =>
   resource !== undefined && !resource.managed && resource.blocked && !canRun && task === 'stop';
 
@@ -234,7 +235,7 @@ function countRunnable(then: Action): number {
 }
 
 /**
- * Let one kind of relation have its effect on two actions as such, whatever their resources consist of.
+ * Applies one ordering flag to two actions, without descending into child resources.
  * @returns a set of `Changed`
  */
 export function updateOrdered(first: Action, then: Action, update: Update): number {
@@ -244,14 +245,14 @@ export function updateOrdered(first: Action, then: Action, update: Update): numb
   let changed: number = Changed.none;
   if (then.flags !== thenFlags) {
     changed |= Changed.second;
-    // Members of a cloned group: what they wait for must see it at once
+    // Propagate at once, which the members of a cloned group rely on.
     if (then.resource?.parent) updateAction(then);
   }
   if (first.flags !== firstFlags) changed |= Changed.first;
   return changed;
 }
 
-/** What must be together with something that cannot come up cannot either. */
+/** An unrunnable start or promotion blocks the dependents of mandatory colocations. */
 export function blockDependents(action: Action): void {
   if (action.runnable || (action.task !== 'start' && action.task !== 'promote') || !action.resource) return;
   const primary = outermost(action.resource);

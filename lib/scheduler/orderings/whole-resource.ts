@@ -3,7 +3,7 @@ import type { Action } from '../../../cib/cluster/model/action.js';
 import { bundleOf, isClone, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 
-/** What is waited for in the place of something of a whole: that it is done. */
+/** The completion action of each task of a collective resource. */
 const DONE = new Map([
   ['start', 'running'],
   ['stop', 'stopped'],
@@ -11,18 +11,18 @@ const DONE = new Map([
   ['demote', 'demoted'],
 ]);
 const ENDS = new Set(DONE.values());
-/** Those that have no end of their own. */
-const ENDLESS = new Set(['monitor', 'do_shutdown', 'stonith']);
+/** Tasks without a completion action. */
+const WITHOUT_COMPLETION = new Set(['monitor', 'do_shutdown', 'stonith']);
 
 /**
- * The action that tells that one of a group, clone or bundle is done; after notification of its
- * parts, if there is any. For other actions, the action itself.
+ * The completion action for an action of a group, clone or bundle, or its final notification
+ * if `notify` is on. Other actions are returned unchanged.
  */
 export function wholeResourceAction(action: Action, resource: Resource): Action {
   if (isPrimitive(resource) || action.intervalMs > 0 || action.key.includes('notify')) return action;
   const done = DONE.get(action.task) ?? (ENDS.has(action.task) ? action.task : undefined);
   if (done === undefined) {
-    if (ENDLESS.has(action.task)) return action;
+    if (WITHOUT_COMPLETION.has(action.task)) return action;
     note(resource.cluster, 'error', 'action_uuid_for_ordering', `Unknown action '${action.task}' in ordering`);
     return action;
   }

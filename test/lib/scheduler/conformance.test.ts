@@ -48,7 +48,7 @@ t.test("Pacemaker's scheduler cases", { timeout, skip }, async (t) => {
   t.same(mended, [], 'what is mended is to be struck off known-failures.txt');
 });
 
-t.test('cases with dates, elsewhere on earth', { skip }, async (t) => {
+t.test('cases with dates in another time zone', { skip }, async (t) => {
   if (!suite) return;
   t.teardown(() => setLocalZone(() => undefined));
   const dated = suite.names.filter((name) =>

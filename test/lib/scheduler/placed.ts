@@ -7,7 +7,7 @@ import { applyNodeCriteria } from '../../../lib/scheduler/assignment/criteria.js
 import { applyNodeHealth } from '../../../lib/scheduler/assignment/health.js';
 import { scoreLine } from '../../../lib/scheduler/assignment/score-output.js';
 import { unpackConstraints } from '../../../lib/scheduler/constraints/constraints.js';
-import { giveKinds } from '../../../lib/scheduler/kinds/kinds.js';
+import { attachKinds } from '../../../lib/scheduler/kinds/kinds.js';
 import { cibWith, pairs } from '../../harness/cib.js';
 
 export interface Situation {
@@ -35,7 +35,7 @@ const NOW = Date.UTC(2026, 0, 1);
 /** A cluster after the unpack pass, its constraints included. */
 export function unpacked(situation: Situation, run: Partial<RunOptions> = {}): Cluster {
   const cluster = unpack(parseXml(cibOf(situation)), { now: NOW, scores: true, utilization: true, ...run });
-  giveKinds(cluster);
+  attachKinds(cluster);
   createRequiredActions(cluster);
   applyNodeHealth(cluster);
   unpackConstraints(cluster);

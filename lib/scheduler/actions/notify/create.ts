@@ -15,20 +15,19 @@ import { mergedMeta, notificationAfterFencing } from './pseudo-actions.js';
 
 type NotifyMeta = ReadonlyMap<string, string>;
 
-/** A notification, and what is notifyMeta by it. */
+/** A notification with the data that agents receive. */
 interface NotificationDetails extends Notification {
   readonly notifyMeta: NotifyMeta;
-  /** What is done, by task. */
   readonly changes: InstanceChanges | undefined;
 }
 
-/** Make the notifications of a clone, when it is settled what is done with its instances. */
+/** Creates a clone's notifications. The actions of its instances must be final. */
 export function createNotifications(clone: Clone): void {
   for (let i = clone.actions.length - 1; i >= 0; i--) {
     kindOf(clone).flagsOf(clone.actions[i] as Action, undefined);
   }
   if (clone.notifications.size === 0) return;
-  // What is done does not change while it is notifyMeta
+  // Calculated once, because adding notifications does not change the instances' actions.
   const activity = instanceChanges(clone);
   const notifyMeta = notifyMetaOf(clone, activity);
   setNotifyMeta(clone, notifyMeta);
@@ -44,7 +43,7 @@ export function createNotifications(clone: Clone): void {
   }
 }
 
-/** A stop is implied by fencing: tell the other instances after that. */
+/** Notifies the other instances of a stop that fencing implies. */
 export function notifyAfterFencing(stop: Action, resource: Resource, fencing: Action): void {
   const text = `Ordering notifications for implied ${stop.key} after fencing`;
   note(resource.cluster, 'info', 'pe__order_notifs_after_fencing', text);
@@ -58,7 +57,7 @@ export function notifyAfterFencing(stop: Action, resource: Resource, fencing: Ac
   notify(topResource(resource), { ...notification, notifyMeta, changes: undefined });
 }
 
-/** Agents that start, stop, promote or demote an instance are notifyMeta what is done with all of them. */
+/** Attaches the notification data to each required start, stop, promotion and demotion. */
 function setNotifyMeta({ children, actions }: Resource, notifyMeta: NotifyMeta): void {
   for (const child of children) setNotifyMeta(child, notifyMeta);
   if (children.length > 0) return;
@@ -81,7 +80,7 @@ function notifyDown(resource: Resource, message: NotificationDetails): void {
   if (resource.role === Role.stopped) return;
   const stop = latestAction(resource, 'stop');
   for (const node of resource.activeNodes) {
-    // Nobody is there to be notified if the stop is implied by fencing
+    // An instance on a fenced node cannot be notified.
     if (stop?.pseudo && (node.unclean || node.remoteReset)) continue;
     notifyInstance(resource, node, message.pre, message.preDone, message.notifyMeta);
     if (message.task === 'demote' || !stop || stop.optional) notifyPost(resource, node, message);
@@ -93,7 +92,7 @@ function notifyUp(resource: Resource, message: NotificationDetails): void {
   if (nextRole === Role.stopped) return;
   const start = latestAction(resource, 'start');
   const connection = start?.node?.remote;
-  // What is behind a connection that cannot come up will not start
+  // The instance will not start if its remote connection cannot.
   if (connection && latestAction(connection, 'start')?.runnable === false) return;
   if (!assigned) {
     const text = `Next role '${roleName(nextRole)}' but ${id} is not allocated`;
@@ -117,7 +116,7 @@ function notifyPost(resource: Resource, node: Node, { post, postDone, notifyMeta
   }
 }
 
-/** Let an instance be notifyMeta something, between two points. */
+/** Creates an instance's notify action, ordered between two pseudo-actions. */
 function notifyInstance(
   resource: Resource,
   node: Node,

@@ -6,7 +6,7 @@ import { isGuest } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 
-/** An instance, where it is or will be. */
+/** An instance with its current or next node. */
 interface Entry {
   readonly resource: Resource;
   readonly node: Node | undefined;
@@ -18,7 +18,7 @@ type ChangeTask = (typeof CHANGES)[number];
 
 export const isChangeTask = (task: string): task is ChangeTask => (CHANGES as readonly string[]).includes(task);
 
-/** What instances of a clone are, and what is done with them. */
+/** A clone's instances, by current state and by scheduled action. */
 export type InstanceChanges = Readonly<Record<(typeof STATES)[number] | ChangeTask, Entry[]>>;
 
 export function instanceChanges(resource: Resource): InstanceChanges {
@@ -56,23 +56,24 @@ function collect(resource: Resource, activity: InstanceChanges): void {
   }
 }
 
-/** What agents are told, as meta-attributes of their actions. */
+/** The `notify_*` meta-attributes that agents receive. */
 export function notifyMetaOf(clone: Resource, activity: InstanceChanges): Map<string, string> {
-  const told = new Map<string, string>();
-  for (const change of CHANGES) tell(told, change, activity[change]);
-  tell(told, 'active', activity.active);
-  for (const name of ['unpromoted', 'slave']) tell(told, name, activity.unpromoted);
-  for (const name of ['promoted', 'master']) tell(told, name, activity.promoted);
-  told.set('notify_inactive_resource', names(sorted(activity.inactive).map(({ resource }) => resource.id)));
+  const notifyMeta = new Map<string, string>();
+  for (const change of CHANGES) setEntries(notifyMeta, change, activity[change]);
+  setEntries(notifyMeta, 'active', activity.active);
+  for (const name of ['unpromoted', 'slave']) setEntries(notifyMeta, name, activity.unpromoted);
+  for (const name of ['promoted', 'master']) setEntries(notifyMeta, name, activity.promoted);
+  notifyMeta.set('notify_inactive_resource', names(sorted(activity.inactive).map(({ resource }) => resource.id)));
 
-  told.set('notify_available_uname', sortedNames(clone.candidates.nodes));
+  notifyMeta.set('notify_available_uname', sortedNames(clone.candidates.nodes));
   const { nodes } = clone.cluster;
-  if (clone.meta.get('container-attribute-target') === 'host') told.set('notify_all_hosts', namesOf(nodes.map(hostOf)));
-  told.set('notify_all_uname', namesOf(nodes));
-  return told;
+  if (clone.meta.get('container-attribute-target') === 'host')
+    notifyMeta.set('notify_all_hosts', namesOf(nodes.map(hostOf)));
+  notifyMeta.set('notify_all_uname', namesOf(nodes));
+  return notifyMeta;
 }
 
-/** By list of nodes, which is the same for most clones. */
+/** Cached by node list, which most clones share. */
 const namesSorted = new WeakMap<readonly Node[], string>();
 
 function sortedNames(nodes: readonly Node[]): string {
@@ -84,20 +85,20 @@ function sortedNames(nodes: readonly Node[]): string {
   return found;
 }
 
-/** Of a guest, the node where it runs now. */
+/** The current host of a guest node; any other node is its own host. */
 function hostOf(node: Node): Node {
   if (!isGuest(node)) return node;
   const { container } = node.remote;
   return whereActive(container).node ?? node;
 }
 
-function tell(told: Map<string, string>, what: string, entries: readonly Entry[]): void {
+function setEntries(notifyMeta: Map<string, string>, what: string, entries: readonly Entry[]): void {
   const placed = sorted(entries).filter(({ node }) => node);
-  told.set(`notify_${what}_resource`, names(placed.map(({ resource }) => resource.id)));
-  told.set(`notify_${what}_uname`, namesOf(placed.map(({ node }) => node as Node)));
+  notifyMeta.set(`notify_${what}_resource`, names(placed.map(({ resource }) => resource.id)));
+  notifyMeta.set(`notify_${what}_uname`, namesOf(placed.map(({ node }) => node as Node)));
 }
 
-/** By resource and node, each resource once. */
+/** Sorts by resource and node, and keeps one entry for each resource. */
 function sorted(entries: readonly Entry[]): readonly Entry[] {
   if (entries.length < 2) return entries;
   const all = [...entries].sort(

@@ -5,7 +5,7 @@ import { INFINITY_SCORE } from '../../../../cib/number/score.js';
 import { orderActions } from '../../orderings/order.js';
 import { resourceAction } from '../create.js';
 
-/** The points of notification around something that is done with instances of a clone; undefined if it wants none. */
+/** Creates the notification pseudo-actions around a clone's action. Undefined if `notify` is off. */
 export function notificationAround(clone: Clone, task: string, begin: Action, end: Action): Notification | undefined {
   if (!clone.notify) return undefined;
   const known = clone.notifications.get(task);
@@ -18,13 +18,13 @@ export function notificationAround(clone: Clone, task: string, begin: Action, en
   return notification;
 }
 
-/** Points of notification after fencing that implies a stop; undefined if none is wanted. */
+/** Creates the post-notification pseudo-actions of a stop implied by fencing. Undefined if `notify` is off. */
 export function notificationAfterFencing(resource: Resource, fencing: Action): Notification | undefined {
   if (!resource.notify) return undefined;
   return { task: 'stop', pre: undefined, preDone: undefined, ...postNotification(resource, 'stop', fencing) };
 }
 
-/** Instances hear of what was done in one role change before the next begins. */
+/** The notifications of one role change complete before those of the next begin. */
 export function orderNotifications({ notifications }: Clone): void {
   const { start, stop, promote, demote } = Object.fromEntries(notifications);
   orderActions(stop?.postDone, promote?.pre, OrderingFlag.ordered);
@@ -64,7 +64,7 @@ function postNotification(
   return { post, postDone };
 }
 
-/** @param of what the key names: the action that comes after, or has come before */
+/** @param of the action being notified, whose task is part of the key */
 function notifyPseudoAction(
   resource: Resource,
   of: Action,
@@ -80,7 +80,7 @@ function notifyPseudoAction(
 
 const known = new Map<string, Pairs>();
 
-/** What tells a point of notification from others: kept, since it is the same for all clones. */
+/** The meta-attributes of a notification pseudo-action. Cached, because all clones share them. */
 function notifyPseudoMeta(type: string, keyOperation: string, operation: string): Pairs {
   const key = `${type} ${keyOperation} ${operation}`;
   let meta = known.get(key);
@@ -98,7 +98,7 @@ function notifyPseudoMeta(type: string, keyOperation: string, operation: string)
 
 const merged = new WeakMap<Pairs, WeakMap<Pairs, Pairs>>();
 
-/** Meta-attributes with more, which override: made once for all that have the same two. */
+/** Merges two sets of meta-attributes; `more` takes precedence. Cached for each pair. */
 export function mergedMeta(meta: Pairs, more: Pairs): Pairs {
   let all = merged.get(meta);
   if (!all) {

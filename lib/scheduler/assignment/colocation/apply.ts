@@ -7,9 +7,9 @@ import { Role } from '../../../../cib/cluster/model/role.js';
 import type { Cause } from '../../../../cib/cluster/model/score-trace.js';
 import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
 import { attributeClass, attributeClasses } from '../attribute.js';
-import { anyAvailable, tableOf, takeOver } from '../score-table.js';
+import { anyAvailable, commitScores, tableOf } from '../score-table.js';
 
-/** Change the scores of a dependent by where its primary will be. */
+/** Updates a dependent's node scores from its primary's assignment. */
 export function applyToScores(dependent: Resource, primary: Resource, colocation: Colocation): void {
   const { score } = colocation;
   const { assigned } = primary;
@@ -27,7 +27,7 @@ export function applyToScores(dependent: Resource, primary: Resource, colocation
   }
   work.scores = scores;
   if (Math.abs(score) >= INFINITY_SCORE || anyAvailable(work)) {
-    takeOver(dependent.candidates, work);
+    commitScores(dependent.candidates, work);
     const { scoreTrace } = dependent.cluster;
     if (!scoreTrace) return;
     const cause: Cause = { source: 'colocation', id: colocation.id, other: primary.id };
@@ -44,8 +44,8 @@ export function applyToScores(dependent: Resource, primary: Resource, colocation
 }
 
 /**
- * Change the priority with which an assigned dependent is promoted, by where its primary will be.
- * @returns what was added
+ * Updates an assigned dependent's promotion priority from its primary's assignment.
+ * @returns the change in priority
  */
 export function applyToPriority(dependent: Resource, primary: Resource, colocation: Colocation): number {
   const { score, primaryRole, dependentRole } = colocation;
@@ -64,8 +64,8 @@ export function applyToPriority(dependent: Resource, primary: Resource, colocati
   return delta;
 }
 
-/** Forbid a dependent all nodes but those of its primary; with scores, those are added. */
-export function keepTo(
+/** Bans a dependent from all but the given nodes, and optionally adds their scores. */
+export function restrictToNodes(
   dependent: Resource,
   nodes: ReadonlyMap<Node, number>,
   addTheirs: boolean,
@@ -81,16 +81,15 @@ export function keepTo(
   });
 }
 
-/** What a colocation bears on now. */
 export type Affects = 'nothing' | 'location' | 'role';
 
-/** A container has the role of what runs in it. */
+/** The resource whose role applies: for a bundle's container, the bundled resource. */
 export function roleHolder(resource: Resource): Resource {
   return (resource.isReplicaContainer ? contentOf(resource) : undefined) ?? resource;
 }
 
 /**
- * What a colocation bears on, as far as its resources are assigned.
+ * Whether a colocation affects the dependent's location or role, given the assignments so far.
  * @param preview as if nothing were assigned yet
  */
 export function affects(dependent: Resource, primary: Resource, colocation: Colocation, preview = false): Affects {

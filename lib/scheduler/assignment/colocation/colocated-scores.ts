@@ -9,16 +9,16 @@ import { kindOf } from '../../kinds/kind.js';
 import { type AttributeClasses, attributeClass, attributeClasses } from '../attribute.js';
 import { addLocationScores } from '../location.js';
 import { isUp } from '../nodes.js';
-import { anyAvailable, type ScoreTable, tableOf, takeOver, UNUSABLE } from '../score-table.js';
+import { anyAvailable, commitScores, type ScoreTable, tableOf, UNUSABLE } from '../score-table.js';
 import { commonEffect } from './common-effect.js';
-import { colocationsOf, colocationsWithThis, countsFor } from './lists.js';
+import { colocationsOf, colocationsWithThis, influences } from './lists.js';
 
-/** Sums are made with the precision of a C float, as they show in scores. */
+/** Pacemaker uses C floats, and their rounding is visible in scores. */
 const { fround } = Math;
 
 export const factorOf = ({ score }: Colocation): number => fround(fround(score) / INFINITY_SCORE);
 
-/** Add a resource's scores, and those of all that is colocated with it, to a table (or to one of its own). */
+/** Adds the scores of a resource and its colocated resources to a table, or to a new one if none is given. */
 export function addColocatedScores(
   source: Resource,
   target: Resource | undefined,
@@ -27,7 +27,7 @@ export function addColocatedScores(
   factor: number,
   follow: ColocatedScoreOptions,
 ): ScoreTable | undefined {
-  // Colocations may form a circle
+  // Colocations may form a cycle.
   if (source.updatingCandidates) return given;
   source.updatingCandidates = true;
   const work = given ?? tableOf(source.cluster, source.candidates);
@@ -39,10 +39,10 @@ export function addColocatedScores(
     if (work.effect) work.effect.add(additions);
     else addMatching(work, additions, nonNegative);
   }
-  const isOfUse = work.effect !== undefined || anyAvailable(work);
-  if (isOfUse) followOn(source, goal, work, factor, follow.active ? follow : { ...follow, active: true });
+  const isUsable = work.effect !== undefined || anyAvailable(work);
+  if (isUsable) followColocations(source, goal, work, factor, follow.active ? follow : { ...follow, active: true });
   source.updatingCandidates = false;
-  if (!isOfUse && follow.active) {
+  if (!isUsable && follow.active) {
     work.scores = before;
     return given;
   }
@@ -52,7 +52,7 @@ export function addColocatedScores(
   return work;
 }
 
-function followOn(
+function followColocations(
   source: Resource,
   target: Resource | undefined,
   work: ScoreTable,
@@ -60,7 +60,7 @@ function followOn(
   follow: ColocatedScoreOptions,
 ): void {
   for (const next of follow.thisWith ? colocationsOf(source) : colocationsWithThis(source)) {
-    if (!follow.thisWith && !countsFor(next)) continue;
+    if (!follow.thisWith && !influences(next)) continue;
     const other = follow.thisWith ? next.primary : next.dependent;
     const attenuated = fround(fround(factor * fround(next.score)) / INFINITY_SCORE);
     kindOf(other).addScores(other, target, work, next, attenuated, follow);
@@ -77,7 +77,7 @@ function addMatching(work: ScoreTable, additions: readonly number[], onlyPositiv
     if (before !== UNUSABLE) {
       sum = addScores(additions[i] as number, before);
       if (onlyPositive && sum < 0) {
-        // A node that would go below zero is not used, one at zero is left as it is
+        // A positive score that would turn negative is marked unusable; zero stays zero.
         if (before > 0) sum = UNUSABLE;
         else if (before === 0) sum = 0;
       }
@@ -87,7 +87,7 @@ function addMatching(work: ScoreTable, additions: readonly number[], onlyPositiv
   work.scores = sums;
 }
 
-/** What a colocation adds to the scores of nodes, by the preferences of a source. */
+/** The score that a colocation adds to each node, from the source's preferences. */
 function additionsTo(
   { nodes, up, effect }: ScoreTable,
   source: Resource,
@@ -101,7 +101,7 @@ function additionsTo(
     ? scoresFor(nodes, preferred)
     : bestOfClasses(nodes, target, classes, bestByClass(source, preferred, classes));
   if (!classes.single) effect?.differ();
-  effect?.stemFrom(source);
+  effect?.noteSource(source);
   const additions: number[] = [];
   let doubleNegative: boolean | undefined;
   for (let i = 0; i < nodes.length; i++) {
@@ -110,7 +110,7 @@ function additionsTo(
     else if (factor >= 0 || score >= 0) additions.push(weigh(score, factor));
     else {
       // Two negatives make no positive, unless the dependent has nowhere else to go
-      doubleNegative ??= countsFor(colocation) && isAllowedOnOne(colocation.dependent);
+      doubleNegative ??= influences(colocation) && isAllowedOnOne(colocation.dependent);
       const counts = doubleNegative && colocation.primary.stickiness < -score;
       additions.push(counts ? weigh(score, factor) : 0);
     }
@@ -118,20 +118,20 @@ function additionsTo(
   return additions;
 }
 
-/** A score with a factor applied, rounded; not to nothing. */
+/** Scales and rounds a score. A nonzero score never rounds to zero. */
 function weigh(score: number, factor: number): number {
   const exact = fround(factor * score);
   const rounded = Math.trunc(exact < 0 ? exact - 0.5 : exact + 0.5);
   return rounded === 0 && score !== 0 ? Math.sign(factor) : rounded;
 }
 
-/** Scores of some nodes; minus infinity for those that are no candidates. */
+/** Nodes that are not candidates score -INFINITY. */
 function scoresFor(nodes: readonly Node[], candidates: Candidates): readonly number[] {
   if (candidates.nodes === nodes) return candidates.scores;
   return nodes.map((node) => candidates.scoreOn(node) ?? -INFINITY_SCORE);
 }
 
-/** The best score of the class that each of some nodes is in, for the colocations of a resource. */
+/** For each node, the best score in its attribute class. */
 const bestOfClasses = (nodes: readonly Node[], resource: Resource, classes: AttributeClasses, best: Int32Array) =>
   nodes.map((node) => best[attributeClass(node, classes, resource)] as number);
 
@@ -148,7 +148,7 @@ function bestByClass(source: Resource, { nodes, scores }: Candidates, classes: A
   return best;
 }
 
-/** A later member of a group that is itself colocated counts with the locations of the group. */
+/** An explicitly colocated group member, other than the first, also uses the group's location scores. */
 function preferences(source: Resource, colocation: Colocation): Candidates {
   if (source !== colocation.dependent || !colocation.explicit) return source.candidates;
   const group = groupOf(source);
@@ -167,10 +167,10 @@ function isAllowedOnOne({ candidates }: Resource): boolean {
   return count === 1;
 }
 
-/** Let a resource's scores take account of one that is colocated with it. */
+/** Adds a dependent's preferences to its primary's scores. */
 export function addDependent(colocation: Colocation, primary: Resource): void {
   const { dependent } = colocation;
-  if (!countsFor(colocation)) return;
+  if (!influences(colocation)) return;
   const follow = { active: true, nonNegative: isClone(primary) };
   addTo(primary, dependent, colocation, follow);
 }
@@ -188,11 +188,11 @@ export function addTo(
   if (table.scores === unchanged) return;
   const { scoreTrace } = resource.cluster;
   const before = scoreTrace?.scoresOf(resource);
-  takeOver(resource.candidates, table);
+  commitScores(resource.candidates, table);
   if (before) scoreTrace?.addChanges(resource, before, { source: 'dependent', id: colocation.id, other: other.id });
 }
 
-/** The same for a table of scores; of colocations of a clone by the effect that is common to its instances. */
+/** Like `addTo`, for a score table. Clone instances use their clone's cached effect. */
 export function addToTable(
   table: ScoreTable,
   resource: Resource,

@@ -7,18 +7,18 @@ import { INFINITY_SCORE } from '../../../../cib/number/score.js';
 import type { ScoreTable } from '../score-table.js';
 
 /**
- * What comes of taking a colocated resource into account, with all that depends on it in turn: for each
- * node the sum of what is added to its score, one after the other. All instances of a clone have the
- * same colocations: this is reckoned once for all of them.
+ * The total score that a colocated resource and its transitive dependents add to each node.
+ * All instances of a clone have the same colocations,
+ * so this is calculated once for the clone.
  */
 export class Effect {
   isCommon = true;
   readonly nodes: readonly Node[];
-  /** By place in `nodes`: of all finite additions their sum, and what that was at the lowest and highest. */
+  /** Indexed like `nodes`: the sum of the finite additions, and its running minimum and maximum. */
   private readonly sums: number[];
   private readonly lowest: number[];
   private readonly highest: number[];
-  /** The greatest addition without limit: 1 if there is one, -1 if there is one that forbids. */
+  /** -1 if -INFINITY was added, otherwise 1 if INFINITY was added, otherwise 0. */
   private readonly infinite: number[];
 
   constructor(private readonly candidates: Candidates) {
@@ -30,13 +30,13 @@ export class Effect {
     this.infinite = [...zeros];
   }
 
-  /** It is not the same for all instances. */
+  /** Marks the effect as differing between instances. */
   differ(): void {
     this.isCommon = false;
   }
 
   /** Instances of clones may change as others are placed. */
-  stemFrom(source: Resource): void {
+  noteSource(source: Resource): void {
     if (isInsideClone(source)) this.differ();
   }
 
@@ -56,8 +56,8 @@ export class Effect {
   }
 
   /**
-   * The scores of a table with this added; undefined if that has to be done step by step, since a sum
-   * would be cut off on the way, or a step that leaves no node would be given up.
+   * Applies the effect to a table's scores. Returns undefined if the additions must be applied one by one,
+   * because an intermediate sum would saturate, or a step that leaves no node would be rolled back.
    */
   addedTo({ nodes, up, scores }: ScoreTable): number[] | undefined {
     const { sums, lowest, highest, infinite } = this;
@@ -82,17 +82,17 @@ export class Effect {
   }
 }
 
-interface Known {
-  /** How far placement was. */
+interface CacheEntry {
+  /** The value of `cluster.placements` when this was cached. */
   readonly at: number;
   readonly effects: Map<Colocation, Effect>;
 }
 
-const known = new WeakMap<Resource, Known>();
+const known = new WeakMap<Resource, CacheEntry>();
 
 /**
- * The effect of a resource that a clone is colocated with, for an instance of it (or a part of one).
- * @param record reckons it
+ * The cached effect of a clone's colocation on an instance or one of its members.
+ * @param record calculates the effect on a cache miss
  */
 export function commonEffect(
   instance: Resource,
@@ -102,7 +102,7 @@ export function commonEffect(
   const clone = cloneOf(instance);
   if (!clone || clone === instance) return undefined;
   if (colocation.primary !== clone && colocation.dependent !== clone) return undefined;
-  // What leads back to the clone is not followed then
+  // During this update, colocations that lead back to the clone are skipped, so the effect differs.
   if (clone.updatingCandidates) return undefined;
   const { placements } = clone.cluster;
   let own = known.get(clone);
@@ -119,7 +119,7 @@ export function commonEffect(
   return effect.isCommon ? effect : undefined;
 }
 
-/** The placement of a resource begins or ends: scores of others than instances of a clone are about to change. */
+/** Invalidates cached effects when the assignment of a resource outside a clone begins or ends. */
 export function notePlacement(resource: Resource): void {
   if (!isInsideClone(resource)) resource.cluster.placements++;
 }

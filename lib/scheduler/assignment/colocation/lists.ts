@@ -7,7 +7,7 @@ type Compare = (a: Colocation, b: Colocation) => number;
 
 const KIND_ORDER = { primitive: 0, group: 1, clone: 2, bundle: 3 } as const;
 
-/** Which of two resources is dealt with first: higher priority, clones before others, then by id. */
+/** Processing order: higher priority first, then clones before other kinds, then by ID. */
 function compareResources(a: Resource, b: Resource): number {
   if (a.priority !== b.priority) return a.priority > b.priority ? -1 : 1;
   const kind = KIND_ORDER[b.kind] - KIND_ORDER[a.kind];
@@ -16,13 +16,13 @@ function compareResources(a: Resource, b: Resource): number {
   return a.id < b.id ? -1 : Number(a.id > b.id);
 }
 
-/** Order of the colocations of one resource with others. */
+/** Sort order for `thisWithColocations`. */
 export const byPrimary: Compare = (a, b) => compareResources(a.primary, b.primary);
 
-/** Order of the colocations of others with one resource. */
+/** Sort order for `withThisColocations`. */
 export const byDependent: Compare = (a, b) => compareResources(a.dependent, b.dependent);
 
-/** Put a colocation in its place in a sorted list; of equals the latest comes first. */
+/** Inserts a colocation into a sorted list, before any equal entries. */
 export function addTo(list: Colocation[], colocation: Colocation, compare: Compare): void {
   let low = 0;
   let high = list.length;
@@ -35,8 +35,8 @@ export function addTo(list: Colocation[], colocation: Colocation, compare: Compa
 }
 
 /**
- * Add one resource's colocations to a list. When the list has something in it, Pacemaker adds the first
- * of them as often as there are any, which shows in scores.
+ * Adds colocations to a list. If the list is not empty, Pacemaker adds the first colocation once for
+ * each entry. We do the same, because it affects scores.
  */
 export function addAllTo(list: Colocation[], addition: readonly Colocation[], compare: Compare): void {
   const [first] = addition;
@@ -45,12 +45,12 @@ export function addAllTo(list: Colocation[], addition: readonly Colocation[], co
   else for (let i = 0; i < addition.length; i++) addTo(list, first, compare);
 }
 
-/** Add those that are configured. */
+/** Adds only explicitly configured colocations. */
 export function addExplicitTo(list: Colocation[], addition: readonly Colocation[], compare: Compare): void {
   for (const colocation of addition) if (colocation.explicit) addTo(list, colocation, compare);
 }
 
-/** Colocations of others with a resource that bear on it, those of what it is part of included. */
+/** The colocations in which the resource is the primary, including inherited ones. */
 export function colocationsWithThis(resource: Resource): readonly Colocation[] {
   if (isPrimitive(resource) && !resource.parent) return resource.withThisColocations;
   const list: Colocation[] = [];
@@ -58,7 +58,7 @@ export function colocationsWithThis(resource: Resource): readonly Colocation[] {
   return list;
 }
 
-/** Colocations of a resource with others that bear on it, those of what it is part of included. */
+/** The colocations in which the resource is the dependent, including inherited ones. */
 export function colocationsOf(resource: Resource): readonly Colocation[] {
   if (isPrimitive(resource) && !resource.parent) return resource.thisWithColocations;
   const list: Colocation[] = [];
@@ -66,8 +66,8 @@ export function colocationsOf(resource: Resource): readonly Colocation[] {
   return list;
 }
 
-/** Whether a dependent's preferences and failures count for the primary (or for the resource in its stead). */
-export function countsFor(colocation: Colocation, resource: Resource = colocation.primary): boolean {
+/** Whether a dependent influences the placement of the primary, or of the given instance of it. */
+export function influences(colocation: Colocation, resource: Resource = colocation.primary): boolean {
   // A container should not move because of where its guest cannot run
   if (colocation.dependent.remoteNestingAllowed && !resource.failed && resource.activeNodes.length === 1) return false;
   return colocation.influence || resource.activeNodes.length === 0;

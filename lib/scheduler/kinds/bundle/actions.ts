@@ -44,7 +44,7 @@ function probeReplica(bundle: Bundle, replica: Replica, node: Node): boolean {
   if (child && node === replica.node && probe(child, node)) any = true;
   if (probe(container, node)) {
     any = true;
-    // Where there is room for one replica, no other may start before it is known that none is there
+    // With one replica per host, a replica starts only after the others have been probed there.
     if (bundle.replicasPerHost === 1) {
       for (const other of bundle.replicas) {
         if (other === replica) continue;
@@ -59,7 +59,7 @@ function probeReplica(bundle: Bundle, replica: Replica, node: Node): boolean {
     }
   }
   if (remote && probe(remote, node)) {
-    // Where to look for the connection is known when it is known where the container runs
+    // The connection can be probed only once the container's host is known.
     const monitor = findActionsOn(remote, 'monitor', node).at(-1);
     if (monitor) {
       any = true;

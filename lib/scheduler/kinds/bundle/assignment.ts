@@ -6,7 +6,7 @@ import type { Bundle, Replica, Resource } from '../../../../cib/cluster/model/re
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
 import { assign } from '../../assignment/assign.js';
-import { keepTo } from '../../assignment/colocation/apply.js';
+import { restrictToNodes } from '../../assignment/colocation/apply.js';
 import { addColocatedScores } from '../../assignment/colocation/colocated-scores.js';
 import { notePlacement } from '../../assignment/colocation/common-effect.js';
 import { addAllTo, byDependent, byPrimary } from '../../assignment/colocation/lists.js';
@@ -92,7 +92,7 @@ export const assignment: AssignmentMethods<Bundle> = {
       return attractToContainer(dependent, bundle, colocation);
     }
     if (colocation.score >= INFINITY_SCORE) {
-      keepTo(dependent, hostsOf(bundle, colocation), false, colocation);
+      restrictToNodes(dependent, hostsOf(bundle, colocation), false, colocation);
       return 0;
     }
     let delta = 0;
@@ -103,11 +103,11 @@ export const assignment: AssignmentMethods<Bundle> = {
   },
 
   collectWithThis(bundle, origin, list) {
-    if (bears(bundle, origin)) addAllTo(list, bundle.withThisColocations, byDependent);
+    if (colocationsApplyTo(bundle, origin)) addAllTo(list, bundle.withThisColocations, byDependent);
   },
 
   collectThisWith(bundle, origin, list) {
-    if (bears(bundle, origin)) addAllTo(list, bundle.thisWithColocations, byPrimary);
+    if (colocationsApplyTo(bundle, origin)) addAllTo(list, bundle.thisWithColocations, byPrimary);
   },
 
   addScores: addColocatedScores,
@@ -119,7 +119,7 @@ export const assignment: AssignmentMethods<Bundle> = {
   },
 };
 
-/** Once its container has a node: the address, the connection, and the bundled resource on the node that makes. */
+/** Assigns a replica's IP address, connection and bundled resource, after its container. */
 function assignReplica(
   { container, ip, remote, child, node }: Replica,
   preferred: Node | undefined,
@@ -148,8 +148,8 @@ function assignReplica(
   if (clone) clone.assigning = false;
 }
 
-/** Whether a bundle's colocations bear on a resource: its containers, and for roles what is bundled. */
-function bears(bundle: Bundle, origin: Resource): boolean {
+/** A bundle's colocations apply to its containers, and to the roles of its bundled resource. */
+function colocationsApplyTo(bundle: Bundle, origin: Resource): boolean {
   if (origin === bundle || origin.isReplicaContainer) return true;
   const { child } = bundle;
   if (!child?.promotable || topResource(origin) !== child) return false;
@@ -168,7 +168,7 @@ function attractToContainer(dependent: Resource, bundle: Bundle, colocation: Col
   return 0;
 }
 
-/** The container on the host of a dependent's node; while it has none, on that of the best that has one. */
+/** The container on the dependent's host or, if it is unassigned, on its best node that has one. */
 function compatibleContainer(dependent: Resource, bundle: Bundle): Resource | undefined {
   const on = (node: Node | undefined): Resource | undefined => {
     const host = node && hostOf(node);

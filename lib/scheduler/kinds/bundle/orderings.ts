@@ -28,7 +28,7 @@ export const orderings: OrderingMethods<Bundle> = {
 
   flagsOf(action, node) {
     const bundle = action.resource as Bundle;
-    // Roles are a matter of what is in the containers
+    // Role changes apply to the bundled resource, not the containers.
     const isInside = bundle.child && !OF_CONTAINERS.has(action.task);
     return flagsOfInstances(action, isInside ? (bundle.child as Resource).children : instancesOf(bundle), node);
   },

@@ -23,13 +23,13 @@ export const actions: ActionMethods<Clone> = {
     if (!clone.promotable) return;
     for (const instance of clone.children) kindOf(instance).createActions(instance);
     createRoleActions(clone);
-    // Until now it was what it is worth to be promoted
+    // Until now, `priority` held the promotion priority.
     for (const instance of clone.children) instance.priority = clone.priority;
   },
 
   probe(clone, node) {
     if (clone.exclusiveProbes && clone.candidates.get(node)?.probe !== 'exclusive') {
-      // Notifications are to name only nodes where it may be
+      // Notifications must list only allowed nodes.
       clone.candidates.delete(node);
       return false;
     }

@@ -4,12 +4,12 @@ import type { Clone, Resource } from '../../../../cib/cluster/model/resource.js'
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
 import { attributeClass, attributeClasses } from '../../assignment/attribute.js';
-import { keepTo } from '../../assignment/colocation/apply.js';
+import { restrictToNodes } from '../../assignment/colocation/apply.js';
 import { compatibleInstance } from '../../assignment/compatible.js';
 import { assignedNode, assignedScore } from '../../assignment/destination.js';
 import { kindOf } from '../kind.js';
 
-/** A dependent that is being placed goes where instances of a promotable clone have the role it asks for. */
+/** Updates a dependent's scores from the nodes where the clone has the colocation's role. */
 export function applyByRole(dependent: Resource, clone: Clone, colocation: Colocation): void {
   const nodes = new Map<Node, number>();
   for (const instance of clone.children) {
@@ -19,7 +19,7 @@ export function applyByRole(dependent: Resource, clone: Clone, colocation: Coloc
     nodes.set(node, assignedScore(instance));
   }
   const bothPromoted = colocation.dependentRole === Role.promoted && colocation.primaryRole === Role.promoted;
-  if (colocation.score >= INFINITY_SCORE && !bothPromoted) keepTo(dependent, nodes, true, colocation);
+  if (colocation.score >= INFINITY_SCORE && !bothPromoted) restrictToNodes(dependent, nodes, true, colocation);
 }
 
 function addWhereEqual(
@@ -40,9 +40,9 @@ function addWhereEqual(
 }
 
 /**
- * A dependent that may be promoted gains (or loses all) priority by whether an instance with the role it
- * asks for is where it is.
- * @returns what was added
+ * Updates a dependent's promotion priority, depending on whether its node has an instance
+ * in the colocation's role.
+ * @returns the change in priority
  */
 export function applyToPromotion(dependent: Resource, clone: Clone, colocation: Colocation): number {
   const { primaryRole: role, attribute, score } = colocation;

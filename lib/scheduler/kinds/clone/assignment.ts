@@ -8,7 +8,7 @@ import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
 import { isTrue } from '../../../../cib/options/boolean.js';
 import { sortAsList } from '../../../../cib/order/sort.js';
 import { assign } from '../../assignment/assign.js';
-import { keepTo } from '../../assignment/colocation/apply.js';
+import { restrictToNodes } from '../../assignment/colocation/apply.js';
 import { addColocatedScores, addDependent } from '../../assignment/colocation/colocated-scores.js';
 import { notePlacement } from '../../assignment/colocation/common-effect.js';
 import {
@@ -78,7 +78,7 @@ export const assignment: AssignmentMethods<Clone> = {
     }
     if (interleaves(colocation)) return applyInterleaved(dependent, clone, colocation);
     if (colocation.score >= INFINITY_SCORE) {
-      keepTo(dependent, nodesOf(clone), false, colocation);
+      restrictToNodes(dependent, nodesOf(clone), false, colocation);
       return 0;
     }
     let delta = 0;
@@ -126,7 +126,7 @@ function nodesOf(clone: Clone): Map<Node, number> {
   return nodes;
 }
 
-/** Whether each instance of the dependent goes with one of the primary. */
+/** Whether the colocation pairs instances of the dependent with instances of the primary. */
 function interleaves({ dependent, primary }: Colocation): boolean {
   if (dependent.kind !== 'clone' && dependent.kind !== 'bundle') return false;
   if (!isTrue(dependent.meta.get('interleave'))) return false;

@@ -24,7 +24,7 @@ export const orderings: OrderingMethods<Clone> = {
       orderStops(clone, instance, OrderingFlag.thenImpliesFirstInGraph);
       orderResourceActions(instance, 'stop', clone, 'stopped', OrderingFlag.firstImpliesThenInGraph);
       if (!clone.ordered) return;
-      // Any of them may be the only ones that start or stop
+      // Order every pair, because the instances between them may have no action.
       for (const later of clone.children.slice(i + 1)) {
         orderStarts(instance, later, OrderingFlag.ordered);
         orderStops(later, instance, OrderingFlag.ordered);

@@ -10,7 +10,7 @@ import { Role } from '../../../../cib/cluster/model/role.js';
 import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
 import { sortAsList } from '../../../../cib/order/sort.js';
 import { addTo } from '../../assignment/colocation/colocated-scores.js';
-import { colocationsOf, colocationsWithThis, countsFor } from '../../assignment/colocation/lists.js';
+import { colocationsOf, colocationsWithThis, influences } from '../../assignment/colocation/lists.js';
 import { byInstance } from '../../assignment/compare-instances.js';
 import { assignedNode, assignedNodes } from '../../assignment/destination.js';
 import { hasHost, isUp } from '../../assignment/nodes.js';
@@ -66,7 +66,7 @@ const hasUnmanagedPrimary = (instance: Resource): boolean => [...within(instance
 const isUnmanagedPromotedGroup = ({ children }: Resource): boolean =>
   children.length > 0 && children.every(isUnmanagedPrimary);
 
-/** How much an assigned instance is worth to be promoted. */
+/** Calculates an assigned instance's promotion priority. */
 function setPriority(instance: Resource, clone: Clone): void {
   const kind = kindOf(instance);
   if (currentRole(instance) === Role.started) startedIsUnpromoted(instance);
@@ -109,7 +109,7 @@ function addPromotedLocations(instance: Resource, locations: readonly Location[]
   }
 }
 
-/** Sort instances by promotion priority, with what is colocated with the promoted ones taken into account. */
+/** Sorts instances by promotion priority, including the preferences of the Promoted role's dependents. */
 function rankInstances(clone: Clone): void {
   if (clone.promotionConstrained) return;
   clone.promotionConstrained = true;
@@ -123,7 +123,7 @@ function rankInstances(clone: Clone): void {
   const position = scoreTrace?.position ?? 0;
   const follow = { active: true, nonNegative: true };
   for (const colocation of colocationsWithThis(clone)) {
-    if (colocation.primaryRole !== Role.promoted || !countsFor(colocation)) continue;
+    if (colocation.primaryRole !== Role.promoted || !influences(colocation)) continue;
     addTo(clone, colocation.dependent, colocation, follow);
   }
   requireTickets(clone);
@@ -145,7 +145,7 @@ function candidateOf(instance: Resource, clone: Clone): Candidate | undefined {
   return node && clone.candidates.get(node);
 }
 
-/** Nothing is promoted for want of a ticket. */
+/** Prevents promotion if a required ticket is revoked or in standby. */
 function requireTickets(clone: Clone): void {
   // Pacemaker ignores a bundle's ticket constraints here, and promotes it at every site.
   const bundle = clone.cluster.safeguards ? clone.parent : undefined;
@@ -169,7 +169,7 @@ function comparePromotion(a: Resource, b: Resource): number {
   return currentRole(b) - currentRole(a);
 }
 
-/** Settle whether an instance is promoted. */
+/** Sets an instance's next role. Returns whether it is Promoted. */
 function setRole(instance: Resource, clone: Clone, promoted: number): boolean {
   recordPromotion(instance, assignedNode(instance));
   // An unmanaged clone keeps its surplus primaries. Pacemaker also promotes all its managed instances.
@@ -201,7 +201,7 @@ function becomePromoted(resource: Resource): void {
   for (const child of resource.children) becomePromoted(child);
 }
 
-/** The clone's candidate for the node on which an instance can be promoted; of a group, all members must be. */
+/** The clone's candidate for the instance's node, if the instance and all its members can be promoted there. */
 function promotionCandidate(instance: Resource): Candidate | undefined {
   for (const child of instance.children) if (!promotionCandidate(child)) return undefined;
   const node = assignedNode(instance);

@@ -39,7 +39,7 @@ function ownScore(instance: Resource, node: Node, names: readonly string[]): Pro
   return { score: score ?? 0, known: true };
 }
 
-/** Node attributes that may hold the score of an instance: the first that is set does. */
+/** The node attributes that may hold an instance's score, in order of precedence. */
 function attributeNames({ historyId, id, unique }: Resource): string[] {
   const names = [historyId ?? id];
   const name = withoutInstance(id);
@@ -57,7 +57,7 @@ function scoreText({ meta, unassigned }: Resource, node: Node, names: readonly s
   return undefined;
 }
 
-/** Whether a score for a node says something of this instance: it is active or was probed there. */
+/** A node's promotion score applies if the instance is active or was probed there. */
 function applies(instance: Resource, node: Node): boolean {
   const allowed = instance.candidates.scoreOn(node);
   if (allowed === undefined || allowed < 0) return false;

@@ -58,7 +58,7 @@ export const assignment: AssignmentMethods<Group> = {
 
   applyLocation(group, location) {
     applyLocation(group, location);
-    // Members that must follow the first only need to know the nodes
+    // Later members follow the first, so they get the allowed nodes without the scores.
     const nodes = location.nodes.map((candidate) => ({ ...candidate, score: 0 }));
     group.children.forEach((member, i) => {
       applyLocation(member, location, group.colocated && i > 0 ? nodes : location.nodes);
@@ -156,13 +156,13 @@ function dependMembers(group: Group, primary: Resource, colocation: Colocation):
   }
   let delta = 0;
   for (const member of group.children) {
-    // The member is asked as if it were the primary, as in Pacemaker's `colocate_group_with`
+    // The member's primary method is used, as in Pacemaker's `colocate_group_with`.
     delta = addScores(delta, kindOf(member).applyAsPrimary(member, primary as typeof member, colocation));
   }
   return delta;
 }
 
-/** An unmanaged member may be anywhere: one after it keeps to the group's mandatory colocations on its own. */
+/** An unmanaged member may run anywhere, so later members get the group's mandatory colocations directly. */
 function collectPastUnmanaged(group: Group, origin: Resource, list: Colocation[]): void {
   for (const member of group.children) {
     if (member === origin) return;

@@ -43,7 +43,7 @@ export const orderings: OrderingMethods<Group> = {
       const task = taskOfPart(member, action.task);
       const own = latestAction(member, task, node);
       if (!own) {
-        // It is done only if all members do it; but those that are down need not go down
+        // Every member needs the action, except that a member may already be stopped or demoted.
         if (task !== 'stop' && task !== 'demote') flags &= ~runnable;
         continue;
       }
@@ -73,7 +73,7 @@ export const orderings: OrderingMethods<Group> = {
   },
 };
 
-/** Each member comes after the beginning and before the end of what the group does. */
+/** Orders a member's actions between the group's pseudo-actions. */
 function orderWithGroup(group: Group, member: Resource, isFirst: boolean, promotable: boolean): void {
   const lead = isFirst && group.ordered;
   const down = OrderingFlag.thenImpliesFirstInGraph | (lead ? OrderingFlag.ordered : 0);
@@ -98,7 +98,7 @@ function orderUnordered(group: Group, member: Resource, promotable: boolean): vo
 function orderNeighbours(previous: Resource, member: Resource, promotable: boolean): void {
   orderStarts(previous, member, UP);
   orderStops(member, previous, OrderingFlag.ordered | OrderingFlag.intermediateStop);
-  // A member was put before one that is active and not managed: there is no restart to order them
+  // An active member must stop before an inactive predecessor starts.
   if (member.activeNodes.length > 0 && previous.activeNodes.length === 0) {
     orderResourceActions(
       member,

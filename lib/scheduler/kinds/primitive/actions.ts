@@ -39,7 +39,7 @@ export const actions: ActionMethods<Primitive> = {
     primitive.stopUnexpected = multiplyActive && keepsExpectedInstance(primitive);
     if (multiplyActive && recovers(primitive, active.all)) needsStop = true;
 
-    // What a pending start will end in has to be waited for
+    // The graph must wait for the result of a pending start.
     if (primitive.startPending) startAction(primitive, assigned, true).alwaysInGraph = true;
     const needsPromote = needsPromotion(primitive, Boolean(isMoving));
     if (needsRecovery(primitive, Boolean(isMoving), current)) needsStop = true;
@@ -84,7 +84,7 @@ function keepsExpectedInstance(primitive: Primitive): boolean {
   return !(mustStop && primitive.cluster.safeguards);
 }
 
-/** Active more than once: complain, and tell whether it is stopped for that. */
+/** Logs that a resource is multiply active. Returns whether it must be restarted. */
 function recovers(primitive: Primitive, activeNodes: number): boolean {
   const { id, cluster, multipleActive, xml } = primitive;
   const attempt = ATTEMPTS[multipleActive];

@@ -20,7 +20,7 @@ import {
   colocationsWithThis,
 } from '../../assignment/colocation/lists.js';
 import { applyLocation } from '../../assignment/location.js';
-import { anyCandidateAvailable, forgetStates } from '../../assignment/nodes.js';
+import { anyCandidateAvailable, invalidateNodeStates } from '../../assignment/nodes.js';
 import { recordScores } from '../../assignment/score-output.js';
 import { lockToNode } from '../../assignment/shutdown-lock.js';
 import { collectTogether } from '../../assignment/utilization.js';
@@ -37,12 +37,12 @@ export const assignment: AssignmentMethods<Primitive> = {
     primitive.assigning = true;
     notePlacement(primitive);
     applyColocations(primitive);
-    settleRole(primitive);
+    limitNextRole(primitive);
     recordScores(primitive, 'pcmk__primitive_assign');
     chooseNode(primitive, preferred, stopIfFail);
     primitive.assigning = false;
     notePlacement(primitive);
-    if (primitive.isRemoteConnection) settleRemoteNode(primitive);
+    if (primitive.isRemoteConnection) updateRemoteNode(primitive);
     return primitive.assigned;
   },
 
@@ -86,7 +86,7 @@ const isMandatory = ({ score }: Colocation): boolean => Math.abs(score) >= INFIN
 
 /** Mandatory colocations come first, so that as many of them as can be are satisfied. */
 function applyColocations(primitive: Primitive): void {
-  // Copies: assigning a bundle may colocate more
+  // Copied, because assigning a bundle may add colocations.
   const own = [...colocationsOf(primitive)];
   const withThisColocations = [...colocationsWithThis(primitive)];
   for (const mandatory of [true, false]) {
@@ -108,7 +108,7 @@ function followPrimary(primitive: Primitive, colocation: Colocation): void {
   scoreTrace?.rewind(position, new Set([primitive]));
 }
 
-function settleRole(primitive: Primitive): void {
+function limitNextRole(primitive: Primitive): void {
   const { cluster, nextRole, role } = primitive;
   if (nextRole === Role.stopped) forbidEverywhere(primitive, { source: 'role' });
   else if (nextRole > role && !cluster.quorate && cluster.options.noQuorumPolicy === 'freeze') {
@@ -131,11 +131,11 @@ function chooseNode(primitive: Primitive, preferred: Node | undefined, stopIfFai
   else assignBest(primitive, preferred, stopIfFail);
 }
 
-/** A remote node will be there if its connection is assigned. */
-function settleRemoteNode(connection: Primitive): void {
+/** A remote node counts as online if its connection is assigned. */
+function updateRemoteNode(connection: Primitive): void {
   const node = connection.cluster.nodesByName.get(connection.id.toLowerCase());
   if (!node) return;
-  forgetStates(connection.cluster);
+  invalidateNodeStates(connection.cluster);
   if (!connection.assigned || connection.nextRole === Role.stopped) node.shutdown = true;
   else {
     node.online = true;

@@ -3,8 +3,8 @@ import type { Primitive, Resource } from '../../../../cib/cluster/model/resource
 import { INFINITY_SCORE } from '../../../../cib/number/score.js';
 import { addColocation } from '../../constraints/add.js';
 
-/** A connection to a guest goes with a container that need not be on the same node. */
-const NEAR = 10_000;
+/** The colocation score for a connection that may run on another node than its container. */
+const CONTAINER_PREFERENCE_SCORE = 10_000;
 
 /** Keep a primitive with its container, and away from nodes that it cannot be on. */
 export function colocateWithContainer(primitive: Primitive): void {
@@ -18,7 +18,7 @@ export function colocateWithContainer(primitive: Primitive): void {
     else connection = guestConnectionOf(container);
     if (connection) stayOnNodeOf(primitive, connection);
     else {
-      const score = primitive.remoteNestingAllowed ? NEAR : INFINITY_SCORE;
+      const score = primitive.remoteNestingAllowed ? CONTAINER_PREFERENCE_SCORE : INFINITY_SCORE;
       addColocation({
         id: '#resource-with-container',
         dependent: primitive,

@@ -57,7 +57,7 @@ function orderWithContainer(primitive: Primitive): void {
   orderStops(primitive, container, OrderingFlag.thenImpliesFirst);
 }
 
-/** What leaves a node makes room there before anything that needs it comes. */
+/** Stops free a node's capacity before starts and migrations use it. */
 export function orderAfterLoadStopped(resource: Resource, nodes: readonly Node[]): void {
   const { cluster, activeNodes } = resource;
   const order = OrderingFlag.ifOnSameNodeOrTarget;

@@ -7,7 +7,7 @@ const options = { 'enable-startup-probes': 'false' };
 const clone = (values: Record<string, string | number>): string =>
   `<clone id="C">${primitive('c')}${meta('C', values)}</clone>`;
 
-t.test('instances are told before and after what is done with them', (t) => {
+t.test('instances get pre- and post-notifications', (t) => {
   const situation: Situation = {
     resources: clone({ notify: 'true' }),
     nodes: ['n1', 'n2'],

@@ -12,13 +12,13 @@ const lost: Situation = {
   options,
 };
 
-t.test('a lost node is fenced before what was there starts elsewhere', (t) => {
+t.test('a lost node is fenced before its resources are recovered', (t) => {
   t.same(plan(lost).sort(), ['*x_stop_0 n2', 'fence_start_0 n1', 'stonith-n2-reboot n2', 'x_start_0 n1']);
   t.same(waits(lost)['x_start_0 n1'], ['stonith-n2-reboot n2']);
   t.end();
 });
 
-t.test('what fencing depends on', (t) => {
+t.test('preconditions of fencing', (t) => {
   const cases: readonly (readonly [string, Situation, boolean])[] = [
     ['a device', { ...lost, resources: primitive('x') }, false],
     ['quorum', { ...lost, quorum: false }, false],
@@ -48,7 +48,7 @@ t.test('fencing one by one', (t) => {
   t.end();
 });
 
-t.test('a node that holds more has time to fence the others', (t) => {
+t.test('fencing of the highest-priority node is delayed', (t) => {
   const situation: Situation = {
     resources: device + primitive('x', meta('x', { priority: 10 })) + primitive('y', meta('y', { priority: 1 })),
     nodes: ['n1', '!n2'],

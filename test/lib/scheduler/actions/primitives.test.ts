@@ -11,7 +11,7 @@ const ban = (rsc: string, node: string): string =>
   `<rsc_location id="ban-${rsc}-${node}" rsc="${rsc}" node="${node}" score="-INFINITY"/>`;
 const noProbes = { 'enable-startup-probes': 'false' };
 
-t.test('what is done with a primitive', (t) => {
+t.test('actions of a primitive', (t) => {
   const cases: readonly (readonly [string, Situation, string[]])[] = [
     [
       'probed everywhere, then started and monitored',
@@ -94,7 +94,7 @@ t.test('without quorum nothing starts', (t) => {
   t.end();
 });
 
-t.test('monitors of stopped resources run where these are not', (t) => {
+t.test('Stopped-role monitors run on the other nodes', (t) => {
   const inside = ops(op('x', 'monitor', '10s'), op('x', 'monitor', '20s', 'role="Stopped"'));
   const situation = { resources: primitive('x', inside), nodes: ['n1', 'n2'], options: noProbes };
   t.same(realPlan(situation), ['x_start_0 n1', 'x_monitor_10000 n1', 'x_monitor_20000 n2']);

@@ -125,7 +125,7 @@ t.test('scores are shown in order', (t) => {
   t.end();
 });
 
-t.test('replicas of a bundle: containers on hosts, what they hold on the nodes they make', (t) => {
+t.test('containers run on hosts, and bundled resources on bundle nodes', (t) => {
   const resources = `<bundle id="b"><docker image="i" replicas="2"/>
     <network ip-range-start="10.0.0.1" control-port="3121"/>${primitive('x')}</bundle>`;
   const places = placesOf({ resources });

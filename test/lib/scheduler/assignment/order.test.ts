@@ -12,7 +12,7 @@ t.test("the order of the peer's tables", (t) => {
   t.end();
 });
 
-t.test('nothing is lost or invented, however many there are', (t) => {
+t.test('the result is a permutation at every size', (t) => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.string(), { maxLength: 100 }), (keys) => {
       t.same(orderOf(...keys).sort(), [...keys].sort());
@@ -22,7 +22,7 @@ t.test('nothing is lost or invented, however many there are', (t) => {
   t.end();
 });
 
-t.test('sorting is stable, and that of the language where comparison is an order', (t) => {
+t.test('sorting is stable, and matches Array.sort for a total order', (t) => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(5), fc.nat())), (items) => {
       const compare = (a: readonly number[], b: readonly number[]): number => (a[0] as number) - (b[0] as number);
@@ -33,7 +33,7 @@ t.test('sorting is stable, and that of the language where comparison is an order
   t.end();
 });
 
-t.test('a comparison that goes in a circle is asked as the peer asks it', (t) => {
+t.test('an intransitive comparison sorts as in Pacemaker', (t) => {
   const beats: Record<string, string> = { rock: 'scissors', scissors: 'paper', paper: 'rock' };
   const compare = (a: string, b: string): number => (a === b ? 0 : beats[a] === b ? -1 : 1);
   // The second half is [scissors, paper]; rock beats the first of it

@@ -185,7 +185,7 @@ t.test('a lock is void once the resource is active elsewhere', (t) => {
   t.end();
 });
 
-t.test('colocations in a circle come to an end', (t) => {
+t.test('a colocation cycle terminates', (t) => {
   const constraints = `${together('INFINITY')}<rsc_colocation id="d" rsc="B" with-rsc="A" score="INFINITY"/>`;
   const places = placesOf({ resources: AB, constraints });
   t.equal(places.A, places.B);

@@ -24,7 +24,7 @@ t.test('strategies', (t) => {
   t.end();
 });
 
-t.test('what finds no room is stopped', (t) => {
+t.test('a resource stops if no node has capacity', (t) => {
   const tight = situation('utilization', { nodes: ['n1'], resources: load('A', 3) + load('B', 2) });
   t.same(placesOf(tight), { A: 'n1', B: undefined });
   const urgent = load('B', 2, meta('B', { priority: 1 }));
@@ -37,7 +37,7 @@ t.test('what finds no room is stopped', (t) => {
   t.end();
 });
 
-t.test('there must be room for all that goes together', (t) => {
+t.test('a node needs capacity for all colocated resources', (t) => {
   const constraints = '<rsc_colocation id="c" rsc="B" with-rsc="A" score="INFINITY"/>';
   const room = { n1: { cpu: 3 }, n2: { cpu: 3 }, n3: { cpu: 4 } };
   t.same(placesOf(situation('utilization', { constraints, room })), { A: 'n3', B: 'n3' });
@@ -46,7 +46,7 @@ t.test('there must be room for all that goes together', (t) => {
   t.end();
 });
 
-t.test('use and room are shown', (t) => {
+t.test('utilization and capacity are shown', (t) => {
   const { scores } = placed(situation('utilization', { nodes: ['n1'], resources: load('A', 3) }));
   t.same(scores.map(scoreLine), [
     'Original: n1 capacity: cpu=4',

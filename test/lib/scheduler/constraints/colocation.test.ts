@@ -70,7 +70,7 @@ t.test('forms of rsc_colocation', (t) => {
   t.end();
 });
 
-t.test('influence: as given, or as critical the dependent is', (t) => {
+t.test('influence defaults to the critical meta-attribute', (t) => {
   const influence = (critical: string, attribute: string): boolean | undefined =>
     unpacked({
       resources: primitive('A', meta('A', { critical })) + primitive('B'),
@@ -99,7 +99,7 @@ t.test('lists: higher priority first, then clones, then by id; of equals the lat
   t.end();
 });
 
-t.test('what must be apart stops before the other starts', (t) => {
+t.test('an anti-colocated resource stops before the other starts', (t) => {
   const constraints = '<rsc_colocation id="c" rsc="A" with-rsc="B" with-rsc-role="Promoted" score="-INFINITY"/>';
   const { orderings } = unpacked({ resources: RESOURCES, constraints });
   const tasks = orderings.map(

@@ -113,7 +113,7 @@ t.test('a group gives its locations to the first member, the others follow that'
   t.end();
 });
 
-t.test('what is wrong is reported, and the constraint left out', (t) => {
+t.test('invalid constraints are reported and ignored', (t) => {
   const cases = {
     "Ignoring constraint 'l' because 'B' is not a valid resource or tag":
       '<rsc_location id="l" rsc="B" node="n1" score="1"/>',

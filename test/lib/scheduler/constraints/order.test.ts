@@ -113,7 +113,7 @@ t.test('forms of rsc_order', (t) => {
   t.end();
 });
 
-t.test('what is wrong is reported', (t) => {
+t.test('invalid constraints are reported', (t) => {
   const cases = {
     "Ignoring constraint 'o' because 'X' is not a valid resource or tag": '<rsc_order id="o" first="X" then="A"/>',
     "Ignoring constraint 'o' without then": '<rsc_order id="o" first="A"/>',

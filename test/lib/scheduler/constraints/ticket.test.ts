@@ -6,7 +6,7 @@ const ticket = (attributes: string): string => `<rsc_ticket id="c" ticket="T" ${
 const state = (attributes: string): string => `<tickets><ticket_state id="T" ${attributes}/></tickets>`;
 const TWO = ['n1', 'n2'];
 
-t.test('what needs a ticket runs nowhere without', (t) => {
+t.test('a resource does not run without its ticket', (t) => {
   const allowed = (status: string, attributes = 'rsc="A"'): boolean =>
     scoresOf({ nodes: TWO, resources: primitive('A'), constraints: ticket(attributes), status }, 'A').n1 !==
     '-INFINITY';

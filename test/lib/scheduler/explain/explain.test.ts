@@ -22,7 +22,7 @@ const together = (id: string, rsc: string, other: string, score: string): string
 const order = (id: string, first: string, then: string): string =>
   `<rsc_order id="${id}" first="${first}" then="${then}"/>`;
 
-t.test('of what a score is made', (t) => {
+t.test('score contributions', (t) => {
   const cases: readonly (readonly [string, Situation, string, Record<string, number>])[] = [
     [
       'locations',
@@ -136,7 +136,7 @@ t.test('contributions add up to the scores', (t) => {
   t.end();
 });
 
-t.test('what stands in the way', (t) => {
+t.test('obstacles', (t) => {
   const x = primitive('x');
   const off = (id: string): string => primitive(id, meta(id, { 'target-role': 'Stopped' }));
   const cases: readonly (readonly [string, Situation, string, RegExp])[] = [
@@ -297,7 +297,7 @@ t.test('an unmanaged member keeps its group on a node that is shutting down', as
   t.match(text, /Then a would run on n2\.\n {2}crm resource manage c\n/);
 });
 
-t.test('what failed and is put right', (t) => {
+t.test('recovery of a failed resource', (t) => {
   const failure =
     '<lrm_rsc_op id="x_last_failure_0" operation_key="x_monitor_10000" operation="monitor" interval="10000" call-id="9" rc-code="7" op-status="0" exit-reason="gone" transition-key="1:1:0:x" transition-magic="0:7;1:1:0:x"/>';
   const situation = {
@@ -396,7 +396,7 @@ t.test('failures that keep it from nodes', (t) => {
   t.end();
 });
 
-t.test('nodes that are worth the same', (t) => {
+t.test('nodes with equal scores', (t) => {
   const x = primitive('x');
   const sticky = primitive('x', meta('x', { 'resource-stickiness': 1 }));
   const clone = `<clone id="X">${x}</clone>`;
@@ -440,7 +440,7 @@ t.test('groups and clones as a whole', (t) => {
   t.end();
 });
 
-t.test('what does not exist', (t) => {
+t.test('unknown resources and nodes', (t) => {
   t.throws(() => why({ resources: primitive('x') }, 'y'), { code: 'ENXIO', message: 'resource y not found' });
   t.throws(() => why({ resources: primitive('x') }, 'x', 'n9'), { code: 'ENXIO', message: 'node n9 not found' });
   t.end();

@@ -47,7 +47,7 @@ t.test('a start: the graph as XML', async (t) => {
   );
 });
 
-t.test('the same as a drawing', async (t) => {
+t.test('the graph in dot format', async (t) => {
   const cluster = decide(`<primitive id="r" ${DUMMY}/>`, ['']);
   t.equal(
     dotGraph(cluster),
@@ -64,7 +64,7 @@ t.test('the same as a drawing', async (t) => {
   t.match(dotGraph(idle, { allActions: true }), 'color="blue"', 'but all actions are there if asked for');
 });
 
-t.test('instances of anonymous clones go by the name of what is cloned', async (t) => {
+t.test('anonymous instances use the ID of their primitive', async (t) => {
   const xml = graphOf(decide(`<clone id="c"><primitive id="r" ${DUMMY}/></clone>`));
   t.match(xml, 'operation="start" operation_key="r:0_start_0" on_node=');
   t.match(xml, '<primitive id="r" long-id="r:0" class="ocf"');

@@ -52,7 +52,7 @@ t.test('a minimum of instances is enough', (t) => {
   t.end();
 });
 
-t.test('an ordering makes what follows restart', (t) => {
+t.test('an ordering restarts the dependent', (t) => {
   const situation: Situation = {
     resources: primitive('a') + primitive('b', meta('b', { 'resource-stickiness': 1 })),
     nodes: ['n1', 'n2'],

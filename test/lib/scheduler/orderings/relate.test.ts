@@ -5,7 +5,7 @@ import { fc } from '../../../harness/property.js';
 
 const action = (id: number): Action => new Action(id, undefined, `a${id}`, `a${id}`, 0, undefined, 0);
 
-t.test('what does not relate anything', (t) => {
+t.test('orderings that add no relation', (t) => {
   const a = action(1);
   t.notOk(orderActions(a, a, OrderingFlag.ordered), 'an action and itself');
   t.notOk(orderActions(a, action(2), OrderingFlag.none), 'no flags');
