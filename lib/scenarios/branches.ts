@@ -32,6 +32,7 @@ export const firstBranch = (start: Outcome, each?: string): Branch => ({
 /** @throws StepFailure */
 export function advance(branch: Branch, event: ScenarioEvent): Branch[] {
   const { situations, nodes = branch.that, events = [] } = apply(branch, event);
+  for (const { whole } of situations) refuseIgnoredRoleChange(whole);
   const faults = events.flatMap((each) => (each.kind === 'fault' ? each.fault : []));
   return situations.map((situation) => ({
     current: situation.whole,
@@ -43,6 +44,13 @@ export function advance(branch: Branch, event: ScenarioEvent): Branch[] {
     isSplit: event.kind === 'isolate' || event.kind === 'split' || (branch.isSplit && event.kind !== 'heal'),
     faults: new Map([...branch.faults, [event, faults]]),
   }));
+}
+
+/** The cluster then records a role that the instance does not have. @throws StepFailure */
+function refuseIgnoredRoleChange({ transitions }: Outcome): void {
+  for (const { fault, task, action } of transitions.flatMap(({ operations }) => operations))
+    if (fault && (task === 'promote' || task === 'demote') && action.meta.get('on-fail') === 'ignore')
+      throw new StepFailure(`cannot predict a failed ${task} of ${fault.resource} with on-fail=ignore: use --lab`);
 }
 
 type Applied = Partial<Resolved> & { readonly situations: readonly Situation[] };

@@ -1,5 +1,6 @@
 /** Turns an event of a scenario into events of the prediction. An event that would change nothing is refused. */
 
+import { failures } from '../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outermost } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
@@ -92,10 +93,21 @@ function firstService(cluster: Cluster, id: string): Primitive[] {
 function cleanupEvents(cluster: Cluster, id: string): ClusterEvent[] {
   const named = primitivesNamed(cluster, id);
   const all = named[0] ? primitivesNamed(cluster, outermost(named[0]).id) : [];
+  all.forEach(requireProbe);
   return [
     ...named.map((primitive): ClusterEvent => ({ kind: 'repair', primitive })),
     ...all.map((primitive): ClusterEvent => ({ kind: 'cleanup', primitive })),
   ];
+}
+
+/** A cleanup erases the history of a failed instance, and only a probe finds it again. @throws StepFailure */
+function requireProbe(primitive: Primitive): void {
+  const { activeNodes, candidates, cluster, xml } = primitive;
+  const unprobed = activeNodes
+    .filter((node) => !cluster.options.startupProbes || (candidates.get(node) ?? node).probe === 'never')
+    .find((node) => failures(primitive, node).failCount > 0);
+  if (unprobed)
+    throw new StepFailure(`${xml.id} could run twice after the cleanup: its probes are disabled on ${unprobed.name}`);
 }
 
 const POWER_EVENTS = { 'fail-node': 'node-fails', return: 'node-returns', shutdown: 'shutdown' } as const;

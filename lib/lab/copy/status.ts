@@ -1,5 +1,6 @@
 /** What a copy takes from the original's status, and what it loses. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { isCorrectedError } from '../../../cib/cluster/history/corrected.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -77,10 +78,13 @@ export function promotionScores(
   return Object.fromEntries(entries);
 }
 
-export const hardErrors = ({ history }: Cluster): Fault[] =>
-  [...history].flatMap(([node, resources]) =>
+export const hardErrors = (cluster: Cluster): Fault[] =>
+  [...cluster.history].flatMap(([node, resources]) =>
     [...resources].flatMap(([id, entry]) => {
-      const results = entry.elements('lrm_rsc_op').map((operation) => operation.get('rc-code') ?? '');
+      const results = entry
+        .elements('lrm_rsc_op')
+        .filter((operation) => !isCorrectedError(cluster, node, id, operation))
+        .map((operation) => operation.get('rc-code') ?? '');
       const exit = results.find((code) => HARD_ERRORS.includes(code));
       return exit === undefined
         ? []

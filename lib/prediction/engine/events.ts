@@ -55,7 +55,7 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
       if (event.node.kind === 'remote' && !cluster.options.fencingEnabled) failStops(world, event.node);
       break;
     case 'shutdown':
-      world.setAttribute(event.node, 'shutdown', String(world.simulated.now));
+      requestShutdown(world, event.node);
       break;
     case 'remote-isolated':
       leaveStrays(world, cluster, event.node);
@@ -103,6 +103,19 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
     case 'time':
       world.setTime(event.now);
   }
+}
+
+/** A remote node in maintenance mode is not drained: its connection is recorded as stopped, and it leaves at once. */
+function requestShutdown(world: World, node: Node): void {
+  const { remote, maintenance, online } = node;
+  if (!isPrimitive(remote) || !maintenance || !online) {
+    world.setAttribute(node, 'shutdown', String(world.simulated.now));
+    return;
+  }
+  for (const host of remote.activeNodes) recordStopped(world, remote, host);
+  world.endStrays(node);
+  world.powerOff(node);
+  world.stateOf(node).set('in_ccm', 'false');
 }
 
 function failNode(world: World, node: Node): void {

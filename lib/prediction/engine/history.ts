@@ -1,9 +1,11 @@
 /** Keeps the resource history as a controller does, so that the next scheduler run reads what a real one would. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { isCorrectedError } from '../../../cib/cluster/history/corrected.js';
 import { entryIds } from '../../../cib/cluster/history/entry.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { Exit, expectedExit, intervalOf } from '../../../cib/cluster/history/operation.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
@@ -126,14 +128,19 @@ export function setShutdownLock(world: World, { primitive, node }: Operation, si
 const HARD_ERRORS: ReadonlySet<number> = new Set([2, 3, 4, 5, 6]);
 
 /** The failures in a status that no reboot or cleanup cures. */
-export function hostFaults({ cib }: World): Fault[] {
+export function hostFaults({ cib, assumptions }: World, cluster: Cluster): Fault[] {
   return (cib.child('status')?.elements('node_state') ?? []).flatMap((state) =>
     (state.child('lrm')?.child('lrm_resources')?.elements() ?? []).flatMap((history) =>
       history.elements().flatMap((entry) => {
         const exit = int(entry.get('rc-code'), 0);
         if (!HARD_ERRORS.has(exit)) return [];
+        const resource = withoutInstance(history.id ?? '');
+        if (isCorrectedError(cluster, state.get('uname') ?? '', resource, entry)) {
+          assumptions.add(`the new parameters of ${resource} are valid`);
+          return [];
+        }
         const task = entry.get('operation') === 'monitor' && intervalOf(entry) === 0 ? 'monitor' : 'start';
-        const fault: Fault = { resource: withoutInstance(history.id ?? ''), task, node: state.get('uname'), exit };
+        const fault: Fault = { resource, task, node: state.get('uname'), exit };
         // This result means that the configuration is invalid for every node.
         return exit === Exit.notConfigured ? [fault, { ...fault, task: 'start', node: undefined }] : fault;
       }),

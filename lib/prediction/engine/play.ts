@@ -28,8 +28,8 @@ import {
 } from './history.js';
 import { isImpossibleFencing, performOnNode } from './node-actions.js';
 import { updateScores } from './promotion.js';
-import { eraseRemoteHistory, probeFinds } from './reconnection.js';
-import { endStray, keepUnstopped } from './strays.js';
+import { disconnect, eraseRemoteHistory, probeFinds } from './reconnection.js';
+import { endStray, keepActive } from './strays.js';
 import { type Fault, instanceKey, type World } from './world.js';
 
 export interface PlayedOperation extends Operation {
@@ -110,6 +110,7 @@ function perform(world: World, origin: Cluster, action: Action, played: PlayedTr
     record(world, operation, fault.exit ?? Exit.error, expected);
   else fail(world, operation, fault);
   if (fault) return 'failed';
+  disconnect(world, operation, played.operations);
   const hasNewScore = updateScores(world, origin, operation);
   if (hasNewScore) played.hasNewState = true;
   if (updateAttribute(world, operation) || eraseRemoteHistory(world, operation, played.operations)) return 'failed';
@@ -146,7 +147,7 @@ function fail(world: World, given: Operation, fault: Fault): void {
   const { migrationThreshold, cluster } = primitive;
   record(world, operation, fault.exit ?? Exit.error, 0);
   if (task === 'start') world.facts.crashed.add(instanceKey(primitive, node));
-  if (task === 'stop') keepUnstopped(world, primitive, node);
+  if (['stop', 'promote', 'demote'].includes(task)) keepActive(world, primitive, node, task === 'demote');
   // Endless attempts to start a connection or a fence device keep no service down.
   const isFatal =
     task === 'stop' || (task === 'start' && (cluster.options.startFailureIsFatal || !servesClients(primitive)));
@@ -195,6 +196,7 @@ function succeed(world: World, operation: Operation, expected: number): void {
       noteStop(world, operation);
       break;
     default:
+      if (task === 'promote' || task === 'demote') endStray(world, primitive, node);
       if (intervalMs > 0) eraseHistory(world, primitive, node, isSameRecurring);
       record(world, operation, expected, expected);
   }

@@ -83,7 +83,7 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outc
   }
   const present = world.members;
   for (const node of members) if (!present.includes(node) && node.running.length === 0) world.powerOff(node);
-  world.facts.faults = hostFaults(world);
+  world.facts.faults = hostFaults(world, cluster);
   if (!isNew && cluster.changes.some((change) => change.kind === 'node' || !change.blocked))
     world.assumptions.add('the pending actions complete first');
   const maintained = new Set(primitivesOf(cluster).map((primitive) => attributeOf(primitive)));

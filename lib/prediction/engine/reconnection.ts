@@ -5,7 +5,20 @@ import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { eraseHistory, type Operation, record } from './history.js';
 import { endStray } from './strays.js';
-import { instanceKey, type World } from './world.js';
+import { instanceKey, NOT_RESTORED, type World } from './world.js';
+
+/**
+ * The stop of a connection deletes its node's fail counts and promotion scores. That of a guest also ends the unmanaged
+ * resources in it. A live migration does neither.
+ * @param earlier the operations of this transition
+ */
+export function disconnect(world: World, { primitive, task }: Operation, earlier: readonly Operation[]): void {
+  if (task !== 'stop') return;
+  const node = primitive.cluster.nodes.find(({ remote }) => remote === primitive || remote?.container === primitive);
+  if (!node || earlier.some((each) => each.primitive === primitive && each.task === 'migrate_to')) return;
+  if (primitive.isRemoteConnection) world.deleteAttributes(node, (name) => NOT_RESTORED.test(name));
+  else for (const each of node.running) if (!each.managed) world.facts.crashed.add(instanceKey(each, node));
+}
 
 /** @param earlier the operations of this transition @returns whether the history had active instances */
 export function eraseRemoteHistory(
@@ -15,7 +28,10 @@ export function eraseRemoteHistory(
 ): boolean {
   if (task !== 'start' || !connection.isRemoteConnection) return false;
   const node = connection.cluster.nodesByName.get(connection.id.toLowerCase());
-  if (node?.kind !== 'remote' || !world.stateOf(node).child('lrm')) return false;
+  if (!node || !world.stateOf(node).child('lrm')) return false;
+  for (const each of primitivesOf(connection.cluster))
+    if (world.facts.crashed.has(instanceKey(each, node))) eraseHistory(world, each, node);
+  if (node.kind !== 'remote') return false;
   const running = primitivesOf(connection.cluster)
     .flatMap(instancesWithin)
     .filter(({ primitive, place }) => place === node && !world.facts.crashed.has(instanceKey(primitive, node)))

@@ -18,14 +18,15 @@ export function leaveStrays({ facts }: World, cluster: Cluster, node: Node): voi
   facts.strays = [...facts.strays, ...running];
 }
 
-export function keepUnstopped({ facts }: World, primitive: Primitive, node: Node): void {
+/** After a failed stop, promotion or demotion, the instance keeps its role. */
+export function keepActive({ facts }: World, primitive: Primitive, node: Node, isPromoted: boolean): void {
   if (facts.crashed.has(instanceKey(primitive, node))) return;
   const instance: Instance = {
     primitive,
     place: node,
     node: hostOf(node, 'current').name,
     state: 'failed',
-    isPromoted: false,
+    isPromoted,
   };
   facts.strays = [...facts.strays, instance];
 }

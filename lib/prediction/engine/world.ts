@@ -61,7 +61,7 @@ export interface Facts {
   readonly off: Map<string, ReadonlyMap<string, string>>;
   /** Instances that have crashed and were not started since, by `instanceKey`. */
   readonly crashed: Set<string>;
-  /** Instances that keep running whatever the cluster believes: on a lost node, or (`failed`) after a failed stop. */
+  /** Instances that keep running whatever the cluster believes: on a lost node, or (`failed`) after a failed role change. */
   strays: readonly Instance[];
   /** Remote nodes that run, but cannot be reached. */
   isolated: readonly string[];
@@ -83,7 +83,8 @@ export const instanceKey = ({ unique, id, xml }: Resource, node: Node): string =
   `${unique ? id : xml.id} ${node.name}`;
 
 /** Transient attributes that the cluster itself maintains, promotion scores, and modes that end with a reboot. */
-const NOT_RESTORED = /^(?:fail-count-|last-failure-|master-|#(?!health)|shutdown$|terminate$|standby$|maintenance$)/;
+export const NOT_RESTORED =
+  /^(?:fail-count-|last-failure-|master-|#(?!health)|shutdown$|terminate$|standby$|maintenance$)/;
 
 export const transientPairs = (state: Element): Element[] =>
   [...(state.child('transient_attributes')?.walk() ?? [])].filter(({ name }) => name === 'nvpair');
@@ -190,7 +191,7 @@ export class World {
   /** Removes the instances that still ran on a lost node. */
   endStrays({ name }: Node): void {
     const { facts } = this;
-    facts.strays = facts.strays.filter(({ place }) => machineOf(place).name !== name);
+    facts.strays = facts.strays.filter(({ place }) => place.name !== name && machineOf(place).name !== name);
     facts.isolated = facts.isolated.filter((node) => node !== name);
   }
 

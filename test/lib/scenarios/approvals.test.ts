@@ -276,3 +276,82 @@ t.test('a resource that is not configured starts on no other node', async (t) =>
   on.session.dropWorkspace();
   await check(t, on, 'fail node1; expect web stopped');
 });
+
+t.test('new parameters cure "not configured", but not "not installed"', async (t) => {
+  for (const [exit, state] of Object.entries({ 6: 'started', 5: 'stopped' })) {
+    const on = await running([POWER, service('web', 'params port=x')], 1);
+    const cib = parseXml(on.saved());
+    for (const entry of [...cib.walk()]) {
+      if (entry.get('value') === 'x') entry.set('value', '80');
+      if (entry.get('operation_key') === 'web_monitor_10000') entry.remove();
+      if (entry.get('operation_key') === 'web_start_0') entry.set('rc-code', exit).set('id', 'web_last_failure_0');
+    }
+    writeFileSync(on.file, serializePretty(cib));
+    on.session.dropWorkspace();
+    await check(t, on, `expect web ${state}`);
+  }
+});
+
+const GUEST = [service('vm', 'meta remote-node=far'), 'location home vm 50: node1'];
+const REMOTE = ['primitive far ocf:pacemaker:remote op monitor interval=10s', 'location home far 50: node1'];
+const webOnFar = (more = ''): string[] => [POWER, service('web', more), 'location l web 50: far'];
+
+t.test('the failures on a remote or guest node end with its connection', async (t) => {
+  for (const [id, node] of Object.entries({ vm: GUEST, far: REMOTE })) {
+    for (const policy of ['meta migration-threshold=1', 'on-fail=stop']) {
+      const on = await running([...node, ...webOnFar(policy)]);
+      await check(t, on, `fail monitor of web; stop ${id}; start ${id}; expect web started on far`);
+      if (id === 'far') await check(t, on, 'fail monitor of web; move far to node2; expect web stopped on far');
+    }
+  }
+});
+
+t.test('the stop of a guest ends its unmanaged resources', async (t) => {
+  const moved = 'maintenance on for resource web; move vm to node2';
+  const on = await running([...GUEST, ...webOnFar()]);
+  await check(t, on, `${moved}; expect web stopped; maintenance off for resource web; expect web started on far`);
+  await on.step('resource meta vm set allow-migrate true');
+  await check(t, on, `${moved}; expect web not restarted`);
+});
+
+t.test('the fencing of a guest ends an instance that has failed to stop', async (t) => {
+  const on = await running([...GUEST, ...webOnFar()]);
+  await check(t, on, 'fail stop of web on far; ban web; expect far fenced; expect no resource active twice');
+});
+
+t.test('a primary stays promoted after a failed demotion', async (t) => {
+  const withPolicy = (policy: string) =>
+    running([
+      POWER,
+      service('db', `op demote interval=0 on-fail=${policy}`),
+      'clone dbs db meta promotable=true',
+      'location l dbs role=Promoted 50: node1',
+    ]);
+  const failed = 'fail demote of db on node1; ban db:Promoted from node1';
+  const cleaned = `${failed}; maintenance on for node1; cleanup db`;
+  await check(t, await withPolicy('block'), `${cleaned}; expect db promoted on node1 instances 1`);
+  await check(t, await withPolicy('ignore'), `${failed}; expect db not active twice`, 'cannot predict');
+  await check(t, await withPolicy('restart'), `${failed}; expect db promoted not on node1; expect db not active twice`);
+});
+
+t.test('a cleanup is refused where no probe would find the instance again', async (t) => {
+  for (const setting of ['location n web resource-discovery=never 0: node1', 'property enable-startup-probes=false']) {
+    const on = await running([POWER, ...WEB, setting]);
+    await check(t, on, 'fail monitor of web; cleanup web; expect web started', 'could run twice');
+    await check(t, on, 'cleanup web; expect web not restarted');
+  }
+});
+
+t.test('a cleanup finds the instance whose promotion has failed', async (t) => {
+  const db = [service('db', 'op promote interval=0 on-fail=block'), 'clone dbs db meta promotable=true'];
+  const steps = 'stop db; fail promote of db; start db; maintenance on; cleanup db; expect db unpromoted';
+  await check(t, await running([POWER, ...db], 1), steps);
+});
+
+t.test('a remote node shuts down in maintenance mode too', async (t) => {
+  const on = await running([...REMOTE, ...webOnFar()]);
+  const down = 'maintenance on; shutdown far; expect web stopped';
+  await check(t, on, `${down}; return far; maintenance off; expect web restarted on far`);
+  await check(t, on, `${down}; maintenance off; expect far fenced`);
+  await check(t, on, 'maintenance on for far; shutdown far; expect far fenced; expect web restarted');
+});
