@@ -173,6 +173,25 @@ t.test('adding remote and guest nodes', async (t) => {
   }
 });
 
+t.test("Debian's sample cluster does not keep a host from becoming a remote or guest node", async (t) => {
+  for (const command of ['add-remote gamma 10.0.0.3', 'add-guest gamma vm'])
+    for (const [address, running, code] of [
+      ['127.0.0.1', [], 0],
+      ['127.0.0.1', ['corosync'], 0],
+      ['127.0.0.1', ['corosync', 'pacemaker'], 1],
+      ['127.0.0.1', ['pacemaker_remote'], 1],
+      ['10.0.0.3', [], 1],
+    ] as const) {
+      const site = siteOf(PAIR);
+      const { files, services } = site.shell.node('gamma');
+      const text = `totem {\ncluster_name: debian\n}\nnodelist {\n node {\nname: node1\nring0_addr: ${address}\n}\n}\n`;
+      files.set(site.shell.conf, Buffer.from(text));
+      for (const unit of running) services.set(unit, { active: true, enabled: true });
+      t.match(await site.pcs(`cluster node ${command}`, { env }), { code }, `${address} ${running}`);
+      t.equal(files.has(PATHS.pacemakerKey), code === 0);
+    }
+});
+
 t.test('removing remote and guest nodes', async (t) => {
   for (const [command, name] of [
     ['delete-remote --no-stop --future', 'delta'],

@@ -1,6 +1,7 @@
+import { isSampleConfiguration } from '../../../lib/clients/node/wipe.js';
 import type { PcsContext } from '../cli/context.js';
 import { listed, plural } from '../output/text.js';
-import { demand } from '../pcsd/client.js';
+import { askHosts, demand } from '../pcsd/client.js';
 
 interface HostInfo {
   readonly services: Readonly<
@@ -22,10 +23,16 @@ export async function checkHosts(
     ([name, body]) => [name, JSON.parse(body) as HostInfo] as const,
   );
   let isInCluster = false;
-  for (const [name, { services, cluster_configuration_exists: isConfigured }] of infos) {
+  for (const [name, info] of infos) {
+    const { services } = info;
+    // A remote node does not use Corosync, so the sample cluster can stay.
+    const isSample = !required.includes('corosync') && (await hasSampleCluster(context, name, info));
+    const isConfigured = info.cluster_configuration_exists && !isSample;
     const missing = required.filter((service) => !services[service]?.installed);
     if (missing.length > 0) reports.error(`${name}: Required cluster services not installed: ${listed(missing)}`);
-    const running = [...CLUSTER_SERVICES, 'pacemaker_remote'].filter((service) => services[service]?.running);
+    const running = [...(isSample ? [] : CLUSTER_SERVICES), 'pacemaker_remote'].filter(
+      (service) => services[service]?.running,
+    );
     if (running.length > 0) {
       const [those, are] = [plural(running, 'service'), plural(running, 'is')];
       reports.objection(
@@ -46,6 +53,13 @@ export async function checkHosts(
     );
   }
   reports.check();
+}
+
+/** Debian's sample cluster counts as a real one if Pacemaker runs on it. */
+async function hasSampleCluster(context: PcsContext, name: string, info: HostInfo): Promise<boolean> {
+  if (!info.cluster_configuration_exists || info.services['pacemaker']?.running) return false;
+  const reply = (await askHosts(context, [name], 'get_corosync_conf')).get(name);
+  return reply?.kind === 'answered' && isSampleConfiguration(reply.body);
 }
 
 function checkVersions({ reports }: PcsContext, infos: readonly (readonly [string, HostInfo])[]): void {
