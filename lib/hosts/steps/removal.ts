@@ -7,6 +7,7 @@ import { parseDocument, parseLeniently } from '../../corosync/document.js';
 import type { Step } from '../driver.js';
 import { isUnreachable, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
+import { resourcesLeftRunning } from '../left-running.js';
 import { namesIn } from '../members.js';
 import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../quorum.js';
 import { refuseUnlessForced } from '../refusal.js';
@@ -41,7 +42,7 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
     );
   for (const node of leaving) await checkSameCluster(engine, node, removal.configuration);
   if (!engine.isForced) refuseLoss(engine, await lossByStopping(engine, leaving));
-  if (!engine.isForced && remaining.length > 0) await checkManaged(engine, leaving);
+  if (!engine.isForced && remaining.length > 0) await checkResourcesStop(engine, leaving, [...remaining, ...leaving]);
   if (remaining.length === 1) await checkLastNode(engine, remaining[0] as string);
   const destroy = (node: string): Step => ({
     name: 'destroy',
@@ -93,21 +94,16 @@ async function unreachableNodes(
   });
 }
 
-/**
- * A shutdown leaves unmanaged resources running. Once their node is removed, the cluster would start them again.
- * @param sources the cluster nodes to ask for the CIB
- */
-export async function checkManaged(engine: HostEngine, leaving: readonly string[], sources = leaving): Promise<void> {
+/** @param sources the cluster nodes to ask for the CIB */
+export async function checkResourcesStop(
+  engine: HostEngine,
+  leaving: readonly string[],
+  sources: readonly string[],
+): Promise<void> {
+  if (leaving.length === 0) return;
   const { cib } = await currentCib(engine, await nodesRunning(engine, sources, 'pacemaker'));
-  if (!cib) return;
-  const unmanaged = unpack(cib.clone(), { now: engine.context.now().getTime() })
-    .nodes.filter(({ name }) => leaving.includes(name))
-    .flatMap(({ name, running }) =>
-      running.flatMap(({ id, managed, fenceDevice }) => (managed || fenceDevice ? [] : `${id} on ${name}`)),
-    );
-  if (unmanaged.length === 0) return;
-  const problem = `Unmanaged resources would keep running, and could start a second time (${unmanaged.join(', ')})`;
-  refuseUnlessForced(engine, problem, 'end maintenance mode or manage them first');
+  const found = cib && resourcesLeftRunning(unpack(cib.clone(), { now: engine.context.now().getTime() }), leaving);
+  if (found) refuseUnlessForced(engine, found.problem, found.remedy);
 }
 
 /** Until the reload, the remaining node of a pair has only the quorum of `two_node`, which sbd distrusts. */

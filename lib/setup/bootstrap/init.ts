@@ -88,7 +88,7 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
     const steps = all.filter(({ name }) => name === (stage ?? name));
     if (stage === 'cluster') return [snapshotStep(setup, 'init'), ...steps, finishStep(setup, 'init')];
     if (stage !== undefined) return steps;
-    const voting = device ? await addDeviceSteps(setup, device, text, joining.length) : [];
+    const voting = device ? await addDeviceSteps(setup, device, text, joining.length, isActive) : [];
     return [snapshotStep(setup, 'init'), ...steps, ...voting];
   };
   const fresh = !isActive && stage !== 'sbd' && { createsCluster: true, tolerated: WHILE_GROWING };

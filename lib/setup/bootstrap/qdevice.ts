@@ -14,7 +14,7 @@ import { has, must, mustRunTool, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import { certificateStep } from '../../hosts/steps/certificates.js';
-import { type DeviceChange, deviceSteps, hasDeviceAnywhere } from '../../hosts/steps/device.js';
+import { type DeviceChange, deviceSteps, hasDeviceAnywhere, missingDeviceVote } from '../../hosts/steps/device.js';
 import { HostError } from '../../os/processes/host-error.js';
 import { isStopped } from '../../os/processes/services.js';
 import { requireCib } from './cluster.js';
@@ -102,12 +102,14 @@ async function changeSteps(
  * Apart from the SSH key for the server, planning changes nothing.
  * @param before the text of corosync.conf
  * @param joining the number of nodes that this command adds afterwards
+ * @param isResumed an earlier run of this `init` has started the cluster
  */
 export async function addDeviceSteps(
   setup: Setup,
   request: DeviceRequest,
   before: string,
   joining = 0,
+  isResumed = false,
 ): Promise<Step[]> {
   const root = parseDocument(before);
   const nodes = namesIn(root);
@@ -127,6 +129,9 @@ export async function addDeviceSteps(
   const preparation = [uniqueNameStep(setup, host, cluster, 0), ...certificates];
   // Another cluster of this name may connect at the same time.
   const checks = [uniqueNameStep(setup, host, cluster, nodes.length)];
+  // Replacing a device that works would cost a single node its quorum.
+  const isUnchanged = isResumed && writeDocument(root) === before && !(await ownsMaintenance(setup));
+  if (isUnchanged && (await missingDeviceVote(setup, nodes)) === undefined) return checks;
   return [server, ...(await changeSteps(setup, { nodes, configuration: writeDocument(root), preparation }, checks))];
 }
 

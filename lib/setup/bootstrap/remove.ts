@@ -13,7 +13,7 @@ import { runOperation, type Step } from '../../hosts/driver.js';
 import { clusterNodes, namesIn, namesInConfiguration } from '../../hosts/members.js';
 import { viewsOf } from '../../hosts/quorum.js';
 import { must, type Setup } from '../../hosts/setup.js';
-import { checkManaged, loadedNames, removalSteps } from '../../hosts/steps/removal.js';
+import { checkResourcesStop, loadedNames, removalSteps } from '../../hosts/steps/removal.js';
 import { crmOnPeers } from '../../os/processes/subdaemon.js';
 import { checkRunning, localCib, requireCib } from './cluster.js';
 import { isClusterActive } from './prerequisites.js';
@@ -55,7 +55,7 @@ async function plan(setup: Setup, names: readonly string[], isForced: boolean): 
       targets.push(target);
   }
   const remoteNodes = targets.filter(({ isRemote }) => isRemote).map(({ name }) => name);
-  if (remoteNodes.length > 0) await checkManaged(setup, remoteNodes, [context.host]);
+  await checkResourcesStop(setup, remoteNodes, [context.host]);
   const remoteSteps = remoteNodes.flatMap((name) => remoteNodeSteps(setup, name));
   const leaving = targets.filter(({ isRemote }) => !isRemote).map(({ name }) => name);
   if (leaving.length === 0) return remoteSteps;
@@ -106,6 +106,8 @@ async function findTargets(setup: Setup, root: Section, names: readonly string[]
     if (name === undefined)
       throw new CibError('ENXIO', `Node ${given} is not configured in cluster! (valid nodes: ${known.join(', ')})`);
     const node = inCib.find((each) => each.name === name);
+    if (node?.remote?.activeNodes.length && !node.remote.managed)
+      throw new CibError('EBUSY', `The connection to ${name} is unmanaged: end maintenance mode or manage it first`);
     const unnamed = nodeSections(root).find(
       (each) => !valueIn(each, 'name') && node && valueIn(each, 'nodeid') === node.id,
     );

@@ -1,4 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { resourcesLeftRunning } from '../../../lib/hosts/left-running.js';
 import { readAgent } from '../agents/agent.js';
 import { namedAgent } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
@@ -108,6 +109,14 @@ function checkFound({ reports }: PcsContext, found: readonly Element[], type: st
   reports.check();
 }
 
+async function checkResourcesStop(context: PcsContext, names: readonly string[]): Promise<void> {
+  if (!context.isAboutCluster) return;
+  const { currentState } = await import('../../../lib/editing/state.js');
+  const { cluster } = await currentState(await context.cib(), context.world.now());
+  const found = resourcesLeftRunning(cluster, names);
+  if (found) context.reports.objection(`${found.problem}: ${found.remedy}`);
+}
+
 /** `pcs cluster node remove-remote` */
 export async function removeRemote(words: readonly string[], context: PcsContext): Promise<void> {
   const [identifier = ''] = words;
@@ -128,6 +137,7 @@ export async function removeRemote(words: readonly string[], context: PcsContext
   const ids = found.map(({ id }) => id ?? '');
   const stopsFirst = !context.has('no-stop');
   await checkStopped(context, ids, stopsFirst);
+  await checkResourcesStop(context, ids);
   reports.check();
   await releaseHosts(context, [...ids].sort());
   reports.info(`Removing ${plural(ids, 'resource')}: ${listed(ids)}`);
@@ -153,6 +163,8 @@ export async function removeGuest(words: readonly string[], context: PcsContext)
   const found = primitives(workspace.cib).filter(isGuest);
   checkFound(context, found, 'guest', identifier);
   const names = found.map((primitive) => valueIn(primitive, 'meta_attributes', 'remote-node') ?? '').sort();
+  await checkResourcesStop(context, names);
+  context.reports.check();
   await releaseHosts(context, names);
   workspace.edit((editor) => {
     const guests = primitives(editor.cib).filter(isGuest);

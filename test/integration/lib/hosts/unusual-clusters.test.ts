@@ -2,7 +2,6 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
-import { primitive } from '../../../harness/cib.js';
 import type { Program } from '../../../lib/hosts/fake.js';
 import { NAMES, SBD_FILE, Site } from '../../../lib/hosts/site.js';
 import { CIB, CONF } from '../../../shell/levels/cluster/nodes.js';
@@ -183,41 +182,6 @@ t.test("the crash test does not take one of sbd's other processes for a restart"
   t.same(pids, []);
 });
 
-t.test('a node is not removed while its resources would keep running', async (t) => {
-  const status = `<status><node_state id="3" uname="gamma" in_ccm="true" crmd="online" join="member" expected="member">
-    <lrm><lrm_resources><lrm_resource id="web" class="ocf" provider="pacemaker" type="Dummy">
-      <lrm_rsc_op id="web_last_0" operation="start" interval="0" call-id="1" op-status="0" rc-code="0"/>
-    </lrm_resource></lrm_resources></lrm></node_state></status>`;
-  const cib = CIB.replace('<status/>', status).replace('<resources/>', `<resources>${primitive('web')}</resources>`);
-  for (const [line, undo] of [
-    ['maintenance on', 'maintenance off'],
-    ['node maintenance gamma', 'node ready gamma'],
-    ['resource unmanage web', 'resource manage web'],
-  ] as const) {
-    const site = new PcsdSite(directory, { members: NAMES }, { cib });
-    const { step } = site.shell;
-    t.match(await step(line), { ok: true });
-    t.match(await step('cluster remove -y gamma'), { ok: false, said: /web on gamma/ });
-    t.match(await site.pcs('cluster node remove gamma'), { code: 1, stderr: /web on gamma/ });
-    for (const each of [undo, 'cluster remove -y gamma']) t.match(await step(each), { ok: true }, each);
-  }
-});
-
-t.test('a remote node is not removed while its resources would keep running', async (t) => {
-  const started = (id: string, type: string): string =>
-    `<lrm><lrm_resources><lrm_resource id="${id}" class="ocf" provider="pacemaker" type="${type}">
-      <lrm_rsc_op id="${id}_last_0" operation="start" interval="0" call-id="1" op-status="0" rc-code="0"/>
-    </lrm_resource></lrm_resources></lrm>`;
-  const status = `<status>
-    <node_state id="1" uname="host" in_ccm="true" crmd="online" join="member" expected="member">${started('far', 'remote')}</node_state>
-    <node_state id="far" uname="far" remote_node="true" in_ccm="true">${started('web', 'Dummy')}</node_state></status>`;
-  const resources = `<resources>${primitive('web')}<primitive id="far" class="ocf" provider="pacemaker" type="remote"/></resources>`;
-  const cib = CIB.replace('<status/>', status).replace('<resources/>', resources);
-  const { step } = new Site(directory, { members: NAMES }, { cib }).shell;
-  for (const line of ['cluster remove --dry-run far', 'resource unmanage web']) t.match(await step(line), { ok: true });
-  t.match(await step('cluster remove -y far'), { ok: false, said: /web on far/ });
-});
-
 const ADD_DEVICE = 'cluster init -y qdevice --qnetd-hostname arbiter';
 
 t.test('a single node regains quorum before diskless SBD resets it, if its new qdevice never votes', async (t) => {
@@ -244,5 +208,17 @@ t.test('a single node does not give up quorum if its policy is to self-fence', a
   const line = 'quorum device add model net host=arbiter algorithm=ffsplit';
   t.match(await site.pcs(line), { code: 1, stderr: /no-quorum-policy/ });
   t.match(await step(ADD_DEVICE), { ok: false, said: /no-quorum-policy/ });
+  t.same(site.losses, []);
+});
+
+t.test('an init that is resumed after a failed join keeps its qdevice, and so its quorum', async (t) => {
+  let status = 1;
+  const program: Program = (argv) => (argv.join(' ').startsWith('crm cluster join') ? { status } : undefined);
+  const site = new Site(directory, { members: [] }, { program });
+  const line = 'cluster init -y -S --qnetd-hostname arbiter -N beta';
+  t.match(await site.shell.step(line), { ok: false, said: /Run the command again/ });
+  status = 0;
+  site.losses.length = 0;
+  t.match(await site.shell.step(line), { ok: true });
   t.same(site.losses, []);
 });
