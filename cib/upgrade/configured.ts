@@ -34,7 +34,7 @@ export async function upgradeConfigured(
   const result =
     !forOurDaemons && dcVersionOf(root)?.startsWith('2.')
       ? await (await import('./pacemaker-2.js')).upgradeAsRunning(root)
-      : await upgrade(root, options);
+      : await upgrade(root, { ...options, corrected: true });
   const log = [...result.log];
   if (current && !toLog) log.push(UNCHECKED);
   if (!current && !result.failure && compareSchemas(result.to, least) >= 0 && toLog) log.push(outcome(result));

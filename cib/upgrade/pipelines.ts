@@ -11,25 +11,26 @@ import { removeUnsupported } from './from-3.10/removals.js';
 import type { Transform } from './transform.js';
 
 /** The last schema of each series, and the steps that take a CIB from it to the next series. */
-const PIPELINES: Partial<Record<SchemaName, () => readonly Transform[]>> = {
+const PIPELINES: Partial<Record<SchemaName, (corrected: boolean) => readonly Transform[]>> = {
   'pacemaker-1.3': () => [{ name: 'upgrade-1.3-0.xsl', apply: upgradeAcls }],
   'pacemaker-2.10': () => [
     { name: 'upgrade-2.10-0.xsl', apply: expandReferences },
     { name: 'upgrade-2.10-1.xsl', apply: retireOptions },
     { name: 'upgrade-2.10-2.xsl', apply: collapseReferences },
   ],
-  'pacemaker-3.10': () => {
+  'pacemaker-3.10': (corrected) => {
     const provenance = new Provenance();
     return [
-      { name: 'upgrade-3.10-0.xsl', apply: (root) => resolveReferences(root, provenance) },
+      { name: 'upgrade-3.10-0.xsl', apply: (root) => resolveReferences(root, provenance, corrected) },
       { name: 'upgrade-3.10-1.xsl', apply: (root, say) => normalizeOptions(root, provenance, say) },
       { name: 'upgrade-3.10-2.xsl', apply: (root) => convertElements(root, provenance) },
-      { name: 'upgrade-3.10-3.xsl', apply: (root, say) => convertLifetimes(root, provenance, say) },
-      { name: 'upgrade-3.10-4.xsl', apply: (root, say) => removeUnsupported(root, provenance, say) },
-      { name: 'upgrade-3.10-99.xsl', apply: (root, say) => restoreReferences(root, provenance, say) },
+      { name: 'upgrade-3.10-3.xsl', apply: (root, say) => convertLifetimes(root, provenance, say, corrected) },
+      { name: 'upgrade-3.10-4.xsl', apply: (root, say) => removeUnsupported(root, provenance, say, corrected) },
+      { name: 'upgrade-3.10-99.xsl', apply: (root, say) => restoreReferences(root, provenance, say, corrected) },
     ];
   },
 };
 
 /** Made anew for each upgrade, as its steps share what they know of the document. */
-export const pipelineFrom = (schema: SchemaName): readonly Transform[] => PIPELINES[schema]?.() ?? [];
+export const pipelineFrom = (schema: SchemaName, corrected = false): readonly Transform[] =>
+  PIPELINES[schema]?.(corrected) ?? [];

@@ -15,6 +15,11 @@ export interface UpgradeOptions {
   readonly to?: string;
   /** If missing, our own grammar, loaded when first needed. */
   readonly validate?: Validate;
+  /**
+   * Correct the faults of Pacemaker's conversion from 3.10: invalid ids, dangling references and lost scores. Only for
+   * a copy in memory: every node performs a stored upgrade itself, so changing its result needs a protocol version.
+   */
+  readonly corrected?: boolean;
 }
 
 export interface Upgrade {
@@ -42,7 +47,7 @@ export async function upgrade(root: Element, options: UpgradeOptions = {}): Prom
   const log: UpgradeStep[] = from === 'none' ? [NO_VALIDATION] : [];
   const last = limit(options.to);
   if (SCHEMAS.indexOf(from) >= SCHEMAS.indexOf(last)) return { root, from, to: from, log };
-  return new Run(root, from, options.validate ?? validateBySchema(), log).through(last);
+  return new Run(root, from, options.validate ?? validateBySchema(), log, options.corrected ?? false).through(last);
 }
 
 /** By our own grammar. Trees are not changed while they are upgraded: new ones are made. */
@@ -83,6 +88,7 @@ class Run {
     private readonly from: SchemaName,
     private readonly validate: Validate,
     private readonly log: UpgradeStep[],
+    private readonly corrected: boolean,
   ) {
     this.root = given;
   }
@@ -113,7 +119,7 @@ class Run {
     if (isValid(await this.validate(this.root, next))) return;
     const { pipelineFrom } = await import('./pipelines.js');
     const step = `from ${schema} to ${next}`;
-    const transformed = this.#transform(pipelineFrom(schema), step);
+    const transformed = this.#transform(pipelineFrom(schema, this.corrected), step);
     if (!transformed) return;
     if (await this.#isValid(next, transformed)) {
       this.#progress('info', 'apply_upgrade', `Schema upgrade ${step} succeeded`);

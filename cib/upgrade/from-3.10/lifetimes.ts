@@ -8,7 +8,7 @@ import { ID_PREFIX, type Provenance } from './provenance.js';
  * constraints are dropped, except that rules in them that are referred to from elsewhere are kept in
  * a location constraint that matches no resource.
  */
-export function convertLifetimes(root: Element, provenance: Provenance, say: Say): Element {
+export function convertLifetimes(root: Element, provenance: Provenance, say: Say, corrected: boolean): Element {
   let rules: Map<string, Element[]> | undefined;
   return rewrite(root, {
     copied: provenance.inherit,
@@ -22,7 +22,7 @@ export function convertLifetimes(root: Element, provenance: Provenance, say: Say
         return copy;
       },
       rsc_location: (location, go) =>
-        location.child('lifetime') ? limitedLocation(location, go, provenance) : go.copy(location),
+        location.child('lifetime') ? limitedLocation(location, go, provenance, corrected) : go.copy(location),
       lifetime: (lifetime, go) => {
         const constraint = lifetime.parent;
         if (constraint?.name !== 'rsc_colocation' && constraint?.name !== 'rsc_order') return go.copy(lifetime);
@@ -81,7 +81,7 @@ function holder(rules: readonly Node[], provenance: Provenance): Element {
 }
 
 /** The constraint applies if its own rule does, or its node matches, and one of the lifetime's rules does. */
-function limitedLocation(old: Element, go: Rewriter, provenance: Provenance): Element {
+function limitedLocation(old: Element, go: Rewriter, provenance: Provenance, corrected: boolean): Element {
   const location = go.shallow(old);
   location.unset('node');
   location.unset('score');
@@ -90,6 +90,11 @@ function limitedLocation(old: Element, go: Rewriter, provenance: Provenance): El
   const id = `${ID_PREFIX}${old.id ?? ''}`;
   const both = location.append(new Element('rule', { id: `${id}-lifetime-and-rule`, 'boolean-op': 'and' }));
   provenance.derive(both);
+  if (corrected) {
+    // The scheduler reads these from the outermost rule only.
+    for (const [name, value] of (old.child('rule') ?? old).attributes())
+      if (['score', 'score-attribute', 'role'].includes(name)) both.set(name, value);
+  }
   const own = old.child('rule') ? go.nodes(old.elements('rule')) : [provenance.deriveAll(nodeRule(old, id))];
   for (const rule of own) both.append(rule);
   for (const lifetime of old.elements('lifetime')) {

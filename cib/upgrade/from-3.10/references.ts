@@ -31,7 +31,7 @@ function attributesIn(root: Element, name: string): Set<string> {
 const MAX_DEPTH = 1000;
 
 /** Puts a copy of what is referred to in place of every element with an id-ref. */
-export function resolveReferences(root: Element, provenance: Provenance): Element {
+export function resolveReferences(root: Element, provenance: Provenance, corrected: boolean): Element {
   // What somebody has put into the status under the same id must not get into the configuration.
   const byId = index(root.child('configuration') ?? root, attributesIn(root, 'id-ref'));
   const open = new Set<Element>();
@@ -61,7 +61,8 @@ export function resolveReferences(root: Element, provenance: Provenance): Elemen
     const copy = new Element('nvpair');
     for (const original of originals) for (const [name, value] of original.attributes()) copy.set(name, value);
     const name = pair.get('name') ?? '';
-    copy.set('id', `${ID_PREFIX}${originals[0]?.id ?? ''}-${name}`).set('name', name);
+    const suffix = corrected ? name.replace(/[^\w.-]/g, (character) => `_${character.charCodeAt(0)}_`) : name;
+    copy.set('id', `${ID_PREFIX}${originals[0]?.id ?? ''}-${suffix}`).set('name', name);
     for (const child of pair.children) for (const each of visit(child, false)) copy.append(each);
     return provenance.derive(copy);
   };
@@ -74,19 +75,23 @@ export function resolveReferences(root: Element, provenance: Provenance): Elemen
  * or if another copy comes before it. Access control entries about elements that are gone match
  * nothing from now on.
  */
-export function restoreReferences(root: Element, provenance: Provenance, say: Say): Element {
+export function restoreReferences(root: Element, provenance: Provenance, say: Say, corrected: boolean): Element {
   warnOfXpaths(root, provenance, say);
   const byId = index(root, doubtfulIds(root, provenance));
+  const written = new Set<string | undefined>();
   const isDefinition = (element: Element, id: string): boolean => {
     if (!provenance.isDerived(element)) return true;
     const same = byId.get(id) as Element[];
-    return same[0] === element && same.every((other) => provenance.isDerived(other));
+    // The first copy in the document is lost if it is inside another copy that becomes a reference.
+    const isFirst = corrected ? !written.has(id) : same[0] === element;
+    return isFirst && same.every((other) => provenance.isDerived(other));
   };
   return rewrite(root, {
     other: (element, go) => {
       if (element.id !== undefined && !isDefinition(element, element.id)) {
         return new Element(element.name, { 'id-ref': element.id });
       }
+      if (provenance.isDerived(element)) written.add(element.id);
       const copy = go.copy(element);
       if (element.name === 'acl_permission') disarm(copy, byId);
       return copy;

@@ -5,8 +5,8 @@ import type { Provenance } from './provenance.js';
 import { Unsupported } from './unsupported.js';
 
 /** Drops resources of kinds that are no longer supported, what that leaves empty, and constraints about them. */
-export function removeUnsupported(root: Element, provenance: Provenance, say: Say): Element {
-  const gone = new Unsupported(root);
+export function removeUnsupported(root: Element, provenance: Provenance, say: Say, corrected: boolean): Element {
+  const gone = new Unsupported(root, corrected);
   const unless =
     (drop: (element: Element) => boolean, tell?: (element: Element) => void): Rule =>
     (element, go) => {

@@ -12,11 +12,12 @@ export class Unsupported {
   /** Ids of resources that go. */
   readonly #ids = new Set<string>();
 
-  constructor(root: Element) {
+  constructor(root: Element, corrected = false) {
     const resources: Element[] = [];
     for (const element of root.walk()) {
       if (element.name === 'template' && element.id !== undefined) {
         this.#templates.set(element.id, [...(this.#templates.get(element.id) ?? []), element]);
+        if (corrected && isRetired(element)) this.#ids.add(element.id);
       } else if (RESOURCE_KINDS.has(element.name)) {
         resources.push(element);
       }

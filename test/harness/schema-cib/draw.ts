@@ -2,8 +2,7 @@
 import { CIB } from '../../../cib/schema/grammar/cib.js';
 import type { Pattern, Value } from '../../../cib/schema/grammar/pattern.js';
 import { exists, wordsIn } from '../../../cib/schema/rng.js';
-import { LATEST_SCHEMA, type Version } from '../../../cib/schema/versions.js';
-import { upgrade } from '../../../cib/upgrade/upgrade.js';
+import type { Version } from '../../../cib/schema/versions.js';
 import { Comment, Element } from '../../../cib/xml/element.js';
 import type { Random } from '../../simulator/random.js';
 import { link, UNRESOLVED } from './link.js';
@@ -58,12 +57,6 @@ export function drawCib(random: Random, options: CibOptions = {}): Element {
   const counters = { admin_epoch: '0', epoch: '1', num_updates: '0' };
   const attributes = { 'validate-with': `pacemaker-${version}`, ...counters, 'have-quorum': '1' };
   return new Element('cib', attributes, [configuration, status]);
-}
-
-/** The scheduler needs the latest schema, and some valid uses of `id-ref` cannot be upgraded to it. */
-export async function drawSchedulableCib(random: Random, options: CibOptions = {}): Promise<Element> {
-  const cib = drawCib(random, options);
-  return (await upgrade(cib)).to === LATEST_SCHEMA ? cib : drawSchedulableCib(random, options);
 }
 
 const ruleDepth = (element: Element | null): number => (element?.name === 'rule' ? 1 + ruleDepth(element.parent) : 0);

@@ -142,11 +142,7 @@ async function run(cib: Element, line: string): Promise<{ isDone: boolean; outpu
   return result(status === 0, complaints);
 }
 
-/** Of CIBs that the scheduler accepts: not every valid one can be upgraded to its schema. */
-const seeds: number[] = [];
-for (const seed of fc.sample(fc.noBias(fc.nat()), scaled(10))) {
-  if (await upgradeConfigured(cibFor(new Random(seed))).catch(() => undefined)) seeds.push(seed);
-}
+const seeds = fc.sample(fc.noBias(fc.nat()), scaled(10));
 
 for (const [read, expected, ...lines] of SETTERS) {
   for (const pattern of lines) {

@@ -8,7 +8,7 @@ import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { serialize } from '../../../../cib/xml/serialize.js';
 import { scaled } from '../../../harness/scale.js';
-import { drawSchedulableCib } from '../../../harness/schema-cib/draw.js';
+import { drawCib } from '../../../harness/schema-cib/draw.js';
 import { type Bench, bench } from '../../../shell/harness.js';
 import { Random } from '../../../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../../../simulator/seeds.js';
@@ -89,7 +89,7 @@ export function law(name: string, cases: number, check: (drawn: Case) => Promise
     let applied = 0;
     for (let seed = FIRST_SEED; seed < FIRST_SEED + count; seed++) {
       const random = new Random(seed);
-      const cib = await drawSchedulableCib(random);
+      const cib = drawCib(random);
       const transition = (of: Element) => transitionOf(of, cib.child('status') as Element);
       try {
         if (await check({ random, cib, transition, open: (of) => Editor.open(directory, of) })) applied++;
