@@ -1,5 +1,7 @@
 /** The rules for SBD's timeouts, shared by set-up, the daemons and the health check. All times are in seconds. */
+
 import { CibError } from '../result/error.js';
+import { resolveReference } from '../rules/reference.js';
 import { parseInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
 
@@ -57,24 +59,30 @@ export function judgeWatchdogTimeout(fencing: number, sbd: number): WatchdogVerd
 /**
  * The host list of the watchdog device, in lower case; empty if all nodes self-fence. It holds wherever the device
  * may run, since all nodes must agree on it.
- * @param parent the CIB's `resources`
  */
-export function watchdogNodes(parent: Element | undefined): string[] {
-  const nested = ['clone', 'group'].flatMap((tag) => [...(parent?.elements(tag) ?? [])]).flatMap(watchdogNodes);
-  const own = [...(parent?.elements('primitive') ?? [])]
-    .filter((primitive) => primitive.id === WATCHDOG_ID && primitive.get('type') === WATCHDOG_AGENT)
-    .flatMap((device) => [...device.elements('instance_attributes')])
-    .flatMap((set) => [...set.elements('nvpair')])
-    .filter((pair) => pair.get('name') === 'pcmk_host_list')
-    .flatMap(
-      (pair) =>
-        pair
-          .get('value')
-          ?.toLowerCase()
-          .match(/[^\s,;]+/g) ?? [],
-    );
-  return [...own, ...nested];
+export function watchdogNodes(resources: Element | undefined): string[] {
+  const device = resources && watchdogDevices(resources)[0];
+  if (!device) return [];
+  const template = resources.child('template', device.get('template') ?? '');
+  if ((template ?? device).get('type') !== WATCHDOG_AGENT) return [];
+  const owners = [device, template, device.parent, device.parent?.parent];
+  const lists = owners.map((owner) => (owner ? hostLists(owner) : [])).find((found) => found.length > 0) ?? [];
+  return lists.flatMap((list) => list.toLowerCase().match(/[^\s,;]+/g) ?? []);
 }
+
+const watchdogDevices = (parent: Element): Element[] => [
+  ...parent.elements('primitive').filter(({ id }) => id === WATCHDOG_ID),
+  ...['clone', 'group'].flatMap((tag) => parent.elements(tag)).flatMap(watchdogDevices),
+];
+
+const hostLists = (owner: Element): string[] =>
+  owner
+    .elements('instance_attributes')
+    .flatMap((set) => resolveReference(set, {})?.elements('nvpair') ?? [])
+    .flatMap((pair) => {
+      const target = resolveReference(pair, {});
+      return (pair.get('name') ?? target?.get('name')) === 'pcmk_host_list' ? (target?.get('value') ?? []) : [];
+    });
 
 /** @param nodes of `watchdogNodes` */
 export const selfFences = (nodes: readonly string[], node: string): boolean =>

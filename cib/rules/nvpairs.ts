@@ -103,7 +103,8 @@ function unpackBlock(block: Element, values: Map<string, string>, context: RuleC
     const child = children[i] as Node;
     if (child.kind !== 'element' || child.name !== 'nvpair') continue;
     const pair = resolveReference(child, context);
-    const name = pair?.get('name');
+    // Before schema 4.0, a reference may have its own name.
+    const name = child.get('name') ?? pair?.get('name');
     const value = pair?.get('value');
     if (name === undefined || value === undefined) continue;
     if (value.length === DEFAULT.length && value.toLowerCase() === DEFAULT) {

@@ -81,8 +81,8 @@ function unpackOne(
   const name = constraint.get('node');
   const score = use.score ?? constraint.get('score');
   if (name === undefined || score === undefined) {
-    const rule = constraint.child('rule');
-    if (rule) addLocationRule(resource, constraint, rule, use.submatches);
+    // There can be several before schema 4.0, and the fencer does not upgrade the CIB.
+    for (const rule of constraint.elements('rule')) addLocationRule(resource, constraint, rule, use.submatches);
     return;
   }
   const node = findNode(cluster, name);
