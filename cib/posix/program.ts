@@ -78,7 +78,7 @@ function repeated(code: readonly Instruction[], least: number, most: number): In
   return all;
 }
 
-/** The first match in a text, and what each group took of it. */
+/** The leftmost match and its submatches. As POSIX requires, the longest alternative wins, not the first. */
 export function run({ code, groups, refersBack }: Program, text: string): (string | undefined)[] | undefined {
   const tried = new Set<number>();
   let choices = 0;
@@ -88,11 +88,15 @@ export function run({ code, groups, refersBack }: Program, text: string): (strin
     slots[2 * group + 1] === -1 ? undefined : text.slice(slots[2 * group], slots[2 * group + 1]);
   const none = new Array<number>(2 * groups).fill(-1);
   const open: [next: number, at: number, slots: readonly number[]][] = [];
-  for (let start = 0; open.length > 0 || start <= text.length; ) {
+  let [best, end]: [readonly number[], number] = [none, -1];
+  for (let start = 0; open.length > 0 || (end < 0 && start <= text.length); ) {
     let [next, at, slots] = open.pop() ?? [0, start++, none];
     for (; at >= 0; next++) {
       const step = code[next];
-      if (!step) return Array.from({ length: groups }, (_, group) => taken(slots, group));
+      if (!step) {
+        if (at > end) [best, end] = [slots, at];
+        break;
+      }
       if (step.kind === 'jump') next += step.by - 1;
       else if (step.kind === 'save') slots = slots.with(step.slot, at);
       else if (step.kind === 'atom') at = afterAtom(step.sticky, text, at);
@@ -101,7 +105,7 @@ export function run({ code, groups, refersBack }: Program, text: string): (strin
       else break;
     }
   }
-  return undefined;
+  return end < 0 ? undefined : Array.from({ length: groups }, (_, group) => taken(best, group));
 }
 
 /** -1 if it is not there. */

@@ -39,14 +39,28 @@ t.test('no pattern takes long', async (t) => {
   t.equal(posixPattern('((a{1000}){1000}){1000}'), undefined);
 });
 
-t.test('what matches is what RegExp finds', async (t) => {
+t.test('the longest alternative wins, as in glibc', async (t) => {
+  t.same(posixPattern('ip-([0-9]|1[0-9])')?.exec('ip-12'), ['ip-12', '12']);
+  t.same(posixPattern('(web|webapp)(-ip)?')?.exec('webapp-ip'), ['webapp-ip', 'webapp', '-ip']);
+});
+
+function longestMatch(source: string, text: string): RegExpExecArray | null {
+  const start = text.search(source);
+  for (let rest = 0; rest <= text.length; rest++) {
+    const match = new RegExp(`(?:${source})(?=.{${rest}}$)`).exec(text);
+    if (match?.index === start) return match;
+  }
+  return null;
+}
+
+t.test('a match is the longest that RegExp can find at the leftmost position', async (t) => {
   const tokens = fc.constantFrom(
     ...'a b . [^a] ^ $ | a* .+ b? a{1,2} (a|ab) (b.)* (a+)? (.){2} ((a)b*) (|b)'.split(' '),
   );
   const letters = fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 8 });
   const same = fc.property(fc.array(tokens, { maxLength: 6 }), letters, (parts, characters) => {
     const [source, text] = [parts.join(''), characters.join('')];
-    return JSON.stringify(posixPattern(source)?.exec(text) ?? null) === JSON.stringify(new RegExp(source).exec(text));
+    return JSON.stringify(posixPattern(source)?.exec(text) ?? null) === JSON.stringify(longestMatch(source, text));
   });
   t.doesNotThrow(() => fc.assert(same, { numRuns: 3000 }));
 });
