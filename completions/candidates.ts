@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { SECTIONS } from '../cib/document/sections.js';
 import { SCHEMAS } from '../cib/schema/versions.js';
 import type { Element } from '../cib/xml/element.js';
 import type { ClientEnvironment } from '../lib/clients/cib/client.js';
@@ -8,9 +9,6 @@ import { shadowFile } from '../lib/clients/cib/shadow.js';
 import type { ValueKind } from '../lib/os/arguments/option.js';
 import { writeAll } from '../lib/os/stdio.js';
 import { TOOLS } from '../tools/registry.js';
-
-const SECTIONS =
-  'cib configuration crm_config nodes resources constraints rsc_defaults op_defaults acls tags alerts fencing-topology tickets status';
 
 const idOf = (...names: readonly string[]) => {
   const wanted = new Set(names);
@@ -45,7 +43,7 @@ export async function candidates(kind: ValueKind, env: ClientEnvironment): Promi
     case 'schema':
       return [...SCHEMAS];
     case 'section':
-      return SECTIONS.split(' ');
+      return [...SECTIONS];
     case 'command':
       return Object.keys(TOOLS);
     default:

@@ -40,6 +40,12 @@ function decoderOf(encoding: string): TextDecoder {
 
 /** The first line that cannot be decoded; the last one if it is cut off. */
 function brokenLine(bytes: Uint8Array, decoder: TextDecoder): number {
+  // In UTF-16 a newline is not one byte, so the bytes cannot be split at it.
+  if (decoder.encoding.startsWith('utf-16'))
+    return new TextDecoder(decoder.encoding)
+      .decode(bytes)
+      .replace(/\ufffd.*/s, '')
+      .split('\n').length;
   let line = 1;
   for (let start = 0; ; line++) {
     const end = bytes.indexOf(0x0a, start);

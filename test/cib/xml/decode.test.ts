@@ -42,3 +42,10 @@ for (const [what, input, message, line] of REFUSED) {
     t.throws(() => decodeText(input), { code: 'EILSEQ', message, place: { line } });
   });
 }
+
+t.test('invalid UTF-16 is reported with its line', async (t) => {
+  t.throws(() => decodeText(Buffer.from('\ufeff<a>\n\n\n\ud800x\n</a>', 'utf16le')), {
+    message: 'the text is not valid UTF-16LE',
+    place: { line: 4 },
+  });
+});
