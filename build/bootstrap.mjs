@@ -20,21 +20,21 @@ export function run(command, args, options = {}) {
 
 const marker = at('node_modules', '.metronome');
 
-/** What is installed depends on the lock file; a marker in node_modules holds its digest. */
-function wanted() {
+/** The marker holds this digest of the lock file that was last installed. */
+function lockDigest() {
   const hash = createHash('sha256');
   hash.update(readFileSync(at('package-lock.json')));
   return hash.digest('hex');
 }
 
-/** Install what is missing. Output goes to stderr, so that what comes after may be piped. */
+/** Install missing dependencies. Output goes to stderr, so that stdout can be piped. */
 export function bootstrap() {
-  if (existsSync(marker) && readFileSync(marker, 'utf8') === wanted()) return;
+  if (existsSync(marker) && readFileSync(marker, 'utf8') === lockDigest()) return;
   // A link leads to the modules of another work tree, which `npm ci` would empty.
   if (lstatSync(at('node_modules'), { throwIfNoEntry: false })?.isSymbolicLink()) return;
   console.error('Installing dependencies …');
   run('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], { stdio: ['ignore', 2, 2] });
-  writeFileSync(marker, wanted());
+  writeFileSync(marker, lockDigest());
 }
 
 /** Bun's executable, or undefined where there is none for this machine. */

@@ -19,7 +19,7 @@ import { writeLicences } from './package/licences.mjs';
 import { buildPage } from './page.mjs';
 import { buildJs } from './typescript.mjs';
 
-/** Commands that are no tools of `tools/registry.ts`. */
+/** Commands that are not in `tools/registry.ts`. */
 const OTHER_COMMANDS = [
   'corosync',
   'crm',
@@ -58,9 +58,8 @@ export function compileExecutable(bun, options) {
 }
 
 /**
- * Variables by which Bun runs code of whoever set them, before any of ours, or writes a file of their choice, and
- * under `sudo` as root.
- * There is no option against them: the executable looks for names that no variable can have.
+ * Variables that make Bun run code or write files before our code starts, as root under `sudo`. No option disables
+ * them, so their names in the executable are patched to invalid ones.
  */
 const BACK_DOORS = [
   'BUN_OPTIONS',
@@ -89,7 +88,7 @@ function closeBackDoors(file) {
     if (found === 0)
       throw new Error(`${name} not found in the executable: check how this Bun version reads runtime options`);
   }
-  // Another file, as the one that is there may be running
+  // Create a new file, because the existing one may be running.
   rmSync(file);
   writeFileSync(file, content, { mode: 0o755 });
 }
@@ -117,7 +116,7 @@ const SOURCES = [
   'web',
 ];
 
-/** When something was changed last. */
+/** The latest modification time in a file tree. */
 function lastChange(path) {
   const stat = statSync(path);
   if (!stat.isDirectory()) return stat.mtimeMs;
@@ -129,7 +128,7 @@ function isDone(name) {
   return existsSync(marker) && statSync(marker).mtimeMs >= Math.max(...SOURCES.map((source) => lastChange(at(source))));
 }
 
-/** Does what `build` does, unless it has been done since the sources were changed last. */
+/** Runs `build` unless its marker is newer than the sources. */
 export async function unlessDone(name, build) {
   if (isDone(name)) return;
   const marker = at('dist', name);

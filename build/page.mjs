@@ -1,7 +1,4 @@
-/**
- * The web page: `web/page` and its framework as one script and one stylesheet in `dist/page`, and the same as a
- * module that stands in the executable in the place of `web/assets.ts`.
- */
+/** Bundles `web/page` into `dist/page`, and generates the module that replaces `web/assets.ts` in the executable. */
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { at, findBun, run } from './bootstrap.mjs';
 

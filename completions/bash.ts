@@ -4,10 +4,10 @@ import { CANDIDATES_COMMAND, isFile, type Word, words } from './model.js';
 const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /**
- * Candidates come from the CIB and the disk, where others write: a name must never be looked at as
- * code, neither here (`compgen -W` would expand it) nor when the line that holds it is run.
+ * Candidates from the CIB and the disk are untrusted. They must never be evaluated, either here (`compgen -W` would
+ * expand them) or when the completed line runs.
  */
-const fromOutside = (kind: string): string => `_metronome_candidates ${kind}`;
+const dynamicCandidates = (kind: string): string => `_metronome_candidates ${kind}`;
 const FILES = 'compopt -o filenames; mapfile -t COMPREPLY < <(compgen -f -- "$cur")';
 const DIRECTORIES = 'compopt -o filenames; mapfile -t COMPREPLY < <(compgen -d -- "$cur")';
 const CANDIDATES = `_metronome_candidates() {
@@ -29,7 +29,7 @@ function valueCase(word: Word): string | undefined {
   if (word.kind === 'directory') return `    ${names}) ${DIRECTORIES}; return ;;`;
   if (isFile(word.kind)) return `    ${names}) ${FILES}; return ;;`;
   if (word.kind === undefined || word.kind === 'text') return `    ${names}) return ;;`;
-  return `    ${names}) ${fromOutside(word.kind)}; return ;;`;
+  return `    ${names}) ${dynamicCandidates(word.kind)}; return ;;`;
 }
 
 /** The bash completion of one command. */
@@ -56,7 +56,7 @@ complete -F ${name} ${command.name}
 }
 
 function positionalLine(kind: NonNullable<Word['kind']>): string {
-  return `  ${isFile(kind) ? FILES : fromOutside(kind)}\n`;
+  return `  ${isFile(kind) ? FILES : dynamicCandidates(kind)}\n`;
 }
 
 /** The bash completion of `crm`, which completes its lines itself, and quotes what it finds. */

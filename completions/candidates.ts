@@ -15,7 +15,7 @@ const idOf = (...names: readonly string[]) => {
   return (element: Element): string | undefined => (wanted.has(element.name) ? element.id : undefined);
 };
 
-/** For the kinds that live in the CIB: the candidate that an element is, if it is one. */
+/** For each kind of value in the CIB, extracts the candidate from an element. */
 const IN_CIB: Partial<Record<ValueKind, (element: Element) => string | undefined>> = {
   node: (element) => (element.name === 'node' ? element.get('uname') : undefined),
   resource: idOf('primitive', 'group', 'clone', 'master', 'bundle', 'template'),
@@ -25,7 +25,7 @@ const IN_CIB: Partial<Record<ValueKind, (element: Element) => string | undefined
   set: idOf('instance_attributes', 'meta_attributes', 'utilization', 'cluster_property_set'),
 };
 
-/** Names that a value of this kind can have here and now, for shell completion. */
+/** The shell completion candidates for a kind of value. */
 export async function candidates(kind: ValueKind, env: ClientEnvironment): Promise<string[]> {
   const pick = IN_CIB[kind];
   if (pick) {
@@ -51,10 +51,10 @@ export async function candidates(kind: ValueKind, env: ClientEnvironment): Promi
   }
 }
 
-/** `metronome complete KIND`: a candidate a line; none where there is no CIB to ask. */
+/** `metronome complete KIND` prints one candidate per line, and nothing if the CIB is unavailable. */
 export async function runComplete(args: readonly string[], env: ClientEnvironment): Promise<number> {
   try {
-    // What cannot be typed would only disturb the terminal.
+    // Control characters would corrupt the terminal.
     const found = (await candidates(args[0] as ValueKind, env)).filter((name) => !/\p{C}/u.test(name));
     writeAll(1, found.map((name) => `${name}\n`).join(''));
     return 0;

@@ -10,7 +10,7 @@ export interface Word {
   readonly takesValue: boolean;
   /** Fixed candidates for the value. */
   readonly values: readonly string[];
-  /** What the value names, where candidates come from the machine or the CIB. */
+  /** The kind of value, if its candidates come from the host or the CIB. */
   readonly kind: ValueKind | undefined;
 }
 
@@ -29,7 +29,7 @@ export function words(command: Command): Word[] {
 
 const firstSentence = (help: string): string => help.replace(/\s+/g, ' ').split(/\. |; | \(/)[0] as string;
 
-/** How a shell asks the tools for candidates that only the CIB knows. */
+/** The command that prints candidates from the CIB. */
 export const CANDIDATES_COMMAND = 'metronome complete';
 
 /** Kinds that the shell itself completes. */

@@ -1,7 +1,7 @@
 import { applyPatch } from '../cib/patch/apply.js';
 import { diff } from '../cib/patch/diff.js';
 import { writePatchset } from '../cib/patch/patchset.js';
-import { CibError, isIllegible } from '../cib/result/error.js';
+import { CibError, isUnreadableInput } from '../cib/result/error.js';
 import { Element, Text } from '../cib/xml/element.js';
 import { parseDocument } from '../cib/xml/parse.js';
 import { serializePretty } from '../cib/xml/serialize.js';
@@ -69,7 +69,7 @@ async function load(source: Source, what: string, context: Context): Promise<Ele
   try {
     return 'text' in source ? parseDocument(source.text) : await readXml(source.file, context);
   } catch (error) {
-    if (!(error instanceof CibError) || isIllegible(error)) throw error;
+    if (!(error instanceof CibError) || isUnreadableInput(error)) throw error;
     context.log('error', 'pcmk__log_xmllib_err', `XML Error: ${error.located}`);
     throw new CibError('bad_input', `Failed to parse ${what} XML`);
   }

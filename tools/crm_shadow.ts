@@ -4,7 +4,7 @@ import { emptyCib } from '../cib/document/empty.js';
 import { describePatchset } from '../cib/patch/describe.js';
 import { diff } from '../cib/patch/diff.js';
 import { type Patchset, writePatchset } from '../cib/patch/patchset.js';
-import { CibError, fromSystemError, isIllegible } from '../cib/result/error.js';
+import { CibError, fromSystemError, isUnreadableInput } from '../cib/result/error.js';
 import { Element, Text } from '../cib/xml/element.js';
 import { parseDocument } from '../cib/xml/parse.js';
 import { serializePretty } from '../cib/xml/serialize.js';
@@ -165,7 +165,7 @@ class Run {
     try {
       return await read();
     } catch (error) {
-      if (!(error instanceof CibError) || !(error.code === 'bad_xml' || isIllegible(error)))
+      if (!(error instanceof CibError) || !(error.code === 'bad_xml' || isUnreadableInput(error)))
         throw fromSystemError(error);
       const where = { ...error.place, file: this.file };
       throw new CibError('no_input', `Could not parse XML from input file '${this.file}'`, {}, [

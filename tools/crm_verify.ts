@@ -1,4 +1,4 @@
-import { CibError, fromSystemError, isIllegible } from '../cib/result/error.js';
+import { CibError, fromSystemError, isUnreadableInput } from '../cib/result/error.js';
 import type { Finding } from '../cib/schema/finding.js';
 import type { Element } from '../cib/xml/element.js';
 import { parseDocument } from '../cib/xml/parse.js';
@@ -51,7 +51,7 @@ async function parsed(text: () => string | Promise<string>, file?: string): Prom
     return parseDocument(await text());
   } catch (error) {
     const fault = fromSystemError(error);
-    if (isIllegible(fault)) throw fault;
+    if (isUnreadableInput(fault)) throw fault;
     const place = { ...fault.place, ...(file !== undefined && { file }) };
     throw new CibError('unpack_error', undefined, {}, [new CibError('bad_xml', fault.message, place).located]);
   }
@@ -126,7 +126,7 @@ export const crmVerify = command<Value, typeof OPTIONS>({
     try {
       input = await read(args, context);
     } catch (error) {
-      if (!(error instanceof CibError) || isIllegible(error)) throw error;
+      if (!(error instanceof CibError) || isUnreadableInput(error)) throw error;
       const isLive = !args.last('xml-file', 'xml-pipe', 'xml-text');
       const connection = isLive ? [`Could not connect to the CIB: ${error.rc.description}`] : [];
       const places = context.verbosity > 0 ? error.details : [];

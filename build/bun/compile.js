@@ -1,6 +1,6 @@
 /**
- * Compiles the executable: `bun compile.js JSON`, with the options below. Run by Bun, as only its API puts other modules in
- * the place of some.
+ * Compiles the executable: `bun compile.js JSON`, with the options below. It runs on Bun, because only Bun's API can
+ * substitute modules.
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -14,7 +14,7 @@ import { assetsModule } from '../page.mjs';
 const { outfile, identity, aot = false, cross, protocol, entry } = JSON.parse(process.argv[2] ?? '{}');
 if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile and identity');
 
-/** What stands in the executable for a source that is `node:` only, or reads files of the build. */
+/** Substitutes the modules that depend on Node.js or read build files. */
 const substitutes = {
   name: 'substitutes',
   setup(build) {
@@ -73,7 +73,7 @@ const { logs } = await Bun.build({
   },
   target: 'bun',
   // ESM, because libxml2-wasm awaits at its top level; split, so that what is imported later is loaded later.
-  // To each start the runtime adds a little for every module that there is: small ones are joined (bytes).
+  // Each module adds to the start-up time, so chunks below this many bytes are merged.
   format: 'esm',
   splitting: true,
   minChunkSize: 16384,
@@ -86,10 +86,10 @@ const { logs } = await Bun.build({
     ...cross,
     // Compile to machine code late: most commands end before the optimising compiler's work has paid.
     jitPolicy: 20,
-    // Bun would run what a bunfig.toml in the working directory names, and take its .env: anyone's, as root
+    // Otherwise root would run any user's bunfig.toml and .env in the working directory.
     autoloadBunfig: false,
     autoloadDotenv: false,
-    // Only with an argument does it start in a directory that was deleted
+    // Bun starts in a deleted directory only if this list is not empty.
     execArgv: ['--no-install'],
   },
 });

@@ -1,10 +1,7 @@
-/**
- * What `lib/clients/daemon-stream.ts` is, by Bun's own sockets: loading and making those of `node:net` takes
- * four of the eight milliseconds that a tool may take. See there for what each function does.
- */
+/** `lib/clients/daemon-stream.ts` on Bun's sockets, because `node:net` would use half of a tool's 8 ms budget. */
 export async function connectTo(path) {
   let [data, closed] = [(_chunk) => {}, () => {}];
-  /** What the system has not taken yet. */
+  /** Unsent chunks. */
   const waiting = [];
   let ending = false;
   const send = (socket) => {
@@ -12,7 +9,7 @@ export async function connectTo(path) {
       const [first] = waiting;
       const written = socket.write(first);
       if (written < first.length) {
-        // Negative if the connection is no more: `close` follows.
+        // Negative if the connection is closed: `close` follows.
         if (written > 0) waiting[0] = first.subarray(written);
         return;
       }

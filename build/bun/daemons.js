@@ -1,15 +1,14 @@
 /**
- * In the executable only, before anything else: a daemon wakes for a moment, again and again, all its life. Bun's
- * allocator takes each rest of a tenth of a second for the time to tidy up, and whoever wakes it meanwhile has to
- * wait: that was a quarter of what a change of the cluster took of the processors. Once in two seconds is enough.
+ * Tunes the runtime for daemons, before anything else loads. Bun's allocator purges after each 100 ms of idle time,
+ * which delays the next wake-up and took a quarter of the CPU time of a cluster change. Every 2 s is enough.
  */
 import { basename } from 'node:path';
-import { linkOf, restartWith, takeBack } from './restart.js';
+import { linkOf, restartWith, consumeSettings } from './restart.js';
 import { trimMemoryWhenIdle } from './trim-memory.js';
 
 const DAEMONS = /^(?:corosync|pacemakerd|pacemaker-(?:attrd|based|controld|execd|fenced|remoted|schedulerd)|pcsd)$/;
-/** They only tell something, and end. */
-const TOLD = new Set(['metadata', 'version']);
+/** These print information and exit. */
+const INFO_COMMANDS = new Set(['metadata', 'version']);
 const SETTINGS = {
   // In milliseconds
   MIMALLOC_PURGE_HOLES_MIN_INTERVAL: '2000',
@@ -24,19 +23,19 @@ const SETTINGS = {
   UV_THREADPOOL_SIZE: '4',
 };
 
-function begin() {
+function tuneRuntime() {
   const { argv, argv0 } = process;
   const words = argv.slice(2);
-  if (!DAEMONS.test(basename(argv0)) || TOLD.has(words[0] ?? '')) return;
+  if (!DAEMONS.test(basename(argv0)) || INFO_COMMANDS.has(words[0] ?? '')) return;
   // The embedded engine must not pause.
   if (basename(argv0) !== 'corosync') trimMemoryWhenIdle();
-  if (takeBack(SETTINGS)) return;
+  if (consumeSettings(SETTINGS)) return;
   const file = linkOf(argv0);
   if (file !== undefined) restartWith(SETTINGS, file, ...words);
 }
 
 try {
-  begin();
+  tuneRuntime();
 } catch {
-  // Then it goes on as it is
+  // Continue with the default settings.
 }

@@ -1,18 +1,17 @@
 /**
- * In the executable only, before anything else: a command that goes once through a large CIB ends before the
- * optimising compiler's work has paid (half of the CPU time of `crm_simulate` at 1,000 resources), and collects
- * garbage that its end would have. Small inputs, and what reads standard input or the daemon, go straight on.
+ * Tunes the runtime for one pass over a large CIB file. Such a command exits before it benefits from garbage collection
+ * or from the optimising compiler (half the CPU time of `crm_simulate` at 1,000 resources).
  */
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { restartWith, takeBack } from './restart.js';
+import { restartWith, consumeSettings } from './restart.js';
 
 const COMMANDS = new Set(['crm_simulate', 'crm_mon', 'crm_verify', 'crm_resource']);
-/** Bytes from which it pays: starting anew takes 4 ms. */
-const LARGE = 256 * 1024;
+/** The break-even size: a restart takes 4 ms. */
+const LARGE_INPUT_BYTES = 256 * 1024;
 const SETTINGS = {
   BUN_JSC_useDFGJIT: '0',
-  // The plain compiler's work pays sooner than for what ends at once
+  // Start the baseline compiler earlier than for short commands.
   BUN_JSC_jitPolicyScale: '0.3',
   BUN_JSC_largeHeapSize: String(192 * 1024 * 1024),
 };
@@ -26,14 +25,14 @@ function sizeOf(file) {
   }
 }
 
-function begin() {
+function tuneRuntime() {
   const { env, argv } = process;
   const words = argv.slice(2);
   const name = basename(env.METRONOME_ARGV0 ?? process.argv0);
   const command = COMMANDS.has(name) ? name : (words[0] ?? '');
-  if (!COMMANDS.has(command) || takeBack(SETTINGS)) return;
+  if (!COMMANDS.has(command) || consumeSettings(SETTINGS)) return;
   const files = [env.CIB_file, ...words.map((word) => word.replace(/^(?:--xml-file=|-x(?=.))/, ''))];
-  if (files.some((file) => sizeOf(file) >= LARGE)) restartWith(SETTINGS, process.execPath, ...words);
+  if (files.some((file) => sizeOf(file) >= LARGE_INPUT_BYTES)) restartWith(SETTINGS, process.execPath, ...words);
 }
 
-begin();
+tuneRuntime();

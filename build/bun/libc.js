@@ -1,4 +1,4 @@
-/** What `lib/os/ffi/libc.ts` is, by Bun's own means: koffi takes each daemon two megabytes of memory. */
+/** `lib/os/ffi/libc.ts` on Bun's FFI, because koffi costs each daemon 2 MB. */
 import { dlopen } from 'bun:ffi';
 
 export async function loadLibc() {

@@ -1,4 +1,4 @@
-/** What the executable begins with. */
+/** The entry point of the executable. */
 import './daemons.js';
 import './large-input.js';
 import './reservations.js';

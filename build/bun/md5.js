@@ -1,2 +1,2 @@
-/** What `cib/digest/md5.ts` is, by Bun's own means. */
+/** `cib/digest/md5.ts` on Bun's hasher. */
 export const md5 = () => new Bun.CryptoHasher('md5');

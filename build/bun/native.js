@@ -5,7 +5,7 @@
  */
 import { dirname } from 'node:path';
 
-/** See there. */
+/** See `lib/os/ffi/native.ts`. */
 const STACK_BYTES = 8 * 1024 * 1024;
 
 let native;

@@ -1,7 +1,4 @@
-/**
- * Bun takes settings of its engine from the environment alone, when a process begins: where others than the usual
- * ones pay, the process starts anew, as itself, with them set.
- */
+/** Bun reads engine settings only from the environment at start-up, so a process re-executes itself to change them. */
 import { statSync } from 'node:fs';
 import { HEAP_CAP, isOvercommitStrict, SMALL_RESERVATIONS } from '../../lib/os/overcommit.js';
 
@@ -36,7 +33,7 @@ function liftStartLimit() {
   const saved = process.env[SAVED_LIMIT];
   if (saved === undefined || !/^\d+$/.test(saved)) return false;
   changeDataLimit(() => BigInt(saved));
-  takeBack({ ...SMALL_RESERVATIONS, [SAVED_LIMIT]: saved });
+  consumeSettings({ ...SMALL_RESERVATIONS, [SAVED_LIMIT]: saved });
   return true;
 }
 
@@ -50,7 +47,7 @@ export function restartWith(settings, file, ...words) {
   let limit;
   try {
     if (isStrict) {
-      takeBack(HEAP_CAP);
+      consumeSettings(HEAP_CAP);
       limit = changeDataLimit((soft) => (soft < START_DATA_LIMIT_BYTES ? soft : START_DATA_LIMIT_BYTES));
     }
     const bounds = isStrict && { ...SMALL_RESERVATIONS, [SAVED_LIMIT]: String(limit) };
@@ -73,7 +70,7 @@ export function boundReservations() {
   restartWith({}, file ?? process.execPath, ...process.argv.slice(2));
 }
 
-/** By the link that it was called by, as a process goes by the name of what it executes: if that is this program. */
+/** The link to this executable that `argv0` names, if any. Executing the link preserves the process name. */
 export function linkOf(argv0) {
   const folders = argv0.includes('/') ? [''] : (process.env.PATH ?? '').split(':').map((folder) => `${folder || '.'}/`);
   const self = statSync('/proc/self/exe');
@@ -85,8 +82,8 @@ export function linkOf(argv0) {
     });
 }
 
-/** Was this process started with such settings? What it starts itself is to be as ever. */
-export function takeBack(settings) {
+/** Removes our settings from the environment, so that children do not inherit them. @returns whether any was set */
+export function consumeSettings(settings) {
   const { env } = process;
   const isSet = Object.keys(settings).some((setting) => setting in env);
   for (const [setting, value] of Object.entries(settings)) if (env[setting] === value) delete env[setting];

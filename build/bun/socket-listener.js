@@ -1,10 +1,10 @@
 /**
- * What `lib/os/net/socket-listener.ts` is, by Bun's own sockets: a tool is a new client of a daemon each time, and
- * the streams of `node:net` take a daemon longer than its answer. See there for what each function does.
+ * `lib/os/net/socket-listener.ts` on Bun's sockets. Each tool run opens a connection, and creating a `node:net` stream
+ * takes longer than answering its request.
  */
 import { connectTo } from './daemon-stream.js';
 
-/** Of a connection: what it is to others, its listeners, and what the system has not taken yet. */
+/** A client connection, with its listeners and unsent data. */
 class Connection {
   waiting = [];
   backlog = 0;
@@ -45,7 +45,7 @@ class Connection {
     while (this.waiting.length > 0) {
       const [first] = this.waiting;
       const written = this.socket.write(first);
-      // Negative if the connection is no more: `close` follows.
+      // Negative if the connection is closed: `close` follows.
       if (written > 0) this.backlog -= written;
       if (written < first.length) {
         if (written > 0) this.waiting[0] = first.subarray(written);
@@ -64,7 +64,7 @@ class Connection {
 const handlers = {
   data: ({ data: connection }, chunk) => connection.receive(chunk),
   drain: ({ data: connection }) => connection.write(),
-  // Who has said all gets no answers any more, as with streams.
+  // As with Node's streams, a half-closed connection gets no further replies.
   end: (socket) => socket.end(),
   close: ({ data: connection }) => connection.closed(),
   error: (socket) => socket.terminate(),

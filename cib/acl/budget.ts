@@ -2,7 +2,7 @@ import { Budget, costOf } from '../document/budget.js';
 import type { Request } from '../operations/request.js';
 import { CibError } from '../result/error.js';
 import type { Element } from '../xml/element.js';
-import { isPlain, LONGEST_XPATH } from '../xpath/select.js';
+import { isPlain, MAX_XPATH_LENGTH } from '../xpath/select.js';
 
 /** A request's budget is a fixed number of steps plus the cost of several copies of the CIB. */
 const BASE_STEPS = 20_000_000;
@@ -23,7 +23,7 @@ export function budgetFor(root: Element, request: Request): Budget {
   const budget = new Budget(steps, 'the request');
   for (const { operation, xpath, input } of [request, ...(request.requests ?? [])]) {
     const length = xpath?.length ?? 0;
-    if (length > LONGEST_XPATH) throw new CibError('E2BIG', 'the XPath expression is too long');
+    if (length > MAX_XPATH_LENGTH) throw new CibError('E2BIG', 'the XPath expression is too long');
     const isCostly = operation === 'upgrade' || (xpath !== undefined && !isPlain(xpath));
     budget.spend(isCostly ? steps / (MAX_COSTLY_PARTS + 1) : (copy * length) / PLAIN_PER_COPY);
     if (input) budget.spend(costOf(input));

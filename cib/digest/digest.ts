@@ -2,7 +2,7 @@ import type { Element } from '../xml/element.js';
 import { serializeTo } from '../xml/serialize.js';
 import { md5 } from './md5.js';
 
-/** Attributes that say who wrote a CIB and when: peers that agree on the content may differ in them. */
+/** Attributes that record the writer and time of a change. They may differ between peers with equal content. */
 const BOOKKEEPING = new Set(['crm-debug-origin', 'cib-last-written', 'update-origin', 'update-client', 'update-user']);
 
 export const isBookkeeping = (attribute: string): boolean => BOOKKEEPING.has(attribute);

@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 
-/** The MD5 sum of text that comes in parts. */
+/** An incremental MD5 hash. */
 export interface Md5 {
   update(text: string): Md5;
   digest(encoding: 'hex'): string;
 }
 
 /**
- * The executable is built with `build/bun/md5.js` in the place of this file: to load `node:crypto` takes a command
- * longer than most of its work, and each daemon a megabyte.
+ * The executable substitutes `build/bun/md5.js`: loading `node:crypto` takes longer than most commands' work, and costs
+ * each daemon a megabyte.
  */
 export const md5 = (): Md5 => createHash('md5');

@@ -1,44 +1,43 @@
 import type { Element } from '../xml/element.js';
 import type { TreeIndex } from './ids.js';
 
-/** Elements remembered at a time. */
-const MOST = 4096;
+const MAX_CACHED_PATHS = 4096;
 
 /**
- * Paths of elements, remembered for those that change again and again. A path is made of names and
- * ids: while no element comes or goes and no id changes it holds, and so does that it leads there.
+ * Caches the paths of frequently changed elements. They stay valid until an element is added or removed, or an id
+ * changes.
  */
 export class Addresses implements TreeIndex {
   readonly attribute = 'id';
   private readonly known = new Map<Element, string | undefined>();
 
-  /** What `find` says, or said. */
+  /** The cached result of `find`. */
   of(element: Element, find: (element: Element) => string | undefined): string | undefined {
     const known = this.known.get(element);
     if (known !== undefined || this.known.has(element)) return known;
     const path = find(element);
-    if (this.known.size >= MOST) this.known.clear();
+    if (this.known.size >= MAX_CACHED_PATHS) this.known.clear();
     this.known.set(element, path);
     return path;
   }
 
   add(): void {
-    this.forget();
+    this.invalidate();
   }
 
   remove(): void {
-    this.forget();
+    this.invalidate();
   }
 
   addOne(): void {
-    this.forget();
+    this.invalidate();
   }
 
   removeOne(): void {
-    this.forget();
+    this.invalidate();
   }
 
-  private forget(): void {
+  private invalidate(): void {
     if (this.known.size > 0) this.known.clear();
   }
 }

@@ -1,10 +1,10 @@
-/** What a controller is holding back. It keeps that in attributes of its own `node_state`, for the status displays. */
+/** Reasons for which a controller blocks actions. It stores them in its own `node_state`, for the status displays. */
 import type { Element } from '../xml/element.js';
 
 export const WAIT_ATTRIBUTE = 'awaiting';
 export const REFUSALS_ATTRIBUTE = 'interlock-refusals';
 
-/** Controllers that owe an answer, without which the DC schedules nothing. */
+/** Controllers that have not responded. The DC schedules nothing until they do. */
 export interface PeerWait {
   readonly phase: 'election' | 'join';
   readonly nodes: readonly string[];

@@ -1,7 +1,7 @@
 /** How the status section names the boots of cluster nodes. */
 import type { Element } from '../xml/element.js';
 
-/** An attribute: of a `node_state` the boot that is up, and of a `fenced_boot` the one that was fenced. */
+/** The attribute for the current boot in a `node_state`, and for the fenced boot in a `fenced_boot`. */
 export const BOOT = 'boot-id';
 
 /**

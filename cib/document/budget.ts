@@ -1,11 +1,11 @@
 import { CibError } from '../result/error.js';
 import type { Node } from '../xml/element.js';
 
-/** Work that may still be done, in steps. They are counted and not timed, so that all nodes come to the same result. */
+/** A work limit. It counts steps instead of time, so that all nodes reach the same result. */
 export class Budget {
   constructor(
     private left: number,
-    /** What takes the steps, for the message. */
+    /** Names the operation in the error message. */
     private readonly subject: string,
   ) {}
 
@@ -16,10 +16,10 @@ export class Budget {
   }
 }
 
-/** Steps of a request that it takes to copy a character, to look at a node, and to make one. */
+/** The cost of copying a character, visiting a node and creating a node. */
 export const COST = { character: 1, look: 4, node: 100 } as const;
 
-/** Steps that it takes to copy a tree. */
+/** The cost of copying a tree. */
 export function costOf(node: Node): number {
   if (node.kind !== 'element') return COST.node + node.text.length * COST.character;
   let cost = COST.node + node.name.length * COST.character;

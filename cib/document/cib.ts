@@ -9,17 +9,17 @@ import { sectionOf } from './sections.js';
 
 /** A CIB held in memory. Only an Editor changes it, and one at a time. */
 export class Cib {
-  /** What the request that is being performed may still cost, if that is bounded. */
+  /** The remaining budget of the current request, if it has one. */
   budget: Budget | undefined;
   private ids: IdIndex | undefined;
   private addresses: Addresses | undefined;
-  /** The version as it was last read, and the texts it was read from. */
+  /** The cached version, with the attribute values that it was parsed from. */
   private known: { readonly texts: readonly (string | undefined)[]; readonly version: Version } | undefined;
   private readonly observers: TreeIndex[] = [];
 
   constructor(readonly root: Element) {}
 
-  /** What is missing or no number counts as 0. The same object as long as it does not change. */
+  /** A missing or invalid counter is 0. Returns the same object until the version changes. */
   get version(): Version {
     const { root, known } = this;
     const a = root.get(VERSION_ATTRIBUTES[0]);
@@ -32,7 +32,7 @@ export class Cib {
     return version;
   }
 
-  /** Name of the schema the CIB is to conform to. */
+  /** The name of the configured schema. */
   get schema(): string | undefined {
     return this.root.get('validate-with');
   }
@@ -45,12 +45,12 @@ export class Cib {
   /** Elements with an id, in document order. The first call indexes the document. */
   byId(id: string): readonly Element[] {
     const found = this.withId(id);
-    // Nearly always there is one, of just this id.
+    // Fast path: a single exact match.
     if (found.length === 1 && found[0]?.id === id) return found;
     return this.sorted(found.filter((element) => element.id === id));
   }
 
-  /** The first of them that fits. */
+  /** The first element with this id that satisfies the predicate. */
   firstById(id: string, fits: (element: Element) => boolean): Element | undefined {
     const found = this.withId(id).filter((element) => element.id === id);
     this.countSorting(found);
@@ -78,7 +78,7 @@ export class Cib {
     return !parent || !this.hasChild(parent, name, id, element);
   }
 
-  /** Has an element a child of that name and, if one is given, that id, other than the one excepted? */
+  /** Whether the parent has a child other than `except` with this name and, if given, this id. */
   hasChild(parent: Element, name: string, id: string | undefined, except?: Element): boolean {
     if (id === undefined) this.look(parent.children.length);
     const candidates = id === undefined ? parent.elements(name) : this.withId(id);
@@ -89,7 +89,7 @@ export class Cib {
     return false;
   }
 
-  /** Path that leads to an element and, however it is walked, to no other; undefined if there is none. */
+  /** An unambiguous path to the element; undefined if there is none. */
   addressOf(element: Element): string | undefined {
     if (!this.addresses) {
       this.addresses = new Addresses();
@@ -98,7 +98,7 @@ export class Cib {
     return this.addresses.of(element, (it) => this.findAddress(it));
   }
 
-  /** Keep something derived from the tree up to date from now on. */
+  /** Register an index for updates. */
   observe(index: TreeIndex): void {
     this.observers.push(index);
   }
@@ -108,12 +108,12 @@ export class Cib {
     if (at >= 0) this.observers.splice(at, 1);
   }
 
-  /** What an Editor has to keep up to date. */
+  /** The indexes that an Editor must update. */
   get indexes(): readonly TreeIndex[] {
     return this.observers;
   }
 
-  /** Count looks at so many nodes. @throws CibError `E2BIG` if the budget is used up */
+  /** Charge the budget for visiting this many nodes. @throws CibError `E2BIG` if it is exhausted */
   look(nodes: number): void {
     this.budget?.spend(nodes * COST.look);
   }
@@ -134,7 +134,8 @@ export class Cib {
   }
 
   private findAddress(element: Element): string | undefined {
-    for (let at = element; at.parent; at = at.parent) if (hasAwkwardId(at) || !this.isDistinct(at)) return undefined;
+    for (let at = element; at.parent; at = at.parent)
+      if (hasPathSyntaxInId(at) || !this.isDistinct(at)) return undefined;
     return pathOf(element);
   }
 
@@ -148,21 +149,21 @@ export class Cib {
   }
 }
 
-/** Would the id, in a path, end where it does not? */
-export const hasAwkwardId = ({ id }: Element): boolean => id !== undefined && /['/]/.test(id);
+/** Whether the id contains a character that delimits path steps. */
+export const hasPathSyntaxInId = ({ id }: Element): boolean => id !== undefined && /['/]/.test(id);
 
 /** Elements of a tree, sorted into document order. */
 export function inOrder(elements: readonly Element[], root: Element): readonly Element[] {
   if (elements.length < 2) return elements;
-  if (elements.length < MANY) return [...elements].sort(inDocumentOrder);
-  // To compare two, their places among their siblings are looked for: of many, going through the tree is less.
+  if (elements.length < TREE_WALK_THRESHOLD) return [...elements].sort(inDocumentOrder);
+  // Each comparison scans the siblings, so one tree walk is cheaper for many elements.
   const wanted = new Set(elements);
   return [...root.walk()].filter((element) => wanted.has(element));
 }
 
-const MANY = 50;
+const TREE_WALK_THRESHOLD = 50;
 
-/** Negative if `a` comes before `b`; an ancestor comes before what is in it. */
+/** Negative if `a` precedes `b`. An ancestor precedes its descendants. */
 export function inDocumentOrder(a: Element, b: Element): number {
   if (a === b) return 0;
   const [above, below] = [chainTo(a), chainTo(b)];

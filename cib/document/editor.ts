@@ -9,43 +9,43 @@ import { fold } from './fold.js';
 import type { TreeIndex } from './ids.js';
 import { reconcile } from './reconcile.js';
 
-/** What an editor did to the elements that were there before and still are. */
+/** The changes to elements that exist both before and after the edit. */
 export interface ChangeSet {
-  /** Elements with other attributes than before, and what those were (name, value, name, value …). */
+  /** Elements with changed attributes, and their previous attributes as a flat list. */
   readonly modified: ReadonlyMap<Element, readonly string[]>;
-  /** New nodes, each with all that is in it. */
+  /** The roots of new subtrees. */
   readonly created: readonly Node[];
-  /** Nodes taken out, with the element they were in. */
+  /** Removed nodes, with their former parents. */
   readonly removed: readonly { readonly node: Node; readonly parent: Element }[];
-  /** Elements whose children may have changed places among each other. */
+  /** Elements whose children may have been reordered. */
   readonly reordered: ReadonlySet<Element>;
 }
 
 /**
- * The one way to change a CIB. Every edit is logged, so that its cost, and that of taking it back,
- * of describing it as a patchset and of keeping indexes, is the cost of what changed.
+ * The only way to change a CIB. Edits are logged, so the cost of a rollback, a patchset or an index update is
+ * proportional to the change.
  */
 export class Editor extends UndoLog {
   private readonly undo: (() => void)[] = [];
   private configuration = false;
   private touched = false;
   private readonly created = new Set<Node>();
-  /** What was taken out, and where it was. */
+  /** The former parent of each removed node. */
   private readonly removed = new Map<Node, Element>();
   private readonly reordered = new Set<Element>();
-  /** Something beside the configuration and the status has been edited. */
+  /** Whether there are edits outside the configuration and the status. */
   private other = false;
   private readonly same = new Set<Element>();
 
-  /** @param attentive note also what was said to be as it is */
+  /** @param tracksUnchanged also record writes that change nothing */
   constructor(
     readonly cib: Cib,
-    private readonly attentive = false,
+    private readonly tracksUnchanged = false,
   ) {
     super(cib.root);
   }
 
-  /** Has anything been edited (even if it came to nothing in the end)? */
+  /** Whether there are edits, even if they cancel each other out. */
   get dirty(): boolean {
     return this.touched || this.undo.length > 0;
   }
@@ -55,21 +55,21 @@ export class Editor extends UndoLog {
     return this.configuration;
   }
 
-  /** Has nothing been edited but the status, and what every change writes to the root? */
+  /** Whether only the status and the root's bookkeeping attributes were edited. */
   get changesStatusOnly(): boolean {
     if (this.configuration || this.other) return false;
     const { root } = this.cib;
     const before = this.attributes.get(root);
-    return before === undefined || hasSameLasting(before, root.flat);
+    return before === undefined || hasSameSignificantAttributes(before, root.flat);
   }
 
-  /** Elements that were given attributes, or comments, which they had. */
+  /** Elements whose attributes or comments were written with their existing values. */
   get confirmed(): ReadonlySet<Element> {
     return this.same;
   }
 
   confirm(element: Element): void {
-    if (this.attentive) this.same.add(element);
+    if (this.tracksUnchanged) this.same.add(element);
   }
 
   setAttribute(element: Element, name: string, value: string): void {
@@ -103,19 +103,19 @@ export class Editor extends UndoLog {
       return;
     }
     const before = element.flat.slice();
-    const concerned = ({ attribute }: TreeIndex) =>
+    const isAffected = ({ attribute }: TreeIndex) =>
       attribute === undefined || valueIn(before, attribute) !== valueIn(flat, attribute);
     const assign = (items: readonly string[]) => {
-      for (const index of this.cib.indexes) if (concerned(index)) index.removeOne(element);
+      for (const index of this.cib.indexes) if (isAffected(index)) index.removeOne(element);
       super.setAttributes(element, items);
-      for (const index of this.cib.indexes) if (concerned(index)) index.addOne(element);
+      for (const index of this.cib.indexes) if (isAffected(index)) index.addOne(element);
     };
     this.note(element);
     assign(flat);
     this.undo.push(() => assign(before));
   }
 
-  /** Change the value at one place of the flat list: what most changes come down to. */
+  /** Fast path for the most common edit: one attribute value. */
   private setValue(element: Element, place: number, value: string): void {
     this.note(element);
     this.keepAttributes(element);
@@ -126,10 +126,10 @@ export class Editor extends UndoLog {
 
   private putValue(element: Element, place: number, value: string): void {
     const name = element.flat[place - 1];
-    const concerned = ({ attribute }: TreeIndex) => attribute === undefined || attribute === name;
-    for (const index of this.cib.indexes) if (concerned(index)) index.removeOne(element);
+    const isAffected = ({ attribute }: TreeIndex) => attribute === undefined || attribute === name;
+    for (const index of this.cib.indexes) if (isAffected(index)) index.removeOne(element);
     element.flat[place] = value;
-    for (const index of this.cib.indexes) if (concerned(index)) index.addOne(element);
+    for (const index of this.cib.indexes) if (isAffected(index)) index.addOne(element);
   }
 
   setText(comment: Comment, text: string): void {
@@ -142,13 +142,13 @@ export class Editor extends UndoLog {
     this.insertAt(parent, index, copy);
   }
 
-  /** Put in a node, which is not copied; at the end if no position is given. */
+  /** Insert a node without copying it, by default at the end. */
   insert<T extends Node>(parent: Element, node: T, position = parent.children.length): T {
     this.insertAt(parent, position, node);
     return node;
   }
 
-  /** Take out a node. @returns false if it is the root, which stays */
+  /** @returns false for the root, which cannot be removed */
   remove(node: Node): boolean {
     const { parent } = node;
     if (!parent) return false;
@@ -156,7 +156,7 @@ export class Editor extends UndoLog {
     return true;
   }
 
-  /** Put a node elsewhere among its siblings. */
+  /** Move a node among its siblings. */
   move(node: Node, position: number): void {
     const { parent } = node;
     if (!parent) return;
@@ -167,11 +167,10 @@ export class Editor extends UndoLog {
   }
 
   /**
-   * Make an element, the root included, like another one of its name, editing only what differs:
-   * children are the same if name and id are.
+   * Make an element equal to a model of the same name by editing only the differences. Children match by name and id.
    */
   become(element: Element, model: Element): void {
-    // Pacemaker counts a replacement as a change even if it is by the same.
+    // Pacemaker counts a replacement as a change even if the content is identical.
     this.touched = true;
     if (element.parent) this.note(element.parent);
     reconcile(this, element, model);
@@ -179,7 +178,7 @@ export class Editor extends UndoLog {
 
   override removeAt(parent: Element, index: number): Node {
     const node = parent.children[index] as Node;
-    // Indexes go through all that is in it, and its siblings move up, which takes little for each.
+    // Indexes walk the whole subtree. Shifting the siblings is much cheaper.
     this.cib.budget?.spend(costOf(node) + parent.children.length / 16);
     this.note(parent, node);
     if (!this.created.delete(node) && !this.isNew(parent)) this.removed.set(node, parent);
@@ -202,7 +201,7 @@ export class Editor extends UndoLog {
     this.cib.look(nodes);
   }
 
-  /** Take back everything. */
+  /** Revert all edits. */
   override rollback(): void {
     for (let undo = this.undo.pop(); undo; undo = this.undo.pop()) undo();
     this.configuration = false;
@@ -225,7 +224,7 @@ export class Editor extends UndoLog {
     return { modified, created, removed, reordered };
   }
 
-  /** What was done, as a patchset that turns the CIB before into the CIB now, to the letter. */
+  /** The edits as a patchset that reproduces the current CIB exactly. */
   patchset(): Patchset {
     const { root } = this.cib;
     const source = versionIn(this.attributes.get(root) ?? root.flat, [1, 1, 1]);
@@ -245,7 +244,7 @@ export class Editor extends UndoLog {
     return at === this.cib.root;
   }
 
-  /** Is an element that is in the tree, or what it is in, a creation of this editor? */
+  /** Whether this editor created the element or one of its ancestors. */
   private isNew(element: Element): boolean {
     for (let at: Element | null = element; at; at = at.parent) if (this.created.has(at)) return true;
     return false;
@@ -264,7 +263,7 @@ export class Editor extends UndoLog {
     super.removeAt(parent, index);
   }
 
-  /** A comment comes or goes: to an index of more than one attribute, its element is no longer what it was. */
+  /** After a comment is added or removed, update the indexes that cover whole elements. */
   private refresh(element: Element): void {
     for (const index of this.cib.indexes) {
       if (index.attribute !== undefined) continue;
@@ -273,7 +272,7 @@ export class Editor extends UndoLog {
     }
   }
 
-  /** Note whether an edit of an element, or of the child of it, is one of the configuration. */
+  /** Record which section an edit affects. */
   private note(element: Element, child?: Node): void {
     if (this.configuration) return;
     let section: Node = child ?? element;
@@ -284,10 +283,7 @@ export class Editor extends UndoLog {
   }
 }
 
-/**
- * Where two lists of attributes differ, if it is in one value; -1 if there is more to it, undefined if
- * they are the same.
- */
+/** The index of the only differing value; -1 for any other difference, and undefined for equal lists. */
 function differenceOf(a: readonly string[], b: readonly string[]): number | undefined {
   if (a.length !== b.length) return -1;
   let found: number | undefined;
@@ -300,12 +296,14 @@ function differenceOf(a: readonly string[], b: readonly string[]): number | unde
 }
 
 /** Whether two lists of the root's attributes are the same but for those that every change writes. */
-function hasSameLasting(a: readonly string[], b: readonly string[]): boolean {
+function hasSameSignificantAttributes(a: readonly string[], b: readonly string[]): boolean {
   const difference = differenceOf(a, b) ?? -1;
-  return difference >= 0 ? isWrittenAlways(a[difference - 1] as string) : lasting(a) === lasting(b);
+  return difference >= 0
+    ? isWrittenAlways(a[difference - 1] as string)
+    : significantAttributes(a) === significantAttributes(b);
 }
 
-const lasting = (flat: readonly string[]): string =>
+const significantAttributes = (flat: readonly string[]): string =>
   flat.filter((_, i) => !isWrittenAlways(flat[i - (i % 2)] as string)).join('\0');
 
 const isWrittenAlways = (attribute: string): boolean => attribute === 'num_updates' || isBookkeeping(attribute);

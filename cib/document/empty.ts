@@ -1,7 +1,7 @@
 import { LATEST_SCHEMA } from '../schema/versions.js';
 import { Element } from '../xml/element.js';
 
-/** What this version of the cluster can do, in Pacemaker's numbering. */
+/** Our Pacemaker feature set. */
 export const FEATURE_SET = '3.20.5';
 
 /** A CIB with nothing configured, at version 0.EPOCH.0. */

@@ -2,25 +2,24 @@ import { diffAttributes } from '../patch/attributes.js';
 import type { PatchChange } from '../patch/patchset.js';
 import type { Element } from '../xml/element.js';
 import { formatStep, pathOf } from '../xml/path.js';
-import { type Cib, hasAwkwardId } from './cib.js';
+import { type Cib, hasPathSyntaxInId } from './cib.js';
 import type { ChangeSet } from './editor.js';
 
-/** Beyond that many changes a comparison of the trees is no more work. */
-const MANY = 500;
+/** For more changes, a tree diff is as fast. */
+const MAX_CHANGES = 500;
 
 /**
- * The changes of a patchset for the plain cases, at the cost of what changed: elements that a path
- * leads to without doubt get other attributes or new children, or go. Undefined for anything else,
- * which is left to a comparison of the trees.
+ * Builds patchset changes directly from the edit log, for attribute changes, insertions and deletions at unambiguous
+ * paths. Otherwise returns undefined, and the caller must diff the trees.
  */
 export function fold(cib: Cib, changes: ChangeSet): PatchChange[] | undefined {
   const { modified, created, removed, reordered } = changes;
-  if (reordered.size > 0 || modified.size + created.length + removed.length > MANY) return undefined;
+  if (reordered.size > 0 || modified.size + created.length + removed.length > MAX_CHANGES) return undefined;
   const isPlain = (element: Element): boolean => {
     for (let at = element; at.parent; at = at.parent) if (!isDistinct(cib, at, at.parent, removed)) return false;
     return true;
   };
-  /** Where what is gone cannot be mistaken for what is there, paths are known. */
+  /** Cached paths are safe only if no removed element could have the same path. */
   const addressOf = (element: Element): string | undefined => {
     if (removed.length === 0) return cib.addressOf(element);
     return isPlain(element) ? pathOf(element) : undefined;
@@ -52,12 +51,12 @@ export function fold(cib: Cib, changes: ChangeSet): PatchChange[] | undefined {
 }
 
 /**
- * Is a child of the parent, or a former one, told by its name and id from what else is, or was, in
- * it? A step without an id finds the first of that name, whatever id it has.
+ * Whether name and id distinguish a child from all current and removed siblings. A path step without an id matches the
+ * first child of that name, whatever its id.
  */
 function isDistinct(cib: Cib, element: Element, parent: Element, removed: ChangeSet['removed']): boolean {
   const { name, id } = element;
-  if (hasAwkwardId(element)) return false;
+  if (hasPathSyntaxInId(element)) return false;
   for (const { node, parent: place } of removed) {
     if (place !== parent || node === element || node.kind !== 'element' || node.name !== name) continue;
     if (id === undefined || node.id === id) return false;

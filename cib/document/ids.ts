@@ -1,15 +1,12 @@
 import type { Element } from '../xml/element.js';
 
-/**
- * Something that is derived from a tree and kept up to date by its Editor. Elements are in their
- * place in the tree when these are called.
- */
+/** An index of a tree, which its Editor keeps up to date. Elements are attached to the tree during each call. */
 export interface TreeIndex {
-  /** The one attribute that matters, if others do not: `addOne` and `removeOne` tell of that one only. */
+  /** If set, `addOne` and `removeOne` are called only for changes to this attribute. */
   readonly attribute?: string;
-  /** A subtree was put in. */
+  /** A subtree was inserted. */
   add(subtree: Element): void;
-  /** A subtree is about to be taken out. */
+  /** A subtree is about to be removed. */
   remove(subtree: Element): void;
   /** The attributes of one element have been changed. */
   addOne(element: Element): void;
@@ -17,7 +14,7 @@ export interface TreeIndex {
   removeOne(element: Element): void;
 }
 
-/** Elements by id, letter case ignored: deletions match ids so. */
+/** Elements by id. It ignores case, as delete requests do. */
 export class IdIndex implements TreeIndex {
   readonly attribute = 'id';
   private readonly elements = new Map<string, Element | Set<Element>>();

@@ -26,7 +26,7 @@ export function reconcile(editor: Editor, target: Element, model: Element): void
   });
 }
 
-/** For children of the model, the child of the target that becomes them. */
+/** Maps each child of the model to the matching child of the target. */
 function pair(target: Element, model: Element): Map<Node, Node> {
   const partners = new Map<Node, Node>();
   const wanted = new Map<string, Element[]>();

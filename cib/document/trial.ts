@@ -1,4 +1,4 @@
-/** A trial is a `commit confirm` that awaits its confirmation. This is what users are told of it. */
+/** Status messages about a trial: a `commit confirm` that awaits confirmation. */
 import type { Request } from '../operations/request.js';
 import { timeLeft } from '../time/left.js';
 import { Element } from '../xml/element.js';

@@ -12,19 +12,19 @@ export function int<Fallback>(text: string | undefined, fallback: Fallback): num
   return scanned && !scanned.clipped ? Number(scanned.value) : fallback;
 }
 
-/** The same of at most 32 bits. */
+/** Like `int`, limited to 32 bits. */
 export function int32<Fallback>(text: string | undefined, fallback: Fallback): number | Fallback {
   const value = int(text, fallback);
   return typeof value === 'number' && value !== (value | 0) ? fallback : value;
 }
 
-/** The integer that the start of a text holds, clipped to a least value and to 32 bits; the least if there is none. */
+/** The leading integer, clamped to a minimum and to 32 bits; the minimum if there is none. */
 export function intAtLeast(least: number, text: string): number {
   const value = scanInteger(text)?.value ?? BigInt(least);
   return Math.max(least, Math.min(Number(value), 2_147_483_647));
 }
 
-/** What nearly every number in a CIB is, quickly: a few digits and nothing else; undefined for any other text. */
+/** Fast path for a short string of digits; undefined for any other text. */
 export function smallNumber(text: string): number | undefined {
   const { length } = text;
   if (length === 0 || length > 15) return undefined;

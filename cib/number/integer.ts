@@ -1,4 +1,4 @@
-/** What `strtoll` makes of the start of a text, and what it leaves over. */
+/** The result of `strtoll`, with the unparsed remainder. */
 export interface ScannedInteger {
   /** Clipped to 64 bits. */
   readonly value: bigint;

@@ -1,10 +1,10 @@
 import { smallNumber } from './int.js';
 import { scanInteger } from './integer.js';
 
-/** The score that no other adds up to. */
+/** Scores saturate at this value. */
 export const INFINITY_SCORE = 1_000_000;
 
-/** What the names of node health stand for; the cluster's node-health-strategy decides. */
+/** The scores of the node health colours, which depend on node-health-strategy. */
 export interface HealthScores {
   readonly red: number;
   readonly yellow: number;

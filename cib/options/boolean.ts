@@ -1,4 +1,4 @@
-/** What Pacemaker takes for true; all else is false. What people write in crm syntax is `isYes`'s. */
+/** Whether Pacemaker reads the text as true. For crm syntax, use `isYes`. */
 export const isTrue = (text: string | undefined): boolean => booleanValue(text) === true;
 
 /** True or false as Pacemaker reads them, in any case; undefined if the text is neither. */

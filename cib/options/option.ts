@@ -11,9 +11,9 @@ export interface Option {
   readonly values?: readonly string[];
   /** One line. */
   readonly short: string;
-  /** The rest of what there is to say. */
+  /** The detailed description. */
   readonly long?: string;
-  /** Rarely right to change. */
+  /** Rarely needs changing. */
   readonly advanced?: boolean;
   /** Will be removed; listed for old configurations. */
   readonly deprecated?: boolean;
@@ -37,7 +37,7 @@ export type OptionType =
   | 'version';
 
 export interface OptionList {
-  /** Name of the pretended resource agent that XML output describes. */
+  /** The name of the pseudo resource agent in XML output. */
   readonly agent: string;
   readonly short: string;
   readonly long: string;

@@ -6,7 +6,7 @@ import type { Element } from '../xml/element.js';
 export const FIRST_BLOCK = 'cib-bootstrap-options';
 
 /**
- * Cluster options as configured, rules judged.
+ * The configured cluster options, with rules evaluated.
  * @param now milliseconds since 1970-01-01 UTC
  */
 export function configuredOptions(cib: Element, now: number): ReadonlyMap<string, string> {

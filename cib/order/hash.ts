@@ -1,12 +1,11 @@
 /**
- * The order in which Pacemaker lists what it keeps in a hash table: GLib's (`g_hash_table_iter_next`),
- * which depends on the hashes of the strings and on the order in which they came. Scripts have come to
- * know it, and now and then the first entry that serves decides.
+ * Reproduces the iteration order of GLib's hash tables (`g_hash_table_iter_next`), which depends on the hashes and the
+ * insertion order. Scripts rely on it in Pacemaker's output, and it sometimes breaks ties.
  */
 
-/** Buckets by which tables of 8, 16, 32 … places spread their keys. */
+/** The hash modulus for tables of 8, 16, 32 … slots. */
 const PRIMES = [7, 13, 31, 61, 127, 251, 509, 1021, 2039, 4093, 8191, 16381, 32749, 65521];
-const SMALLEST = 8;
+const MIN_TABLE_SIZE = 8;
 
 interface Slot<T> {
   readonly entry: readonly [key: string, value: T];
@@ -16,7 +15,7 @@ type Table<T> = (Slot<T> | undefined)[];
 
 /** Entries with distinct keys, in the order of the table. */
 export function inHashOrder<T>(entries: Iterable<readonly [string, T]>): (readonly [string, T])[] {
-  let table: Table<T> = new Array(SMALLEST).fill(undefined);
+  let table: Table<T> = new Array(MIN_TABLE_SIZE).fill(undefined);
   let count = 0;
   for (const entry of entries) {
     const hash = hashOf(entry[0]);
@@ -37,12 +36,12 @@ function hashOf(text: string): number {
 }
 
 function home(hash: number, size: number): number {
-  return (Math.imul(hash, 11) >>> 0) % (PRIMES[Math.log2(size / SMALLEST)] ?? size - 1);
+  return (Math.imul(hash, 11) >>> 0) % (PRIMES[Math.log2(size / MIN_TABLE_SIZE)] ?? size - 1);
 }
 
-/** A larger table with the same content: what stands in the place of another goes there, and that moves on. */
+/** Rehash into a larger table as GLib does: an entry evicts the occupant of its new slot, which is placed next. */
 function grown<T>(old: Table<T>, count: number): Table<T> {
-  const size = Math.max(SMALLEST, 2 ** Math.floor(Math.log2(Math.floor(count * 1.333)) + 1));
+  const size = Math.max(MIN_TABLE_SIZE, 2 ** Math.floor(Math.log2(Math.floor(count * 1.333)) + 1));
   const table: Table<T> = [...old, ...new Array(size - old.length).fill(undefined)];
   const settled = new Uint8Array(size);
   for (let i = 0; i < old.length; i++) {

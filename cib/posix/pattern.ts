@@ -14,25 +14,24 @@ const CLASSES: Readonly<Record<string, string>> = {
   cntrl: '\\x00-\\x1f\\x7f',
   xdigit: '0-9A-Fa-f',
 };
-/** GNU's additions that mean the same in both; any other letter after a backslash is itself. */
+/** GNU extensions that `RegExp` shares. Any other escaped letter is a literal. */
 const SAME_ESCAPES = /[wWsSbB1-9]/;
 const EDGES: Readonly<Record<string, string>> = { '<': '\\b(?=\\w)', '>': '\\b(?<=\\w)', '`': '^', "'": '$' };
 
 export interface Pattern {
   test(text: string): boolean;
-  /** What matches first, and what each group took of it. */
+  /** The leftmost, longest match and its submatches. */
   exec(text: string): readonly (string | undefined)[] | undefined;
 }
 
-/** Characters of a pattern. */
-const LONGEST = 4096;
+const MAX_PATTERN_LENGTH = 4096;
 
 /** A POSIX extended regular expression; undefined if it is not valid or too large, and so matches nothing. */
 export function posixPattern(source: string): Pattern | undefined {
-  const tokens = source.length > LONGEST ? undefined : tokensOf(source);
+  const tokens = source.length > MAX_PATTERN_LENGTH ? undefined : tokensOf(source);
   if (!tokens) return undefined;
   try {
-    // It knows what is valid, and is not asked to match.
+    // `RegExp` only checks the syntax.
     new RegExp(tokens.join(''));
     const program = compile(tokens);
     return { test: (text) => run(program, text) !== undefined, exec: (text) => run(program, text) };
@@ -41,7 +40,7 @@ export function posixPattern(source: string): Pattern | undefined {
   }
 }
 
-/** Its parts, in the notation of `RegExp`. */
+/** The pattern's tokens in `RegExp` syntax. */
 function tokensOf(source: string): string[] | undefined {
   const tokens: string[] = [];
   for (let at = 0; at < source.length; at++) {

@@ -1,14 +1,14 @@
 /**
- * Regular expressions as programs that are run by backtracking, and never try the same instruction at the same place
- * twice (Cox, "Regular Expression Matching: the Virtual Machine Approach"). Users choose patterns, and daemons match
- * them: with `RegExp`, one of twenty characters takes years.
+ * A backtracking regular expression engine that never runs an instruction twice at the same position (Cox, "Regular
+ * Expression Matching: the Virtual Machine Approach"). Daemons match users' patterns, which could take exponential time
+ * with `RegExp`.
  */
 
-/** Jumps are counted from the instruction itself, so that a piece of a program can be repeated as it is. */
+/** Jumps are relative, so that a program fragment can be repeated unchanged. */
 type Instruction =
-  /** One character, or a condition on the place. */
+  /** One character or an anchor. */
   | { readonly kind: 'atom'; readonly sticky: RegExp }
-  /** Go on with the next; failing that, with another. */
+  /** Try the next instruction, and on failure the jump target. */
   | { readonly kind: 'split'; readonly by: number }
   | { readonly kind: 'jump'; readonly by: number }
   /** A group begins (slot 2n) or ends (2n + 1). */
@@ -17,15 +17,15 @@ type Instruction =
 
 export interface Program {
   readonly code: readonly Instruction[];
-  /** With the whole, which is group 0. */
+  /** Includes group 0, the whole match. */
   readonly groups: number;
-  readonly refersBack: boolean;
+  readonly hasBackReferences: boolean;
 }
 
-/** Instructions of a program, its repetitions written out. */
-const LARGEST = 4096;
-/** With back-references nothing can be remembered: after so many choices there is no match. */
-const MOST_CHOICES = 20_000;
+/** Counted after repetitions are expanded. */
+const MAX_INSTRUCTIONS = 4096;
+/** Back-references prevent memoisation, so the search stops after this many branches. */
+const MAX_BRANCHES = 20_000;
 const BOUNDS: Readonly<Record<string, string>> = { '*': '{0,}', '+': '{1,}', '?': '{0,1}' };
 
 /**
@@ -54,11 +54,11 @@ export function compile(tokens: readonly string[]): Program {
   };
   checkSize(tokens.length);
   const code = group();
-  return { code, groups, refersBack: code.some(({ kind }) => kind === 'again') };
+  return { code, groups, hasBackReferences: code.some(({ kind }) => kind === 'again') };
 }
 
 function checkSize(size: number): void {
-  if (size > LARGEST) throw new RangeError('the pattern is too large');
+  if (size > MAX_INSTRUCTIONS) throw new RangeError('the pattern is too large');
 }
 
 const single = (token: string): Instruction =>
@@ -79,11 +79,11 @@ function repeated(code: readonly Instruction[], least: number, most: number): In
 }
 
 /** The leftmost match and its submatches. As POSIX requires, the longest alternative wins, not the first. */
-export function run({ code, groups, refersBack }: Program, text: string): (string | undefined)[] | undefined {
+export function run({ code, groups, hasBackReferences }: Program, text: string): (string | undefined)[] | undefined {
   const tried = new Set<number>();
   let choices = 0;
   const isNew = (place: number): boolean =>
-    refersBack ? ++choices <= MOST_CHOICES : tried.size < tried.add(place).size;
+    hasBackReferences ? ++choices <= MAX_BRANCHES : tried.size < tried.add(place).size;
   const taken = (slots: readonly number[], group: number): string | undefined =>
     slots[2 * group + 1] === -1 ? undefined : text.slice(slots[2 * group], slots[2 * group + 1]);
   const none = new Array<number>(2 * groups).fill(-1);
@@ -108,7 +108,7 @@ export function run({ code, groups, refersBack }: Program, text: string): (strin
   return end < 0 ? undefined : Array.from({ length: groups }, (_, group) => taken(best, group));
 }
 
-/** -1 if it is not there. */
+/** The position after the atom; -1 if it does not match. */
 function afterAtom(sticky: RegExp, text: string, at: number): number {
   sticky.lastIndex = at;
   return sticky.test(text) ? sticky.lastIndex : -1;

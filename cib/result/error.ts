@@ -1,11 +1,11 @@
 import { ERRNO, type ErrnoName, EXIT, type ExitCode, RC, type RcName, type ReturnCode } from './codes.js';
 
-/** Faults that need more than a return code to be told apart, and the code each is reported with. */
-const KINDS = {
+/** Errors that share a return code with others but must be distinguished. */
+const SUBTYPES = {
   bad_xml: RC.unpack_error,
 } as const;
 
-export type ErrorCode = RcName | ErrnoName | keyof typeof KINDS;
+export type ErrorCode = RcName | ErrnoName | keyof typeof SUBTYPES;
 
 export interface SourceLocation {
   readonly line?: number;
@@ -40,7 +40,7 @@ export class CibError extends Error {
     return EXIT[this.rc.exit];
   }
 
-  /** `file:line:column: message`, as far as known; `message at column` for what is but a line. */
+  /** `file:line:column: message`, as far as known; `message at column N` for single-line input. */
   get located(): string {
     const { file, line, column } = this.place;
     const where = [file, line, line === undefined ? undefined : column].filter((part) => part !== undefined).join(':');
@@ -50,13 +50,13 @@ export class CibError extends Error {
 }
 
 export function returnCode(code: ErrorCode): ReturnCode {
-  if (code in KINDS) return KINDS[code as keyof typeof KINDS];
+  if (code in SUBTYPES) return SUBTYPES[code as keyof typeof SUBTYPES];
   if (code in RC) return RC[code as RcName];
   return ERRNO[code as ErrnoName];
 }
 
-/** It was not even text, or too much: what a parser would say of it, or leave to the log, would not help. */
-export const isIllegible = ({ code }: CibError): boolean => ['EILSEQ', 'compression', 'EFBIG'].includes(code);
+/** Whether the input failed before parsing, because of its encoding, compression or size. */
+export const isUnreadableInput = ({ code }: CibError): boolean => ['EILSEQ', 'compression', 'EFBIG'].includes(code);
 
 /** The CibError for an exception of Node's file or socket calls. */
 export function fromSystemError(error: unknown, message?: string): CibError {
@@ -66,14 +66,14 @@ export function fromSystemError(error: unknown, message?: string): CibError {
   throw error instanceof Error ? error : new Error(text);
 }
 
-/** The same for a file: its name, and what is wrong. @param file if the exception does not name it */
+/** Like `fromSystemError`, with the file name in the message. @param file if the exception does not name it */
 export function fromFileError(error: unknown, file?: string): CibError {
   const { code = '', path = file } = error as NodeJS.ErrnoException;
   const wrong = code in ERRNO ? ERRNO[code as ErrnoName].description : '';
   return fromSystemError(error, path === undefined ? wrong : `${file ?? path}: ${wrong}`);
 }
 
-/** What goes wrong with the content of a file is told with its name. */
+/** Adds the file name to any CibError that `read` throws. */
 export function inFile<T>(file: string, read: () => T): T {
   try {
     return read();

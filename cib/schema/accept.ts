@@ -1,20 +1,18 @@
 import type { Element } from '../xml/element.js';
+import { type Content, fits, type State, States, ValidationPass } from './automaton.js';
 import { CIB } from './grammar/cib.js';
 import type { Datatype, Definition, Pattern, Range, Ranged, Value } from './grammar/pattern.js';
-import { type Content, fits, Look, type Rest, Rests } from './rest.js';
 import { VERSIONS, type Version } from './versions.js';
 
 /**
- * A quick yes. Most documents are valid, and to see that no message is needed: the grammar is applied
- * to the tree as it is, in a few milliseconds and without libxml2. Whatever is not plainly valid, such
- * as a number of 30 digits, an id with letters beyond ASCII or a word with blanks around it, gets a no,
- * and libxml2 has the last word. Ids and references are noted on the way, and not judged.
+ * The result of fast validation, which applies the grammar to the tree without libxml2 and produces no messages. It
+ * rejects borderline values, such as 30-digit numbers, non-ASCII ids or padded keywords; libxml2 then decides.
  */
 export interface Acceptance {
   readonly valid: boolean;
-  /** Every id is unique, and whatever is asked for is there. */
+  /** Every id is unique, and every reference resolves. */
   readonly sound: boolean;
-  /** For which versions this goes too. */
+  /** Whether the result also applies to another version. */
   covers(version: Version): boolean;
 }
 
@@ -25,58 +23,58 @@ let compiler: Compiler | undefined;
 
 export function accept(root: Element, version: Version): Acceptance {
   compiler ??= new Compiler();
-  const look = new Look(numberOf(version));
+  const pass = new ValidationPass(numberOf(version));
   const [leaf] = compiler.start.child(root.name).leaves;
-  const valid = leaf !== undefined && fits(leaf, root, look);
-  const covers = (other: Version): boolean => look.from <= numberOf(other) && numberOf(other) <= look.to;
-  return { valid, sound: look.names.sound, covers };
+  const valid = leaf !== undefined && fits(leaf, root, pass);
+  const covers = (other: Version): boolean => pass.from <= numberOf(other) && numberOf(other) <= pass.to;
+  return { valid, sound: pass.names.sound, covers };
 }
 
-/** Makes patterns into what they ask for: ranges decided for a version, values made into tests. */
+/** Compiles patterns into automaton states, resolving version ranges and turning value types into predicates. */
 class Compiler {
-  private readonly rests = new Rests();
-  private readonly elements = new Map<Pattern, Rest>();
+  private readonly states = new States();
+  private readonly elements = new Map<Pattern, State>();
   private readonly definitions = new Map<Definition, Pattern>();
   private version = 0;
-  /** Versions in which every decision made of late would have been the same. */
+  /** The versions for which the current element's content compiles identically. */
   private from = 0;
   private to = Number.POSITIVE_INFINITY;
   readonly start = this.pattern(CIB);
 
-  private pattern(pattern: Pattern): Rest {
-    const { rests } = this;
+  private pattern(pattern: Pattern): State {
+    const { states } = this;
     switch (pattern.kind) {
       case 'ranged':
-        return this.exists(pattern.range) ? this.pattern(pattern.of) : rests.nothing;
+        return this.exists(pattern.range) ? this.pattern(pattern.of) : states.nothing;
       case 'element':
         return this.element(pattern, pattern.name, pattern.content);
       case 'attribute':
         return this.attribute(pattern.name, pattern.value);
       case 'anything':
-        return rests.anything;
+        return states.anything;
       case 'use':
         return this.pattern(this.defined(pattern.definition));
       case 'optional':
-        return rests.choice([this.list('group', pattern.of), rests.empty]);
+        return states.choice([this.list('group', pattern.of), states.empty]);
       case 'zeroOrMore':
-        return rests.many(this.list('group', pattern.of));
+        return states.many(this.list('group', pattern.of));
       case 'oneOrMore': {
         const of = this.list('group', pattern.of);
-        return rests.both('group', of, rests.many(of));
+        return states.both('group', of, states.many(of));
       }
       default:
         return this.list(pattern.kind, pattern.of);
     }
   }
 
-  /** One object each time, so that elements in it are the same too. */
+  /** Cached, so that the elements of a definition keep their identity. */
   private defined(definition: Definition): Pattern {
     const pattern = this.definitions.get(definition) ?? definition.pattern();
     this.definitions.set(definition, pattern);
     return pattern;
   }
 
-  /** Is it there in the version at hand? The answer narrows what else it goes for. */
+  /** Whether the range includes the current version. Narrows `from` and `to` to the versions with the same answer. */
   private exists({ from, to }: Range): boolean {
     const [first, last] = [from === undefined ? 0 : numberOf(from), to === undefined ? Infinity : numberOf(to)];
     if (this.version < first) this.to = Math.min(this.to, first - 1);
@@ -89,19 +87,19 @@ class Compiler {
     return false;
   }
 
-  /** What does not exist in this version is as if it were not written. */
-  private list(kind: 'group' | 'choice' | 'interleave', patterns: readonly Pattern[]): Rest {
-    const parts: Rest[] = [];
+  /** Omits patterns that do not exist in this version. */
+  private list(kind: 'group' | 'choice' | 'interleave', patterns: readonly Pattern[]): State {
+    const parts: State[] = [];
     for (const pattern of patterns) {
       if (pattern.kind !== 'ranged') parts.push(this.pattern(pattern));
       else if (this.exists(pattern.range)) parts.push(this.pattern(pattern.of));
     }
-    if (kind === 'choice') return this.rests.choice(parts);
-    return parts.reduceRight((right, left) => this.rests.both(kind, left, right), this.rests.empty);
+    if (kind === 'choice') return this.states.choice(parts);
+    return parts.reduceRight((right, left) => this.states.both(kind, left, right), this.states.empty);
   }
 
   /** The same in all versions: its content is looked up by version. */
-  private element(pattern: Pattern, name: string, patterns: readonly Pattern[]): Rest {
+  private element(pattern: Pattern, name: string, patterns: readonly Pattern[]): State {
     const known = this.elements.get(pattern);
     if (known) return known;
     const contents: Content[] = [];
@@ -114,19 +112,19 @@ class Compiler {
       contents.push(content);
       return content;
     };
-    const rest = this.rests.leaf({ kind: 'element', name, contentIn });
-    this.elements.set(pattern, rest);
-    return rest;
+    const state = this.states.leaf({ kind: 'element', name, contentIn });
+    this.elements.set(pattern, state);
+    return state;
   }
 
   private content(patterns: readonly Pattern[], version: number): Content {
     [this.version, this.from, this.to] = [version, 0, Number.POSITIVE_INFINITY];
-    const rest = this.list('group', patterns);
-    return { rest, from: this.from, to: this.to };
+    const state = this.list('group', patterns);
+    return { state, from: this.from, to: this.to };
   }
 
-  private attribute(name: string, value: Value): Rest {
-    return this.rests.leaf({ kind: 'attribute', name, names: this.names(value), accepts: this.test(value) });
+  private attribute(name: string, value: Value): State {
+    return this.states.leaf({ kind: 'attribute', name, names: this.names(value), accepts: this.test(value) });
   }
 
   private names(value: Value): 'itself' | 'another' | undefined {

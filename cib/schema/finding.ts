@@ -1,7 +1,7 @@
 import type { Element } from '../xml/element.js';
 import { pathOf } from '../xml/path.js';
 
-/** Something wrong with a document, and where. */
+/** A validation error and its location. */
 export interface Finding {
   /** Line in the file the document was read from; 0 if it was made in memory. */
   readonly line: number;

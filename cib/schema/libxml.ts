@@ -5,9 +5,8 @@ import { relaxNg } from './rng.js';
 import type { Version } from './versions.js';
 
 /**
- * What libxml2 says of the structure of a document under the grammar of a version. Loading takes some
- * 100 ms: WebAssembly inside a JavaScript module, and the grammar to compile. The module awaits at its
- * top level, so a bundle that contains it has to be an ES module.
+ * Loads libxml2's structural validator for a version, which takes about 100 ms for the WebAssembly module and the
+ * grammar. The module uses top-level await, so a bundle that contains it must be an ES module.
  */
 export async function loadLibxml(version: Version): Promise<(root: Element) => Finding[]> {
   const { ParseOption, RelaxNGValidator, XmlDocument, XmlLibError } = await import('libxml2-wasm');
@@ -23,14 +22,14 @@ export async function loadLibxml(version: Version): Promise<(root: Element) => F
       return [];
     } catch (error) {
       if (!(error instanceof XmlLibError)) throw error;
-      return inPlace(root, error.details);
+      return locateFindings(root, error.details);
     } finally {
       document?.dispose();
     }
   };
 }
 
-/** Text of what the grammar constrains: of the status, which may contain anything, only the tag. */
+/** Serialises the document with an empty status, whose content is unconstrained. */
 function documentText(root: Element): string {
   const shell = root.cloneShallow();
   for (const child of root.children) {
@@ -41,7 +40,7 @@ function documentText(root: Element): string {
 }
 
 /** Our grammar spells IDREF as NCName (see rng.ts). */
-function worded(message: string): string {
+function withOriginalTypeName(message: string): string {
   return message.trimEnd().replace(/^Type NCName /, 'Type IDREF ');
 }
 
@@ -54,12 +53,12 @@ interface Detail {
  * libxml2's messages at the elements of our tree that its node paths name. A few messages have no
  * node; they precede the one about the element they belong to.
  */
-function inPlace(root: Element, details: readonly Detail[]): Finding[] {
+function locateFindings(root: Element, details: readonly Detail[]): Finding[] {
   const findings: Finding[] = [];
   let element = root;
   for (const { message, xpath } of [...details].reverse()) {
     if (xpath !== undefined) element = elementAt(root, xpath);
-    const text = worded(message);
+    const text = withOriginalTypeName(message);
     findings.unshift(findingAt(element, text, attributeIn(text, element)));
   }
   return findings;

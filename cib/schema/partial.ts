@@ -5,28 +5,24 @@ import type { Finding } from './finding.js';
 import type { Validator } from './validate.js';
 import type { Version } from './versions.js';
 
-/** An element in its new state, of which something changed. One that is no longer in the tree does not count. */
+/** A changed element in its new state. It is ignored if it is no longer in the tree. */
 export interface EditedElement {
   readonly element: Element;
   /**
-   * True if the element is new, or anything below it changed that no other change tells of. Otherwise
-   * its attributes changed, or it lost children, or they changed places.
+   * True if the element is new or has unreported changes below it. Otherwise its attributes changed, or children were
+   * removed or reordered.
    */
   readonly deep?: boolean;
 }
 
 /**
- * Validate changes to a CIB that was valid before them, without looking at the rest of it. The index
- * must already have taken the changes in. A change of `validate-with` is a deep change of the root.
+ * Validates only the changes to a previously valid CIB. The index must already include them. A change of
+ * `validate-with` is a deep change of the root.
  *
- * Why that says the same as validating the whole: the schema makes two kinds of demands. References
- * and unique ids cross the document; the index keeps count of them. Everything else is about an
- * element's attributes and children, and at the third level the grammar repeats: every section
- * (crm_config, resources, constraints …) is any number of members in any order, none of which cares
- * about the others. So a member that did not change is as valid as it was, and a section is valid
- * whatever valid members it has: unchanged ones need not be there. A changed member is kept whole,
- * since inside it order and number do matter. The three levels above are kept with their attributes,
- * and with which sections there are. The status may contain anything, but there may not be two of it.
+ * This equals full validation. The index covers the only global constraints: references and unique ids. Each section
+ * (crm_config, resources …) is a list of independent members in any order, so unchanged members can be omitted. A
+ * changed member is kept whole, because order and number matter inside it. The top three levels keep their attributes
+ * and sections. The status may contain anything, but may occur only once.
  */
 export function validatePartial(
   validator: Validator,
@@ -41,8 +37,8 @@ export function validatePartial(
 }
 
 /**
- * Whether changes are plainly valid: then `validatePartial` finds nothing. It may, too, where this is not so.
- * @param version undefined if the schema demands nothing
+ * Fast check: if true, `validatePartial` finds nothing. False is inconclusive.
+ * @param version undefined if validation is disabled
  */
 export function isPlainlyValid(
   version: Version | undefined,

@@ -37,7 +37,7 @@ const ANY_CONTENT =
   '<element><anyName/><ref name="anything"/></element><text/></choice></zeroOrMore>';
 
 class Writer {
-  /** What definitions came to, by name; a definition being written is in here as ''. */
+  /** The RELAX NG of each definition; '' while it is being written. */
   private readonly defined = new Map<string, string>();
 
   /** Names of the definitions of elements, by their text. */
@@ -78,7 +78,7 @@ class Writer {
     return this.reference(name, () => this.pattern(pattern()));
   }
 
-  /** Elements that come out the same are written once: compiling the grammar is what loading waits for. */
+  /** Identical elements are written once, because compiling the grammar dominates the load time. */
   private shared(name: string, text: string): string {
     const known = this.elements.get(text);
     const reference = known ?? `element-${name}-${this.elements.size}`;

@@ -10,18 +10,15 @@ import { isKnown, versionOf } from './versions.js';
 /** Checks documents against one schema. Findings are worded by libxml2, which Pacemaker prints. */
 export interface Validator {
   readonly schema: SchemaName;
-  /**
-   * Everything the schema demands of a whole CIB, references included; none if it is valid. Where
-   * the structure is at fault, unresolved references are not looked for.
-   */
+  /** Validates a whole CIB. References are checked only if the structure is valid. */
   validate(root: Element): Finding[];
-  /** Structure alone: what of the above does not depend on the rest of the document. */
+  /** Validates the structure, without references. */
   validateStructure(root: Element): Finding[];
 }
 
 const validators = new Map<SchemaName, Promise<Validator>>();
 
-/** The validator for a schema, with libxml2 loaded, for who must not wait later. Made once per process. */
+/** The cached validator for a schema. It loads libxml2 first, so that validation is synchronous. */
 export function loadValidator(schema: SchemaName): Promise<Validator> {
   let loading = validators.get(schema);
   if (!loading) {
@@ -32,14 +29,14 @@ export function loadValidator(schema: SchemaName): Promise<Validator> {
   return loading;
 }
 
-/** Validate a CIB against a schema; libxml2 is loaded only if there is something to find. */
+/** Validate a CIB against a schema. Loads libxml2 only if fast validation fails. */
 export async function validateAgainst(schema: SchemaName, root: Element): Promise<readonly Finding[]> {
   const version = versionOf(schema);
   const quick = version === undefined ? [] : validateQuickly(root, version);
   return quick ?? (await loadValidator(schema)).validate(root);
 }
 
-/** Validates one document against one version after the other, which as a rule come to the same. */
+/** Validates one document against successive versions, reusing a result for all versions that it covers. */
 export class Validation {
   private last: { readonly root: Element; readonly acceptance: Acceptance } | undefined;
 
@@ -72,7 +69,7 @@ export async function validateConfigured(root: Element): Promise<readonly Findin
 
 const ACCEPT_ALL: Validator = { schema: 'none', validate: () => [], validateStructure: () => [] };
 
-/** Findings about references in what is plainly well formed; undefined if libxml2 must be asked. */
+/** The unresolved references of a document that passes fast validation; undefined if libxml2 must decide. */
 function validateQuickly(root: Element, version: Version): readonly Finding[] | undefined {
   const { valid, sound } = accept(root, version);
   if (!valid) return undefined;
@@ -85,14 +82,14 @@ function lookForReferences(root: Element, version: Version): readonly Finding[] 
 }
 
 async function compile(schema: SchemaName, version: Version): Promise<Validator> {
-  const ask = await loadLibxml(version);
+  const validateWithLibxml = await loadLibxml(version);
   return {
     schema,
-    validateStructure: (root) => (accept(root, version).valid ? [] : ask(root)),
+    validateStructure: (root) => (accept(root, version).valid ? [] : validateWithLibxml(root)),
     validate: (root) => {
       const quick = validateQuickly(root, version);
       if (quick) return [...quick];
-      const structural = ask(root);
+      const structural = validateWithLibxml(root);
       return structural.length > 0 ? structural : [...checkReferences(root, version).unresolved];
     },
   };

@@ -7,7 +7,7 @@ import { type Upgrade, upgrade, type Validate } from './upgrade.js';
 
 export interface ConfiguredOptions {
   readonly validate?: Validate;
-  /** Takes each step, those before a failure included. */
+  /** Called for each step, even if the upgrade fails. */
   readonly onStep?: (step: UpgradeStep) => void;
   /** Changes go to the log, as in daemons, and so does the outcome. */
   readonly toLog?: boolean;

@@ -22,15 +22,15 @@ const PIPELINES: Partial<Record<SchemaName, (corrected: boolean) => readonly Tra
     const provenance = new Provenance();
     return [
       { name: 'upgrade-3.10-0.xsl', apply: (root) => resolveReferences(root, provenance, corrected) },
-      { name: 'upgrade-3.10-1.xsl', apply: (root, say) => normalizeOptions(root, provenance, say) },
+      { name: 'upgrade-3.10-1.xsl', apply: (root, report) => normalizeOptions(root, provenance, report) },
       { name: 'upgrade-3.10-2.xsl', apply: (root) => convertElements(root, provenance) },
-      { name: 'upgrade-3.10-3.xsl', apply: (root, say) => convertLifetimes(root, provenance, say, corrected) },
-      { name: 'upgrade-3.10-4.xsl', apply: (root, say) => removeUnsupported(root, provenance, say, corrected) },
-      { name: 'upgrade-3.10-99.xsl', apply: (root, say) => restoreReferences(root, provenance, say, corrected) },
+      { name: 'upgrade-3.10-3.xsl', apply: (root, report) => convertLifetimes(root, provenance, report, corrected) },
+      { name: 'upgrade-3.10-4.xsl', apply: (root, report) => removeUnsupported(root, provenance, report, corrected) },
+      { name: 'upgrade-3.10-99.xsl', apply: (root, report) => restoreReferences(root, provenance, report, corrected) },
     ];
   },
 };
 
-/** Made anew for each upgrade, as its steps share what they know of the document. */
+/** Built for each upgrade, because the steps share state. */
 export const pipelineFrom = (schema: SchemaName, corrected = false): readonly Transform[] =>
   PIPELINES[schema]?.(corrected) ?? [];

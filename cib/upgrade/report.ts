@@ -5,7 +5,7 @@ import type { UpgradeStep } from './step.js';
 /** Syslog severities, as the tools' verbosity counts them. */
 const SEVERITY = { error: 3, warning: 4, info: 6, debug: 7 } as const;
 
-/** A step as it goes to the log: the function it stands under, its level and its text. */
+/** A step as a log line. `origin` is the function name that Pacemaker logs. */
 export interface LogLine {
   readonly origin: string;
   readonly level: 'error' | 'warning' | 'info' | 'debug';
@@ -30,7 +30,7 @@ export function logLines(step: UpgradeStep): LogLine[] {
   }
 }
 
-/** A line a node, elements with what they are in front, comments without. */
+/** One log line per tag or comment. Only tags get the prefix. */
 function dump(node: Node, depth = 1): string[] {
   const indent = '  '.repeat(depth);
   if (node.kind !== 'element') return [indent + serialize(node)];
@@ -41,13 +41,12 @@ function dump(node: Node, depth = 1): string[] {
   return [line(tag.replace(/\/>$/, '>')), ...inside, line(`</${node.name}>`)];
 }
 
-/** What a tool that reads a CIB of an older schema tells its user of a step: all that was changed. */
+/** The text that a tool prints for a step when it reads an older CIB. It includes changes of every level. */
 export const remarkText = (step: UpgradeStep): string => directText(step, SEVERITY.error);
 
 /**
- * What a tool writes on standard error for a step where changes do not go to the log; nothing for
- * most. A change is shown up to four severities past the tool's threshold, with its level in front;
- * where its text is held back its line stays, empty.
+ * The stderr text of a step when changes are not logged. Changes up to four severities past the threshold are printed
+ * with their level, and others as an empty line.
  * @param threshold least severe level that the tool shows, as a syslog number: 3 is "error"
  */
 export function directText(step: UpgradeStep, threshold: number): string {

@@ -1,14 +1,14 @@
 import { Element, type Node } from '../xml/element.js';
 
-/** What stands for an element in the new tree; nothing at all if it goes. */
-export type Rule = (element: Element, go: Rewriter) => Node | readonly Node[] | undefined;
+/** Returns an element's replacement in the new tree, or undefined to drop it. */
+export type Rule = (element: Element, rewriter: Rewriter) => Node | readonly Node[] | undefined;
 
 export interface Rules {
   /** By element name. */
   readonly named?: Readonly<Record<string, Rule>>;
   /** For every other element; without it, they are copied with their children rewritten. */
   readonly other?: Rule;
-  /** Told of every element copied, for what is known of it beside the tree. */
+  /** Called for every copied element, to carry over its metadata. */
   readonly copied?: (from: Element, to: Element) => void;
 }
 
@@ -25,7 +25,7 @@ export class Rewriter {
     return result as Element;
   }
 
-  /** What stands for a node in the new tree. */
+  /** A node's replacement in the new tree. */
   node(node: Node): readonly Node[] {
     const result = this.#apply(node);
     if (result === undefined) return [];
@@ -38,7 +38,7 @@ export class Rewriter {
     return out;
   }
 
-  /** Name and attributes as they are, these children rewritten. */
+  /** Copies the element, and rewrites the given children into it. */
   copy(element: Element, children: Iterable<Node> = element.children): Element {
     const copy = this.shallow(element);
     for (const child of children) {
@@ -68,7 +68,7 @@ export function rewrite(root: Element, rules: Rules): Element {
   return new Rewriter(rules).root(root);
 }
 
-/** A copy with the attributes renamed and valued anew in place; undefined leaves one out. */
+/** A shallow copy with each attribute mapped; undefined omits one. */
 export function mapAttributes(
   element: Element,
   change: (name: string, value: string) => readonly [name: string, value: string] | undefined,
@@ -82,7 +82,7 @@ export function mapAttributes(
   return copy;
 }
 
-/** The same attributes, or fewer, under another element name. */
+/** A shallow copy with another element name. */
 export function renamed(element: Element, name: string): Element {
   const copy = element.cloneShallow();
   copy.name = name;

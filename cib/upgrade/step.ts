@@ -2,15 +2,14 @@ import type { Finding } from '../schema/finding.js';
 import type { Element } from '../xml/element.js';
 
 /**
- * What an upgrade has to tell, as data. `report.ts` words it the way each kind of tool prints it.
+ * An entry in the upgrade log. `report.ts` formats it for each kind of tool.
  *
- * - `progress`: a log line of the driver, from the function named as its origin.
- * - `change`: what a transform did to the configuration that its owner may want to know.
- * - `invalid`: a finding of the validator, against the schema being tried. It is `logged` even where
- *   findings are written directly if that schema was first tried in silence.
- * - `rejected`: what a transform made of the document, if that is not valid.
- * - `finding`: a warning about the configuration as a whole.
- * - `notice`: the same where changes are written directly, and nowhere else.
+ * - `progress`: a log line of the driver.
+ * - `change`: a change that a transform made to the configuration.
+ * - `invalid`: a validation error. It is `logged` instead of printed if its schema was first tried silently.
+ * - `rejected`: the invalid result of a transform.
+ * - `finding`: a warning about the whole configuration.
+ * - `notice`: such a warning that is only printed, never logged.
  */
 export type UpgradeStep =
   | { readonly kind: 'progress'; readonly level: Level; readonly text: string; readonly origin: Origin }
@@ -21,16 +20,16 @@ export type UpgradeStep =
 
 export type Level = 'error' | 'warning' | 'info' | 'debug';
 export type Origin = 'pcmk__update_schema' | 'apply_upgrade' | 'pcmk__update_configured_schema';
-/** What direct output puts before the text of a change. */
+/** The prefix of a printed change. */
 export type Label = 'WARNING: ' | 'INFO: ' | 'DEBUG: ' | '';
 
-/** How a transform tells of a change it makes. */
-export type Say = (level: 'warning' | 'info' | 'debug' | 'unlabelled', text: string) => void;
+/** Reports a change that a transform makes. */
+export type ReportChange = (level: 'warning' | 'info' | 'debug' | 'unlabelled', text: string) => void;
 
 const LABELS = { warning: 'WARNING: ', info: 'INFO: ', debug: 'DEBUG: ' } as const;
 
-/** A `Say` that adds to a log. Unlabelled changes count as warnings. */
-export function sayInto(log: UpgradeStep[]): Say {
+/** A `ReportChange` that adds to a log. Unlabelled changes count as warnings. */
+export function changeReporter(log: UpgradeStep[]): ReportChange {
   return (level, text) =>
     log.push(
       level === 'unlabelled'

@@ -1,22 +1,19 @@
 import type { Element } from '../xml/element.js';
-import type { Say } from './step.js';
+import type { ReportChange } from './step.js';
 
 export interface Transform {
-  /** As it stands in log lines: the name of Pacemaker's stylesheet for the same step. */
+  /** The name of Pacemaker's stylesheet for the same step, for log lines. */
   readonly name: string;
-  /** A tree of its own; the one given is left as it is unless an earlier step of the pipeline made it. */
-  readonly apply: (root: Element, say: Say) => Element;
+  /** Returns a new tree. It may modify its input only if an earlier step created that. */
+  readonly apply: (root: Element, report: ReportChange) => Element;
 }
 
-/** A document that a transform cannot make sense of. The rest of its pipeline is not run. */
+/** A transform cannot convert the document. The rest of its pipeline is skipped. */
 export class TransformError extends Error {
   override readonly name = 'TransformError';
 }
 
-/**
- * Elements that a document may grow by while its references are unfolded. A few kilobytes of
- * references to references could otherwise fill any memory.
- */
+/** Limits the expansion of references. A few kilobytes of nested references could otherwise exhaust memory. */
 const MAX_COPIES = 1_000_000;
 
 /** Counts copies made, and gives up on a document that takes too many. */

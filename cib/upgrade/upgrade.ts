@@ -3,7 +3,7 @@ import type { Finding } from '../schema/finding.js';
 import type { Validation } from '../schema/validate.js';
 import { isKnown, LATEST_SCHEMA, nextSchema, SCHEMAS, type SchemaName } from '../schema/versions.js';
 import type { Element } from '../xml/element.js';
-import { type Level, type Origin, sayInto, type UpgradeStep } from './step.js';
+import { changeReporter, type Level, type Origin, type UpgradeStep } from './step.js';
 import { type Transform, TransformError } from './transform.js';
 
 /** True, or no findings: valid. Findings go into the log. */
@@ -11,7 +11,7 @@ export type Verdict = boolean | readonly Finding[];
 export type Validate = (root: Element, schema: SchemaName) => Verdict | Promise<Verdict>;
 
 export interface UpgradeOptions {
-  /** Schema not to go beyond; the latest, if this is missing or not one that can be gone to. */
+  /** The target schema; the latest if it is missing or invalid. */
   readonly to?: string;
   /** If missing, our own grammar, loaded when first needed. */
   readonly validate?: Validate;
@@ -50,7 +50,7 @@ export async function upgrade(root: Element, options: UpgradeOptions = {}): Prom
   return new Run(root, from, options.validate ?? validateBySchema(), log, options.corrected ?? false).through(last);
 }
 
-/** By our own grammar. Trees are not changed while they are upgraded: new ones are made. */
+/** Validation results can be cached, because transforms create new trees. */
 function validateBySchema(): Validate {
   let validation: Validation | undefined;
   return async (root, schema) => {
@@ -112,7 +112,7 @@ class Run {
     return this.#result();
   }
 
-  /** From one schema to the next, if that takes more than another name. */
+  /** Transforms the tree if it is not valid in the next series. */
   async #cross(schema: SchemaName, next: SchemaName): Promise<void> {
     if (seriesOf(schema) === seriesOf(next)) return;
     this.#silent.add(next);
@@ -135,7 +135,7 @@ class Run {
     for (const { name, apply } of pipeline) {
       this.#progress('debug', 'apply_upgrade', `Upgrading schema ${step}: applying XSL transform ${name}`);
       try {
-        tree = apply(tree, sayInto(this.log));
+        tree = apply(tree, changeReporter(this.log));
       } catch (error) {
         if (!(error instanceof TransformError)) throw error;
         this.#fail(`XSL transform ${name} failed, aborting upgrade`);

@@ -1,7 +1,7 @@
 import { SaxesParser } from 'saxes';
 import { CibError } from '../result/error.js';
 
-/** Finds out whether a text is XML, piece by piece: a large document can be looked at without a pause. */
+/** Checks well-formedness incrementally, so that a large document does not block the event loop. */
 export class XmlCheck {
   private readonly parser = new SaxesParser({ position: true });
 

@@ -3,8 +3,8 @@ import { CibError } from '../result/error.js';
 const DECLARED = /^<\?xml[^>]*?\sencoding\s*=\s*["']([A-Za-z][A-Za-z0-9._-]*)["']/;
 
 /**
- * The text that bytes stand for: UTF-8, unless a byte order mark or an XML declaration says otherwise.
- * What cannot be decoded is refused, for to replace it and save the rest would damage a configuration.
+ * Decodes UTF-8, or the encoding of a byte order mark or XML declaration. Invalid bytes are an error, because replacing
+ * them would corrupt the configuration.
  * @throws CibError `EILSEQ` with the line
  */
 export function decodeText(bytes: Uint8Array): string {
@@ -19,14 +19,14 @@ export function decodeText(bytes: Uint8Array): string {
   }
 }
 
-/** XML 1.0, appendix F: a document tells its encoding by how it begins. */
+/** Detects the encoding from the first bytes (XML 1.0, appendix F). */
 function encodingOf(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if ((first === 0xff && second === 0xfe) || (first === 0x3c && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second === 0x3c)) return 'utf-16be';
   if (first !== 0x3c || second !== 0x3f) return 'utf-8';
   const [, declared = 'utf-8'] = DECLARED.exec(String.fromCharCode(...bytes.subarray(0, 200))) ?? [];
-  // What could be read up to here has not two bytes for a character, whatever it says.
+  // A declaration that is readable as ASCII cannot be in UTF-16.
   return /^(?:utf-?16|ucs-?2|iso-10646-ucs-2)/i.test(declared) ? 'utf-8' : declared;
 }
 

@@ -44,7 +44,7 @@ export class Element {
   /** name, value, name, value … */
   readonly flat: string[];
 
-  /** @param attributes a flat array of them becomes the element's own */
+  /** @param attributes a flat array is used without copying */
   constructor(
     public name: string,
     attributes?: Readonly<Record<string, string>> | string[],
@@ -106,7 +106,7 @@ export class Element {
 
   /** Child elements as they are now, all or those of one name. */
   elements(name?: string): Element[] {
-    // A list and no generator: most have few children and are asked often
+    // An array is faster than a generator for frequent calls with few children.
     const found: Element[] = [];
     for (const child of this.children) {
       if (child.kind === 'element' && (name === undefined || child.name === name)) found.push(child);
@@ -134,7 +134,7 @@ export class Element {
     }
   }
 
-  /** Does something hold for this element, or any below it? */
+  /** Whether this element or a descendant satisfies the predicate. */
   some(holds: (element: Element) => boolean): boolean {
     if (holds(this)) return true;
     const { children } = this;

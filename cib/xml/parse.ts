@@ -9,9 +9,9 @@ export interface ParseLimits {
   readonly maxLength: number;
   /** Nested elements. */
   readonly maxDepth: number;
-  /** Children of one element; as many as there are if absent. */
+  /** Children of one element; unlimited by default. */
   readonly maxChildren?: number;
-  /** Attributes of one element; likewise. */
+  /** Attributes of one element; unlimited by default. */
   readonly maxAttributes?: number;
   /** Leave out all text, CDATA too. */
   readonly withoutText?: boolean;
@@ -44,7 +44,7 @@ export function parseDocument(text: string): Element {
   return parsePlain(text, DEFAULT_LIMITS.maxDepth) ?? dropText(parseAny(text, DEFAULT_LIMITS));
 }
 
-/** Parse any document, or say what is wrong with it. */
+/** Parse with the full XML parser, which also reports errors. */
 export function parseAny(text: string, limits: ParseLimits): Element {
   // XML 1.1 allows control characters, which could be stored and never be read again.
   const parser = new SaxesParser({ position: true, defaultXMLVersion: '1.0', forceXMLVersion: true });

@@ -9,5 +9,5 @@ export function formatStep(name: string, id: string | undefined): string {
   return id === undefined ? `/${name}` : `/${name}[@id='${id}']`;
 }
 
-/** What tells an element from its siblings. No name holds a slash, and an empty id is still an id. */
+/** Identifies an element among its siblings. Names contain no slash, and an empty id counts as an id. */
 export const siblingKey = ({ name, id }: Element): string => (id === undefined ? name : `${name}/${id}`);

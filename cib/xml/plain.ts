@@ -1,10 +1,10 @@
 import { Element } from './element.js';
 import { ownName } from './own-strings.js';
 
-/** A carriage return means something by itself: that is left to who knows what. */
+/** A lone carriage return counts as a line break, and is left to the full parser. */
 const SPACE = '(?:[ \\t\\n]|\\r\\n)';
 const NAME = '([A-Za-z_][A-Za-z0-9_.-]*)';
-/** What an attribute's value may hold here. */
+/** An attribute value in printable ASCII. */
 const VALUE = (quote: string) => `${quote}([^${quote}<\\u0000-\\u001f\\u007f-\\uffff]*)${quote}`;
 
 /** The beginning of a tag: whether it is an end tag, and the name. */
@@ -24,18 +24,16 @@ const ENTITY: Readonly<Record<string, string>> = {
 };
 
 /**
- * Parse a document of elements and attributes in plain ASCII, with white space between them: what
- * nearly every CIB is, and every request to change one. Undefined for anything else, be it comments,
- * declarations and references by number, or mistakes: that is for the parser of the whole language,
- * which also says what is wrong.
+ * Fast path for documents with only ASCII elements, attributes and white space, as nearly all CIBs and requests are.
+ * Returns undefined for comments, declarations, numeric references and errors, which need the full parser.
  *
- * Most commands parse one CIB and end: matching by expressions costs least before code is warm.
+ * Most commands parse one CIB and exit, and regular expressions are fastest before the JIT has warmed up.
  */
 export function parsePlain(text: string, maxDepth: number, maxChildren = Infinity): Element | undefined {
   return new Scanner(text).document(maxDepth, maxChildren);
 }
 
-/** A tag that has been met: names and places of its attributes, and a pattern for all of them, and the end, at once. */
+/** The cached attribute layout of a tag, with one pattern that matches all attributes and the end of the tag. */
 interface Shape {
   readonly name: string;
   /** The flat attributes, with empty values. */
@@ -45,13 +43,13 @@ interface Shape {
 
 const SLASH = '/'.charCodeAt(0);
 
-/** As many shapes are tried for a tag, the one met last first. */
-const SHAPES = 6;
-/** Names and values of a tag, and tags of a document, that are worth a shape. */
-const LONGEST = 80;
-const MOST = 400;
-/** Names and values beyond which looking for each among the others takes long. */
-const CROWD = 400;
+/** The most recently used shape is tried first. */
+const MAX_SHAPES_PER_NAME = 6;
+/** Limits for caching: the attribute names and values of a tag, and the new shapes of a document. */
+const MAX_SHAPE_STRINGS = 80;
+const MAX_SHAPES = 400;
+/** Limits the names and values of a tag, because the check for duplicates is quadratic. */
+const MAX_TAG_STRINGS = 400;
 
 /** Characters of a tag beyond which its shape is not kept. */
 const MAX_TAG_LENGTH = 4096;
@@ -95,7 +93,7 @@ class Scanner {
         parent = parent.parent;
         continue;
       }
-      const element = this.alike(name) ?? this.other(name);
+      const element = this.parseCachedShape(name) ?? this.parseAttributes(name);
       if (!element || depth >= maxDepth) return undefined;
       element.line = this.currentLine();
       if (parent) {
@@ -112,8 +110,8 @@ class Scanner {
     }
   }
 
-  /** The rest of a tag that is like an earlier one. */
-  private alike(name: string): Element | undefined {
+  /** Parses the rest of a tag if it has a cached shape. */
+  private parseCachedShape(name: string): Element | undefined {
     const shapes = knownShapes.get(name);
     if (!shapes) return undefined;
     for (let i = 0; i < shapes.length; i++) {
@@ -125,32 +123,35 @@ class Scanner {
       const plain = !found[0].includes('&');
       for (let at = 1; at < flat.length; at += 2) {
         const value = found[(at + 1) / 2] as string;
-        const meant = plain ? value : resolved(value);
-        if (meant === undefined) {
-          // Where nothing matches any more
+        const decoded = plain ? value : resolved(value);
+        if (decoded === undefined) {
+          // Make all further matches fail.
           this.at = this.text.length;
           return undefined;
         }
-        flat[at] = meant;
+        flat[at] = decoded;
       }
       return new Element(shape.name, flat);
     }
     return undefined;
   }
 
-  private other(name: string): Element | undefined {
+  private parseAttributes(name: string): Element | undefined {
     const element = new Element(name);
     const begin = this.at - name.length;
     for (let found = this.match(ATTRIBUTE); found; found = this.match(ATTRIBUTE)) {
       const attribute = found[1] as string;
-      const meant = resolved((found[2] ?? found[3]) as string);
-      if (meant === undefined || element.flat.length > CROWD || element.has(attribute)) return undefined;
-      element.flat.push(attribute, meant);
+      const decoded = resolved((found[2] ?? found[3]) as string);
+      if (decoded === undefined || element.flat.length > MAX_TAG_STRINGS || element.has(attribute)) return undefined;
+      element.flat.push(attribute, decoded);
     }
     if (!this.match(END)) return undefined;
-    if (element.flat.length <= LONGEST && this.at - begin <= MAX_TAG_LENGTH && this.learned++ < MOST) {
-      if (knownShapes.size >= MOST) knownShapes.clear();
-      knownShapes.set(ownName(name), [shapeOf(element), ...(knownShapes.get(name) ?? []).slice(0, SHAPES - 1)]);
+    if (element.flat.length <= MAX_SHAPE_STRINGS && this.at - begin <= MAX_TAG_LENGTH && this.learned++ < MAX_SHAPES) {
+      if (knownShapes.size >= MAX_SHAPES) knownShapes.clear();
+      knownShapes.set(ownName(name), [
+        shapeOf(element),
+        ...(knownShapes.get(name) ?? []).slice(0, MAX_SHAPES_PER_NAME - 1),
+      ]);
     }
     return element;
   }
@@ -172,7 +173,7 @@ class Scanner {
   }
 }
 
-/** A value with its references replaced; undefined if one is not among the few that XML itself has. */
+/** Expands the predefined entities; undefined if the value has any other reference. */
 function resolved(value: string): string | undefined {
   if (!value.includes('&')) return value;
   let known = true;

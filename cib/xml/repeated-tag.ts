@@ -2,8 +2,8 @@ import type { Element } from './element.js';
 import { escapeAttribute } from './serialize.js';
 
 /**
- * Prints the start tag of an element that changes again and again, mostly one and the same of its
- * many attributes: what stays is kept as text. Gives what `openTag` gives, of any element.
+ * A faster `openTag` for an element in which the same attribute changes repeatedly. It caches the text around that
+ * value.
  */
 export class RepeatedTag {
   private name = '';
@@ -21,7 +21,7 @@ export class RepeatedTag {
     return value === undefined ? this.head : this.head + escapeAttribute(value) + this.tail;
   }
 
-  /** Index of something that is not as it was, apart from the value that may change; -1 if all is. */
+  /** The index of the first difference other than the variable value; -1 if there is none. */
   private difference(flat: readonly string[]): number {
     for (let i = 0; i < flat.length; i++) if (flat[i] !== this.flat[i] && i !== this.place) return i;
     return -1;
@@ -44,7 +44,7 @@ export class RepeatedTag {
   }
 }
 
-/** The same text as one piece: engines hold a concatenation as a tree, until they are asked for a character. */
+/** Engines keep a concatenated string as a rope until a character is read. */
 function flattened(text: string): string {
   text.charCodeAt(0);
   return text;

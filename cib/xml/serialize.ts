@@ -1,9 +1,9 @@
 import type { Element, Node } from './element.js';
 
 export interface SerializeOptions {
-  /** Two spaces a level, a line a node; otherwise all on one line. */
+  /** One node per line, indented by two spaces per level. */
   readonly pretty?: boolean;
-  /** Leave out attributes for which this says true. */
+  /** Selects attributes to omit. */
   readonly omit?: (attribute: string) => boolean;
   /** Keep text nodes (a CIB has none; agent metadata does). */
   readonly text?: boolean;
@@ -36,14 +36,13 @@ export function openTag(element: Element, omit?: SerializeOptions['omit']): stri
   return out;
 }
 
-/** Characters handed over at a time. */
-const CHUNK = 64 * 1024;
+const CHUNK_LENGTH = 64 * 1024;
 
 /** The form in which Pacemaker prints and digests XML; `depth` is the indentation to start at. */
 export function serialize(node: Node, options: SerializeOptions = {}, depth = 0): string {
   const chunks: string[] = [];
   const keep = (chunk: string): void => {
-    // V8 holds a concatenation as a tree until a character is asked for; kept so, it costs thrice the time to collect.
+    // Reading a character flattens V8's rope, which would take three times as long to garbage-collect.
     if (chunk.charCodeAt(0) >= 0) chunks.push(chunk);
   };
   serializeTo(keep, node, options, depth);
@@ -55,7 +54,7 @@ export function serializePretty(node: Node, depth = 0): string {
   return serialize(node, { pretty: true }, depth);
 }
 
-/** As `serialize`, handing the text over in chunks: a large document never is one string. */
+/** Like `serialize`, but streams chunks, so that a large document is never one string. */
 export function serializeTo(
   sink: (chunk: string) => void,
   node: Node,
@@ -86,7 +85,7 @@ function write(
   let text = `${out}${tag}>${end}`;
   for (const child of node.children) {
     text = write(child, options, depth + 1, text, sink);
-    if (text.length > CHUNK) {
+    if (text.length > CHUNK_LENGTH) {
       sink(text);
       text = '';
     }

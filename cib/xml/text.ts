@@ -2,7 +2,7 @@ import { type Element, type Node, Text } from './element.js';
 
 const isText = (node: Node): boolean => node instanceof Text && !node.cdata;
 
-/** Take out text, other than CDATA, wherever it is: Pacemaker's documents have none that counts. */
+/** Removes all text except CDATA. It has no meaning in Pacemaker's documents. */
 export function dropText(root: Element): Element {
   for (const { children } of root.walk()) {
     if (!children.some(isText)) continue;

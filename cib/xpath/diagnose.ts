@@ -1,4 +1,4 @@
-/** Where an XPath expression goes wrong. The engine only tells that it does. */
+/** Locates the error in an XPath expression, which the engine does not do. */
 import type { Element } from '../xml/element.js';
 import { select } from './select.js';
 

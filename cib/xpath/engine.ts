@@ -4,7 +4,7 @@ import type { Element } from '../xml/element.js';
 import { FacadeDocument, type FacadeNode, inOrder } from './facade.js';
 import type { Match } from './select.js';
 
-// The package compares each node that it adds to a set with all that are in it, where no budget sees it.
+// The package's own duplicate check is quadratic, and is not charged to the budget.
 xpath.XNodeSet.prototype.addArray = function (nodes) {
   this.nodes = [...new Set([...this.nodes, ...nodes])];
   this.size = this.nodes.length;

@@ -3,29 +3,26 @@ import type { Comment, Element, Node, Text } from '../xml/element.js';
 import type { Match } from './select.js';
 
 /**
- * Our tree as the DOM that the `xpath` package reads. Wrappers are made when they are first looked
- * at and know their index among their siblings, so that going from one to the next costs nothing.
+ * Adapts our tree to the DOM that the `xpath` package reads. Wrappers are created lazily and store their index, so
+ * sibling access takes constant time.
  */
 const TYPE = { element: 1, attribute: 2, text: 3, cdata: 4, comment: 8, document: 9 } as const;
 
-/** What the DOM says of a node that comes before, or after, the one asked. */
+/** Results of `compareDocumentPosition`. */
 const POSITION = { before: 2, after: 4 } as const;
 
-/**
- * What an evaluation may cost, in looks at a node: that of any small document, and for each element
- * of a larger one. An expression of a hundred characters can ask for years.
- */
-const STEPS = 300_000;
-const STEPS_EACH = 20;
-/** Characters of an expression, or of a value, that make another step of each. */
-const LONG = 256;
+/** The evaluation budget, in node visits. Even a short expression can take exponential time. */
+const BASE_STEPS = 300_000;
+const STEPS_PER_ELEMENT = 20;
+/** Long expressions and values cost additional steps. */
+const CHARACTERS_PER_STEP = 256;
 
 function budgetOf(root: Element, expression: string): Budget {
   let size = 0;
   for (const element of root.walk()) size += 1 + element.flat.length / 16;
-  // All of the expression may be asked about each node that is looked at.
-  const weight = 1 + Math.floor(expression.length / LONG);
-  return new Budget((STEPS + size * STEPS_EACH) / weight, 'the XPath expression');
+  // The whole expression may be evaluated for each visited node.
+  const weight = 1 + Math.floor(expression.length / CHARACTERS_PER_STEP);
+  return new Budget((BASE_STEPS + size * STEPS_PER_ELEMENT) / weight, 'the XPath expression');
 }
 
 abstract class FacadeNode {
@@ -80,7 +77,7 @@ abstract class FacadeNode {
     return this.ownerDocument?.orderOf(this.match as Node) ?? -1;
   }
 
-  /** As in the DOM, but for saying whether one node is in the other: where the other is, seen from this one. */
+  /** As in the DOM, without the containment flags. */
   compareDocumentPosition(other: FacadeNode): number {
     this.ownerDocument?.budget.spend(1);
     if (this === other) return 0;
@@ -185,7 +182,7 @@ class FacadeText extends FacadeNode {
   }
 
   override get nodeValue(): string {
-    this.ownerDocument?.budget.spend(1 + this.node.text.length / LONG);
+    this.ownerDocument?.budget.spend(1 + this.node.text.length / CHARACTERS_PER_STEP);
     return this.node.text;
   }
 
@@ -195,7 +192,7 @@ class FacadeText extends FacadeNode {
 }
 
 /** More than an element can have. */
-const ATTRIBUTES = 2 ** 24;
+const MAX_ATTRIBUTES = 2 ** 24;
 
 class FacadeAttribute extends FacadeNode {
   readonly nodeType = TYPE.attribute;
@@ -210,7 +207,7 @@ class FacadeAttribute extends FacadeNode {
   }
 
   override get order(): number {
-    return this.ownerElement.order + (this.index + 1) / ATTRIBUTES;
+    return this.ownerElement.order + (this.index + 1) / MAX_ATTRIBUTES;
   }
 
   get match(): Match {
@@ -222,7 +219,7 @@ class FacadeAttribute extends FacadeNode {
   }
 
   get value(): string {
-    this.ownerDocument?.budget.spend(1 + this.text.length / LONG);
+    this.ownerDocument?.budget.spend(1 + this.text.length / CHARACTERS_PER_STEP);
     return this.text;
   }
 

@@ -96,7 +96,7 @@ export function selectPlain(tree: Cib | Element, { steps, attribute }: PlainPath
   );
 }
 
-/** Candidates from the index, those that lie where the step leads. */
+/** Evaluates a step with the id index. */
 function lookUp(contexts: readonly (Element | null)[], cib: Cib, step: Step): Element[] {
   const { id, descendant } = step as Step & { id: string };
   const within = new Set(contexts);
@@ -122,7 +122,7 @@ function walk(contexts: readonly (Element | null)[], root: Element, step: Step):
   return isNested(contexts) ? inOrder(found, root) : found;
 }
 
-/** The contexts that lie in no other; these hold all that is in any of them. */
+/** The contexts that are not descendants of another context. */
 function* outermost(contexts: readonly (Element | null)[]): IterableIterator<Element | null> {
   let last: Element | null | undefined;
   for (const context of contexts) {
@@ -132,7 +132,7 @@ function* outermost(contexts: readonly (Element | null)[]): IterableIterator<Ele
   }
 }
 
-/** Does one context lie in another? As they are in document order, in the one before it, then. */
+/** Whether any contexts are nested. They are in document order, so comparing neighbours is enough. */
 const isNested = (contexts: readonly (Element | null)[]): boolean =>
   contexts.some((context, i) => {
     const previous = contexts[i - 1];

@@ -3,7 +3,7 @@ import { CibError } from '../result/error.js';
 import type { Comment, Element, Text } from '../xml/element.js';
 import { parsePlain, selectPlain } from './plain.js';
 
-/** Something an expression selects, of a tree whose root element is in a document. */
+/** A node that an expression selects. */
 export type Match = Element | Comment | Text | AttributeMatch | DocumentMatch;
 
 export interface AttributeMatch {
@@ -16,17 +16,16 @@ export interface DocumentMatch {
   readonly kind: 'document';
 }
 
-/** Characters that are read as an expression. */
-export const LONGEST_XPATH = 10_000;
+export const MAX_XPATH_LENGTH = 10_000;
 
 type Engine = typeof import('./engine.js');
 let engine: Engine | undefined;
 
 /** Can an expression be evaluated without the engine? */
 export const isPlain = (expression: string): boolean =>
-  expression.length <= LONGEST_XPATH && parsePlain(expression) !== undefined;
+  expression.length <= MAX_XPATH_LENGTH && parsePlain(expression) !== undefined;
 
-/** Load what evaluates the expressions that are not plain; undefined if it is loaded already. */
+/** Load the full XPath engine; undefined if it is already loaded. */
 export function loadEngine(): Promise<void> | undefined {
   if (engine) return undefined;
   return import('./engine.js').then((loaded) => {
@@ -35,15 +34,14 @@ export function loadEngine(): Promise<void> | undefined {
 }
 
 /**
- * What an XPath 1.0 expression selects, in document order; nothing if it selects no nodes or is no
- * expression (Pacemaker does not tell these apart). Plain paths with ids are answered by the index
- * of a Cib; a bare root is walked. Anything else needs the engine: await `loadEngine()` before.
+ * The matches of an XPath 1.0 expression, in document order. As in Pacemaker, an invalid expression matches nothing.
+ * Plain paths use the id index of a Cib, or walk a bare root. For other expressions, await `loadEngine()` first.
  */
 export function select(tree: Cib | Element, expression: string): Match[] {
   const plain = parsePlain(expression);
   if (plain) return selectPlain(tree, plain);
-  if (expression.length > LONGEST_XPATH)
-    throw new CibError('E2BIG', `XPath expression exceeds the limit of ${LONGEST_XPATH} characters`);
+  if (expression.length > MAX_XPATH_LENGTH)
+    throw new CibError('E2BIG', `XPath expression exceeds the limit of ${MAX_XPATH_LENGTH} characters`);
   if (!engine) throw new Error(`XPath engine is not loaded, and needed for ${expression}`);
   return engine.evaluate('root' in tree ? tree.root : tree, expression);
 }

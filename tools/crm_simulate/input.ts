@@ -1,4 +1,4 @@
-import { CibError, fromSystemError, isIllegible } from '../../cib/result/error.js';
+import { CibError, fromSystemError, isUnreadableInput } from '../../cib/result/error.js';
 import { remarkText } from '../../cib/upgrade/report.js';
 import type { UpgradeStep } from '../../cib/upgrade/step.js';
 import { Element } from '../../cib/xml/element.js';
@@ -29,7 +29,7 @@ async function read(source: InputSource, context: Context): Promise<Element> {
     return parseDocument(source.kind === 'file' ? await readText(source.file) : await context.stdin());
   } catch (error) {
     const fault = fromSystemError(error);
-    if (isIllegible(fault)) throw fault;
+    if (isUnreadableInput(fault)) throw fault;
     throw new CibError('bad_input', `Could not read input XML: ${new CibError('bad_input').message}`, fault.place);
   }
 }

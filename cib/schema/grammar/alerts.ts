@@ -19,7 +19,7 @@ const sets = any(choice(nvset('meta_attributes', ALERT), nvset('instance_attribu
 
 const recipients = any(element('recipient', attribute('id', ID), may('description'), attribute('value'), sets));
 
-/** What the alert is for: node attributes, and kinds of event without further choice. */
+/** The events that trigger the alert. Only attribute events can be filtered further. */
 const select = element(
   'select',
   interleave(

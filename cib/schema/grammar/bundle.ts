@@ -47,7 +47,7 @@ const storageMapping = element(
   may('options'),
 );
 
-/** What a bundle has besides the attributes of any resource and the resource inside. */
+/** The container, network and storage of a bundle. */
 export const CONTAINER: readonly Pattern[] = [
   choice(container('docker'), between('2.10', '3.10', container('rkt')), since('3.2', container('podman'))),
   optional(

@@ -49,7 +49,7 @@ const FENCING: Pattern = element('fencing-topology', any(level));
 
 const NODE_TYPES = words(until('2.10', 'normal'), 'member', until('3.10', 'ping'), since('1.3', 'remote'));
 
-/** A node's id is what the cluster layer calls it, so it is no XML ID. */
+/** A node's id comes from the cluster layer, so it is not an XML ID. */
 const node = element(
   'node',
   attribute('id'),
@@ -63,7 +63,7 @@ const node = element(
 
 const NODES: Pattern = element('nodes', any(node));
 
-/** Since 3.3 a tag may list what does not exist. */
+/** Since 3.3, the members of a tag need not exist. */
 const member = element('obj_ref', attribute('id', valueUntil('3.2', IDREF, TEXT)));
 
 const TAGS: Pattern = element('tags', any(element('tag', attribute('id', ID), some(member))));

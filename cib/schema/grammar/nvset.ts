@@ -33,9 +33,9 @@ export interface Refusal extends Range {
 
 export const refuse = (range: Range, ...names: string[]): Refusal[] => names.map((name) => ({ name, ...range }));
 
-/** Where a block stands, as far as it decides what may be in it. */
+/** The allowed content of a block depends on its section. */
 export interface BlockContext extends RuleContext {
-  /** Version that brought pairs that refer to others by `id-ref`. */
+  /** The version that introduced `id-ref` on pairs. */
   readonly pairReferences: Version;
 }
 

@@ -40,7 +40,7 @@ const REFUSED_PARAMETERS = refuse(
   'pcmk_status_cmd',
 );
 
-/** What agent to use; a template could not name the newer standards before 2.7. */
+/** The resource agent. Templates could not use the newer standards before 2.7. */
 function agent(newerSince: Version): Pattern {
   const standards = words(
     'lsb',
@@ -61,8 +61,8 @@ function agent(newerSince: Version): Pattern {
 const sets = any(choice(nvset('meta_attributes', MEMBER, REFUSED_RESOURCE_META), nvset('instance_attributes', MEMBER)));
 
 /**
- * A primitive or a template, with what identifies it. Both forms accept the same; they differ in how
- * libxml2 words what is wrong, and that is printed.
+ * A primitive or template. Both forms accept the same documents, but libxml2's error messages differ, and we print
+ * them.
  */
 function resource(name: string, ...identity: Pattern[]): Pattern {
   const body = [
@@ -89,7 +89,7 @@ const GROUP = define('group', () =>
   element('group', attribute('id', ID), may('description'), interleave(sets, some(PRIMITIVE))),
 );
 
-const multiplied = (name: string): Pattern =>
+const cloneElement = (name: string): Pattern =>
   element(name, attribute('id', ID), may('description'), interleave(sets, choice(PRIMITIVE, GROUP)));
 
 const BUNDLE = element(
@@ -106,8 +106,8 @@ export const RESOURCES: Pattern = element(
       PRIMITIVE,
       since('1.2', TEMPLATE),
       GROUP,
-      multiplied('clone'),
-      until('3.10', multiplied('master')),
+      cloneElement('clone'),
+      until('3.10', cloneElement('master')),
       since('2.8', BUNDLE),
     ),
   ),

@@ -38,7 +38,7 @@ const duration = element(
   ...fields(['days', 'minutes', 'seconds']).map((field) => since('3.9', field)),
 );
 
-/** Up to 3.8 a range has an end, or a start and a duration; since then each is free. */
+/** Up to 3.8, a range has an end, or a start and a duration. Later versions need only a start or an end. */
 const inRange = group(
   attribute('operation', words('in_range')),
   until('3.8', choice(group(may('start'), attribute('end')), group(attribute('start'), duration))),
@@ -57,7 +57,7 @@ const dateExpression = element(
   ),
 );
 
-/** Where a rule stands, as far as it decides what may be in it: the versions that brought what. */
+/** The version that introduced each rule feature, which depends on the section. */
 export interface RuleContext {
   readonly name: string;
   /** `value-source` of an expression. */

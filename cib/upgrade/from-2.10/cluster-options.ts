@@ -1,6 +1,6 @@
 import { Element, type Node } from '../../xml/element.js';
 import type { Rewriter } from '../rewrite.js';
-import type { Say } from '../step.js';
+import type { ReportChange } from '../step.js';
 import { commentsBefore, hasPair, replacePair, rewriteSet, unconditional } from './nvset.js';
 import { announce, find, type Replacement } from './replacements.js';
 import { CLUSTER_OPTIONS } from './retired.js';
@@ -9,11 +9,11 @@ const retiredOption = (pair: Element): Replacement | undefined =>
   find(CLUSTER_OPTIONS, pair.get('name') ?? '', pair.get('value') ?? '');
 
 /** A set of cluster options without those that are retired or have become defaults. */
-export function clusterPropertySet(set: Element, go: Rewriter, say: Say): Element | undefined {
-  return rewriteSet(set, go, 'with pair', (pair) => {
+export function clusterPropertySet(set: Element, rewriter: Rewriter, report: ReportChange): Element | undefined {
+  return rewriteSet(set, rewriter, 'with pair', (pair) => {
     const replacement = retiredOption(pair);
-    if (!replacement) return go.copy(pair);
-    announce(CLUSTER_OPTIONS, pair.id ?? '', replacement, say);
+    if (!replacement) return rewriter.copy(pair);
+    announce(CLUSTER_OPTIONS, pair.id ?? '', replacement, report);
     return replacement.as === undefined || replacement.under ? 'dropped' : replacePair(pair, replacement);
   });
 }
@@ -26,10 +26,12 @@ type Defaults = (typeof DEFAULTS)[number];
  * unconditional set, or into one made for them if the section is missing. Where the section exists
  * but has only conditional sets, they are lost, and so are options that were conditional.
  */
-export function configuration(old: Element, go: Rewriter): Element {
-  const copy = go.shallow(old);
+export function configuration(old: Element, rewriter: Rewriter): Element {
+  const copy = rewriter.shallow(old);
   for (const child of old.children) {
-    const nodes = isDefaults(child) ? [withOptions(child, movedInto(child.name as Defaults, old), go)] : go.node(child);
+    const nodes = isDefaults(child)
+      ? [withOptions(child, movedInto(child.name as Defaults, old), rewriter)]
+      : rewriter.node(child);
     for (const node of nodes) copy.append(node);
   }
   for (const name of DEFAULTS) {
@@ -45,11 +47,11 @@ export function configuration(old: Element, go: Rewriter): Element {
 const isDefaults = (node: Node): node is Element =>
   node.kind === 'element' && (DEFAULTS as readonly string[]).includes(node.name);
 
-function withOptions(section: Element, moved: readonly Node[], go: Rewriter): Element {
+function withOptions(section: Element, moved: readonly Node[], rewriter: Rewriter): Element {
   const [first] = unconditional(section, 'meta_attributes');
-  const copy = go.shallow(section);
+  const copy = rewriter.shallow(section);
   for (const child of section.children) {
-    for (const node of go.node(child)) {
+    for (const node of rewriter.node(child)) {
       copy.append(node);
       if (child === first) for (const pair of moved) (node as Element).append(pair);
     }

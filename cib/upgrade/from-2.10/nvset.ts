@@ -2,20 +2,18 @@ import type { Comment, Element, Node } from '../../xml/element.js';
 import { mapAttributes, type Rewriter } from '../rewrite.js';
 import type { Replacement } from './replacements.js';
 
-/** A pair as it stands from now on; or gone; or gone for another's sake, which still keeps its set. */
+/** The upgraded pair, or why it is removed. Unlike a dropped pair, a shadowed one keeps its set from being removed. */
 export type PairResult = Element | 'dropped' | 'shadowed';
 
 /**
- * A set of name-value pairs with each pair decided upon, or undefined if none is left: a set without
- * pairs goes, whatever rules are in it.
+ * Applies `decide` to each pair of a set. Returns undefined if no pair remains, even if the set has rules.
  *
- * A comment belongs to the pair that follows it, and stays or goes with that pair. In the sets of
- * resources (`comments: 'all'`) each is kept in its own right as well, so that it comes out twice,
- * and a set with nothing but comments is kept.
+ * A comment is kept or dropped with the following pair. With `comments: 'all'`, used for resources, it is also kept
+ * separately and so appears twice, and a set that has only comments is kept.
  */
 export function rewriteSet(
   set: Element,
-  go: Rewriter,
+  rewriter: Rewriter,
   comments: 'all' | 'with pair',
   decide: (pair: Element) => PairResult,
 ): Element | undefined {
@@ -32,18 +30,18 @@ export function rewriteSet(
         alive ||= result !== 'dropped';
         if (typeof result !== 'string') children.push(...before.map((comment) => comment.clone()), result);
       } else {
-        children.push(...go.node(child));
+        children.push(...rewriter.node(child));
       }
       before = [];
     }
   }
   if (!alive) return undefined;
-  const copy = go.shallow(set);
+  const copy = rewriter.shallow(set);
   for (const child of children) copy.append(child);
   return copy;
 }
 
-/** Pairs do not count, as this is asked about what is left of the set without them. */
+/** Whether the set has only comments besides its pairs. */
 function isAllComments(set: Element): boolean {
   const rest = set.children.filter((child) => child.kind !== 'element' || child.name !== 'nvpair');
   return rest.every((child) => child.kind === 'comment') && rest[0]?.kind === 'comment' && rest[0].text !== '';

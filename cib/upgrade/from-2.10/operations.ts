@@ -1,11 +1,11 @@
 import { Element, type Node } from '../../xml/element.js';
 import { mapAttributes, type Rewriter } from '../rewrite.js';
-import type { Say } from '../step.js';
+import type { ReportChange } from '../step.js';
 import { commentsBefore, hasPair, hasRule, rewriteSet, unconditional } from './nvset.js';
 import { announce, find, type Replacement, type ReplacementTable } from './replacements.js';
 import { OPERATION_META, OPERATION_PARAMETERS } from './retired.js';
 
-/** What becomes of an option of an operation, which depends on the operation's name. */
+/** The replacement for an operation's option, which depends on the operation's name. */
 const retired = (table: ReplacementTable, option: string, op: Element): Replacement | undefined =>
   find(table, option, op.get('name') ?? '');
 
@@ -16,23 +16,26 @@ const ownerSets = (owner: Element, name: string): boolean =>
   unconditional(owner, 'meta_attributes').some((set) => hasPair(set, name));
 
 /** The operations of a resource; options given as agent parameters become meta-attributes. */
-export function operations(old: Element, owner: Element, go: Rewriter, say: Say): Element {
-  const copy = go.shallow(old);
+export function operations(old: Element, owner: Element, rewriter: Rewriter, report: ReportChange): Element {
+  const copy = rewriter.shallow(old);
   for (const child of old.children) {
-    const nodes = child.kind === 'element' && child.name === 'op' ? [operation(child, owner, go, say)] : go.node(child);
+    const nodes =
+      child.kind === 'element' && child.name === 'op'
+        ? [operation(child, owner, rewriter, report)]
+        : rewriter.node(child);
     for (const node of nodes) copy.append(node);
   }
   return copy;
 }
 
-function operation(op: Element, owner: Element, go: Rewriter, say: Say): Element {
-  announceSets(op, owner, say);
+function operation(op: Element, owner: Element, rewriter: Rewriter, report: ReportChange): Element {
+  announceSets(op, owner, report);
   const parameters = unconditional(op, 'instance_attributes');
   const moved = parameters.flatMap((set) => movable(set, op, owner));
   const [host] = unconditional(op, 'meta_attributes');
   const copy = mapAttributes(op, (name, value) => (retired(OPERATION_META, name, op) ? undefined : [name, value]));
   for (const child of op.children) {
-    for (const node of operationPart(child, op, go, child === host ? moved : [])) copy.append(node);
+    for (const node of operationPart(child, op, rewriter, child === host ? moved : [])) copy.append(node);
   }
   if (!host && moved.length > 0) {
     copy.append(new Element('meta_attributes', { id: `_2TO3_${op.id ?? ''}-meta` }, moved));
@@ -40,30 +43,30 @@ function operation(op: Element, owner: Element, go: Rewriter, say: Say): Element
   for (const set of op.elements('instance_attributes')) {
     if (!hasRule(set)) continue;
     const pairs = movable(set, op, owner);
-    if (pairs.length > 0) copy.append(asMeta(set, pairs, go));
+    if (pairs.length > 0) copy.append(asMeta(set, pairs, rewriter));
   }
   return copy;
 }
 
-function operationPart(child: Node, op: Element, go: Rewriter, moved: readonly Node[]): readonly Node[] {
+function operationPart(child: Node, op: Element, rewriter: Rewriter, moved: readonly Node[]): readonly Node[] {
   if (child.kind !== 'element') return [child.clone()];
   const table = { instance_attributes: OPERATION_PARAMETERS, meta_attributes: OPERATION_META }[child.name];
-  if (!table) return go.node(child);
-  let set = rewriteSet(child, go, 'with pair', (pair) =>
-    retired(table, optionOf(pair), op) ? 'dropped' : go.copy(pair),
+  if (!table) return rewriter.node(child);
+  let set = rewriteSet(child, rewriter, 'with pair', (pair) =>
+    retired(table, optionOf(pair), op) ? 'dropped' : rewriter.copy(pair),
   );
-  if (moved.length > 0) set ??= go.shallow(child);
+  if (moved.length > 0) set ??= rewriter.shallow(child);
   for (const pair of moved) set?.append(pair);
   return set ? [set] : [];
 }
 
 /** Parameters first unless conditional, then meta-attributes, then the conditional parameters. */
-function announceSets(op: Element, owner: Element, say: Say): void {
+function announceSets(op: Element, owner: Element, report: ReportChange): void {
   const announceSet = (set: Element, table: ReplacementTable): void => {
     for (const pair of set.elements('nvpair')) {
       const replacement = retired(table, optionOf(pair), op);
       const about = `${op.id ?? ''} (rsc=${owner.id ?? ''}, meta=${set.id ?? ''})`;
-      if (replacement) announce(table, about, replacement, say);
+      if (replacement) announce(table, about, replacement, report);
     }
   };
   const parameters = [...op.elements('instance_attributes')];
@@ -87,13 +90,13 @@ function movable(set: Element, op: Element, owner: Element): Node[] {
 }
 
 /** Meta-attributes under the same conditions as some set of an operation, with these pairs instead of its own. */
-function asMeta(set: Element, pairs: readonly Node[], go: Rewriter): Element {
+function asMeta(set: Element, pairs: readonly Node[], rewriter: Rewriter): Element {
   const meta = mapAttributes(set, (name, value) => (name === 'id' ? undefined : [name, value]));
   meta.name = 'meta_attributes';
   meta.set('id', `_2TO3_${set.id ?? ''}`);
   for (const child of set.children) {
     if (child.kind === 'element' && child.name === 'nvpair') continue;
-    for (const node of go.node(child)) meta.append(node);
+    for (const node of rewriter.node(child)) meta.append(node);
   }
   for (const pair of pairs) meta.append(pair);
   return meta;
@@ -107,9 +110,9 @@ const isRequired = (op: Element): boolean => retired(OPERATION_META, REQUIRES, o
  * sources one wins: what the resource says itself, then attributes of operations, then
  * meta-attributes of operations, then their parameters; and always the last of a kind.
  */
-export function requirements(owner: Element, go: Rewriter, say: Say): Element[] {
+export function requirements(owner: Element, rewriter: Rewriter, report: ReportChange): Element[] {
   const sections = [...owner.elements('operations')];
-  for (const section of sections) for (const op of section.elements('op')) announceAttributes(op, owner, say);
+  for (const section of sections) for (const op of section.elements('op')) announceAttributes(op, owner, report);
   if (ownerSets(owner, REQUIRES)) return [];
 
   const sets: Element[] = [];
@@ -120,17 +123,17 @@ export function requirements(owner: Element, go: Rewriter, say: Say): Element[] 
     for (const op of section.elements('op')) {
       for (const set of op.elements()) {
         const winners = requiring(set, op, section);
-        if (winners.length > 0) sets.push(asMeta(set, winners, go));
+        if (winners.length > 0) sets.push(asMeta(set, winners, rewriter));
       }
     }
   }
   return sets;
 }
 
-function announceAttributes(op: Element, owner: Element, say: Say): void {
+function announceAttributes(op: Element, owner: Element, report: ReportChange): void {
   for (const name of op.attributeNames()) {
     const replacement = retired(OPERATION_META, name, op);
-    if (replacement) announce(OPERATION_META, `${op.id ?? ''} (rsc=${owner.id ?? ''})`, replacement, say);
+    if (replacement) announce(OPERATION_META, `${op.id ?? ''} (rsc=${owner.id ?? ''})`, replacement, report);
   }
 }
 
@@ -141,7 +144,7 @@ function lastAttribute(section: Element): Element | undefined {
   return op && new Element('nvpair', { id: `_2TO3_${op.id ?? ''}-meta-${REQUIRES}`, name: REQUIRES, value });
 }
 
-/** The `requires` pairs of an operation's set, unless a set that goes before it has one. */
+/** The `requires` pairs of an operation's set, unless a set with higher precedence has one. */
 function requiring(set: Element, op: Element, section: Element): Element[] {
   const kind = set.name;
   if ((kind !== 'meta_attributes' && kind !== 'instance_attributes') || !isRequired(op)) return [];

@@ -1,10 +1,10 @@
 import type { Element } from '../../xml/element.js';
 import { equal } from '../../xml/element.js';
 import { mapAttributes, type Rewriter, type Rule, rewrite } from '../rewrite.js';
-import type { Say } from '../step.js';
+import type { ReportChange } from '../step.js';
 import { CopyBudget, TransformError } from '../transform.js';
 
-/** The sets that another of their kind may stand for, by `id-ref`. */
+/** The sets that `id-ref` can refer to. */
 const KINDS = ['cluster_property_set', 'instance_attributes', 'meta_attributes'];
 const COPY = '_cibtr-2_';
 
@@ -23,21 +23,21 @@ function index(root: Element): Map<string, Element[]> {
 }
 
 /**
- * Puts a copy of the set referred to in place of each reference, so that each place can be upgraded
- * on its own. The ids in the copy tell where it came from.
+ * Replaces each reference with a copy of its set, so that each use can be upgraded separately. The copy's ids encode
+ * its origin.
  */
-export function expandReferences(root: Element, say: Say): Element {
+export function expandReferences(root: Element, report: ReportChange): Element {
   let byId: Map<string, Element[]> | undefined;
   const budget = new CopyBudget();
   return rewrite(root, {
-    named: forKinds((set, go) => {
+    named: forKinds((set, rewriter) => {
       const reference = set.get('id-ref');
-      if (reference === undefined) return go.copy(set);
+      if (reference === undefined) return rewriter.copy(set);
       byId ??= index(root);
       const originals = byId.get(`${set.name} ${reference}`) ?? [];
       if (originals.length === 1) return copyOf(originals[0] as Element, reference, budget);
       const found = originals.length === 0 ? 'no such @id found' : 'more than one @id found';
-      say(
+      report(
         'unlabelled',
         `INTERNAL ERROR:${set.name}: dangling @id-ref (${reference}): ${found} within the same element class`,
       );
@@ -62,30 +62,36 @@ function copyOf(original: Element, id: string, budget: CopyBudget): Element {
   return copy;
 }
 
-/** Turns the copies that came out like their originals back into references. */
-export function collapseReferences(root: Element, say: Say): Element {
+/** Turns copies that still equal their originals back into references. */
+export function collapseReferences(root: Element, report: ReportChange): Element {
   let byId: Map<string, Element[]> | undefined;
   return rewrite(root, {
-    named: forKinds((set, go) => {
-      if (!set.id?.startsWith(COPY)) return go.copy(set);
+    named: forKinds((set, rewriter) => {
+      if (!set.id?.startsWith(COPY)) return rewriter.copy(set);
       byId ??= index(root);
-      return collapse(set, set.id.slice(COPY.length), byId, go, say);
+      return collapse(set, set.id.slice(COPY.length), byId, rewriter, report);
     }),
   });
 }
 
-function collapse(set: Element, id: string, byId: ReadonlyMap<string, Element[]>, go: Rewriter, say: Say): Element {
+function collapse(
+  set: Element,
+  id: string,
+  byId: ReadonlyMap<string, Element[]>,
+  rewriter: Rewriter,
+  report: ReportChange,
+): Element {
   const originals = byId.get(`${set.name} ${id}`) ?? [];
   if (originals.length === 0) {
-    say('debug', `${set.name}: original element pointed to with @id-ref (${id}) disappeared during upgrade`);
-    return go.copy(set);
+    report('debug', `${set.name}: original element pointed to with @id-ref (${id}) disappeared during upgrade`);
+    return rewriter.copy(set);
   }
   if (originals.length > 1) {
     const what = 'found several elements that possibly were originally pointed to with @id-ref';
-    say('unlabelled', `INTERNAL ERROR:${set.name}: ${what} (${id}); unexpected ambiguity`);
+    report('unlabelled', `INTERNAL ERROR:${set.name}: ${what} (${id}); unexpected ambiguity`);
     throw new TransformError(`${set.name}: ${what} ${id}`);
   }
-  if (!equal(withoutIds(originals[0] as Element), withoutIds(set), true)) return go.copy(set);
+  if (!equal(withoutIds(originals[0] as Element), withoutIds(set), true)) return rewriter.copy(set);
   const reference = mapAttributes(set, () => undefined);
   return reference.set('id-ref', id);
 }

@@ -1,30 +1,30 @@
-import type { Say } from '../step.js';
+import type { ReportChange } from '../step.js';
 
-/** What becomes of one retired option or attribute. */
+/** The replacement for a retired option or attribute. */
 export interface Replacement {
   readonly what: string;
-  /** Its name from now on; without one it is dropped. */
+  /** The new name. If absent, the option is dropped. */
   readonly as?: string;
-  /** Where it moves, unless something of its new name is there already; otherwise it stays in its set. */
+  /** The destination, unless it already has the new name. If absent, the option stays in its set. */
   readonly under?: 'op_defaults' | 'rsc_defaults' | 'meta_attributes' | 'per-resource-meta_attributes';
   /** Only for these values (for operations: of operations so named). */
   readonly when?: readonly string[];
-  /** Only for a single value that starts so; the start is cut off. */
+  /** Applies only to a single value with this prefix, which is removed. */
   readonly prefix?: string;
-  /** Its value from now on. */
+  /** The new value. */
   readonly value?: string;
-  /** Advice to go with the message, which then is more than a debug message. */
+  /** Appended to the message, and raises its level from debug to info. */
   readonly advice?: string;
   readonly level?: 'warning';
 }
 
 export interface ReplacementTable {
-  /** How messages begin. */
+  /** The prefix of messages. */
   readonly heading: string;
   readonly entries: readonly Replacement[];
 }
 
-/** The entry for something of that name; one made for its value goes before one for any value. */
+/** The entry for a name. One for the specific value takes precedence. */
 export function find(table: ReplacementTable, what: string, subject: string): Replacement | undefined {
   const named = table.entries.filter((entry) => entry.what === what);
   return named.find((entry) => isSpecific(entry) && applies(entry, subject)) ?? named.find((e) => !isSpecific(e));
@@ -38,12 +38,12 @@ function applies({ when, prefix }: Replacement, subject: string): boolean {
   return prefix !== undefined && subject.startsWith(prefix) && !subject.includes(',');
 }
 
-/** `about` says whose option it is: an id, mostly. */
-export function announce(table: ReplacementTable, about: string, replacement: Replacement, say: Say): void {
+/** @param about identifies the option's owner, usually by id */
+export function announce(table: ReplacementTable, about: string, replacement: Replacement, report: ReportChange): void {
   const { advice } = replacement;
   const level = replacement.level ?? (advice === undefined ? 'debug' : 'info');
-  say(level, `${table.heading}: ${about ? `${about}: ` : ''}${describe(replacement)}`);
-  if (advice !== undefined) say(level, `${table.heading}: ... ${advice}`);
+  report(level, `${table.heading}: ${about ? `${about}: ` : ''}${describe(replacement)}`);
+  if (advice !== undefined) report(level, `${table.heading}: ... ${advice}`);
 }
 
 function describe({ what, as, under, when, prefix, value }: Replacement): string {

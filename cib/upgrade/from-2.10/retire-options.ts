@@ -1,34 +1,47 @@
 import type { Element } from '../../xml/element.js';
 import { mapAttributes, type Rewriter, rewrite } from '../rewrite.js';
-import type { Say } from '../step.js';
+import type { ReportChange } from '../step.js';
 import { clusterPropertySet, configuration } from './cluster-options.js';
 import { announce, find, type ReplacementTable } from './replacements.js';
 import { resource } from './resources.js';
 import { COLOCATION_ATTRIBUTES, NODE_ATTRIBUTES } from './retired.js';
 
 /** Renames, moves and drops what was retired with 3.0. Expects that no set stands for another by id-ref. */
-export function retireOptions(root: Element, say: Say): Element {
+export function retireOptions(root: Element, report: ReportChange): Element {
   return rewrite(root, {
     named: {
-      cib: (element, go) => go.copy(element).set('validate-with', 'pacemaker-3.0'),
+      cib: (element, rewriter) => rewriter.copy(element).set('validate-with', 'pacemaker-3.0'),
       configuration,
-      cluster_property_set: (element, go) => clusterPropertySet(element, go, say),
-      primitive: (element, go) => resource(element, go, say),
-      template: (element, go) => resource(element, go, say),
-      node: (element, go) =>
-        retireAttributes(element, NODE_ATTRIBUTES, `${element.get('uname') ?? ''} (id=${element.id ?? ''})`, go, say),
-      rsc_colocation: (element, go) => retireAttributes(element, COLOCATION_ATTRIBUTES, element.id ?? '', go, say),
+      cluster_property_set: (element, rewriter) => clusterPropertySet(element, rewriter, report),
+      primitive: (element, rewriter) => resource(element, rewriter, report),
+      template: (element, rewriter) => resource(element, rewriter, report),
+      node: (element, rewriter) =>
+        retireAttributes(
+          element,
+          NODE_ATTRIBUTES,
+          `${element.get('uname') ?? ''} (id=${element.id ?? ''})`,
+          rewriter,
+          report,
+        ),
+      rsc_colocation: (element, rewriter) =>
+        retireAttributes(element, COLOCATION_ATTRIBUTES, element.id ?? '', rewriter, report),
     },
   });
 }
 
-function retireAttributes(old: Element, table: ReplacementTable, about: string, go: Rewriter, say: Say): Element {
+function retireAttributes(
+  old: Element,
+  table: ReplacementTable,
+  about: string,
+  rewriter: Rewriter,
+  report: ReportChange,
+): Element {
   const copy = mapAttributes(old, (name, value) => {
     const replacement = find(table, name, value);
     if (!replacement) return [name, value];
-    announce(table, about, replacement, say);
+    announce(table, about, replacement, report);
     return replacement.as === undefined ? undefined : [replacement.as, replacement.value ?? value];
   });
-  for (const child of go.nodes(old.children)) copy.append(child);
+  for (const child of rewriter.nodes(old.children)) copy.append(child);
   return copy;
 }

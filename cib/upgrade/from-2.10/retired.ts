@@ -1,6 +1,6 @@
 import type { Replacement, ReplacementTable } from './replacements.js';
 
-/** What was retired with 3.0, by where it used to stand. */
+/** The options retired in schema 3.0, by section. */
 
 const renames = (pairs: Readonly<Record<string, string>>): Replacement[] =>
   Object.entries(pairs).map(([what, as]) => ({ what, as }));
@@ -12,7 +12,7 @@ const spellings = (what: string, ...entries: readonly Omit<Replacement, 'what'>[
 const toDashes = (...names: readonly string[]): Replacement[] =>
   renames(Object.fromEntries(names.map((name) => [name, name.replaceAll('_', '-')])));
 
-/** A resource that one failure moved away is one that migrates after one failure. */
+/** A failure stickiness of -INFINITY equals a migration threshold of 1. */
 const oneFailureMoves = { as: 'migration-threshold', when: ['-INFINITY'], value: '1' };
 const THRESHOLD_IN_DEFAULTS = 'migration-threshold in rsc_defaults can be configured instead';
 const ALERTS = 'standalone alerts can be configured instead';

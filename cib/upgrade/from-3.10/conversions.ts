@@ -3,38 +3,34 @@ import { type Rewriter, rewrite } from '../rewrite.js';
 import { ID_PREFIX, type Provenance } from './provenance.js';
 import { replaceAttribute } from './references.js';
 
-/**
- * Old ways of saying a thing become the one way: no name twice in a set, no ping nodes, no master
- * resources, no location constraint with more than one rule.
- */
+/** Converts legacy syntax: duplicate names in a set, ping nodes, master resources, and locations with several rules. */
 export function convertElements(root: Element, provenance: Provenance): Element {
   const pings = [...root.walk()].filter((element) => element.name === 'node' && element.get('type') === 'ping');
-  const copy = (element: Element, go: Rewriter): Element =>
-    promotedMax(go.copy(element, withoutRepeats(element)), provenance);
+  const copy = (element: Element, rewriter: Rewriter): Element =>
+    promotedMax(rewriter.copy(element, withoutRepeats(element)), provenance);
   const locations = splitLocations(root);
   return rewrite(root, {
     copied: provenance.inherit,
     other: copy,
     named: {
-      node: (node, go) =>
-        node.get('type') === 'ping' ? provenance.change(go.copy(node).set('type', 'member')) : copy(node, go),
-      master: (master, go) => promotableClone(master, go, provenance),
-      constraints: (section, go) => {
-        const constraints = copy(section, go);
+      node: (node, rewriter) =>
+        node.get('type') === 'ping'
+          ? provenance.change(rewriter.copy(node).set('type', 'member'))
+          : copy(node, rewriter),
+      master: (master, rewriter) => promotableClone(master, rewriter, provenance),
+      constraints: (section, rewriter) => {
+        const constraints = copy(section, rewriter);
         for (const ping of pings) constraints.append(provenance.deriveAll(ban(ping.get('uname') ?? '')));
         return constraints;
       },
-      rsc_location: (location, go) =>
-        rulesOf(location).length > 1 ? split(location, go, provenance) : copy(location, go),
-      acl_permission: (permission, go) => aboutParts(copy(permission, go), locations, provenance),
+      rsc_location: (location, rewriter) =>
+        rulesOf(location).length > 1 ? split(location, rewriter, provenance) : copy(location, rewriter),
+      acl_permission: (permission, rewriter) => retargetPermission(copy(permission, rewriter), locations, provenance),
     },
   });
 }
 
-/**
- * Children without the pairs that another of their name makes ineffective. The value "#default"
- * takes back whatever came before it; otherwise the first one counts.
- */
+/** The children without overridden pairs. The first pair of a name applies, but "#default" cancels all earlier ones. */
 function withoutRepeats(set: Element): Iterable<Node> {
   const effective = new Map<string, Element>();
   let repeated = false;
@@ -60,17 +56,17 @@ function promotedMax(element: Element, provenance: Provenance): Element {
   return provenance.change(element);
 }
 
-function promotableClone(master: Element, go: Rewriter, provenance: Provenance): Element {
-  const clone = promotedMax(go.shallow(master), provenance);
+function promotableClone(master: Element, rewriter: Rewriter, provenance: Provenance): Element {
+  const clone = promotedMax(rewriter.shallow(master), provenance);
   clone.name = 'clone';
   const id = `${ID_PREFIX}promotable-legacy-${master.id ?? ''}-meta_attributes`;
   const promotable = new Element('nvpair', { id: `${id}-promotable`, name: 'promotable', value: 'true' });
   clone.append(provenance.deriveAll(new Element('meta_attributes', { id, score: 'INFINITY' }, [promotable])));
-  for (const child of go.nodes(master.children)) clone.append(child);
+  for (const child of rewriter.nodes(master.children)) clone.append(child);
   return provenance.change(clone);
 }
 
-/** A ping node has become a member; it never ran resources and shall not begin to. */
+/** Keeps resources off a former ping node, which is now a member. */
 function ban(node: string): Element {
   return new Element('rsc_location', {
     id: `${ID_PREFIX}ping-node-ban-${node}`,
@@ -85,17 +81,19 @@ const rulesOf = (location: Element): Element[] => [...location.elements('rule')]
 const partId = (location: Element, position: number): string => `${ID_PREFIX}${location.id ?? ''}-${position}`;
 
 /** One constraint for each rule, each with all of the resource sets and lifetimes. */
-function split(location: Element, go: Rewriter, provenance: Provenance): Element[] {
+function split(location: Element, rewriter: Rewriter, provenance: Provenance): Element[] {
   return rulesOf(location).map((rule, i) => {
-    const part = promotedMax(go.shallow(location), provenance).set('id', partId(location, i + 1));
+    const part = promotedMax(rewriter.shallow(location), provenance).set('id', partId(location, i + 1));
     const shared = (name: string): Element[] =>
-      (go.nodes(location.elements(name)) as Element[]).map((copy) => (i === 0 ? copy : provenance.deriveAll(copy)));
-    for (const child of [...shared('resource_set'), ...go.node(rule), ...shared('lifetime')]) part.append(child);
+      (rewriter.nodes(location.elements(name)) as Element[]).map((copy) =>
+        i === 0 ? copy : provenance.deriveAll(copy),
+      );
+    for (const child of [...shared('resource_set'), ...rewriter.node(rule), ...shared('lifetime')]) part.append(child);
     return provenance.derive(part);
   });
 }
 
-/** By the id that the location constraints had, the ids of their parts; only those that are split. */
+/** Maps the id of each split location constraint to the ids of its parts. */
 function splitLocations(root: Element): Map<string, string[]> {
   const locations = new Map<string, Element[]>();
   for (const element of root.walk()) {
@@ -113,8 +111,12 @@ function splitLocations(root: Element): Map<string, string[]> {
   return parts;
 }
 
-/** An access control entry about a constraint that is split is about all of its parts. */
-function aboutParts(permission: Element, locations: ReadonlyMap<string, string[]>, provenance: Provenance): Element {
+/** A permission for a split constraint applies to all of its parts. */
+function retargetPermission(
+  permission: Element,
+  locations: ReadonlyMap<string, string[]>,
+  provenance: Provenance,
+): Element {
   const parts = locations.get(permission.get('reference') ?? '');
   if (!parts) return permission;
   const xpath = `//*[${parts.map((id) => `@id = '${id}'`).join(' or ')}]`;

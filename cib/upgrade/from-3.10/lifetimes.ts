@@ -1,6 +1,6 @@
 import { Element, type Node } from '../../xml/element.js';
 import { type Rewriter, rewrite } from '../rewrite.js';
-import type { Say } from '../step.js';
+import type { ReportChange } from '../step.js';
 import { ID_PREFIX, type Provenance } from './provenance.js';
 
 /**
@@ -8,25 +8,32 @@ import { ID_PREFIX, type Provenance } from './provenance.js';
  * constraints are dropped, except that rules in them that are referred to from elsewhere are kept in
  * a location constraint that matches no resource.
  */
-export function convertLifetimes(root: Element, provenance: Provenance, say: Say, corrected: boolean): Element {
+export function convertLifetimes(
+  root: Element,
+  provenance: Provenance,
+  report: ReportChange,
+  corrected: boolean,
+): Element {
   let rules: Map<string, Element[]> | undefined;
   return rewrite(root, {
     copied: provenance.inherit,
     named: {
-      constraints: (section, go) => {
-        const copy = go.copy(section);
+      constraints: (section, rewriter) => {
+        const copy = rewriter.copy(section);
         const defined = droppedRules(section, provenance);
         if (defined.length > 0) rules ??= rulesById(root);
         const kept = defined.filter((rule) => isUsedElsewhere(rule, rules as Map<string, Element[]>));
-        if (kept.length > 0) copy.append(holder(go.nodes(kept), provenance));
+        if (kept.length > 0) copy.append(holder(rewriter.nodes(kept), provenance));
         return copy;
       },
-      rsc_location: (location, go) =>
-        location.child('lifetime') ? limitedLocation(location, go, provenance, corrected) : go.copy(location),
-      lifetime: (lifetime, go) => {
+      rsc_location: (location, rewriter) =>
+        location.child('lifetime')
+          ? limitedLocation(location, rewriter, provenance, corrected)
+          : rewriter.copy(location),
+      lifetime: (lifetime, rewriter) => {
         const constraint = lifetime.parent;
-        if (constraint?.name !== 'rsc_colocation' && constraint?.name !== 'rsc_order') return go.copy(lifetime);
-        say(
+        if (constraint?.name !== 'rsc_colocation' && constraint?.name !== 'rsc_order') return rewriter.copy(lifetime);
+        report(
           'warning',
           `Dropping lifetime element from constraint ${constraint.id ?? ''} because lifetime elements are no longer ` +
             'supported. Any rules contained there will no longer apply to the constraint',
@@ -55,7 +62,7 @@ function rulesById(root: Element): Map<string, Element[]> {
   return rules;
 }
 
-/** A rule is taken for used elsewhere, too, if a single lifetime holds it twice. */
+/** A rule also counts as used elsewhere if a single lifetime contains it twice. */
 function isUsedElsewhere(rule: Element, rules: ReadonlyMap<string, Element[]>): boolean {
   const same = rules.get(rule.id ?? '') ?? [];
   const lifetimes = new Set(same.flatMap((copy) => droppedLifetimesAround(copy)));
@@ -81,11 +88,11 @@ function holder(rules: readonly Node[], provenance: Provenance): Element {
 }
 
 /** The constraint applies if its own rule does, or its node matches, and one of the lifetime's rules does. */
-function limitedLocation(old: Element, go: Rewriter, provenance: Provenance, corrected: boolean): Element {
-  const location = go.shallow(old);
+function limitedLocation(old: Element, rewriter: Rewriter, provenance: Provenance, corrected: boolean): Element {
+  const location = rewriter.shallow(old);
   location.unset('node');
   location.unset('score');
-  for (const set of go.nodes(old.elements('resource_set'))) location.append(set);
+  for (const set of rewriter.nodes(old.elements('resource_set'))) location.append(set);
 
   const id = `${ID_PREFIX}${old.id ?? ''}`;
   const both = location.append(new Element('rule', { id: `${id}-lifetime-and-rule`, 'boolean-op': 'and' }));
@@ -95,15 +102,15 @@ function limitedLocation(old: Element, go: Rewriter, provenance: Provenance, cor
     for (const [name, value] of (old.child('rule') ?? old).attributes())
       if (['score', 'score-attribute', 'role'].includes(name)) both.set(name, value);
   }
-  const own = old.child('rule') ? go.nodes(old.elements('rule')) : [provenance.deriveAll(nodeRule(old, id))];
+  const own = old.child('rule') ? rewriter.nodes(old.elements('rule')) : [provenance.deriveAll(nodeRule(old, id))];
   for (const rule of own) both.append(rule);
   for (const lifetime of old.elements('lifetime')) {
-    for (const node of lifetimeRule(lifetime, id, go, provenance)) both.append(node);
+    for (const node of lifetimeRule(lifetime, id, rewriter, provenance)) both.append(node);
   }
   return location;
 }
 
-/** The rule that says the same as a constraint's node and score. */
+/** The rule equivalent to a constraint's node and score. */
 function nodeRule(location: Element, id: string): Element {
   const rule = new Element('rule', { id: `${id}-node-score-rule` });
   const score = location.get('score');
@@ -119,10 +126,10 @@ function nodeRule(location: Element, id: string): Element {
   return rule;
 }
 
-function lifetimeRule(lifetime: Element, id: string, go: Rewriter, provenance: Provenance): readonly Node[] {
+function lifetimeRule(lifetime: Element, id: string, rewriter: Rewriter, provenance: Provenance): readonly Node[] {
   const rules = [...lifetime.elements('rule')];
-  if (rules.length === 0) return go.node(lifetime);
-  if (rules.length === 1) return go.nodes(rules);
+  if (rules.length === 0) return rewriter.node(lifetime);
+  if (rules.length === 1) return rewriter.nodes(rules);
   const any = { id: `${id}-lifetime-or-rule`, 'boolean-op': 'or' };
-  return [provenance.derive(new Element('rule', any, go.nodes(rules)))];
+  return [provenance.derive(new Element('rule', any, rewriter.nodes(rules)))];
 }

@@ -1,20 +1,17 @@
 import type { Element, Node } from '../../xml/element.js';
 import { type Rewriter, rewrite } from '../rewrite.js';
-import type { Say } from '../step.js';
+import type { ReportChange } from '../step.js';
 import type { Provenance } from './provenance.js';
 
-/**
- * Sets in the order in which they take effect, after everything else in their element; and options
- * renamed or dropped that no longer exist.
- */
-export function normalizeOptions(root: Element, provenance: Provenance, say: Say): Element {
+/** Sorts sets by precedence after their other siblings, and renames or drops obsolete options. */
+export function normalizeOptions(root: Element, provenance: Provenance, report: ReportChange): Element {
   return rewrite(root, {
     copied: provenance.inherit,
     named: {
-      cib: (element, go) => go.copy(element).set('validate-with', 'pacemaker-4.0'),
-      nvpair: (pair, go) => option(pair, go, provenance, say),
-      date_spec: (spec, go) => withoutMoon(spec, go, provenance, say),
-      'fencing-level': (level, go) => (xpathNumber(level.get('index')) > 9 ? undefined : sorted(level, go)),
+      cib: (element, rewriter) => rewriter.copy(element).set('validate-with', 'pacemaker-4.0'),
+      nvpair: (pair, rewriter) => option(pair, rewriter, provenance, report),
+      date_spec: (spec, rewriter) => withoutMoon(spec, rewriter, provenance, report),
+      'fencing-level': (level, rewriter) => (xpathNumber(level.get('index')) > 9 ? undefined : sorted(level, rewriter)),
     },
     other: sorted,
   });
@@ -23,11 +20,11 @@ export function normalizeOptions(root: Element, provenance: Provenance, say: Say
 const NVSETS = new Set(['cluster_property_set', 'instance_attributes', 'meta_attributes', 'utilization']);
 const isNvset = (node: Node): node is Element => node.kind === 'element' && NVSETS.has(node.name);
 
-function sorted(element: Element, go: Rewriter): Element {
+function sorted(element: Element, rewriter: Rewriter): Element {
   const sets = element.children.filter(isNvset);
-  if (sets.length === 0) return go.copy(element);
+  if (sets.length === 0) return rewriter.copy(element);
   const rest = element.children.filter((child) => !isNvset(child));
-  return go.copy(element, [...rest, ...sets.sort(byPrecedence)]);
+  return rewriter.copy(element, [...rest, ...sets.sort(byPrecedence)]);
 }
 
 /** The set of the cluster's own options first, then by score; equal ones stay in order. */
@@ -41,8 +38,7 @@ function byPrecedence(a: Element, b: Element): number {
 }
 
 /**
- * The score in parts, each of which decides if those before it are equal. A score with a plus sign
- * is a number to the schema but not here, and ends up behind all others.
+ * Sort keys, most significant first. A number with a plus sign is valid in the schema but not in XPath, and sorts last.
  */
 function ranks(set: Element): number[] {
   const score = set.get('score');
@@ -68,11 +64,11 @@ const RENAMED: Readonly<Record<string, string>> = {
   'crmd-transition-delay': 'transition-delay',
 };
 
-/** Whether clusters no longer have an option. */
-export const isGoneOption = (name: string | undefined): boolean => name === 'remove-after-stop';
+/** Whether a cluster option has been removed. */
+export const isRemovedOption = (name: string | undefined): boolean => name === 'remove-after-stop';
 
-/** Have an option of the cluster called and set as it is now. @returns whether that changed it */
-export function renewOption(pair: Element): boolean {
+/** Update an obsolete name or value of a cluster option. @returns whether it changed */
+export function upgradeOption(pair: Element): boolean {
   const name = pair.get('name') ?? '';
   if (Object.hasOwn(RENAMED, name)) pair.set('name', RENAMED[name] as string);
   else if (name === 'stonith-action' && pair.get('value') === 'poweroff') pair.set('value', 'off');
@@ -80,20 +76,23 @@ export function renewOption(pair: Element): boolean {
   return true;
 }
 
-function option(pair: Element, go: Rewriter, provenance: Provenance, say: Say): Element | undefined {
+function option(pair: Element, rewriter: Rewriter, provenance: Provenance, report: ReportChange): Element | undefined {
   const ofCluster = pair.parent?.name === 'cluster_property_set';
-  if (ofCluster && isGoneOption(pair.get('name'))) {
-    say('warning', `Dropping nvpair ${pair.id ?? ''} because the remove-after-stop property is unsupported`);
+  if (ofCluster && isRemovedOption(pair.get('name'))) {
+    report('warning', `Dropping nvpair ${pair.id ?? ''} because the remove-after-stop property is unsupported`);
     return undefined;
   }
   if (!pair.has('value')) return undefined;
-  const copy = sorted(pair, go);
-  return ofCluster && renewOption(copy) ? provenance.change(copy) : copy;
+  const copy = sorted(pair, rewriter);
+  return ofCluster && upgradeOption(copy) ? provenance.change(copy) : copy;
 }
 
-function withoutMoon(spec: Element, go: Rewriter, provenance: Provenance, say: Say): Element {
-  const copy = sorted(spec, go);
+function withoutMoon(spec: Element, rewriter: Rewriter, provenance: Provenance, report: ReportChange): Element {
+  const copy = sorted(spec, rewriter);
   if (!copy.unset('moon')) return copy;
-  say('warning', `Dropping moon attribute from date spec ${spec.id ?? ''} because moon phase is no longer supported`);
+  report(
+    'warning',
+    `Dropping moon attribute from date spec ${spec.id ?? ''} because moon phase is no longer supported`,
+  );
   return provenance.change(copy);
 }

@@ -1,12 +1,11 @@
 import type { Element } from '../../xml/element.js';
 
-/** Begins the ids of what an upgrade from 3.10 adds; no CIB may use it for anything else. */
+/** The reserved id prefix of elements that the upgrade from 3.10 adds. */
 export const ID_PREFIX = 'pcmk__3_10_upgrade-';
 
 /**
- * What is known of elements beside the tree while a CIB passes through the steps of this upgrade:
- * references are replaced by copies at its start, and put back at its end where a copy still
- * duplicates something.
+ * Tracks copied and changed elements across the upgrade steps. The first step expands references, and the last restores
+ * them where a copy is still a duplicate.
  */
 export class Provenance {
   /** Copies and additions: not part of the document as it was given. */
@@ -33,7 +32,7 @@ export class Provenance {
     return element;
   }
 
-  /** An attribute is not as it was given. Returns the element. */
+  /** Marks an element as having changed attributes, and returns it. */
   change(element: Element): Element {
     this.#changed.add(element);
     return element;

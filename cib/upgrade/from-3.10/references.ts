@@ -1,6 +1,6 @@
 import { Element, type Node } from '../../xml/element.js';
 import { rewrite } from '../rewrite.js';
-import type { Say } from '../step.js';
+import type { ReportChange } from '../step.js';
 import { CopyBudget, TransformError } from '../transform.js';
 import { ID_PREFIX, type Provenance } from './provenance.js';
 
@@ -27,12 +27,12 @@ function attributesIn(root: Element, name: string): Set<string> {
   return values;
 }
 
-/** Of elements, counting those that references lead through. */
+/** The nesting limit for elements, with references expanded. */
 const MAX_DEPTH = 1000;
 
-/** Puts a copy of what is referred to in place of every element with an id-ref. */
+/** Replaces every element that has an id-ref with a copy of its target. */
 export function resolveReferences(root: Element, provenance: Provenance, corrected: boolean): Element {
-  // What somebody has put into the status under the same id must not get into the configuration.
+  // A status element with the same id must not be copied into the configuration.
   const byId = index(root.child('configuration') ?? root, attributesIn(root, 'id-ref'));
   const open = new Set<Element>();
   const budget = new CopyBudget();
@@ -56,7 +56,7 @@ export function resolveReferences(root: Element, provenance: Provenance, correct
     return [copy];
   };
 
-  /** The value of one pair under the name of another becomes a pair of its own, for good. */
+  /** A reference with its own name permanently becomes a separate pair. */
   const namedPair = (pair: Element, originals: readonly Element[]): Element => {
     const copy = new Element('nvpair');
     for (const original of originals) for (const [name, value] of original.attributes()) copy.set(name, value);
@@ -71,13 +71,17 @@ export function resolveReferences(root: Element, provenance: Provenance, correct
 }
 
 /**
- * The end of the upgrade. A copy becomes a reference again if what it was copied from is still there,
- * or if another copy comes before it. Access control entries about elements that are gone match
- * nothing from now on.
+ * The last step. A copy becomes a reference again if its original or an earlier copy remains. Permissions for removed
+ * elements are changed to match nothing.
  */
-export function restoreReferences(root: Element, provenance: Provenance, say: Say, corrected: boolean): Element {
-  warnOfXpaths(root, provenance, say);
-  const byId = index(root, doubtfulIds(root, provenance));
+export function restoreReferences(
+  root: Element,
+  provenance: Provenance,
+  report: ReportChange,
+  corrected: boolean,
+): Element {
+  warnOfXpaths(root, provenance, report);
+  const byId = index(root, idsToCheck(root, provenance));
   const written = new Set<string | undefined>();
   const isDefinition = (element: Element, id: string): boolean => {
     if (!provenance.isDerived(element)) return true;
@@ -87,20 +91,20 @@ export function restoreReferences(root: Element, provenance: Provenance, say: Sa
     return isFirst && same.every((other) => provenance.isDerived(other));
   };
   return rewrite(root, {
-    other: (element, go) => {
+    other: (element, rewriter) => {
       if (element.id !== undefined && !isDefinition(element, element.id)) {
         return new Element(element.name, { 'id-ref': element.id });
       }
       if (provenance.isDerived(element)) written.add(element.id);
-      const copy = go.copy(element);
-      if (element.name === 'acl_permission') disarm(copy, byId);
+      const copy = rewriter.copy(element);
+      if (element.name === 'acl_permission') disableIfDangling(copy, byId);
       return copy;
     },
   });
 }
 
-/** Ids that may be defined more than once by now, or no more at all. */
-function doubtfulIds(root: Element, provenance: Provenance): Set<string | undefined> {
+/** Ids that may now be duplicated or missing. */
+function idsToCheck(root: Element, provenance: Provenance): Set<string | undefined> {
   const ids = new Set<string | undefined>();
   for (const element of root.walk()) {
     if (provenance.isDerived(element)) ids.add(element.id);
@@ -109,27 +113,27 @@ function doubtfulIds(root: Element, provenance: Provenance): Set<string | undefi
   return ids;
 }
 
-function disarm(permission: Element, byId: ReadonlyMap<string, unknown>): void {
+function disableIfDangling(permission: Element, byId: ReadonlyMap<string, unknown>): void {
   const reference = permission.get('reference');
   if (reference === undefined || byId.has(reference)) return;
   replaceAttribute(permission, 'reference', 'xpath', '/*[false()]');
 }
 
-function warnOfXpaths(root: Element, provenance: Provenance, say: Say): void {
+function warnOfXpaths(root: Element, provenance: Provenance, report: ReportChange): void {
   let [hasXpath, hasChange] = [false, false];
   for (const element of root.walk()) {
     hasXpath ||= element.name === 'acl_permission' && element.has('xpath');
     hasChange ||= provenance.isChanged(element);
   }
   if (!hasXpath || !hasChange) return;
-  say(
+  report(
     'warning',
     'CIB syntax changes may invalidate ACLs that use "xpath". It is strongly recommended to run ' +
       '"cibadmin --upgrade" and then examine the updated CIB carefully to ensure ACLs still match the desired intent.',
   );
 }
 
-/** In the place of one attribute, another; if the element has that already, it is overwritten. */
+/** Replaces an attribute at its position, merging it with an existing one of the new name. */
 export function replaceAttribute(element: Element, name: string, by: string, value: string): void {
   const old = [...element.attributes()];
   element.flat.length = 0;

@@ -1,34 +1,39 @@
 import type { Element } from '../../xml/element.js';
 import { type Rule, rewrite } from '../rewrite.js';
-import type { Say } from '../step.js';
+import type { ReportChange } from '../step.js';
 import type { Provenance } from './provenance.js';
 import { Unsupported } from './unsupported.js';
 
-/** Drops resources of kinds that are no longer supported, what that leaves empty, and constraints about them. */
-export function removeUnsupported(root: Element, provenance: Provenance, say: Say, corrected: boolean): Element {
+/** Drops unsupported resources, the groups and clones that become empty, and their constraints. */
+export function removeUnsupported(
+  root: Element,
+  provenance: Provenance,
+  report: ReportChange,
+  corrected: boolean,
+): Element {
   const gone = new Unsupported(root, corrected);
   const unless =
-    (drop: (element: Element) => boolean, tell?: (element: Element) => void): Rule =>
-    (element, go) => {
-      if (!drop(element)) return go.copy(element);
-      tell?.(element);
+    (drop: (element: Element) => boolean, onDrop?: (element: Element) => void): Rule =>
+    (element, rewriter) => {
+      if (!drop(element)) return rewriter.copy(element);
+      onDrop?.(element);
       return undefined;
     };
   const constraint = (...attributes: readonly string[]): Rule =>
     unless((element) => gone.constraint(element, attributes));
   const emptied = (element: Element): void =>
-    say('info', `Dropping ${element.name} ${element.id ?? ''} because it would become empty`);
+    report('info', `Dropping ${element.name} ${element.id ?? ''} because it would become empty`);
   return rewrite(root, {
     copied: provenance.inherit,
     named: {
-      template: unless(gone.template, (element) => retiredClass('template', element, element.get('class'), say)),
-      primitive: unless(gone.primitive, (element) => retiredClass('resource', element, gone.classOf(element), say)),
+      template: unless(gone.template, (element) => retiredClass('template', element, element.get('class'), report)),
+      primitive: unless(gone.primitive, (element) => retiredClass('resource', element, gone.classOf(element), report)),
       group: unless(gone.group, emptied),
       clone: unless(gone.clone, emptied),
       bundle: unless(gone.bundle, ({ id = '' }) =>
-        say('warning', `Dropping bundle resource ${id} because rkt containers are no longer supported`),
+        report('warning', `Dropping bundle resource ${id} because rkt containers are no longer supported`),
       ),
-      nvpair: unless(isUnsupportedMeta, (pair) => dropMeta(pair, say)),
+      nvpair: unless(isUnsupportedMeta, (pair) => dropMeta(pair, report)),
       resource_ref: unless(gone.reference),
       resource_set: unless(gone.resourceSet),
       rsc_location: constraint('rsc'),
@@ -39,8 +44,8 @@ export function removeUnsupported(root: Element, provenance: Provenance, say: Sa
   });
 }
 
-function retiredClass(what: string, element: Element, kind: string | undefined, say: Say): void {
-  say('warning', `Dropping ${what} ${element.id ?? ''} because ${kind ?? ''} resources are no longer supported`);
+function retiredClass(what: string, element: Element, kind: string | undefined, report: ReportChange): void {
+  report('warning', `Dropping ${what} ${element.id ?? ''} because ${kind ?? ''} resources are no longer supported`);
 }
 
 const RESOURCES = ['template', 'primitive', 'group', 'clone', 'bundle', 'rsc_defaults'];
@@ -63,8 +68,8 @@ function isUnsupportedMeta(pair: Element): boolean {
   return set?.name === 'meta_attributes' && (unsupportedMeta(pair)?.of.includes(set.parent?.name ?? '') ?? false);
 }
 
-function dropMeta(pair: Element, say: Say): void {
+function dropMeta(pair: Element, report: ReportChange): void {
   const [name, set] = [pair.get('name') ?? '', pair.parent?.id ?? ''];
   const advice = `Consider setting ${unsupportedMeta(pair)?.instead}`;
-  say('warning', `Dropping ${name} meta-attribute from ${set} because it is no longer supported. ${advice}`);
+  report('warning', `Dropping ${name} meta-attribute from ${set} because it is no longer supported. ${advice}`);
 }

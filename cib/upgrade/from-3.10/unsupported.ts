@@ -5,11 +5,11 @@ const RETIRED_CLASSES = new Set(['nagios', 'upstart']);
 export const isRetired = (element: Element): boolean =>
   RETIRED_CLASSES.has((element.get('class') ?? '').replace(/[A-Z]/g, (letter) => letter.toLowerCase()));
 
-/** What in a document is of a kind no longer supported, or would have nothing else left in it. */
+/** Identifies unsupported resources, and the elements that would be empty without them. */
 export class Unsupported {
   readonly #templates = new Map<string, Element[]>();
   readonly #primitives = new Set<Element>();
-  /** Ids of resources that go. */
+  /** The ids of dropped resources. */
   readonly #ids = new Set<string>();
 
   constructor(root: Element, corrected = false) {
@@ -23,14 +23,14 @@ export class Unsupported {
       }
     }
     for (const element of resources)
-      if (element.name === 'primitive' && this.#goes(element)) this.#primitives.add(element);
+      if (element.name === 'primitive' && this.#isDropped(element)) this.#primitives.add(element);
     for (const element of resources) {
       if (this.#resource(element) && element.id !== undefined) this.#ids.add(element.id);
     }
   }
 
-  /** A primitive that uses a template which is not there goes, too. */
-  #goes(primitive: Element): boolean {
+  /** A primitive whose template is missing is also dropped. */
+  #isDropped(primitive: Element): boolean {
     const template = primitive.get('template');
     return isRetired(primitive) || (template !== undefined && this.#templatesOf(primitive).every(isRetired));
   }
@@ -68,7 +68,7 @@ export class Unsupported {
   readonly reference = (reference: Element): boolean => this.#ids.has(reference.id ?? '');
   readonly resourceSet = (set: Element): boolean => [...set.elements('resource_ref')].every(this.reference);
 
-  /** A constraint goes if one of the attributes names such a resource, or if it is left without sets. */
+  /** A constraint is dropped if one of the attributes names a dropped resource, or if it loses all its sets. */
   constraint(element: Element, attributes: readonly string[]): boolean {
     if (attributes.some((name) => this.#ids.has(element.get(name) ?? ''))) return true;
     const sets = [...element.elements('resource_set')];

@@ -10,7 +10,7 @@ import { REFUSED_PRIMITIVE_META } from '../../../cib/schema/grammar/resources.js
 import { compareVersions, versionOf } from '../../../cib/schema/versions.js';
 import { find } from '../../../cib/upgrade/from-2.10/replacements.js';
 import { CLUSTER_OPTIONS, RESOURCE_META } from '../../../cib/upgrade/from-2.10/retired.js';
-import { renewOption } from '../../../cib/upgrade/from-3.10/options.js';
+import { upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { RESOURCES_AND_TEMPLATES } from '../elements.js';
 import { enclosingObject } from '../objects.js';
@@ -43,7 +43,7 @@ export function isRefused(pair: Element): boolean {
 export function replacementOf(pair: Element): string | undefined {
   const isProperty = pair.parent?.name === 'cluster_property_set';
   const renewed = pair.cloneShallow();
-  if (isProperty && renewOption(renewed)) return `use \`property ${renewed.get('name')}=${renewed.get('value')}\``;
+  if (isProperty && upgradeOption(renewed)) return `use \`property ${renewed.get('name')}=${renewed.get('value')}\``;
   const [name = '', value = ''] = [pair.get('name'), pair.get('value')];
   const found = find(isProperty ? CLUSTER_OPTIONS : RESOURCE_META, name, value);
   if (found?.level) return 'use a bundle';

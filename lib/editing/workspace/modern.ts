@@ -1,5 +1,5 @@
 import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
-import { isGoneOption, renewOption } from '../../../cib/upgrade/from-3.10/options.js';
+import { isRemovedOption, upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
 import { Element } from '../../../cib/xml/element.js';
 import { CLONE, LOCATION, MASTER, PROPERTY } from '../kinds.js';
 import type { DraftObject } from '../objects.js';
@@ -36,10 +36,10 @@ function renewOptions(set: Element, warn?: Remark): void {
   for (const pair of [...set.elements('nvpair')]) {
     const setting = (): string => `${pair.get('name')}=${pair.get('value')}`;
     const written = setting();
-    if (isGoneOption(pair.get('name'))) {
+    if (isRemovedOption(pair.get('name'))) {
       pair.remove();
       warn?.(`${written} is retired and has no replacement; it is left out`);
-    } else if (renewOption(pair)) warn?.(`${written} is retired; using ${setting()}`);
+    } else if (upgradeOption(pair)) warn?.(`${written} is retired; using ${setting()}`);
   }
 }
 

@@ -11,7 +11,7 @@ t.test('known digests', async (t) => {
   t.equal(contentDigest(parseXml(SAMPLE)), 'ee9ae3c0f8791c33b8ce663d749272de');
 });
 
-t.test('who wrote it does not matter for the content', async (t) => {
+t.test('the content digest ignores bookkeeping attributes', async (t) => {
   const other = parseXml(SAMPLE.replace('root', 'admin').replace('now', 'then'));
   t.equal(contentDigest(other), contentDigest(parseXml(SAMPLE)));
   t.not(diskDigest(other), diskDigest(parseXml(SAMPLE)));

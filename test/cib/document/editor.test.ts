@@ -52,7 +52,7 @@ function carryOut(editor: Editor, { kind, element: choice, place, name, value }:
 const idsOf = (cib: Cib): string[] => [...cib.root.walk()].flatMap(({ id }) => (id === undefined ? [] : [id]));
 const found = (cib: Cib, id: string): string[] => cib.byId(id).map((element) => serialize(element));
 
-t.test('edits can be taken back, described as a patchset, and keep the index', async () => {
+t.test('edits can be rolled back, described as a patchset, and keep the index', async () => {
   fc.assert(
     fc.property(wild, edits, ([document, model], list) => {
       const before = serialize(document);
@@ -79,7 +79,7 @@ t.test('edits can be taken back, described as a patchset, and keep the index', a
   );
 });
 
-t.test('a path that was known is not used where it leads elsewhere by now', async (t) => {
+t.test('a stale cached path is not used', async (t) => {
   const cib = new Cib(parseXml('<cib><status><a id="1"/><b id="2"/><b id="3" x="0"/></status></cib>'));
   const status = cib.section('status') as Element;
   const last = status.child('b', '3') as Element;
@@ -103,7 +103,7 @@ t.test('a path that was known is not used where it leads elsewhere by now', asyn
   }
 });
 
-t.test('a document becomes like another', async () => {
+t.test('a document is reconciled with a model', async () => {
   fc.assert(
     fc.property(wild, ([document, model]) => {
       const cib = new Cib(document);
@@ -117,7 +117,7 @@ t.test('a document becomes like another', async () => {
 const SMALL = `<cib epoch="1"><configuration><resources><primitive id="a" x="1"/><primitive id="b"/></resources>
   </configuration><status><node_state id="a"/></status></cib>`;
 
-t.test('what is edited decides what is said to have changed', async (t) => {
+t.test('the editor reports which sections changed', async (t) => {
   const cases: [name: string, edit: (editor: Editor, cib: Cib) => void, configuration: boolean, paths: string[]][] = [
     [
       'an attribute',
@@ -172,7 +172,7 @@ t.test('what is edited decides what is said to have changed', async (t) => {
   }
 });
 
-t.test('a replacement by the same is a change all the same', async (t) => {
+t.test('an identical replacement counts as a change', async (t) => {
   const cib = new Cib(parseXml(SMALL));
   const editor = new Editor(cib);
   editor.become(cib.byId('b')[0] as Element, new Element('primitive', { id: 'b' }));

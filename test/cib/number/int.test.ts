@@ -1,7 +1,7 @@
 import t from 'tap';
 import { int, int32, intAtLeast } from '../../../cib/number/int.js';
 
-t.test('numbers that texts begin with', async (t) => {
+t.test('leading integers', async (t) => {
   const cases: readonly (readonly [string | undefined, number | undefined, number | undefined])[] = [
     [undefined, undefined, undefined],
     ['', undefined, undefined],
@@ -19,7 +19,7 @@ t.test('numbers that texts begin with', async (t) => {
   }
 });
 
-t.test('numbers of at least so much', async (t) => {
+t.test('integers with a minimum', async (t) => {
   const cases: readonly (readonly [string, number])[] = [
     ['x', 1],
     ['-5', 1],

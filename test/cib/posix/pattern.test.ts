@@ -26,7 +26,7 @@ t.test('names match as POSIX extended regular expressions do', async (t) => {
   }
 });
 
-t.test('an invalid expression is none', async (t) => {
+t.test('an invalid expression is rejected', async (t) => {
   for (const pattern of ['[', '(', '[[:nope:]]', 'a\\', '(?:a)']) t.equal(posixPattern(pattern), undefined, pattern);
 });
 

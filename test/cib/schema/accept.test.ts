@@ -12,7 +12,7 @@ import { FEATURES } from './features.js';
 const STRUCTURED = FEATURES.filter(({ name }) => name !== 'a tag of what is not there');
 
 for (const version of VERSIONS) {
-  t.test(`the quick yes and libxml2 agree on ${version}`, async (t) => {
+  t.test(`fast validation and libxml2 agree on ${version}`, async (t) => {
     const ask = await loadLibxml(version);
     for (const { name, section, xml, valid } of STRUCTURED) {
       const root = parseXml(cibText(version, { [section]: xml }));
@@ -23,7 +23,7 @@ for (const version of VERSIONS) {
   });
 }
 
-t.test('in doubt the quick answer is no, and libxml2 decides', async (t) => {
+t.test('fast validation rejects borderline values, and libxml2 decides', async (t) => {
   const ask = await loadLibxml('3.9');
   const primitive = (id: string) => cibText('3.9', { resources: `<primitive id="${id}" class="lsb" type="x"/>` });
   const location = (score: string) =>

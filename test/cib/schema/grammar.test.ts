@@ -39,7 +39,7 @@ const inside = (pattern: Pattern | undefined): readonly Pattern[] =>
   pattern && 'of' in pattern && Array.isArray(pattern.of) ? pattern.of : [];
 
 // What validation of parts relies on; see partial.ts.
-t.test('a section is any number of members that do not care about each other', async (t) => {
+t.test('a section is a list of independent members', async (t) => {
   for (const version of VERSIONS) {
     const [cib] = elements([CIB], version);
     const configuration = [...elements(cib?.content ?? [], version)].find(({ name }) => name === 'configuration');

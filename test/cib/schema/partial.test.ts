@@ -126,7 +126,7 @@ for (const version of ['3.1', '3.9', '4.0'] as const) {
   });
 }
 
-t.test('what the part contains', async (t) => {
+t.test('the content of the partial document', async (t) => {
   const root = example('3.9');
   const at = (name: string, id?: string): Element => {
     for (const element of root.walk()) if (element.name === name && (!id || element.id === id)) return element;

@@ -3,7 +3,7 @@ import { ownStrings } from '../../../cib/xml/own-strings.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 
-t.test('a tree with its own strings says the same, whatever its names', async (t) => {
+t.test('copying strings preserves the tree', async (t) => {
   const many = Array.from({ length: 1500 }, (_, i) => `<e${i} a${i}="${i}"/>`).join('');
   const text = `<a __proto__="1" ${'n'.repeat(100)}="&quot;\\ä"><!--c--><__proto__/>${many}</a>`;
   t.equal(serialize(ownStrings(parseXml(text))), text);

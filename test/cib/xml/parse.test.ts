@@ -12,7 +12,7 @@ const SAMPLE = `<cib epoch="1" a="&lt;&quot;&#x0A;é">
 </cib>
 `;
 
-t.test('what is printed is what was parsed', async (t) => {
+t.test('parsing and serialising round-trip', async (t) => {
   const root = parseXml(SAMPLE);
   t.equal(serializePretty(root), SAMPLE);
   t.equal(root.get('a'), '<"\né');
@@ -62,6 +62,6 @@ for (const [name, text, message, line] of REFUSED) {
   });
 }
 
-t.test('too large is refused before it is read', async (t) => {
+t.test('oversized input is rejected before parsing', async (t) => {
   t.throws(() => parseXml('<a/>', { maxLength: 3, maxDepth: 2 }), /larger than 3 characters/);
 });

@@ -22,7 +22,7 @@ function shapeByAny(text: string): unknown {
   }
 }
 
-t.test('takes what is plain', async (t) => {
+t.test('the fast parser accepts plain documents', async (t) => {
   const texts = [
     '<a/>',
     '<a></a>',
@@ -41,7 +41,7 @@ t.test('takes what is plain', async (t) => {
   }
 });
 
-t.test('leaves the rest to the parser of all of XML', async (t) => {
+t.test('other documents are left to the full parser', async (t) => {
   const texts = [
     ...['', '  ', 'a', '<', '<a', '<a>', '<a/', '<a/>x', '<a/><b/>', '<a></b>', '<a></aa>', '</a>', '<1/>', '<a b/>'],
     ...[
@@ -78,7 +78,7 @@ t.test('leaves the rest to the parser of all of XML', async (t) => {
   t.ok(parsePlain('<a><b><c/></b></a>', 3));
 });
 
-t.test('never says anything else than the parser of all of XML', async (t) => {
+t.test('the fast and the full parser agree', async (t) => {
   const token = fc.constantFrom(
     ...[
       '<a',

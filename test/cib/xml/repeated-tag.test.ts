@@ -15,7 +15,7 @@ const element = fc
     return made;
   });
 
-t.test('a tag is the same as when it is printed by itself, whatever was printed before', async () => {
+t.test('a cached tag equals an uncached one', async () => {
   fc.assert(
     fc.property(fc.array(element, { minLength: 1, maxLength: 12 }), (elements) => {
       const tag = new RepeatedTag();

@@ -74,7 +74,7 @@ t.test('the engine', async (t) => {
   );
 });
 
-t.test('what selects no nodes, or is no expression, selects nothing', async (t) => {
+t.test('scalar and invalid expressions select nothing', async (t) => {
   for (const text of ['//[', '', 'count(//*)', "'text'", '1 = 1', '//nosuch', '//primitive[', 'p:x', '/cib/'])
     t.same(select(DOCUMENT, text), [], text);
 });

@@ -1,10 +1,10 @@
 import type { Element } from '../xml/element.js';
 
-/** An attribute or a child element that may come. */
+/** An allowed attribute. */
 export interface AttributeLeaf {
   readonly kind: 'attribute';
   readonly name: string;
-  /** Whether its value is an id, or that of another element. */
+  /** Whether the value is an ID or an IDREF. */
   readonly names?: 'itself' | 'another' | undefined;
   accepts(value: string): boolean;
 }
@@ -12,19 +12,19 @@ export interface AttributeLeaf {
 export interface ElementLeaf {
   readonly kind: 'element';
   readonly name: string;
-  /** Made when first asked for: elements contain themselves. */
+  /** Built lazily, because the schema is recursive. */
   contentIn(version: number): Content;
 }
 
-/** Numbers of the first and the last schema version in which something is the same. */
+/** An inclusive range of schema version indexes. */
 export interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/** What an element contains, apart from what is inside its children. */
+/** An element's content model. */
 export interface Content extends Span {
-  readonly rest: Rest;
+  readonly state: State;
 }
 
 export type Leaf = AttributeLeaf | ElementLeaf;
@@ -32,34 +32,33 @@ export type Leaf = AttributeLeaf | ElementLeaf;
 type Form =
   | Leaf
   | { readonly kind: 'empty' | 'nothing' | 'anything' }
-  | { readonly kind: 'group' | 'interleave'; readonly left: Rest; readonly right: Rest }
-  | { readonly kind: 'choice'; readonly of: readonly Rest[] }
-  | { readonly kind: 'many'; readonly of: Rest };
+  | { readonly kind: 'group' | 'interleave'; readonly left: State; readonly right: State }
+  | { readonly kind: 'choice'; readonly of: readonly State[] }
+  | { readonly kind: 'many'; readonly of: State };
 
 /**
- * What may still come of an element: attributes in any order, then children. Rests that are equal are
- * one object, and each remembers what it becomes by what comes: so they turn into the states of an
- * automaton, made as far as documents need it.
+ * A state of the validating automaton: the pattern that remains to be matched, attributes first and then children.
+ * States are interned, and their transitions are built lazily and cached.
  */
-export class Rest {
+export class State {
   private readonly attributes = new Map<string, Branch<AttributeLeaf>>();
   private readonly children = new Map<string, Branch<ElementLeaf>>();
-  private closedRest: Rest | undefined;
+  private closedState: State | undefined;
 
   constructor(
     readonly id: number,
     readonly form: Form,
-    /** Nothing more need come. */
+    /** Whether the element may end in this state. */
     readonly nullable: boolean,
-    private readonly rests: Rests,
+    private readonly states: States,
   ) {}
 
   attribute(name: string): Branch<AttributeLeaf> {
     let branch = this.attributes.get(name);
     if (!branch) {
       const leaves = new Set<AttributeLeaf>();
-      this.rests.attributesOf(this, name, leaves);
-      branch = new Branch([...leaves], (matched) => this.rests.afterAttribute(this, matched));
+      this.states.attributesOf(this, name, leaves);
+      branch = new Branch([...leaves], (matched) => this.states.afterAttribute(this, matched));
       this.attributes.set(name, branch);
     }
     return branch;
@@ -69,58 +68,58 @@ export class Rest {
     let branch = this.children.get(name);
     if (!branch) {
       const leaves = new Set<ElementLeaf>();
-      this.rests.childrenOf(this, name, leaves);
-      branch = new Branch([...leaves], (matched) => this.rests.afterChild(this, matched));
+      this.states.childrenOf(this, name, leaves);
+      branch = new Branch([...leaves], (matched) => this.states.afterChild(this, matched));
       this.children.set(name, branch);
     }
     return branch;
   }
 
-  /** The start tag is over: what still asks for an attribute cannot be had. */
-  get closed(): Rest {
-    this.closedRest ??= this.rests.closed(this);
-    return this.closedRest;
+  /** The state after the start tag, in which attribute patterns can no longer match. */
+  get closed(): State {
+    this.closedState ??= this.states.closed(this);
+    return this.closedState;
   }
 }
 
-/** What an attribute or child of one name can be taken for, and what is left by what it was. */
+/** The transitions for one attribute or child name: its candidate patterns, and the resulting states. */
 class Branch<L extends Leaf> {
-  /** By a bit for each leaf that it matched. */
-  private readonly next: (Rest | undefined)[] = [];
+  /** Indexed by a bit mask of the matched leaves. */
+  private readonly next: (State | undefined)[] = [];
 
   constructor(
     readonly leaves: readonly L[],
-    private readonly derive: (matched: ReadonlySet<Leaf>) => Rest,
+    private readonly derive: (matched: ReadonlySet<Leaf>) => State,
   ) {}
 
-  after(matched: number): Rest {
-    let rest = this.next[matched];
-    if (!rest) {
-      rest = this.derive(new Set(this.leaves.filter((_, at) => matched & (1 << at))));
-      this.next[matched] = rest;
+  after(matched: number): State {
+    let state = this.next[matched];
+    if (!state) {
+      state = this.derive(new Set(this.leaves.filter((_, at) => matched & (1 << at))));
+      this.next[matched] = state;
     }
-    return rest;
+    return state;
   }
 }
 
-/** Makes rests, by derivatives: what is left of a pattern after an attribute or a child. */
-export class Rests {
-  private readonly known = new Map<string, Rest>();
+/** Builds states as pattern derivatives: the remainder of a pattern after an attribute or a child. */
+export class States {
+  private readonly known = new Map<string, State>();
   private made = 0;
   readonly empty = this.make({ kind: 'empty' }, true);
   readonly nothing = this.make({ kind: 'nothing' }, false);
   readonly anything = this.make({ kind: 'anything' }, true);
 
-  leaf(leaf: Leaf): Rest {
+  leaf(leaf: Leaf): State {
     return this.make(leaf, false);
   }
 
-  many(of: Rest): Rest {
+  many(of: State): State {
     return this.shared(`many ${of.id}`, () => this.make({ kind: 'many', of }, true));
   }
 
-  choice(parts: readonly Rest[]): Rest {
-    const all = new Set<Rest>();
+  choice(parts: readonly State[]): State {
+    const all = new Set<State>();
     for (const part of parts) {
       if (part.form.kind === 'choice') for (const each of part.form.of) all.add(each);
       else if (part !== this.nothing) all.add(part);
@@ -131,7 +130,7 @@ export class Rests {
     return this.shared(`choice ${of.map(({ id }) => id)}`, () => this.make({ kind: 'choice', of }, nullable));
   }
 
-  both(kind: 'group' | 'interleave', left: Rest, right: Rest): Rest {
+  both(kind: 'group' | 'interleave', left: State, right: State): State {
     if (left === this.nothing || right === this.nothing) return this.nothing;
     if (left === this.empty) return right;
     if (right === this.empty) return left;
@@ -139,8 +138,8 @@ export class Rests {
     return this.shared(`${kind} ${left.id} ${right.id}`, () => this.make({ kind, left, right }, nullable));
   }
 
-  afterAttribute(rest: Rest, matched: ReadonlySet<Leaf>): Rest {
-    const { form } = rest;
+  afterAttribute(state: State, matched: ReadonlySet<Leaf>): State {
+    const { form } = state;
     switch (form.kind) {
       case 'attribute':
         return matched.has(form) ? this.empty : this.nothing;
@@ -157,8 +156,8 @@ export class Rests {
     }
   }
 
-  afterChild(rest: Rest, matched: ReadonlySet<Leaf>): Rest {
-    const { form } = rest;
+  afterChild(state: State, matched: ReadonlySet<Leaf>): State {
+    const { form } = state;
     switch (form.kind) {
       case 'element':
         return matched.has(form) ? this.empty : this.nothing;
@@ -174,14 +173,14 @@ export class Rests {
           this.both('interleave', form.left, this.afterChild(form.right, matched)),
         ]);
       case 'many':
-        return this.both('group', this.afterChild(form.of, matched), rest);
+        return this.both('group', this.afterChild(form.of, matched), state);
       default:
         return this.nothing;
     }
   }
 
-  closed(rest: Rest): Rest {
-    const { form } = rest;
+  closed(state: State): State {
+    const { form } = state;
     switch (form.kind) {
       case 'attribute':
         return this.nothing;
@@ -191,77 +190,77 @@ export class Rests {
       case 'interleave':
         return this.both(form.kind, this.closed(form.left), this.closed(form.right));
       default:
-        return rest;
+        return state;
     }
   }
 
-  attributesOf({ form }: Rest, name: string, found: Set<AttributeLeaf>): void {
+  attributesOf({ form }: State, name: string, found: Set<AttributeLeaf>): void {
     if (form.kind === 'attribute' && form.name === name) found.add(form);
     for (const part of partsOf(form)) this.attributesOf(part, name, found);
   }
 
-  childrenOf({ form }: Rest, name: string, found: Set<ElementLeaf>): void {
+  childrenOf({ form }: State, name: string, found: Set<ElementLeaf>): void {
     if (form.kind === 'element' && form.name === name) found.add(form);
     else if (form.kind === 'many') this.childrenOf(form.of, name, found);
     else if (form.kind === 'group' && !form.left.nullable) this.childrenOf(form.left, name, found);
     else for (const part of partsOf(form)) this.childrenOf(part, name, found);
   }
 
-  private make(form: Form, nullable: boolean): Rest {
-    return new Rest(this.made++, form, nullable, this);
+  private make(form: Form, nullable: boolean): State {
+    return new State(this.made++, form, nullable, this);
   }
 
-  private shared(key: string, make: () => Rest): Rest {
-    const rest = this.known.get(key) ?? make();
-    this.known.set(key, rest);
-    return rest;
+  private shared(key: string, make: () => State): State {
+    const state = this.known.get(key) ?? make();
+    this.known.set(key, state);
+    return state;
   }
 }
 
-function partsOf(form: Form): readonly Rest[] {
+function partsOf(form: Form): readonly State[] {
   if (form.kind === 'choice') return form.of;
   return form.kind === 'group' || form.kind === 'interleave' ? [form.left, form.right] : [];
 }
 
-/** The ids in a document, and which are asked for. */
-export class Names {
+/** The ids and references in a document. */
+export class IdTracker {
   private readonly own = new Set<string>();
-  private readonly asked = new Set<string>();
+  private readonly referenced = new Set<string>();
   private repeated = false;
 
   note(value: string, names: 'itself' | 'another'): void {
-    if (names === 'another') this.asked.add(value);
+    if (names === 'another') this.referenced.add(value);
     else if (this.own.has(value)) this.repeated = true;
     else this.own.add(value);
   }
 
-  /** Every id is unique, and whatever is asked for is there. */
+  /** Every id is unique, and every reference resolves. */
   get sound(): boolean {
     if (this.repeated) return false;
-    for (const id of this.asked) if (!this.own.has(id)) return false;
+    for (const id of this.referenced) if (!this.own.has(id)) return false;
     return true;
   }
 }
 
-/** One look at a document: by a version, and for which versions its outcome is the same. */
-export class Look implements Span {
-  readonly names = new Names();
+/** One validation against a version, with the range of versions that give the same result. */
+export class ValidationPass implements Span {
+  readonly names = new IdTracker();
   from = 0;
   to = Number.POSITIVE_INFINITY;
 
   constructor(readonly version: number) {}
 }
 
-/** Whether an element is what a leaf asks for. Names are noted even if it is not. */
-export function fits(leaf: ElementLeaf, element: Element, look: Look): boolean {
-  const { rest: content, from, to } = leaf.contentIn(look.version);
-  if (from > look.from) look.from = from;
-  if (to < look.to) look.to = to;
+/** Whether an element matches a leaf. Ids and references are recorded even if it does not. */
+export function fits(leaf: ElementLeaf, element: Element, pass: ValidationPass): boolean {
+  const { state: content, from, to } = leaf.contentIn(pass.version);
+  if (from > pass.from) pass.from = from;
+  if (to < pass.to) pass.to = to;
   if (content.form.kind === 'anything') return true;
-  let rest = content;
+  let state = content;
   const { flat, children } = element;
   for (let i = 0; i < flat.length; i += 2) {
-    const branch = rest.attribute(flat[i] as string);
+    const branch = state.attribute(flat[i] as string);
     const value = flat[i + 1] as string;
     let matched = 0;
     for (let at = 0; at < branch.leaves.length; at++) {
@@ -269,21 +268,21 @@ export function fits(leaf: ElementLeaf, element: Element, look: Look): boolean {
     }
     if (matched === 0) return false;
     const kind = branch.leaves[0]?.names;
-    if (kind) look.names.note(value, kind);
-    rest = branch.after(matched);
+    if (kind) pass.names.note(value, kind);
+    state = branch.after(matched);
   }
-  rest = rest.closed;
+  state = state.closed;
   for (let i = 0; i < children.length; i++) {
     const child = children[i] as (typeof children)[number];
     if (child.kind === 'text' && /\S/.test(child.text)) return false;
     if (child.kind !== 'element') continue;
-    const branch = rest.child(child.name);
+    const branch = state.child(child.name);
     let matched = 0;
     for (let at = 0; at < branch.leaves.length; at++) {
-      if (fits(branch.leaves[at] as ElementLeaf, child, look)) matched |= 1 << at;
+      if (fits(branch.leaves[at] as ElementLeaf, child, pass)) matched |= 1 << at;
     }
     if (matched === 0) return false;
-    rest = branch.after(matched);
+    state = branch.after(matched);
   }
-  return rest.nullable;
+  return state.nullable;
 }
