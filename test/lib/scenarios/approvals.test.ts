@@ -1,6 +1,7 @@
 /** Scenarios that a real cluster fails, and that a careless prediction would pass. */
 import { writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
+import { parameterDigest } from '../../../cib/cluster/operations/digest.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
@@ -289,6 +290,27 @@ t.test('new parameters cure "not configured", but not "not installed"', async (t
     writeFileSync(on.file, serializePretty(cib));
     on.session.dropWorkspace();
     await check(t, on, `expect web ${state}`);
+  }
+});
+
+t.test('neither a new monitor timeout nor a masked password cures "not configured"', async (t) => {
+  const secureDigest = parameterDigest(new Map([['port', 'x']]));
+  for (const [name, old, value, state] of [
+    ['value', 'hunter2', 'hunter3', 'started'],
+    ['timeout', '21s', '30s', 'stopped'],
+    ['value', 'hunter2', '****', 'stopped'],
+    ['value', 'x', '80', 'started'],
+  ] as const) {
+    const on = await running([POWER, service('web', 'timeout=21s params port=x passwd=hunter2')], 1);
+    const cib = parseXml(on.saved());
+    for (const entry of [...cib.walk()]) {
+      if (entry.get(name) === old) entry.set(name, value);
+      if (entry.has('op-digest')) entry.set('op-secure-params', ' passwd ').set('op-secure-digest', secureDigest);
+      if (entry.get('operation_key') === 'web_monitor_10000') entry.set('rc-code', '6').set('id', 'web_last_failure_0');
+    }
+    writeFileSync(on.file, serializePretty(cib));
+    on.session.dropWorkspace();
+    await check(t, on, `stop web; cleanup web; start web; expect web ${state}`);
   }
 });
 
