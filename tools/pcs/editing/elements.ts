@@ -11,10 +11,15 @@ const WITHOUT_ID = new Set(['acl_target', 'role', 'obj_ref', 'resource_ref']);
  * makes a connection of that name.
  */
 export function findElement(cib: Element, id: string): Element | undefined {
-  for (const element of cib.child('configuration')?.walk() ?? []) {
-    if (namesOf(element).includes(id)) return element;
-  }
+  for (const element of searchOrder(cib)) if (namesOf(element).includes(id)) return element;
   return undefined;
+}
+
+/** Nodes come last, because the entry of a remote node has the same id as its connection resource. */
+function* searchOrder(cib: Element): IterableIterator<Element> {
+  const configuration = cib.child('configuration');
+  for (const element of configuration?.walk() ?? []) if (element.name !== 'node') yield element;
+  yield* configuration?.child('nodes')?.elements('node') ?? [];
 }
 
 export type Finder = (id: string) => Element | undefined;
@@ -22,7 +27,7 @@ export type Finder = (id: string) => Element | undefined;
 /** `findElement` for many ids, in a CIB that does not change meanwhile. */
 export function finderIn(cib: Element): Finder {
   const elements = new Map<string, Element>();
-  for (const element of cib.child('configuration')?.walk() ?? []) {
+  for (const element of searchOrder(cib)) {
     for (const name of namesOf(element)) if (!elements.has(name)) elements.set(name, element);
   }
   return (id) => elements.get(id);

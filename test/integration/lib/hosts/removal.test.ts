@@ -92,3 +92,12 @@ t.test('crm does not wait for an unmanaged connection to stop', async (t) => {
   t.match(said, /connection to delta is unmanaged/);
   t.notMatch(log.join(), 'target-role');
 });
+
+t.test('pcs removes a remote node that is in standby', async (t) => {
+  const site = remoteSite('remote', []);
+  t.match(await site.shell.step('node standby delta'), { ok: true });
+  t.match(await site.pcs('cluster node remove-remote delta --dry-run'), { code: 0 });
+  t.match(await site.pcs('resource disable delta'), { code: 0 });
+  t.match(await site.pcs('cluster node remove-remote delta --no-stop --force'), { code: 0 });
+  t.notMatch(site.shell.saved(), /<primitive[^>]* id="delta"/);
+});
