@@ -60,7 +60,8 @@ function* fencedBoots({ nodes }: Cluster): IterableIterator<Block> {
 }
 
 function* doubtfulPromotions({ resources }: Cluster): IterableIterator<Block> {
-  for (const clone of resources.filter(({ promotable }) => promotable))
+  const unbundled = resources.flatMap((top): Resource[] => (top.kind === 'bundle' ? top.children : [top]));
+  for (const clone of unbundled.filter(({ promotable }) => promotable))
     for (const instance of clone.children.filter(mayHidePromotion))
       for (const { id, activeNodes } of [...within(instance)].filter(({ mayBePromoted }) => mayBePromoted)) {
         const [resource, node] = [withoutInstance(id), activeNodes[0]?.name];

@@ -132,5 +132,7 @@ export function evaluate<T>(cluster: Cluster, of: () => T): { readonly value: T;
 }
 
 export function noteNextChange(cluster: Cluster, next: DateTime | undefined): void {
-  if (next && compare(next, cluster.now) > 0) recheckBy(cluster, epochSeconds(next));
+  if (!next || compare(next, cluster.now) <= 0) return;
+  // West of Greenwich, midnight UTC compares as 24:00:00 of the previous day, so the change can be this very second.
+  recheckBy(cluster, Math.max(epochSeconds(next), epochSeconds(cluster.now) + 1));
 }

@@ -81,7 +81,8 @@ const NAMED: Readonly<Record<string, OnFail>> = {
 function configuredOnFail(resource: Resource, name: string, value: string): OnFail | undefined {
   const { cluster, id, container } = resource;
   const source = 'pcmk__parse_on_fail';
-  switch (value.toLowerCase()) {
+  const key = value.toLowerCase();
+  switch (key) {
     case 'fence': {
       if (cluster.options.fencingEnabled) return 'fence';
       const text = `Resetting 'on-fail' for ${name} of ${id} to 'stop' because 'fence' is not valid when fencing is disabled`;
@@ -91,7 +92,7 @@ function configuredOnFail(resource: Resource, name: string, value: string): OnFa
     case 'restart-container':
       return container ? 'restart-container' : undefined;
   }
-  const named = NAMED[value.toLowerCase()];
+  const named = Object.hasOwn(NAMED, key) ? NAMED[key] : undefined;
   if (!named) {
     configError(cluster, source, `Using default 'on-fail' for ${name} of ${id} because '${value}' is not valid`);
   }

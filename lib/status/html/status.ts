@@ -1,12 +1,9 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { item, list } from '../../command/outline.js';
-import { shownFailures } from '../failures.js';
+import { list } from '../../command/outline.js';
 import { shownHistory } from '../history.js';
-import { failureText } from '../text/failures.js';
 import { historyText } from '../text/history.js';
-import { banList, resourceList, ticketText } from '../text/status.js';
-import { shownTickets } from '../tickets.js';
+import { closingLists, resourceList } from '../text/status.js';
 import type { View } from '../view.js';
 import { attributesHtml, nodesHtml } from './nodes.js';
 import { section, sectionsOf } from './outline.js';
@@ -20,22 +17,7 @@ export function statusHtml(cluster: Cluster, view: View): Element[] {
   if (sections.has('resources')) body.push(...sectionsOf(resourceList(cluster, view, true)));
   if (sections.has('attributes')) body.push(...attributesHtml(cluster, view));
   if (sections.has('operations') || sections.has('failcounts')) body.push(...historyHtml(cluster, view));
-  const failed = sections.has('failures') ? shownFailures(cluster, view) : [];
-  if (failed.length > 0) {
-    const points = failed.map((each) => item(failureText(each, view.show)));
-    body.push(...sectionsOf([list('Failed Resource Actions', points)]));
-  }
-  if (sections.has('tickets') && cluster.tickets.size > 0) {
-    body.push(
-      ...sectionsOf([
-        list(
-          'Tickets',
-          shownTickets(cluster).map((each) => item(ticketText(each))),
-        ),
-      ]),
-    );
-  }
-  if (sections.has('bans')) body.push(...sectionsOf(banList(cluster, view)));
+  body.push(...sectionsOf(closingLists(cluster, view)));
   return body;
 }
 

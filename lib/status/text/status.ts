@@ -42,36 +42,26 @@ export function statusText(cluster: Cluster, view: View, level = 0): string {
   if (sections.has('resources')) add(...resourceList(cluster, view, true));
   if (sections.has('attributes')) add(...attributeList(cluster, view));
   if (sections.has('operations') || sections.has('failcounts')) add(...historyList(cluster, view));
-  if (sections.has('failures')) {
-    const failed = shownFailures(cluster, view);
-    if (failed.length > 0)
-      add(
-        list(
-          'Failed Resource Actions',
-          failed.map((each) => item(failureText(each, view.show))),
-        ),
-      );
-  }
-  const fencing = (shown: FencingList | undefined) =>
-    shown &&
-    add(
-      list(
-        shown.title,
-        shown.lines.map((line) => item(line)),
-      ),
-    );
-  fencing(failedFencing(view));
-  if (sections.has('tickets') && cluster.tickets.size > 0) {
-    add(
-      list(
-        'Tickets',
-        shownTickets(cluster).map((ticket) => item(ticketText(ticket))),
-      ),
-    );
-  }
-  if (sections.has('bans')) add(...banList(cluster, view));
-  fencing(otherFencing(view));
+  for (const section of closingLists(cluster, view)) add(section);
   return parts.join('\n');
+}
+
+/** The last sections, which text and HTML share: failures, fencing, tickets and bans. */
+export function closingLists(cluster: Cluster, view: View): Outline[] {
+  const { sections, show } = view;
+  const titled = (title: string, lines: readonly string[]): Outline[] => {
+    const items = lines.map((line) => item(line));
+    return items.length > 0 ? [list(title, items)] : [];
+  };
+  const fencing = (shown: FencingList | undefined): Outline[] => (shown ? titled(shown.title, shown.lines) : []);
+  const failed = sections.has('failures') ? shownFailures(cluster, view).map((each) => failureText(each, show)) : [];
+  return [
+    ...titled('Failed Resource Actions', failed),
+    ...fencing(failedFencing(view)),
+    ...titled('Tickets', sections.has('tickets') ? shownTickets(cluster).map(ticketText) : []),
+    ...(sections.has('bans') ? banList(cluster, view) : []),
+    ...fencing(otherFencing(view)),
+  ];
 }
 
 /**
@@ -129,12 +119,12 @@ function historyList(cluster: Cluster, view: View): Outline[] {
   return [list(title, historyText(nodes, view.show))];
 }
 
-export function ticketText({ id, granted, standby, lastGranted }: Ticket): string {
+function ticketText({ id, granted, standby, lastGranted }: Ticket): string {
   const last = lastGranted > -1 ? ` last-granted="${ctime(lastGranted)}"` : '';
   return `${id}\t${granted ? 'granted' : 'revoked'}${standby ? ' [standby]' : ''}${last}`;
 }
 
-export function banList(cluster: Cluster, view: View): Outline[] {
+function banList(cluster: Cluster, view: View): Outline[] {
   const bans = shownBans(cluster, view).map(({ location, candidate }) => {
     const role = location.role === Role.promoted ? 'in Promoted role ' : '';
     const node = displayName(candidate.node, view.show.nodeId);

@@ -183,3 +183,12 @@ t.test('the document is left as it was', (t) => {
   t.notOk(operation?.has('rsc-id'));
   t.end();
 });
+
+t.test('an invalid on-fail is reported and the default applies', async (t) => {
+  for (const value of ['retry', 'constructor']) {
+    const resources = dummy('A', op('monitor', '10s', value));
+    const state = cluster({ resources, history: { n1: { A: [START, FAILED] } } });
+    t.equal(stateOf(resourceIn(state, 'A')), 'Started n1 failed', value);
+    t.match(state.findings, [{ text: `'${value}' is not valid` }]);
+  }
+});

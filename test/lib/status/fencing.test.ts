@@ -1,7 +1,10 @@
 import t from 'tap';
 import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import { failedFencing, otherFencing, reduceHistory } from '../../../lib/status/fencing.js';
+import { pageText } from '../../../lib/status/html/page.js';
+import { statusHtml } from '../../../lib/status/html/status.js';
 import type { Section, View } from '../../../lib/status/view.js';
+import { cluster } from '../../cib/cluster/small.js';
 
 const at = (minute: number) => Date.UTC(2026, 0, 1, 12, minute, 3, 250);
 const action = (id: string, state: FencingAction['state'], more: Partial<FencingAction> = {}): FencingAction => ({
@@ -48,4 +51,12 @@ t.test('fencing as crm_mon shows it', async (t) => {
     "reboot of node2 successful: delegate=node1, client=pacemaker-controld.7, origin=node1, completed='…:09:03.250000'",
   ]);
   t.same(shown([failedFencing(view('nodes')), otherFencing(view('nodes'))]), []);
+});
+
+t.test('the HTML status shows fencing', async (t) => {
+  const page = (sections: string): string => pageText(statusHtml(cluster({}), view(sections)), { cgi: false });
+  t.match(page('fencing-failed'), /<h2>Failed Fencing Actions.*reboot of node2 by node3/s);
+  t.match(page('fencing-pending'), /<h2>Pending Fencing Actions.*reboot of node3/s);
+  t.match(page('fencing-succeeded'), /<h2>Fencing History.*reboot of node2 by node1/s);
+  t.notMatch(page('nodes'), /reboot/);
 });
