@@ -34,7 +34,6 @@ export type RuleInput = Pick<Cluster, 'now' | 'clock' | 'find' | 'log' | 'findin
 
 /** What rules are judged against in this run. It is counted if they ask for the time, or about the node. */
 class RuleEvaluation implements RuleContext {
-  readonly openEnded = true;
   readonly resolve: Finder;
   readonly report: ReportFinding;
 

@@ -1,7 +1,7 @@
 /** Values of the cluster options, as configured and checked; a new one is declared in `cib/options/cluster.ts`. */
 
 import { type HealthScores, parseScore } from '../number/score.js';
-import { isTrue } from '../options/boolean.js';
+import { booleanValue, isTrue } from '../options/boolean.js';
 import { CLUSTER_OPTIONS } from '../options/cluster.js';
 import type { Option } from '../options/option.js';
 import type { Element } from '../xml/element.js';
@@ -10,12 +10,11 @@ import { type ClusterLog, configError, note, noteLegacy, warnOnce } from './log.
 import type { ClusterOptions, HealthStrategy, NoQuorumPolicy, PlacementStrategy } from './model/cluster.js';
 
 const SOURCE = 'unpack_config';
-const BOOLEAN = /^(?:true|on|yes|y|1|false|off|no|n|0)$/i;
 const INTEGER = /^(?:[+-]?INFINITY|[ \t\n\v\f\r]*[+-]?\d+.*)$/s;
 
 /** Whether a configured value can be used; types that are not listed take anything. */
 const VALID: Partial<Record<Option['type'], (value: string, option: Option, journal: ClusterLog) => boolean>> = {
-  boolean: (value) => BOOLEAN.test(value),
+  boolean: (value) => booleanValue(value) !== undefined,
   integer: (value) => INTEGER.test(value),
   score: (value, { name }) =>
     name === 'fencing-max-attempts'

@@ -10,10 +10,6 @@ import { passes } from './verdict.js';
 export interface UnpackOptions {
   /** The block of this id comes before all others, whatever its score. */
   readonly firstId?: string;
-  /** Blocks are read from the lowest score to the highest, each overwriting what is there. */
-  readonly overwrite?: boolean;
-  /** Values to start from; they are kept unless overwritten. */
-  readonly values?: ReadonlyMap<string, string>;
 }
 
 export interface Unpacked {
@@ -33,7 +29,7 @@ export function unpackNvpairs(
   context: RuleContext,
   options: UnpackOptions = {},
 ): Unpacked {
-  const values = new Map(options.values);
+  const values = new Map<string, string>();
   return { values, nextChange: addNvpairs(values, parent, elementName, context, options) };
 }
 
@@ -43,7 +39,7 @@ export function addNvpairs(
   parent: Element,
   elementName: string,
   context: RuleContext,
-  options: Omit<UnpackOptions, 'values'> = {},
+  options: UnpackOptions = {},
 ): DateTime | undefined {
   let nextChange: DateTime | undefined;
   for (const block of sortedBlocks(parent, elementName, context, options)) {
@@ -53,12 +49,12 @@ export function addNvpairs(
       nextChange = earliest(nextChange, result.nextChange);
       if (!passes(result.verdict)) continue;
     }
-    unpackBlock(block, values, context, options.overwrite === true);
+    unpackBlock(block, values, context);
   }
   return nextChange;
 }
 
-/** Blocks in the order they are read: the most important first, or last if each overwrites the others. */
+/** Blocks in the order they are read: the most important first. */
 function sortedBlocks(parent: Element, name: string, context: RuleContext, options: UnpackOptions): Element[] {
   const blocks: Element[] = [];
   const { children } = parent;
@@ -71,11 +67,10 @@ function sortedBlocks(parent: Element, name: string, context: RuleContext, optio
   const ranks = new Map(
     blocks.map((block) => [block, block.id === options.firstId ? Infinity : scoreOf(block, context)]),
   );
-  const direction = options.overwrite ? 1 : -1;
   // Sorting is stable, so that of equal blocks the later one is read first.
   return blocks.reverse().sort((a, b) => {
     const [left, right] = [ranks.get(a) as number, ranks.get(b) as number];
-    return left === right ? 0 : direction * (left < right ? -1 : 1);
+    return left === right ? 0 : left < right ? 1 : -1;
   });
 }
 
@@ -94,7 +89,7 @@ function scoreOf(block: Element, { report }: RuleContext): number {
 
 const DEFAULT = '#default';
 
-function unpackBlock(block: Element, values: Map<string, string>, context: RuleContext, overwrite: boolean): void {
+function unpackBlock(block: Element, values: Map<string, string>, context: RuleContext): void {
   // Configurations of old kept the pairs in an element of their own.
   const [first] = block.children;
   const pairs = first?.kind === 'element' && first.name === 'attributes' ? first : block;
@@ -115,7 +110,7 @@ function unpackBlock(block: Element, values: Map<string, string>, context: RuleC
         isDeprecation: true,
       });
       values.delete(name);
-    } else if (overwrite || !values.has(name)) {
+    } else if (!values.has(name)) {
       values.set(name, value);
     }
   }

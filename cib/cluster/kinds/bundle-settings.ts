@@ -1,4 +1,5 @@
 import { intAtLeast } from '../../number/int.js';
+import { booleanValue } from '../../options/boolean.js';
 import type { Element } from '../../xml/element.js';
 import { type ClusterLog, configError } from '../log.js';
 
@@ -62,7 +63,7 @@ export function readSettings(xml: Element, journal: ClusterLog): BundleSettings 
     hostNetmask: network?.get('host-netmask'),
     hostInterface: network?.get('host-interface'),
     controlPort: network?.get('control-port'),
-    addHost: !/^(?:false|off|no|n|0)$/i.test(network?.get('add-host') ?? ''),
+    addHost: booleanValue(network?.get('add-host')) !== false,
     ports: network ? readPorts(network, journal) : [],
     mounts: readMounts(xml.child('storage'), journal),
   };

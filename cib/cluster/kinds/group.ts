@@ -1,4 +1,4 @@
-import { isTrue } from '../../options/boolean.js';
+import { booleanValue } from '../../options/boolean.js';
 import { configError, warnOnce } from '../log.js';
 import type { Group } from '../model/resource.js';
 import type { KindReader } from './kind.js';
@@ -22,8 +22,7 @@ export const groupReader: KindReader<Group> = {
 
 /** Whether an old option of groups is true, as it is unless it is said to be false. */
 function holds({ meta, cluster }: Group, name: string): boolean {
-  const value = meta.get(name);
-  if (value === undefined || isTrue(value) || !/^(?:false|off|no|n|0)$/i.test(value)) return true;
+  if (booleanValue(meta.get(name)) !== false) return true;
   const text = `Support for the '${name}' group meta-attribute is deprecated and will be removed in a future release (use a resource set instead)`;
   warnOnce(cluster, 'set_group_flag', `group ${name}`, text);
   return false;

@@ -1,4 +1,4 @@
-import type { Candidate, Node, Probe } from './node.js';
+import type { Candidate, Probe } from './node.js';
 import type { Resource } from './resource.js';
 import type { Role } from './role.js';
 
@@ -46,11 +46,4 @@ export interface TicketConstraint {
 export interface Tag {
   readonly id: string;
   readonly members: readonly string[];
-}
-
-/** A node that a resource is forbidden to use after failures, and why. */
-export interface Ban {
-  readonly resource: Resource;
-  readonly node: Node;
-  readonly failCount: number;
 }

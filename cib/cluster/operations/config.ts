@@ -1,3 +1,4 @@
+import { booleanValue } from '../../options/boolean.js';
 import type { Element } from '../../xml/element.js';
 import { evaluate } from '../context.js';
 import { intervalMs } from '../interval.js';
@@ -19,7 +20,6 @@ export interface OperationConfig {
   meta: Pairs | undefined;
 }
 
-const FALSE = /^(?:false|off|no|n|0)$/i;
 const NONE: readonly OperationConfig[] = [];
 
 /** Configured operations of a resource, in order; read once for all instances of a clone. */
@@ -46,7 +46,7 @@ function readConfig(xml: Element, journal: ClusterLog): OperationConfig {
     xml,
     name: xml.get('name'),
     intervalMs: intervalMs(xml.get('interval'), journal),
-    enabled: !FALSE.test(xml.get('enabled') ?? 'true'),
+    enabled: booleanValue(xml.get('enabled')) !== false,
     role: xml.get('role'),
     onFail: xml.get('on-fail'),
     content: undefined,

@@ -1,6 +1,7 @@
 import { md5 } from '../../digest/md5.js';
 import { FEATURE_SET } from '../../document/empty.js';
 import { int } from '../../number/int.js';
+import { compareVersions } from '../../rules/compare.js';
 import { formatInterval } from '../../time/interval.js';
 import type { Element } from '../../xml/element.js';
 import { escapeAttribute } from '../../xml/serialize.js';
@@ -21,7 +22,7 @@ import { metaOf } from './shared-meta.js';
 const NO_PARAMETER = /^(?:CRM_meta_.*|id|crm_feature_set|op-digest|on_node|on_node_uuid|pcmk_external_ip)$/s;
 const TIMEOUT = 'CRM_meta_timeout';
 /** From this feature set on, secure digests are of all parameters but the secret ones. */
-const SECURE_OF_ALL = [3, 16, 0];
+const SECURE_OF_ALL = '3.16.0';
 
 /** MD5 of parameters, in the form in which the cluster records it. */
 export function parameterDigest(values: ReadonlyMap<string, string>): string {
@@ -152,7 +153,7 @@ function securePart(
   own: ReadonlyMap<string, string>,
   { operation, overrides }: DigestQuery,
 ): Map<string, string> {
-  const old = isBefore(featureSetOf(resource, operation), SECURE_OF_ALL);
+  const old = compareVersions(featureSetOf(resource, operation), SECURE_OF_ALL) < 0;
   const secret = operation ? operation.get('op-secure-params')?.split(' ') : ['passwd', 'password', 'user'];
   const fencing = agentAbilities(resource.xml.get('class')).fencing;
   const kept = new Map<string, string>();
@@ -171,15 +172,6 @@ const FENCING_PARAMETER =
 
 const featureSetOf = ({ cluster }: Resource, operation: Element | undefined): string =>
   operation?.get('crm_feature_set') ?? cluster.cib.get('crm_feature_set') ?? FEATURE_SET;
-
-function isBefore(version: string, than: readonly number[]): boolean {
-  const parts = version.split('.').map((part) => Number.parseInt(part, 10) || 0);
-  for (const [at, limit] of than.entries()) {
-    const part = parts[at] ?? 0;
-    if (part !== limit) return part < limit;
-  }
-  return false;
-}
 
 /** Digests as above, calculated once for each operation on a node. */
 export function digestsOf(resource: Resource, node: Node, query: DigestQuery): OperationDigest {

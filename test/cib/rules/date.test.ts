@@ -29,8 +29,8 @@ const CASES: [attributes: string, children: string, code: string, nextChange?: s
   ['start="2031-07-18"', '<duration id="d" months="-2"/>', 'before_range', '2031-07-18 00:00:00Z'],
   // An end goes before a duration.
   ['start="2031-06-17" end="2031-06-20"', '<duration id="d" hours="1"/>', 'within_range', '2031-06-20 00:00:01Z'],
-  ['operation="date_spec"', '<date_spec id="s" years="2031"/>', 'ok', '2032-01-01 00:00:00Z'],
-  ['operation="date_spec"', '<date_spec id="s" years="2032-"/>', 'before_range', '2032-01-01 00:00:00Z'],
+  ['operation="date_spec"', '<date_spec id="s" years="2031"/>', 'ok'],
+  ['operation="date_spec"', '<date_spec id="s" years="2032-"/>', 'before_range'],
   ['operation="date_spec"', '<date_spec id="s" years="-2030"/>', 'after_range'],
 ];
 

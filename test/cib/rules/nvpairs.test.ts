@@ -42,13 +42,6 @@ t.test('one block may be put before all others', async (t) => {
   t.same(unpack([LOW, HIGH], { firstId: 'low' }).values, { a: 'low', b: 'low' });
 });
 
-t.test('values that are there are kept, or overwritten in reverse order', async (t) => {
-  const values = new Map([['b', 'given']]);
-  t.same(unpack([LOW, HIGH], { values }).values, { a: 'high', b: 'given' });
-  t.same(unpack([HIGH, LOW], { values, overwrite: true }).values, { a: 'high', b: 'low' });
-  t.same([...values], [['b', 'given']], 'the map handed in is left alone');
-});
-
 t.test('a block counts if its rule holds', async (t) => {
   const ruled = (site: string) =>
     block(
