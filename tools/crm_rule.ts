@@ -1,7 +1,7 @@
 import { EXIT } from '../cib/result/codes.js';
 import { CibError, type ErrorCode, returnCode } from '../cib/result/error.js';
 import type { RuleContext } from '../cib/rules/context.js';
-import { judgeLifetime, type LifetimeResult } from '../cib/rules/lifetime.js';
+import { evaluateLifetime, type LifetimeResult } from '../cib/rules/lifetime.js';
 import { type DateTime, isRepresentableYear } from '../cib/time/date.js';
 import { TimeError } from '../cib/time/error.js';
 import { localTime } from '../cib/time/local.js';
@@ -142,5 +142,5 @@ function evaluateRule(document: Element, id: string, context: RuleContext): Life
   const [rule, ...others] = [...document.walk()].filter((element) => element.name === 'rule' && element.id === id);
   if (!rule) return { code: 'ENXIO', reason: 'Rule not found' };
   if (others.length > 0) return { code: 'duplicate_id', reason: 'Found more than one rule with matching ID' };
-  return judgeLifetime(rule, context);
+  return evaluateLifetime(rule, context);
 }

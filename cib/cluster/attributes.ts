@@ -7,9 +7,8 @@ import type { Node } from './model/node.js';
 export const UNFENCED = '#node-unfenced';
 
 /**
- * Take in node attributes of a `node` or `transient_attributes` element, and set those that are
- * known of every node, such as `#uname`.
- * @param overwrite replace values that are there; otherwise they stay
+ * Adds the node attributes of a `node` or `transient_attributes` element, and the built-in ones such as `#uname`.
+ * @param overwrite replace existing values
  */
 export function addNodeAttributes(
   cluster: Cluster,

@@ -1,4 +1,4 @@
-/** All that the cluster's safeguards are holding back, each with the command that ends it. */
+/** The actions that the cluster's safeguards are blocking, each with the command that releases it. */
 import { describeRefusal, describeWait, readRefusals, readWaits } from '../document/blocks.js';
 import { withoutInstance } from './find.js';
 import { currentRole } from './kinds/status.js';

@@ -9,10 +9,10 @@ import { note, noteFinding } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
 
-/** Seconds since 1970 at which the cluster is looked at. */
+/** The effective time of this run, in seconds since 1970. */
 export const epoch = (cluster: Pick<Cluster, 'run'>): number => Math.floor(cluster.run.now / 1000);
 
-/** Let the cluster be looked at again by a time, in seconds since 1970, if it lies ahead. */
+/** Requests a recheck no later than `time` (seconds since 1970), if that is in the future. */
 export function recheckBy(cluster: Cluster, time: number): void {
   if (time > epoch(cluster) && (cluster.recheckBy === 0 || time < cluster.recheckBy)) cluster.recheckBy = time;
 }
@@ -29,10 +29,10 @@ export interface RuleCriteria {
 
 const NO_CRITERIA: RuleCriteria = {};
 
-/** What a rule needs of the cluster; there before the rest of it. */
+/** The part of `Cluster` that rules need. It is available before the options are unpacked. */
 export type RuleInput = Pick<Cluster, 'now' | 'clock' | 'find' | 'log' | 'findings' | 'warned' | 'ruleInputsUsed'>;
 
-/** What rules are judged against in this run. It is counted if they ask for the time, or about the node. */
+/** The rule context of this run. It counts reads of the time and of node attributes, which prevent caching. */
 class RuleEvaluation implements RuleContext {
   readonly resolve: Finder;
   readonly report: ReportFinding;
@@ -84,13 +84,10 @@ class RuleEvaluation implements RuleContext {
   }
 }
 
-export const ruleContext = (bench: RuleInput, criteria: RuleCriteria = NO_CRITERIA): RuleContext =>
-  new RuleEvaluation(bench, criteria);
+export const ruleContext = (input: RuleInput, criteria: RuleCriteria = NO_CRITERIA): RuleContext =>
+  new RuleEvaluation(input, criteria);
 
-/**
- * Add the name-value pairs of an element, by rules that are judged now, to a table; the cluster is
- * looked at again when they change.
- */
+/** Adds an element's name-value pairs to `values`, and requests a recheck for when their rules change. */
 export function addPairs(
   values: Map<string, string>,
   cluster: Cluster,
@@ -102,7 +99,7 @@ export function addPairs(
   noteNextChange(cluster, addNvpairs(values, parent, blocks, ruleContext(cluster, criteria)));
 }
 
-/** Name-value pairs as above. */
+/** Like `addPairs`, but returns a new map. */
 export function pairsOf(
   cluster: Cluster,
   parent: Element | undefined,
@@ -122,7 +119,7 @@ function hasBlock({ children }: Element, name: string): boolean {
   return false;
 }
 
-/** Make something of the configuration, and say whether it will be the same in every run. */
+/** Computes a value from the configuration, and reports whether later runs may reuse it. */
 export function evaluate<T>(cluster: Cluster, of: () => T): { readonly value: T; readonly cacheable: boolean } {
   const { ruleInputsUsed, log } = cluster;
   const [time, node, lines] = [ruleInputsUsed.time, ruleInputsUsed.node, log.length];

@@ -58,15 +58,15 @@ function recordOf(
 }
 
 export interface FailureQuery {
-  /** Leave out failures that failure-timeout has let expire. */
+  /** Exclude failures whose failure-timeout has expired. */
   readonly effective?: boolean;
   /** Add the failures of the resources that it contains. */
   readonly contained?: boolean;
-  /** The history entry that is the occasion. */
+  /** The history entry being unpacked. */
   readonly operation?: Element | undefined;
 }
 
-/** How often a resource failed on a node, and when last. */
+/** The fail count and last failure time of a resource on a node. */
 export function failures(resource: Resource, node: Node, query: FailureQuery = {}): FailureRecord {
   const { cluster } = resource;
   const index = failureIndex(cluster, node);

@@ -22,16 +22,16 @@ export function canFence(cluster: Cluster, node: Node): boolean {
 
 export type RequiredFencing = Extract<RequiredAction, { kind: 'fence' }>;
 
-/** A node was found to need fencing: mark it so, and note the action that this calls for. */
+/** Marks a node for fencing and records the required action. */
 export function requireFencing(cluster: Cluster, node: Node, reason: string, priorityDelay = false): void {
   const fencing = markForFencing(cluster, node, reason, priorityDelay);
   if (fencing) cluster.requiredActions.push(fencing);
 }
 
 /**
- * Mark a node that must be fenced, or what makes the node, so.
- * @param priorityDelay fencing may be delayed by the priority of what runs on the node
- * @returns the action that this calls for; undefined if there is none, or it is known already
+ * Marks a node for fencing or, for a guest node, its container for recovery.
+ * @param priorityDelay whether priority-fencing-delay applies
+ * @returns the required action; undefined if none is needed or it is already recorded
  */
 export function markForFencing(
   cluster: Cluster,
@@ -47,20 +47,20 @@ export function markForFencing(
     node.remote.stopIfFailed = true;
   } else if (isRemoteNode(node)) return fenceRemote(cluster, node, reason);
   else if (!node.unclean) {
-    const fate = canFence(cluster, node) ? 'will be fenced' : 'is unclean';
-    note(cluster, 'warning', SOURCE, `Cluster node ${node.name} ${fate}: ${reason}`);
+    const outcome = canFence(cluster, node) ? 'will be fenced' : 'is unclean';
+    note(cluster, 'warning', SOURCE, `Cluster node ${node.name} ${outcome}: ${reason}`);
     node.unclean = true;
     return { kind: 'fence', node, reason, priorityDelay };
   }
   return undefined;
 }
 
-/** A guest is fenced by recovering what runs it. */
+/** A guest node is fenced by recovering its container. */
 function fenceGuest(cluster: Cluster, node: Node, reason: string): void {
   const container = node.remote?.container;
   if (!container || container.failed) return;
   if (!container.managed && cluster.safeguards && container.activeNodes.length === 0) {
-    // It needs no stop to be down. Pacemaker sends the guest's stops although no node is connected to it.
+    // The container is already down. Pacemaker sends the guest's stops although no node is connected to it.
     node.remoteReset = true;
     return;
   }
@@ -82,8 +82,8 @@ function fenceRemote(cluster: Cluster, node: Node, reason: string): RequiredFenc
     note(cluster, 'notice', SOURCE, text);
   } else if (!node.remoteReset) {
     node.remoteReset = true;
-    const fate = canFence(cluster, node) ? 'will be fenced' : 'is unclean';
-    note(cluster, 'warning', SOURCE, `Remote node ${node.name} ${fate}: ${reason}`);
+    const outcome = canFence(cluster, node) ? 'will be fenced' : 'is unclean';
+    note(cluster, 'warning', SOURCE, `Remote node ${node.name} ${outcome}: ${reason}`);
   }
   node.unclean = true;
   return { kind: 'fence', node, reason, priorityDelay: false };

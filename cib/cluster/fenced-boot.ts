@@ -27,16 +27,16 @@ function hasCompleteHistory(cluster: Cluster, state: Element): boolean {
   return recorded.size > 0 && primitivesOf(cluster).filter(needsDisk).filter(runsOnHosts).every(isRecorded);
 }
 
-/** Keep such a node fenced until its history, which is unpacked, shows that it runs nothing that needs the disk. */
-export function judgeFencedBoot(cluster: Cluster, node: Node, state: Element): void {
+/** Keeps such a node fenced until its unpacked history shows no active resource that needs the disk. */
+export function checkFencedBoot(cluster: Cluster, node: Node, state: Element): void {
   if (!cluster.safeguards || !cluster.enableUnfencing || !node.online || !isInFencedBoot(state)) return;
   // A node that has missed its fencing brings this attribute back.
   node.attributes.delete(UNFENCED);
-  // A controller that has restarted knows nothing, and a probe without the disk may fail.
+  // A restarted controller has no history, and a probe without the disk may fail.
   const hasHistory = hasCompleteHistory(cluster, state);
   if (hasHistory && !node.running.some(needsDisk)) return;
   node.staysFenced = true;
   node.standby = true;
   node.probesAllowed = false;
-  note(cluster, 'warning', 'judgeFencedBoot', `Not unfencing ${node.name}: it has not rebooted since it was fenced`);
+  note(cluster, 'warning', 'checkFencedBoot', `Not unfencing ${node.name}: it has not rebooted since it was fenced`);
 }

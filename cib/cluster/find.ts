@@ -1,13 +1,13 @@
 import type { Cluster } from './model/cluster.js';
 import type { Resource } from './model/resource.js';
 
-/** Make a resource and all inside it known by their ids. */
+/** Indexes a resource and its descendants by id. */
 export function register(cluster: Cluster, resource: Resource): void {
   if (!cluster.resourcesById.has(resource.id)) cluster.resourcesById.set(resource.id, resource);
   for (const child of resource.children) register(cluster, child);
 }
 
-/** Give a resource the name that it has in the history. */
+/** Sets the id under which the history lists a resource. */
 export function renameInHistory(cluster: Cluster, resource: Resource, name: string | undefined): void {
   const { historyId } = resource;
   if (historyId !== undefined) cluster.resourcesByHistoryId.get(historyId)?.delete(resource);
@@ -17,7 +17,7 @@ export function renameInHistory(cluster: Cluster, resource: Resource, name: stri
   cluster.resourcesByHistoryId.set(name, named.add(resource));
 }
 
-/** The resource of that id, or that has it as its name in the history: what is configured comes before what was removed. */
+/** Finds a resource by id or history id. Configured resources take precedence over removed ones. */
 export function findResource(cluster: Cluster, id: string): Resource | undefined {
   const byId = cluster.resourcesById.get(id);
   if (byId && !byId.removed) return byId;

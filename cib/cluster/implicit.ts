@@ -2,13 +2,13 @@ import { Element } from '../xml/element.js';
 import type { Cluster } from './model/cluster.js';
 import { createNode, findNode } from './nodes.js';
 
-/** An agent that is the connection to a node that runs Pacemaker Remote. */
+/** Whether a primitive is a Pacemaker Remote connection. */
 export const isRemoteConnection = (element: Element): boolean =>
   element.get('type')?.toLowerCase() === 'remote' &&
   element.get('class')?.toLowerCase() === 'ocf' &&
   element.get('provider')?.toLowerCase() === 'pacemaker';
 
-/** A primitive that stands in no configuration: part of a bundle, or the connection to a guest. */
+/** A primitive that the cluster generates: part of a bundle, or a guest node's connection. */
 export function implicitPrimitive(id: string, provider: string, type: string): Element {
   return new Element('primitive', { id, class: 'ocf', provider, type });
 }
@@ -70,9 +70,8 @@ export function connectionResource(of: Connection): Element {
 }
 
 /**
- * Create the nodes that resources make: remote nodes by their connection, guest nodes by the
- * remote-node meta-attribute. Returns the connections that guest nodes bring with them, which are
- * resources too.
+ * Creates a remote node for each connection resource, and a guest node for each remote-node meta-attribute.
+ * @returns the implicit connection resources of the guest nodes
  */
 export function unpackRemoteNodes(cluster: Cluster, section: Element | undefined): Element[] {
   const connections: Element[] = [];
@@ -93,7 +92,7 @@ export function unpackRemoteNodes(cluster: Cluster, section: Element | undefined
   return connections;
 }
 
-/** The connection to the guest node that a primitive is, by its meta-attributes as they are written. */
+/** The connection for a primitive that has remote-node. Rules, references and defaults are not evaluated. */
 function guestConnection(primitive: Element): Element | undefined {
   const meta = new Map<string, string | undefined>();
   for (const block of primitive.elements('meta_attributes')) {

@@ -9,9 +9,8 @@ import type { Resource } from './model/resource.js';
 type WithMeta = Pick<Resource, 'xml' | 'parent'>;
 
 /**
- * Meta-attributes of a resource, in order of precedence: the number of an instance, attributes of its
- * element, its own blocks, those of what it is part of, rsc_defaults, and what its parent has
- * otherwise.
+ * A resource's meta-attributes. In order of precedence: the instance number, its XML attributes, its own sets, its
+ * ancestors' sets, rsc_defaults, and its parent's remaining meta-attributes.
  */
 export function metaAttributes(
   cluster: Cluster,
@@ -32,7 +31,7 @@ export function metaAttributes(
   return meta;
 }
 
-/** What is the same for all instances of a clone is read once, and what is wrong with it said once. */
+/** Cached across the instances of a clone, so that each finding is also reported once. */
 function configuredMeta(cluster: Cluster, resource: WithMeta, shared: boolean): Pairs {
   const { xml, parent } = resource;
   const { configurationCache, runCache } = cluster;
@@ -79,7 +78,7 @@ export function agentOf(xml: Element): { class?: string; provider?: string; type
   return agent;
 }
 
-/** Parameters of a resource on a node (or on none in particular), those of what it is part of included. */
+/** A resource's parameters, including inherited ones. Rules are evaluated for `node`, if given. */
 export function parameters(resource: Resource, node?: Node): ReadonlyMap<string, string> {
   const { cluster, xml, parent, parameterCache } = resource;
   const kept = cluster.configurationCache.parameters.get(xml);

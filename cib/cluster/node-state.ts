@@ -8,9 +8,9 @@ import { note } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
 
-/** What a node_state says of a node's membership. Times are seconds since 1970. */
+/** The membership fields of a node_state. Times are seconds since 1970. */
 interface Membership {
-  /** When it became a member of the cluster layer; 0 if it is none, -1 if it was never seen. */
+  /** When the node joined the cluster layer; 0 if it is not a member, -1 if it was never seen. */
   readonly member: number;
   /** When its controller joined the process group; 0 if it did not. */
   readonly online: number;
@@ -27,14 +27,14 @@ export function shutdownRequested({ attributes }: Node): boolean {
   return value !== undefined && value !== '0';
 }
 
-/** Tell from a node_state whether a cluster node is online, and whether it must be fenced. */
-export function judgeNode(cluster: Cluster, node: Node, state: Element): void {
+/** Determines from a node_state whether a cluster node is online, and whether it must be fenced. */
+export function determineOnlineStatus(cluster: Cluster, node: Node, state: Element): void {
   const membership = readMembership(cluster, state);
   node.shutdown = shutdownRequested(node);
   if (!node.shutdown && membership.expected?.toLowerCase() === 'member') node.expectedUp = true;
   const online = cluster.options.fencingEnabled
-    ? judgeWithFencing(cluster, node, membership)
-    : judgeWithoutFencing(cluster, node, membership);
+    ? isOnlineWithFencing(cluster, node, membership)
+    : isOnlineWithoutFencing(cluster, node, membership);
   if (online) node.online = true;
   if (!online || node.shutdown) node.score = -INFINITY_SCORE;
   noteState(cluster, node);
@@ -97,7 +97,7 @@ function onlineSince(cluster: Cluster, text: string | undefined): number {
   return 0;
 }
 
-/** Whether somebody asked for the node to be fenced. */
+/** Whether the `terminate` attribute requests fencing. */
 function terminationRequested(cluster: Cluster, node: Node): boolean {
   const text = node.attributes.get('terminate');
   if (text === undefined || FALSE.test(text)) return false;
@@ -109,14 +109,14 @@ function terminationRequested(cluster: Cluster, node: Node): boolean {
   return false;
 }
 
-function judgeWithoutFencing(cluster: Cluster, node: Node, { member, online, join }: Membership): boolean {
+function isOnlineWithoutFencing(cluster: Cluster, node: Node, { member, online, join }: Membership): boolean {
   if (member <= 0) return false;
   if (online > 0) return join?.toLowerCase() === 'member';
   if (node.expectedUp) requireFencing(cluster, node, 'peer is unexpectedly down');
   return false;
 }
 
-function judgeWithFencing(cluster: Cluster, node: Node, membership: Membership): boolean {
+function isOnlineWithFencing(cluster: Cluster, node: Node, membership: Membership): boolean {
   const terminate = terminationRequested(cluster, node);
   const { member, online, join, expected } = membership;
   // Neither shut down nor fenced. Pacemaker assumes that it was, if either had been requested.
@@ -133,7 +133,7 @@ function judgeWithFencing(cluster: Cluster, node: Node, membership: Membership):
       return false;
     }
     requireFencing(cluster, node, 'fencing was requested');
-  } else if (expected === undefined || expected === 'down') judgeUnexpected(cluster, node, membership);
+  } else if (expected === undefined || expected === 'down') handleExpectedDown(cluster, node, membership);
   else if (member <= 0) requireFencing(cluster, node, 'peer is no longer part of the cluster', true);
   else if (online <= 0) requireFencing(cluster, node, 'peer process is no longer available');
   else if (join === 'pending' || join === 'down') setPending(cluster, node, '');
@@ -142,8 +142,8 @@ function judgeWithFencing(cluster: Cluster, node: Node, membership: Membership):
   return member > 0;
 }
 
-/** A node of which nothing is expected: it is down, or on its way up. */
-function judgeUnexpected(cluster: Cluster, node: Node, { member, online }: Membership): void {
+/** Handles a node that is expected to be down: it is down, or still joining. */
+function handleExpectedDown(cluster: Cluster, node: Node, { member, online }: Membership): void {
   if (pendingTooLong(cluster, member, online)) {
     requireFencing(cluster, node, 'peer pending timed out on joining the process group');
   } else if (member > 0 || online > 0) setPending(cluster, node, '- ');

@@ -6,7 +6,7 @@ import type { Cluster } from './model/cluster.js';
 import { compareNames } from './model/names.js';
 import type { Node } from './model/node.js';
 
-/** The node of that name, in any case. */
+/** Finds a node by name, case-insensitively. */
 export const findNode = (cluster: Cluster, name: string | undefined): Node | undefined =>
   name === undefined ? undefined : cluster.nodesByName.get(name.toLowerCase());
 
@@ -14,7 +14,7 @@ export const findNode = (cluster: Cluster, name: string | undefined): Node | und
 export const findNodeBy = (cluster: Cluster, id: string, name: string | undefined): Node | undefined =>
   cluster.nodesById.get(id.toLowerCase()) ?? findNode(cluster, name);
 
-/** Add a node to the cluster, in its place by name. */
+/** Adds a node to the cluster, sorted by name. */
 export function createNode(cluster: Cluster, id: string, name: string, kind: Node['kind'], score = 0): Node {
   if (findNode(cluster, name)) {
     configWarning(cluster, 'pe__create_node', `More than one node entry has name '${name}'`);
@@ -73,13 +73,12 @@ function insertByName(nodes: Node[], node: Node): void {
   nodes.splice(low, 0, node);
 }
 
-/** A node is not trusted before its state is known, unless the cluster is told to. */
-export function startUnseen(cluster: Cluster, node: Node): void {
+/** With startup-fencing, a node is unclean until its state is known. */
+export function applyStartupFencing(cluster: Cluster, node: Node): void {
   if (node.kind !== 'cluster' && !node.remote) return;
   node.unclean = cluster.options.startupFencing;
 }
 
-/** The nodes of the configuration. */
 export function unpackNodes(cluster: Cluster, section: Element | undefined): void {
   const source = 'unpack_nodes';
   for (const element of section?.elements('node') ?? []) {
@@ -99,11 +98,11 @@ export function unpackNodes(cluster: Cluster, section: Element | undefined): voi
     if (type !== 'member' && type !== 'remote') {
       const text = `Ignoring node ${name ?? 'without name'} with unrecognized type '${element.get('type')}'`;
       configError(cluster, 'pe__create_node', text);
-      // No later node is read either: so it is in Pacemaker's `unpack_nodes`, and clusters differ if they disagree
+      // Skip the remaining nodes too, to agree with Pacemaker's `unpack_nodes`.
       return;
     }
     const node = createNode(cluster, id, name ?? id, type === 'member' ? 'cluster' : 'remote', score ?? 0);
-    startUnseen(cluster, node);
+    applyStartupFencing(cluster, node);
     addNodeAttributes(cluster, node, element, false);
   }
 }

@@ -12,25 +12,25 @@ import type { ClusterOptions, HealthStrategy, NoQuorumPolicy, PlacementStrategy 
 const SOURCE = 'unpack_config';
 const INTEGER = /^(?:[+-]?INFINITY|[ \t\n\v\f\r]*[+-]?\d+.*)$/s;
 
-/** Whether a configured value can be used; types that are not listed take anything. */
-const VALID: Partial<Record<Option['type'], (value: string, option: Option, journal: ClusterLog) => boolean>> = {
+/** Validators by option type. Other types accept any value. */
+const VALID: Partial<Record<Option['type'], (value: string, option: Option, logger: ClusterLog) => boolean>> = {
   boolean: (value) => booleanValue(value) !== undefined,
   integer: (value) => INTEGER.test(value),
   score: (value, { name }) =>
     name === 'fencing-max-attempts'
       ? /^\+?INFINITY$/.test(value) || Number.parseInt(value, 10) > 0
       : INTEGER.test(value),
-  duration: (value, _, journal) => {
-    const before = journal.log.length;
-    return intervalMs(value, journal) > 0 || journal.log.length === before;
+  duration: (value, _, logger) => {
+    const before = logger.log.length;
+    return intervalMs(value, logger) > 0 || logger.log.length === before;
   },
   select: (value, { name, values }) =>
     name === 'fencing-reaction' || values?.includes(name === 'fencing-action' ? value : value.toLowerCase()) === true,
   percentage: (value) => /^[ \t]*\+?(?:\d+\.?\d*|\.\d+)%/.test(value),
 };
 
-/** Values of all options: what is configured and can be used, otherwise the default. */
-function effectiveOptions(configured: ReadonlyMap<string, string>, journal: ClusterLog): Map<string, string> {
+/** Each option's configured value if it is valid, otherwise its default. */
+function effectiveOptions(configured: ReadonlyMap<string, string>, logger: ClusterLog): Map<string, string> {
   const values = new Map(configured);
   for (const option of CLUSTER_OPTIONS.options) {
     const { name, alias } = option;
@@ -38,16 +38,16 @@ function effectiveOptions(configured: ReadonlyMap<string, string>, journal: Clus
     const old = alias === undefined || current !== undefined ? undefined : values.get(alias);
     if (old !== undefined) {
       const text = `Support for legacy name '${alias}' for cluster option '${name}' is deprecated and will be removed in a future release`;
-      noteLegacy(journal, 'cluster_option_value', text);
+      noteLegacy(logger, 'cluster_option_value', text);
     }
     const value = current ?? old;
-    if (value !== undefined && VALID[option.type]?.(value, option, journal) !== false) {
+    if (value !== undefined && VALID[option.type]?.(value, option, logger) !== false) {
       values.set(name, value);
       continue;
     }
     if (value !== undefined) {
       const text = `Using default value for cluster option '${name}' because '${value}' is invalid`;
-      configError(journal, 'cluster_option_value', text);
+      configError(logger, 'cluster_option_value', text);
     }
     values.delete(name);
     if (option.default !== undefined) values.set(name, option.default);
@@ -55,31 +55,31 @@ function effectiveOptions(configured: ReadonlyMap<string, string>, journal: Clus
   return values;
 }
 
-/** What is known of the CIB besides its options, and bears on them. */
+/** The CIB state that affects the options. */
 export interface OptionContext {
   readonly cib: Element;
   readonly quorate: boolean;
 }
 
-/** Cluster options from what is configured, rules judged. */
+/** Parses the cluster options, whose rules have already been evaluated. */
 export function unpackOptions(
   configured: ReadonlyMap<string, string>,
   context: OptionContext,
-  journal: ClusterLog,
+  logger: ClusterLog,
 ): ClusterOptions {
-  const text = effectiveOptions(configured, journal);
+  const text = effectiveOptions(configured, logger);
   const on = (name: string): boolean => isTrue(text.get(name));
-  const time = (name: string): number => intervalMs(text.get(name), journal);
-  warnOfDeprecated(on, journal);
+  const time = (name: string): number => intervalMs(text.get(name), logger);
+  warnOfDeprecated(on, logger);
   const fencingEnabled = on('fencing-enabled');
   const haveWatchdog = on('have-watchdog');
   if (haveWatchdog) {
     const when = 'if fencing is required and fencing-watchdog-timeout is nonzero';
-    note(journal, 'info', SOURCE, `Watchdog-based self-fencing will be performed via SBD ${when}`);
+    note(logger, 'info', SOURCE, `Watchdog-based self-fencing will be performed via SBD ${when}`);
   }
-  const noQuorumPolicy = quorumPolicy(text.get('no-quorum-policy') ?? '', fencingEnabled, context, journal);
+  const noQuorumPolicy = quorumPolicy(text.get('no-quorum-policy') ?? '', fencingEnabled, context, logger);
   const lost = { fence: 'Fence all remaining nodes', ignore: 'Ignore' }[noQuorumPolicy as string];
-  if (lost !== undefined) note(journal, 'notice', SOURCE, `On loss of quorum: ${lost}`);
+  if (lost !== undefined) note(logger, 'notice', SOURCE, `On loss of quorum: ${lost}`);
   const shutdownLock = on('shutdown-lock');
   const healthStrategy = (text.get('node-health-strategy') ?? 'none').toLowerCase() as HealthStrategy;
   return {
@@ -90,7 +90,7 @@ export function unpackOptions(
     fencingAction: text.get('fencing-action') ?? 'reboot',
     fencingTimeoutMs: time('fencing-timeout'),
     concurrentFencing: on('concurrent-fencing'),
-    startupFencing: startupFencing(fencingEnabled && on('startup-fencing'), journal),
+    startupFencing: startupFencing(fencingEnabled && on('startup-fencing'), logger),
     haveWatchdog,
     priorityFencingDelayMs: time('priority-fencing-delay'),
     nodePendingTimeoutMs: time('node-pending-timeout'),
@@ -110,8 +110,8 @@ export function unpackOptions(
   };
 }
 
-function startupFencing(wanted: boolean, journal: ClusterLog): boolean {
-  if (!wanted) note(journal, 'warning', SOURCE, 'Blind faith: not fencing unseen nodes');
+function startupFencing(wanted: boolean, logger: ClusterLog): boolean {
+  if (!wanted) note(logger, 'warning', SOURCE, 'Blind faith: not fencing unseen nodes');
   return wanted;
 }
 
@@ -125,11 +125,11 @@ const DEPRECATED = [
   ['cancel-removed-actions', ''],
 ] as const;
 
-function warnOfDeprecated(on: (name: string) => boolean, journal: ClusterLog): void {
+function warnOfDeprecated(on: (name: string) => boolean, logger: ClusterLog): void {
   for (const [name, instead] of DEPRECATED) {
     if (on(name)) continue;
     const text = `Support for the ${name} cluster property is deprecated and will be removed (and behave as true) in a future release.`;
-    warnOnce(journal, SOURCE, name, text + instead);
+    warnOnce(logger, SOURCE, name, text + instead);
   }
 }
 
@@ -137,17 +137,17 @@ function quorumPolicy(
   value: string,
   fencingEnabled: boolean,
   { cib, quorate }: OptionContext,
-  journal: ClusterLog,
+  logger: ClusterLog,
 ): NoQuorumPolicy {
   const policy = value.toLowerCase();
   if (policy === 'ignore' || policy === 'freeze' || policy === 'demote') return policy;
   if (policy !== 'fence' && policy !== 'suicide') return 'stop';
   if (!fencingEnabled) {
-    configError(journal, SOURCE, "Resetting no-quorum-policy to 'stop' because fencing is disabled");
+    configError(logger, SOURCE, "Resetting no-quorum-policy to 'stop' because fencing is disabled");
     return 'stop';
   }
   if (quorate || (Number.parseInt(cib.get('no-quorum-panic') ?? '', 10) || 0) !== 0) return 'fence';
-  note(journal, 'notice', SOURCE, "Resetting no-quorum-policy to 'stop': cluster has never had quorum");
+  note(logger, 'notice', SOURCE, "Resetting no-quorum-policy to 'stop': cluster has never had quorum");
   return 'stop';
 }
 

@@ -9,8 +9,8 @@ import { isRemoteNode } from './model/relations.js';
 import { Role } from './model/role.js';
 import { shutdownRequested } from './node-state.js';
 
-/** Whether a remote or guest node is online, by the state of the connection to it. */
-export function judgeRemoteNode(node: Node): void {
+/** Determines from its connection's state whether a remote or guest node is online. */
+export function determineRemoteStatus(node: Node): void {
   const connection = node.remote;
   if (!connection) {
     node.online = false;
@@ -36,7 +36,7 @@ export function judgeRemoteNode(node: Node): void {
   }
 }
 
-/** What is recorded of a remote or guest node itself. */
+/** Unpacks the node_state and attributes of a remote or guest node. */
 export function unpackRemoteState(cluster: Cluster, node: Node, state: Element): void {
   const source = 'unpack_handle_remote_attrs';
   node.remoteMaintenance = int(state.get('node_in_maintenance'), 0) > 0;

@@ -4,16 +4,16 @@ import type { Node } from './model/node.js';
 import { isGuest } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 
-/** A resource must be stopped on a node. If it cannot be, because the node is lost, that needs fencing. */
+/** Requires a stop on a node, and fencing if the node is offline. */
 export function requireStop(resource: Resource, node: Node): void {
   const { cluster, managed } = resource;
   const runnable = canRun(resource, node, 'stop');
   cluster.requiredActions.push({ kind: 'stop', resource, node, runnable, optional: false });
   cluster.toBeStopped.add(resource);
-  if (!isThere(node) && managed && !node.unclean) requireFencing(cluster, node, 'stop is unrunnable');
+  if (!isAvailable(node) && managed && !node.unclean) requireFencing(cluster, node, 'stop is unrunnable');
 }
 
-/** A resource was found to be stopped on a node: a stop that was required before need not be. */
+/** Makes an earlier required stop optional, because the resource was found stopped on the node. */
 export function withdrawStop(resource: Resource, node: Node): void {
   const { cluster } = resource;
   if (!cluster.toBeStopped.has(resource)) return;
@@ -22,17 +22,16 @@ export function withdrawStop(resource: Resource, node: Node): void {
   }
 }
 
-/** A resource must be demoted on a node. */
 export function requireDemote(resource: Resource, node: Node): void {
   const runnable = canRun(resource, node, 'demote');
   resource.cluster.requiredActions.push({ kind: 'demote', resource, node, runnable });
 }
 
-const isThere = (node: Node): boolean => node.online || (isGuest(node) && !node.remoteReset);
+const isAvailable = (node: Node): boolean => node.online || (isGuest(node) && !node.remoteReset);
 
-/** Whether the node can do it, as far as is known; otherwise that is logged. */
+/** Whether the node is known to be able to run the action. Logs a warning if not. */
 function canRun({ cluster, id }: Resource, node: Node, task: string): boolean {
-  const online = isThere(node);
+  const online = isAvailable(node);
   if (online && !node.pending) return true;
   const action = `${id}_${task}_0 on ${node.name} is unrunnable`;
   const text = online ? `Action ${action} (node is pending)` : `${action} (node is offline)`;

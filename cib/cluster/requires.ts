@@ -4,7 +4,7 @@ import type { Requires, Resource } from './model/resource.js';
 
 const SOURCE = 'unpack_requires';
 
-/** What has to be true before a resource may start: as configured if that makes sense, or the default. */
+/** The resource's `requires` value if it is valid, otherwise the default. */
 export function unpackRequires(resource: Resource, value: string | undefined): Requires {
   const { cluster, id, fenceDevice } = resource;
   const { fencingEnabled } = cluster.options;

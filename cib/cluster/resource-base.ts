@@ -2,12 +2,12 @@ import { Candidates } from './model/candidates.js';
 import type { ResourceBase } from './model/resource.js';
 import { Role } from './model/role.js';
 
-type Given = Pick<
+type InitialFields = Pick<
   ResourceBase,
   'cluster' | 'id' | 'xml' | 'originalXml' | 'operations' | 'parent' | 'meta' | 'utilization'
 >;
 
-/** A class, so that the many fields of each resource lie in the same places: they are read often. */
+/** A class, so that all resources have one object shape: their fields are read often. */
 class EmptyResource implements ResourceBase {
   readonly cluster: ResourceBase['cluster'];
   readonly id: ResourceBase['id'];
@@ -82,17 +82,17 @@ class EmptyResource implements ResourceBase {
   reload: ResourceBase['reload'] = false;
   visited: ResourceBase['visited'] = false;
 
-  constructor(given: Given) {
-    this.cluster = given.cluster;
-    this.id = given.id;
-    this.xml = given.xml;
-    this.originalXml = given.originalXml;
-    this.operations = given.operations;
-    this.parent = given.parent;
-    this.meta = given.meta;
-    this.utilization = given.utilization;
+  constructor(fields: InitialFields) {
+    this.cluster = fields.cluster;
+    this.id = fields.id;
+    this.xml = fields.xml;
+    this.originalXml = fields.originalXml;
+    this.operations = fields.operations;
+    this.parent = fields.parent;
+    this.meta = fields.meta;
+    this.utilization = fields.utilization;
   }
 }
 
-/** A resource of which nothing is known but its configuration. */
-export const blankResource = (given: Given): ResourceBase => new EmptyResource(given);
+/** A resource with its configuration and default state. */
+export const blankResource = (fields: InitialFields): ResourceBase => new EmptyResource(fields);

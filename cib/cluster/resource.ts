@@ -19,9 +19,9 @@ import { targetRole } from './target-role.js';
 import { withTemplate } from './template.js';
 
 /**
- * The resource that an element of the configuration describes, with all resources inside it.
- * @param instance number of an instance of a clone, for it and all inside it
- * @returns undefined if it cannot be used, which is logged
+ * Creates a resource and its descendants from a configuration element.
+ * @param instance the clone instance number, which its descendants share
+ * @returns undefined if its configuration is invalid, which is logged
  */
 export function unpackResource(
   cluster: Cluster,
@@ -153,7 +153,7 @@ function isManaged(resource: Resource): boolean {
   return true;
 }
 
-/** Instances of a clone differ if it says so, or if there may be several of them on a node. */
+/** globally-unique defaults to true if clone-node-max is above 1. */
 function isUnique(meta: ReadonlyMap<string, string>): boolean {
   const value = meta.get('globally-unique');
   if (value !== undefined) return isTrue(value);
@@ -172,7 +172,7 @@ function multipleActive({ meta, cluster }: Resource): MultipleActive {
   return 'stop_start';
 }
 
-/** Nodes where a resource may run before any constraint speaks. What is inside it has its own already. */
+/** Sets the allowed nodes before constraints apply. The children already have theirs. */
 function allowNodes(resource: Resource): void {
   const { cluster, candidates, isRemoteConnection, meta, exclusiveProbes } = resource;
   const guest = isRemoteConnection && meta.has('container');

@@ -4,14 +4,14 @@ import { configError } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import { isRemote } from './model/node.js';
 import type { Resource } from './model/resource.js';
-import { findNode, startUnseen } from './nodes.js';
+import { applyStartupFencing, findNode } from './nodes.js';
 import { unpackResource } from './resource.js';
 
 const SOURCE = 'unpack_resources';
 
 /**
- * All resources of the configuration, in order of priority.
- * @param connections to guest nodes: resources that no configuration mentions
+ * Unpacks all resources and sorts them by priority.
+ * @param connections the implicit connection resources of guest nodes
  */
 export function unpackResources(cluster: Cluster, section: Element | undefined, connections: readonly Element[]): void {
   for (const element of [...(section?.elements() ?? []), ...connections]) {
@@ -40,7 +40,7 @@ export function unpackResources(cluster: Cluster, section: Element | undefined, 
   }
 }
 
-/** What is said of a cluster that is to fence and has nothing to do it with. */
+/** The error for a cluster that has fencing enabled but no fence device. */
 export const NEEDS_FENCING =
   'Resource start-up disabled since no fencing resources have been defined. Either configure some or disable fencing with the fencing-enabled option. NOTE: Clusters with shared data need fencing to ensure data integrity.';
 
@@ -56,7 +56,7 @@ function findContainer(resource: Resource): void {
   else configError(resource.cluster, 'unpack_launcher', `Resource ${resource.id}: Unknown container ${id}`);
 }
 
-/** Note that a resource is started by another; a circle of such is not closed. */
+/** Links a resource to its container, unless that would create a cycle. */
 export function contain(container: Resource, resource: Resource): void {
   for (let at: Resource | undefined = container; at; at = at.container) if (at === resource) return;
   resource.container = container;
@@ -65,15 +65,15 @@ export function contain(container: Resource, resource: Resource): void {
   if (node && node.remote === resource && isRemote(node)) node.kind = 'guest';
 }
 
-/** Tell a remote node which resource is the connection to it. */
+/** Links a remote node to its connection resource. */
 export function linkRemoteNode(connection: Resource): void {
   if (!connection.isRemoteConnection) return;
   const { cluster } = connection;
   const node = findNode(cluster, connection.id);
   if (!node) return;
   node.remote = connection;
-  // One that is configured as a cluster node stays that
+  // A configured cluster node keeps its kind.
   if (isRemote(node)) node.kind = connection.container ? 'guest' : 'remote';
   if (connection.container) node.attributes.set('#kind', 'container');
-  else startUnseen(cluster, node);
+  else applyStartupFencing(cluster, node);
 }

@@ -7,7 +7,7 @@ import { isClone, isGuest, isPrimitive } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 import { Role } from './model/role.js';
 
-/** Note that a resource is active on a node, and with it all that it is part of. */
+/** Marks a resource and its ancestors as active on a node. */
 export function addRunning(resource: Resource, node: Node, failed: boolean): void {
   if (resource.activeNodes.includes(node)) return;
   resource.activeNodes.push(node);
@@ -29,7 +29,7 @@ export function addRunning(resource: Resource, node: Node, failed: boolean): voi
   if (resource.parent) addRunning(resource.parent, node, false);
 }
 
-/** What runs on a node makes it more important, by priority-fencing-delay. A guest lends its weight to its host. */
+/** Adds a resource's priority to its node, and to a guest node's host, for priority-fencing-delay. */
 function addPriority({ priority, role }: Resource, node: Node): void {
   if (priority === 0) return;
   const weight = role === Role.promoted ? priority + 1 : priority;
@@ -57,7 +57,7 @@ function applyMultipleActive(resource: Resource): void {
   }
 }
 
-/** Leave a resource as it is, since nothing is known to help. */
+/** Blocks further actions on a resource that cannot be recovered. */
 export function block(resource: Resource): void {
   resource.managed = false;
   resource.blocked = true;

@@ -3,7 +3,7 @@ import { isTrue } from '../options/boolean.js';
 import type { Element } from '../xml/element.js';
 import { addNodeAttributes } from './attributes.js';
 import { requireFencing } from './fence.js';
-import { judgeFencedBoot } from './fenced-boot.js';
+import { checkFencedBoot } from './fenced-boot.js';
 import { addMigrated, stopArrivalsFromLostNodes } from './history/migration.js';
 import { unpackNodeHistory } from './history/node.js';
 import { whereActive } from './kinds/status.js';
@@ -13,13 +13,13 @@ import type { Node } from './model/node.js';
 import { isGuest } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 import { Role } from './model/role.js';
-import { judgeNode } from './node-state.js';
+import { determineOnlineStatus } from './node-state.js';
 import { findNodeBy } from './nodes.js';
-import { judgeRemoteNode, unpackRemoteState } from './remote-state.js';
+import { determineRemoteStatus, unpackRemoteState } from './remote-state.js';
 import { requireStop } from './required-actions.js';
 import { unpackTicketState } from './tickets.js';
 
-/** The state of tickets, nodes, and by the history of operations of resources. */
+/** Unpacks the state of tickets and nodes, and the resource history. */
 export function unpackStatus(cluster: Cluster, status: Element | undefined): void {
   const states = [...(status?.elements('node_state') ?? [])];
   for (const section of status?.elements() ?? []) {
@@ -27,7 +27,8 @@ export function unpackStatus(cluster: Cluster, status: Element | undefined): voi
       for (const ticket of section.elements('ticket_state')) unpackTicketState(cluster, ticket);
     } else if (section.name === 'node_state') unpackNodeState(cluster, section);
   }
-  // Locks make a remote node's history count while its connection is down, but that must be known first.
+  // With shutdown locks, a remote node's history is unpacked even while its connection is down. The connection's state
+  // must be known first.
   const isRemote = (state: Element): number => Number(isTrue(state.get('remote_node')));
   if (cluster.options.shutdownLock) states.sort((a, b) => isRemote(a) - isRemote(b));
   const stopNeeded: Resource[] = [];
@@ -41,7 +42,7 @@ export function unpackStatus(cluster: Cluster, status: Element | undefined): voi
   for (const node of cluster.nodes) {
     if (node.kind === 'cluster') continue;
     if (node.shutdown && node.remote) node.remote.nextRole = Role.stopped;
-    if (!node.historyUnpacked) judgeRemoteNode(node);
+    if (!node.historyUnpacked) determineRemoteStatus(node);
     addMigrated(node);
   }
   for (const node of cluster.nodes) stopArrivalsFromLostNodes(node);
@@ -68,7 +69,7 @@ function unpackNodeState(cluster: Cluster, state: Element): void {
   unpackTransientAttributes(cluster, node, state);
   node.unclean = false;
   node.seen = true;
-  judgeNode(cluster, node, state);
+  determineOnlineStatus(cluster, node, state);
   if (!cluster.quorate && node.online && cluster.options.noQuorumPolicy === 'fence') {
     requireFencing(cluster, node, 'cluster does not have quorum');
   }
@@ -94,9 +95,9 @@ function unpackTransientAttributes(cluster: Cluster, node: Node, state: Element)
 }
 
 /**
- * Read the histories of nodes whose state is known by now.
- * @param all the rest, whatever is known of them
- * @returns whether any was read, on which others may depend
+ * Unpacks the history of each node whose state is known by now.
+ * @param all also unpack nodes whose state is unknown
+ * @returns whether any history was unpacked, which may reveal the state of further nodes
  */
 function unpackHistories(cluster: Cluster, states: readonly Element[], all: boolean, stopNeeded: Resource[]): boolean {
   let progress = false;
@@ -107,18 +108,18 @@ function unpackHistories(cluster: Cluster, states: readonly Element[], all: bool
     const node = findNodeBy(cluster, id, name);
     if (!node || node.historyUnpacked || !(all || isKnown(cluster, node))) continue;
     if (node.kind !== 'cluster') {
-      judgeRemoteNode(node);
+      determineRemoteStatus(node);
       unpackRemoteState(cluster, node, state);
     }
     node.historyUnpacked = true;
     unpackNodeHistory(cluster, node, state, stopNeeded);
-    judgeFencedBoot(cluster, node, state);
+    checkFencedBoot(cluster, node, state);
     progress = true;
   }
   return progress;
 }
 
-/** Whether it is known well enough if a node is there to tell what its history means. */
+/** Whether the node's state is known well enough to interpret its history. */
 function isKnown(cluster: Cluster, node: Node): boolean {
   const { shutdownLock, fencingEnabled } = cluster.options;
   if (isGuest(node)) return node.remote.role === Role.started && node.remote.container.role === Role.started;

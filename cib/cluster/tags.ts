@@ -3,7 +3,6 @@ import type { Element } from '../xml/element.js';
 import { configError } from './log.js';
 import type { Cluster } from './model/cluster.js';
 
-/** Tags, with what they stand for. */
 export function unpackTags(cluster: Cluster, section: Element | undefined): void {
   for (const tag of section?.elements('tag') ?? []) {
     const { id } = tag;
@@ -25,19 +24,19 @@ export function unpackTags(cluster: Cluster, section: Element | undefined): void
 const LOWEST_LEVEL = 1;
 const HIGHEST_LEVEL = 9;
 
-/** Fencing topology is the fencer's business; here it is only checked. */
+/** Only validates the topology; the fencer applies it. */
 export function checkFencingTopology(cluster: Cluster, section: Element | undefined): void {
-  const complain = (text: string): void => configError(cluster, 'pcmk__validate_fencing_topology', text);
+  const reportError = (text: string): void => configError(cluster, 'pcmk__validate_fencing_topology', text);
   for (const level of section?.elements('fencing-level') ?? []) {
     const { id } = level;
     if (!id) {
-      complain('Ignoring fencing level without ID');
+      reportError('Ignoring fencing level without ID');
       continue;
     }
     const index = int(level.get('index'), undefined);
-    if (index === undefined) complain(`Ignoring fencing level ${id} with invalid index`);
+    if (index === undefined) reportError(`Ignoring fencing level ${id} with invalid index`);
     else if (index < LOWEST_LEVEL || index > HIGHEST_LEVEL) {
-      complain(`Ignoring fencing level ${id} with out-of-range index ${index}`);
+      reportError(`Ignoring fencing level ${id} with out-of-range index ${index}`);
     }
   }
 }

@@ -5,13 +5,13 @@ import { parseRole, Role, roleName } from './model/role.js';
 
 const SOURCE = 'get_target_role';
 
-/** The role that a configuration names; a name of older versions is reported. Unknown if it is none. */
-export function configuredRole(journal: ClusterLog, text: string | undefined): Role {
+/** `parseRole`, with a deprecation warning for a legacy name. */
+export function configuredRole(logger: ClusterLog, text: string | undefined): Role {
   const role = parseRole(text);
   const oldName = { master: 'Master', slave: 'Slave' }[text?.toLowerCase() ?? ''];
   if (oldName !== undefined) {
     const advice = `Support for the ${oldName} role is deprecated and will be removed in a future release. Use ${roleName(role)} instead.`;
-    warnOnce(journal, 'pcmk_parse_role', oldName, advice);
+    warnOnce(logger, 'pcmk_parse_role', oldName, advice);
   }
   return role;
 }
@@ -39,7 +39,7 @@ export function targetRole(resource: Resource): Role | undefined {
   return undefined;
 }
 
-/** Not to be started, or not to be promoted. */
+/** Whether target-role prevents a start or promotion. */
 export function isDisabled(resource: Resource): boolean {
   const wanted = resource.meta.get('target-role');
   if (wanted === undefined) return false;

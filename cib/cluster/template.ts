@@ -5,9 +5,8 @@ import type { Cluster } from './model/cluster.js';
 const SOURCE = 'unpack_template';
 
 /**
- * A resource with its template taken in: agent and attributes are the template's, its children come
- * first. The resource itself if it has no template; undefined if that cannot be used, which is
- * logged.
+ * Expands a resource's template, which supplies the XML attributes and the first children. Returns the element itself
+ * if it has no template, and undefined if the reference is invalid (which is logged).
  */
 export function withTemplate(cluster: Cluster, original: Element): Element | undefined {
   const name = original.get('template');
@@ -41,7 +40,7 @@ function mergeOperations(inherited: Element, own: Element): void {
   inherited.remove();
 }
 
-/** A role that is the ordinary one counts as none. */
+/** Started and Unpromoted are equivalent to no role. */
 function operationKey(operation: Element): string {
   const role = operation.get('role');
   const ordinary = role === undefined || /^(?:started|unpromoted|slave)$/i.test(role);

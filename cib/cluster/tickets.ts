@@ -5,7 +5,7 @@ import { note } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Ticket } from './model/constraint.js';
 
-/** The ticket of that name; made when it is first mentioned. */
+/** Finds or creates a ticket. */
 export function ticketNamed(cluster: Cluster, id: string): Ticket {
   const known = cluster.tickets.get(id);
   if (known) return known;

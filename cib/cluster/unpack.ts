@@ -1,7 +1,6 @@
 /**
- * The cluster as its CIB tells it, for tools and the scheduler alike (Pacemaker's lib/pengine). In: a
- * CIB, read only, and the time. Out: a `Cluster` with its options, nodes, resources and tickets, where
- * resources are active by the history of operations, and the actions that this state calls for.
+ * Builds the `Cluster` model that the tools and the scheduler share (Pacemaker's lib/pengine): options, nodes, tickets,
+ * resources with their current state, and the actions that this state requires.
  */
 
 import { FEATURE_SET, isNewerFeatureSet } from '../document/empty.js';
@@ -29,8 +28,8 @@ import { checkFencingTopology, unpackTags } from './tags.js';
 import { isDisabled } from './target-role.js';
 
 /**
- * What a CIB says: what is wanted, and what is. The CIB is only read.
- * @throws CibError `EPROTONOSUPPORT` if its feature set is beyond ours
+ * Unpacks a CIB's configuration and status, without changing it.
+ * @throws CibError `EPROTONOSUPPORT` if its feature set is newer than ours
  */
 export function unpack(cib: Element, run: RunOptions): Cluster {
   const cluster = blankCluster(cib, run);
@@ -87,7 +86,7 @@ function blankCluster(cib: Element, run: RunOptions): Cluster {
   return cluster;
 }
 
-/** @throws CibError if the CIB is of a feature set beyond ours */
+/** @throws CibError if the CIB's feature set is newer than ours */
 function checkFeatureSet(cib: Element): void {
   const featureSet = cib.get('crm_feature_set');
   if (featureSet !== undefined && isNewerFeatureSet(featureSet)) {
@@ -96,11 +95,11 @@ function checkFeatureSet(cib: Element): void {
   }
 }
 
-/** A cluster of which nothing is known but its options. */
+/** A cluster that has only its options. */
 function emptyCluster(basics: Pick<Cluster, Basics>, options: ClusterOptions, quorate: boolean): Cluster {
   const configuration = basics.cib.child('configuration');
   return {
-    // Written out: to spread a part of so large an object costs many times the rest
+    // Listed explicitly, because a spread into so large an object is many times slower.
     cib: basics.cib,
     run: basics.run,
     safeguards: basics.run.safeguards ?? currentTerm(basics.cib) !== undefined,
@@ -162,7 +161,7 @@ function readOptions(basics: Pick<Cluster, Basics>, section: Element | undefined
   return unpackNvpairs(section, 'cluster_property_set', ruleContext(basics), { firstId: 'cib-bootstrap-options' });
 }
 
-/** Whether anything asks for unfencing, in whatever block. */
+/** Whether any meta-attribute set provides or requires unfencing, regardless of its rule. */
 function wantsUnfencing(configuration: Element | undefined): boolean {
   const asks = (block: Element): boolean => {
     for (const pair of block.elements('nvpair')) {
@@ -178,7 +177,7 @@ function wantsUnfencing(configuration: Element | undefined): boolean {
   return resources?.some((block) => block.name === 'meta_attributes' && asks(block)) ?? false;
 }
 
-/** Rules that compare node attributes are on their way out where operations are configured. */
+/** Node attribute expressions are deprecated in op and op_defaults. */
 function warnOfOldRules(cluster: Cluster): void {
   const text =
     'Support for rules with node attribute expressions in op or op_defaults is deprecated and will be dropped in a future release';

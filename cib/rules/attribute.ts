@@ -11,7 +11,7 @@ const SOURCES = ['literal', 'param', 'meta'] as const;
 type Operation = (typeof OPERATIONS)[number];
 type Source = (typeof SOURCES)[number];
 
-/** An `<expression>`: a node attribute, compared with a value or checked for being there. */
+/** An `<expression>`: compares a node attribute with a value, or tests whether it is defined. */
 export function evaluateAttribute(expression: Element, context: RuleContext): Verdict {
   const { id } = expression;
   if (!id) return fault(context, SOURCE, 'Treating expression without id as not passing');
@@ -41,7 +41,7 @@ export function evaluateAttribute(expression: Element, context: RuleContext): Ve
   const typeText = expression.get('type');
   const type = typeText === undefined ? defaultType(operation, actual, reference) : oneOf(TYPES, typeText);
   if (type === undefined) return invalid(`'${typeText}' is not a valid type`);
-  return judge(operation, actual, reference, type, context);
+  return applyOperator(operation, actual, reference, type, context);
 }
 
 const SOURCE = 'pcmk__evaluate_attr_expression';
@@ -57,13 +57,13 @@ function referenceValue(value: string, source: Source, context: RuleContext): st
   return (source === 'param' ? context.resourceParameters : context.resourceMeta)?.get(value);
 }
 
-/** Order is one of numbers, with a fraction if either value has a point; equality is one of text. */
+/** Equality compares strings. Ordering compares integers, or numbers if either value has a decimal point. */
 function defaultType(operation: Operation, actual: string | undefined, reference: string | undefined): ValueType {
   if (operation === 'eq' || operation === 'ne') return 'string';
   return actual?.includes('.') || reference?.includes('.') ? 'number' : 'integer';
 }
 
-function judge(
+function applyOperator(
   operation: Operation,
   actual: string | undefined,
   reference: string | undefined,

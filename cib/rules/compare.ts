@@ -6,8 +6,8 @@ import type { ReportFinding } from '../result/finding.js';
 export type ValueType = 'string' | 'integer' | 'number' | 'version';
 
 /**
- * How two values stand to each other: negative, 0 or positive. A missing value is less than any
- * other; what cannot be read as the type is compared as text, without regard to case.
+ * Compares two values: negative, 0 or positive. A missing value is less than any other. Values that are invalid for the
+ * type are compared as case-insensitive strings.
  */
 export function compareValues(
   a: string | undefined,

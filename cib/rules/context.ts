@@ -2,9 +2,9 @@ import type { ReportFinding } from '../result/finding.js';
 import type { DateTime } from '../time/date.js';
 import type { Element } from '../xml/element.js';
 
-/** What a rule is evaluated against. What is absent matches only the absence of a criterion. */
+/** The inputs of a rule. An absent input matches only a rule that does not test it. */
 export interface RuleContext {
-  /** The time at which the rule is to be judged. */
+  /** The time at which the rule is evaluated. */
   readonly now: DateTime;
   /** The real time in the local zone, for dates in rules that lack a day or zone; `now` unless given. */
   readonly clock?: DateTime;
@@ -18,7 +18,7 @@ export interface RuleContext {
   readonly submatches?: readonly (string | undefined)[] | undefined;
   /** Finds what an id-ref refers to; without it the whole document is searched. */
   readonly resolve?: (name: string, id: string) => Element | undefined;
-  /** Takes what is wrong with a rule; a faulty rule only counts as not satisfied. */
+  /** Receives a rule's errors and warnings. An invalid rule counts as not satisfied. */
   readonly report?: ReportFinding;
 }
 

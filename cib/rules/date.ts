@@ -102,8 +102,8 @@ const COMPONENTS: readonly [attribute: string, add: (date: DateTime, value: numb
 const INT_MAX = 2_147_483_647n;
 
 /**
- * Where a `<duration>` from `start` ends.
- * @returns the fault if it has no id or an attribute is not a 32-bit number
+ * The end of a `<duration>` from `start`.
+ * @returns an error if it has no id or an attribute is not a 32-bit number
  */
 export function durationEnd(duration: Element, start: DateTime, id: string, context: RuleContext): DateTime | CibError {
   const source = 'pcmk__unpack_duration';

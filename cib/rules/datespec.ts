@@ -22,8 +22,8 @@ const FIELDS = [
 type Field = (typeof FIELDS)[number];
 
 /**
- * A `<date_spec>`: a set of ranges in which the fields of the time, as written in its own zone, all
- * have to lie. Fields after the first that is outside are not even checked for being well-formed.
+ * A `<date_spec>`: each field of the time, in its own zone, must be within its range. Fields after the first mismatch
+ * are not validated. As in Pacemaker there is no `nextChange`; the periodic recheck notices changes.
  */
 export function evaluateDateSpec(spec: Element, context: RuleContext): Evaluation {
   const parent = spec.parent === null ? 'implied' : (spec.parent.id ?? 'without ID');

@@ -6,15 +6,12 @@ import { verdictCode } from './verdict.js';
 
 export interface LifetimeResult {
   readonly code: ErrorCode;
-  /** Why there is none, for codes that are errors. */
+  /** The explanation, if `code` is an error. */
   readonly reason?: string;
 }
 
-/**
- * Whether a rule is in effect, still to come or over: told by its date expression, if it is simple enough
- * to be judged by that.
- */
-export function judgeLifetime(rule: Element, context: RuleContext): LifetimeResult {
+/** Whether a rule is in effect, not yet in effect or expired. It must have exactly one supported date expression. */
+export function evaluateLifetime(rule: Element, context: RuleContext): LifetimeResult {
   const [expression, ...more] = [...rule.walk()].filter(({ name }) => name === 'date_expression');
   if (!expression) return { code: 'ENOTSUP', reason: 'Rule does not have a date expression' };
   if (more.length > 0) return { code: 'ENOTSUP', reason: 'Rule has more than one date expression' };

@@ -14,14 +14,13 @@ export interface UnpackOptions {
 
 export interface Unpacked {
   readonly values: Map<string, string>;
-  /** The values are sure to hold until then; absent if no passing of time changes them. */
+  /** The earliest time at which the values may change, if known. */
   readonly nextChange?: DateTime | undefined;
 }
 
 /**
- * The name-value pairs of an element's blocks (`instance_attributes`, `meta_attributes`, …) whose
- * rules hold, references resolved. For each name the block of the highest score counts; among
- * equal scores the one that stands last.
+ * The name-value pairs of an element's sets (`instance_attributes`, `meta_attributes`, …) whose rules pass, with
+ * references resolved. For each name the set with the highest score wins, and on a tie the last one.
  */
 export function unpackNvpairs(
   parent: Element,
@@ -33,7 +32,10 @@ export function unpackNvpairs(
   return { values, nextChange: addNvpairs(values, parent, elementName, context, options) };
 }
 
-/** The same, into a table that is there. @returns the time of the next change */
+/**
+ * Like `unpackNvpairs`, but adds to a map without overwriting.
+ * @returns the time of the next change
+ */
 export function addNvpairs(
   values: Map<string, string>,
   parent: Element,
@@ -54,7 +56,7 @@ export function addNvpairs(
   return nextChange;
 }
 
-/** Blocks in the order they are read: the most important first. */
+/** The sets in descending order of precedence. */
 function sortedBlocks(parent: Element, name: string, context: RuleContext, options: UnpackOptions): Element[] {
   const blocks: Element[] = [];
   const { children } = parent;
@@ -67,7 +69,7 @@ function sortedBlocks(parent: Element, name: string, context: RuleContext, optio
   const ranks = new Map(
     blocks.map((block) => [block, block.id === options.firstId ? Infinity : scoreOf(block, context)]),
   );
-  // Sorting is stable, so that of equal blocks the later one is read first.
+  // The sort is stable, so the later set wins a tie.
   return blocks.reverse().sort((a, b) => {
     const [left, right] = [ranks.get(a) as number, ranks.get(b) as number];
     return left === right ? 0 : left < right ? 1 : -1;
@@ -90,7 +92,7 @@ function scoreOf(block: Element, { report }: RuleContext): number {
 const DEFAULT = '#default';
 
 function unpackBlock(block: Element, values: Map<string, string>, context: RuleContext): void {
-  // Configurations of old kept the pairs in an element of their own.
+  // Old configurations wrap the pairs in an `attributes` element.
   const [first] = block.children;
   const pairs = first?.kind === 'element' && first.name === 'attributes' ? first : block;
   const { children } = pairs;

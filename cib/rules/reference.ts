@@ -1,7 +1,7 @@
 import type { Element } from '../xml/element.js';
 import type { RuleContext } from './context.js';
 
-/** The element itself, or the one its id-ref means: the only one of that name and id in the configuration. */
+/** Resolves an element's id-ref, if it has one. The target must be unique in the configuration. */
 export function resolveReference(
   element: Element,
   context: Pick<RuleContext, 'resolve' | 'report'>,
@@ -27,7 +27,7 @@ function rootOf(element: Element): Element {
 
 function onlyElement(root: Element, name: string, id: string): Element | undefined {
   let found: Element | undefined;
-  // The status may hold anything, be it a second one that would undo the reference.
+  // Skip the status section, where a duplicate id would make the reference ambiguous.
   for (const element of (root.child('configuration') ?? root).walk()) {
     if (element.name !== name || element.id !== id) continue;
     if (found) return undefined;

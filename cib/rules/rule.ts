@@ -9,25 +9,24 @@ import { evaluateDate } from './date.js';
 import { resolveReference } from './reference.js';
 import { type Evaluation, fault, passes } from './verdict.js';
 
-/** How far the evaluation of a rule has come. */
-interface Descent {
-  /** The rules that the one at hand is a condition of. */
+/** The recursion state of a rule evaluation. */
+interface Recursion {
+  /** The enclosing rules. */
   readonly within: readonly Element[];
-  /** Shared by all of the evaluation. */
+  /** Shared by the whole evaluation. */
   readonly count: { rules: number };
 }
 
-const outset = (): Descent => ({ within: [], count: { rules: 0 } });
+const initialState = (): Recursion => ({ within: [], count: { rules: 0 } });
 
-/** Rules that one evaluation looks at: forty that each refer twice to the next would keep the scheduler for days. */
-const MOST_RULES = 1000;
+/** The limit for one evaluation. Forty rules that each refer twice to the next would take the scheduler days. */
+const MAX_RULES = 1000;
 
 /**
- * Whether a `<rule>` (or the one its id-ref means) holds. Conditions are looked at in order and
- * only as far as needed; `nextChange` is the earliest change of those looked at. A faulty condition
- * counts as not satisfied; a fault of the rule itself is the verdict.
+ * Evaluates a `<rule>` or a reference to one. Conditions short-circuit in order, and `nextChange` is the earliest among
+ * those evaluated. An invalid condition counts as not satisfied; an invalid rule gives an error verdict.
  */
-export function evaluateRule(element: Element, context: RuleContext, { within, count } = outset()): Evaluation {
+export function evaluateRule(element: Element, context: RuleContext, { within, count } = initialState()): Evaluation {
   const rule = resolveReference(element, context);
   if (!rule) return { verdict: new CibError('unpack_error') };
   const { id } = rule;
@@ -39,15 +38,15 @@ export function evaluateRule(element: Element, context: RuleContext, { within, c
   }
 
   if (within.includes(rule)) return invalid(context, `Treating rule ${id} as not passing because it refers to itself`);
-  if (++count.rules > MOST_RULES) {
-    return invalid(context, `Treating rule ${id} as not passing because it is one of more than ${MOST_RULES}`);
+  if (++count.rules > MAX_RULES) {
+    return invalid(context, `Treating rule ${id} as not passing because it is one of more than ${MAX_RULES}`);
   }
-  const descent = { within: [...within, rule], count };
+  const recursion = { within: [...within, rule], count };
   let nextChange: DateTime | undefined;
   let empty = true;
   for (const condition of rule.elements()) {
     empty = false;
-    const result = evaluateCondition(condition, context, descent);
+    const result = evaluateCondition(condition, context, recursion);
     nextChange = earliest(nextChange, result.nextChange);
     const passed = passes(result.verdict);
     if (passed && operator === 'or') return { verdict: 'satisfied', nextChange };
@@ -60,11 +59,11 @@ export function evaluateRule(element: Element, context: RuleContext, { within, c
   return { verdict: empty || operator === 'and' ? 'satisfied' : 'unsatisfied', nextChange };
 }
 
-/** Whether one condition of a rule (or of rules in rules) holds: an expression, or a rule. */
-export function evaluateCondition(condition: Element, context: RuleContext, descent = outset()): Evaluation {
+/** Evaluates one condition of a rule: an expression or a nested rule. */
+export function evaluateCondition(condition: Element, context: RuleContext, recursion = initialState()): Evaluation {
   switch (condition.name) {
     case 'rule':
-      return evaluateRule(condition, context, descent);
+      return evaluateRule(condition, context, recursion);
     case 'expression':
       return { verdict: evaluateAttribute(condition, context) };
     case 'date_expression': {

@@ -3,7 +3,7 @@ import type { DateTime } from '../time/date.js';
 import type { TimeError } from '../time/error.js';
 import type { RuleContext } from './context.js';
 
-/** What evaluating a rule or condition came to; an error if it is faulty. */
+/** The result of a rule or condition; an error if it is invalid. */
 export type Verdict = RuleResult | CibError;
 
 export type RuleResult =
@@ -16,7 +16,7 @@ export type RuleResult =
 
 export interface Evaluation {
   readonly verdict: Verdict;
-  /** The verdict is sure to hold until then; absent if no passing of time changes it. */
+  /** The earliest time at which the verdict may change, if known. */
   readonly nextChange?: DateTime | undefined;
 }
 
@@ -37,7 +37,7 @@ export function passes(verdict: Verdict): boolean {
   return verdict === 'satisfied' || verdict === 'in effect';
 }
 
-/** Report a fault of the configuration, and return it as the verdict. */
+/** Reports a configuration error, and returns it as the verdict. */
 export function fault(
   { report }: RuleContext,
   source: string,
@@ -48,7 +48,7 @@ export function fault(
   return new CibError(code, message);
 }
 
-/** Report why a date could not be parsed, ahead of the fault it makes. */
+/** Reports why a date could not be parsed, before the resulting rule error. */
 export function reportTimeError({ report }: RuleContext, error: TimeError): void {
   report?.({ level: 'error', source: error.step, message: error.message });
 }

@@ -29,7 +29,7 @@ export function addMonths(date: DateTime, value: number): DateTime {
   return { ...date, year, day: ordinalDay(year, month, day) };
 }
 
-/** Only from a month that exists does the year turn; others (see the day 0 above) just drift. */
+/** Only a valid month carries into the year. An invalid one (see day 0 above) is just incremented. */
 function shiftMonth(year: number, month: number, value: number): { year: number; month: number } {
   if (month > 12 && value < 0) return shiftMonth(year, 12, value + month - 12);
   if (month > 12 || (month < 1 && value <= 0)) return { year, month: month + value };
@@ -76,11 +76,11 @@ export function add(date: DateTime, { years, months, days, seconds }: Duration):
 export function subtract(date: DateTime, duration: Duration): DateTime {
   const years = addYears(date, -duration.years);
   const months = addMonths(years, -duration.months);
-  return takeAway(takeAway(months, duration.days, addDays), duration.seconds, addSeconds);
+  return subtractField(subtractField(months, duration.days, addDays), duration.seconds, addSeconds);
 }
 
-/** The smallest integer has no negative of its own size: Pacemaker takes one away first, then adds the rest. */
-function takeAway(date: DateTime, value: number, to: (date: DateTime, value: number) => DateTime): DateTime {
+/** INT_MIN cannot be negated in 32 bits, so Pacemaker subtracts 1 and then adds INT_MAX. */
+function subtractField(date: DateTime, value: number, to: (date: DateTime, value: number) => DateTime): DateTime {
   return value === INT_MIN ? to(to(date, -1), INT_MAX) : to(date, -value);
 }
 

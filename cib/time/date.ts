@@ -3,11 +3,11 @@ import { daysBeforeYear, daysInMonth, daysInYear, january1Weekday, weeksInYear }
 export const SECONDS_IN_DAY = 86_400;
 
 /**
- * A point in time as it is written down somewhere: date and time of day in a time zone. Arithmetic
- * follows Pacemaker, which can leave a day of 0 or a second of 86400 (see arithmetic.ts).
+ * A date and time of day with a UTC offset. Arithmetic follows Pacemaker, which can leave a day of 0 or a second of
+ * 86400 (see arithmetic.ts).
  */
 export interface DateTime {
-  /** 1 to 9999 as a rule; up to 2147483647 is understood. */
+  /** Normally 1 to 9999; up to 2147483647 is accepted. */
   readonly year: number;
   /** Day of the year, from 1. */
   readonly day: number;

@@ -5,7 +5,7 @@ import type { Duration } from './duration.js';
 export interface DateFormat {
   /** How the date is written; `seconds` (since year 1) and `epoch` (since 1970) stand for date and time. */
   readonly form?: 'calendar' | 'ordinal' | 'week' | 'seconds' | 'epoch';
-  /** Which parts; both unless told otherwise. */
+  /** The parts to show. Both default to true. */
   readonly date?: boolean;
   readonly time?: boolean;
   /** Keep the time zone it is written in; otherwise shown in UTC. */

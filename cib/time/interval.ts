@@ -7,7 +7,7 @@ import { TimeError } from './error.js';
 const UINT_MAX = 4_294_967_295;
 const LLONG_MAX = 2n ** 63n - 1n;
 
-/** Units by how they begin, first match wins: milliseconds for one, or one for so many (below a millisecond). */
+/** Unit prefixes and their conversion to milliseconds. The first match wins. */
 const UNITS: readonly [prefix: RegExp, multiplier: bigint, divisor: bigint][] = [
   [/^(?:s|$)/i, 1000n, 1n],
   [/^ms/i, 1n, 1n],
@@ -72,7 +72,7 @@ const notUsed = (text: string) =>
 
 const MILLISECONDS = { d: 86_400_000, h: 3_600_000, m: 60_000 };
 
-/** An interval for people: `1d2h3m4.500s`, `250ms`, `0s`. */
+/** A human-readable interval: `1d2h3m4.500s`, `250ms`, `0s`. */
 export function formatInterval(milliseconds: number): string {
   if (milliseconds === 0) return '0s';
   let left = milliseconds;

@@ -2,13 +2,13 @@ import { fromEpoch } from './arithmetic.js';
 import type { DateTime } from './date.js';
 import type { Zone } from './zone.js';
 
-/** What the runtime takes for the local zone; it knows only zones that have a name. */
+/** The runtime's local zone. The runtime supports only named zones. */
 const runtimeZone: Zone = (time) => 0 - new Date(time * 1000).getTimezoneOffset() * 60;
 
 let find: () => Zone | undefined = () => undefined;
 let found: Zone | undefined;
 
-/** Say how to find the local zone of this process, as tzset(3) does. It is looked for when first asked for. */
+/** Sets the function that finds this process's time zone, as tzset(3) does. It is called lazily. */
 export function setLocalZone(finder: () => Zone | undefined): void {
   find = finder;
   found = undefined;
@@ -19,7 +19,7 @@ export function localTime(date: Date): DateTime {
   return localFromEpoch(Math.floor(date.getTime() / 1000));
 }
 
-/** The same, of a number of seconds since 1970. */
+/** Converts seconds since 1970 to local time. */
 export function localFromEpoch(seconds: number): DateTime {
   found ??= find() ?? runtimeZone;
   return fromEpoch(seconds, found(seconds));

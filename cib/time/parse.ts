@@ -118,7 +118,7 @@ function parseOffset(time: string, now: DateTime): number {
   return isDigit(zone[0]) ? parseTimeOfDay(zone) : 0;
 }
 
-/** Offset of the local zone; west of Greenwich Pacemaker adds the minutes where it should take them away. */
+/** The local zone's offset. West of Greenwich, Pacemaker adds the minutes instead of subtracting them. */
 function localOffset(now: DateTime): number {
   const hours = Math.trunc(now.offset / 3600);
   const minutes = Math.trunc((now.offset - hours * 3600) / 60);

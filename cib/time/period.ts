@@ -40,7 +40,7 @@ function fromStart(text: string, rest: string | undefined, now: DateTime): Perio
   return { start, end: rest[0] === 'P' ? add(start, parseDuration(rest)) : parseDate(rest, now) };
 }
 
-/** Pacemaker names what follows the slash as the culprit, and `(null)` without a slash. */
+/** Pacemaker's message quotes the text after the slash, or `(null)` without one. */
 function checkRange(date: DateTime, which: 'start' | 'end', rest = '(null)'): void {
   if (isRepresentableYear(date.year) && isValid(date)) return;
   throw failure(

@@ -26,8 +26,8 @@ const MAX_WIDTH = 128;
 const two = (value: number): string => String(value).padStart(2, '0');
 
 /**
- * A time by a format of strftime(3). Beyond that, as in Pacemaker, `%3N` is so many digits of the
- * fraction of the second, at most six; without a number it is nothing.
+ * Formats a time like strftime(3). As in Pacemaker, `%3N` gives that many fractional digits (at most six), and `%N`
+ * gives none.
  */
 export function strftime(format: string, date: DateTime, microseconds = 0): string {
   return format.replace(/%([-_0^#]*)(\d*)[EO]?([a-zA-Z%])/g, (whole, flags: string, width: string, letter: string) => {

@@ -1,11 +1,10 @@
 /**
- * Time zones as the C library knows them, for a rule that depends on the hour has to be judged alike
- * by every program of a cluster: the files of zoneinfo (RFC 9636) and what TZ may say in their place
- * (POSIX.1, 8.3). The runtime's own zones need a name that it knows.
+ * Time zones as the C library reads them: zoneinfo files (RFC 9636) and POSIX TZ strings (POSIX.1, 8.3). Every program
+ * in a cluster must evaluate a time-based rule alike, and the runtime supports only named zones.
  */
 import { daysBeforeYear, daysInMonth, isLeapYear, ordinalDay } from './calendar.js';
 
-/** Seconds east of UTC that clocks show at a time, given in seconds since 1970. */
+/** Maps a time in seconds since 1970 to the offset in seconds east of UTC. */
 export interface Zone {
   (time: number): number;
   /** Such as `CEST`, by offset, under the zone's current rules. */
@@ -15,26 +14,26 @@ export interface Zone {
 const DAY = 86_400;
 const EPOCH_DAYS = 719_162;
 
-/** When clocks are changed in a year: seconds after its January 1st, by the clocks until then. */
-type Switch = (year: number) => number;
+/** The time of a daylight saving transition: seconds after January 1st, in the local time before the transition. */
+type Transition = (year: number) => number;
 
 const NAME = '(?:[A-Za-z]{3,}|<[A-Za-z0-9+-]+>)';
 const TIME = String.raw`([+-]?\d{1,3}(?::\d{1,2}){0,2})`;
 const POSIX = new RegExp(`^(${NAME})${TIME}(?:(${NAME})${TIME}?(?:,([^,]+),([^,]+))?)?$`);
-const SWITCH = new RegExp(String.raw`^(?:M(\d{1,2})\.(\d)\.(\d)|(J?)(\d{1,3}))(?:/${TIME})?$`);
-/** What holds where only the names of two offsets are given. */
-const USUAL_SWITCHES = ['M3.2.0', 'M11.1.0'] as const;
+const TRANSITION = new RegExp(String.raw`^(?:M(\d{1,2})\.(\d)\.(\d)|(J?)(\d{1,3}))(?:/${TIME})?$`);
+/** The transitions for a TZ string that has no rules. */
+const DEFAULT_TRANSITIONS = ['M3.2.0', 'M11.1.0'] as const;
 
-/** A zone as TZ may describe it: `JST-9`, `CET-1CEST,M3.5.0,M10.5.0/3`; undefined if it is none. */
+/** Parses a TZ string such as `JST-9` or `CET-1CEST,M3.5.0,M10.5.0/3`; undefined if it is invalid. */
 export function parsePosixZone(text: string): Zone | undefined {
-  const [, name = '', west, summerName, summerWest, from = USUAL_SWITCHES[0], to = USUAL_SWITCHES[1]] =
+  const [, name = '', west, summerName, summerWest, from = DEFAULT_TRANSITIONS[0], to = DEFAULT_TRANSITIONS[1]] =
     POSIX.exec(text) ?? [];
   if (west === undefined) return undefined;
   const standard = -seconds(west);
   const abbreviations = new Map([[standard, unquoted(name)]]);
   if (summerName === undefined) return Object.assign(() => standard, { abbreviations });
   const summer = summerWest === undefined ? standard + 3600 : -seconds(summerWest);
-  const [begins, ends] = [parseSwitch(from), parseSwitch(to)];
+  const [begins, ends] = [parseTransition(from), parseTransition(to)];
   if (!begins || !ends) return undefined;
   abbreviations.set(summer, unquoted(summerName));
   const offsetAt: Zone = (time) => {
@@ -56,8 +55,8 @@ function seconds(text: string): number {
   return text.startsWith('-') ? -size : size;
 }
 
-function parseSwitch(text: string): Switch | undefined {
-  const [whole, month, week, weekday, julian, day, at] = SWITCH.exec(text) ?? [];
+function parseTransition(text: string): Transition | undefined {
+  const [whole, month, week, weekday, julian, day, at] = TRANSITION.exec(text) ?? [];
   if (whole === undefined) return undefined;
   const time = at === undefined ? 7200 : seconds(at);
   if (month !== undefined) {
@@ -65,7 +64,7 @@ function parseSwitch(text: string): Switch | undefined {
     if (inMonth < 1 || inMonth > 12 || nth < 1 || nth > 5 || on > 6) return undefined;
     return (year) => nthWeekday(year, inMonth, nth, on) * DAY + time;
   }
-  // Days by number: with a J from 1, and February 29th is never counted.
+  // `n` counts days from 0. `Jn` counts from 1 and skips February 29th.
   if (julian === '') return () => Number(day) * DAY + time;
   return (year) => (Number(day) - (isLeapYear(year) && Number(day) >= 60 ? 0 : 1)) * DAY + time;
 }
@@ -88,7 +87,7 @@ function yearOf(time: number): number {
 
 const HEADER = 44;
 
-/** A zone from the content of a file of zoneinfo; undefined if it is none. */
+/** Parses a zoneinfo file; undefined if it is invalid. */
 export function parseZoneFile(bytes: Uint8Array): Zone | undefined {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const isZone = (at: number): boolean => bytes.length >= at + HEADER && view.getUint32(at) === 0x545a6966;
@@ -112,7 +111,7 @@ export function parseZoneFile(bytes: Uint8Array): Zone | undefined {
   return Object.assign(offsetAt, { abbreviations: later?.abbreviations });
 }
 
-/** Numbers of a header: indicators of two kinds, leap seconds, changes, offsets, letters of names. */
+/** The header's counts: UT and standard indicators, leap seconds, transitions, time types and name characters. */
 const counts = (view: DataView, at: number): number[] =>
   [20, 24, 28, 32, 36, 40].map((place) => view.getUint32(at + place));
 
@@ -124,9 +123,9 @@ function dataSize(view: DataView, at: number, width: number): number {
 interface Changes {
   /** Seconds since 1970, ascending. */
   readonly times: readonly number[];
-  /** What holds from each of them on. */
+  /** The offset after each transition. */
   readonly offsets: readonly number[];
-  /** What holds before them. */
+  /** The offset before the first transition. */
   readonly first: number;
 }
 

@@ -3,17 +3,17 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { int } from '../../cib/number/int.js';
 
-/** Attributes that tell of what is shown elsewhere, or of nothing that people set. */
+/** Attributes that are internal or shown elsewhere. */
 const HIDDEN = /^(?:fail-count|last-failure|shutdown|terminate|standby|#)/;
 
 export interface ShownAttribute {
   readonly name: string;
   readonly value: string;
-  /** What it would be with all peers reachable, if a ping resource sets it. */
+  /** For a ping resource's attribute, the value when all hosts are reachable. */
   readonly expected: number | undefined;
 }
 
-/** Attributes of a node that are worth showing, by name. */
+/** A node's visible attributes, sorted by name. */
 export function shownAttributes(node: Node): ShownAttribute[] {
   return [...node.attributes]
     .filter(([name]) => !HIDDEN.test(name))
@@ -34,7 +34,7 @@ function expectedScore(node: Node, resources: readonly Resource[], attribute: st
   return undefined;
 }
 
-/** What an attribute of reachability means in words; '' if it is as it should be, or is none. */
+/** The warning for a ping attribute; '' for full connectivity or any other attribute. */
 export function connectivityText({ value, expected }: ShownAttribute): string {
   if (expected === undefined) return '';
   const score = int(value, -1);

@@ -9,7 +9,7 @@ export interface ShownBan {
   readonly candidate: Candidate;
 }
 
-/** Nodes that location constraints keep resources away from. */
+/** The negative location constraints, with one entry for each node. */
 export function shownBans(cluster: Cluster, { banPrefix, onlyResources }: View): ShownBan[] {
   return cluster.locations.flatMap((location) => {
     const { id, resource, nodes } = location;

@@ -30,14 +30,14 @@ const hasNotices = (states: readonly Element[], fencedBoots?: Element[]): boolea
 
 const isMarked = (element: Element): boolean => element.has(IN_FLIGHT) || element.has(MAY_BE_PROMOTED);
 
-/** What the safeguards are holding back. The CIB is unpacked only if its status shows a sign of that. */
+/** The safeguards' current blocks. The CIB is unpacked only if its status has one of their markers. */
 export function blocksIn(cib: Element, now: number): BlockReport {
   const states = cib.child('status')?.elements('node_state') ?? [];
   if (!hasNotices(states) && !states.some((state) => state.some(isMarked))) return NOTHING;
   return { warnings: blockWarnings(unpack(cib, { now, noCounts: true })), refusals: readRefusals(states) };
 }
 
-/** The same, without reading the whole CIB unless there is such a sign. */
+/** Like `blocksIn`, but queries the whole CIB only if there is a marker. */
 export async function queryBlocks(client: CibClient, now: number): Promise<BlockReport> {
   try {
     const [states = [], fencedBoots, ...marks] = await Promise.all(

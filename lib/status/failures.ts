@@ -4,7 +4,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { parseOperationKey } from './operation-key.js';
 import { includes, type View } from './view.js';
 
-/** Failed operations that are shown: probes that only say that nothing can run there are not. */
+/** The failed operations that the view selects, except masked probes. */
 export const shownFailures = (
   cluster: Cluster,
   { onlyNodes, onlyResources }: Pick<View, 'onlyNodes' | 'onlyResources'>,

@@ -9,7 +9,7 @@ const STATES = { pending: 'pending', success: 'successful', failed: 'failed' } a
 const timeText = (milliseconds: number): string =>
   formatDate(localTime(new Date(milliseconds)), { zone: true, microseconds: (milliseconds % 1000) * 1000 });
 
-/** Who did what this one failed to do, if anybody has since. */
+/** The node that later succeeded at a failed fencing action, if any. */
 export function laterSuccess(action: FencingAction, history: readonly FencingAction[]): string | undefined {
   const later = history.filter(
     (one) =>
@@ -23,13 +23,16 @@ export function laterSuccess(action: FencingAction, history: readonly FencingAct
 }
 
 export interface FencingStyle {
-  /** Of a list of all; otherwise it is the last of its kind. */
+  /** The full history is shown, rather than the last action of each kind. */
   readonly full: boolean;
-  /** With names before values, for who looks for something. */
+  /** Use the `name=value` form. */
   readonly detailed: boolean;
 }
 
-/** One action for people. @param later who has done what this one failed to do */
+/**
+ * Describes one fencing action.
+ * @param later the result of `laterSuccess`
+ */
 export function fencingText(action: FencingAction, { full, detailed }: FencingStyle, later?: string): string {
   const { state, delegate, client, origin, completedAt, reason } = action;
   const isOver = state !== 'pending';

@@ -2,13 +2,13 @@ import type { FencingAction } from '../clients/fencer/fencer.js';
 import { fencingText, laterSuccess } from './fencing-history.js';
 import { includes, type View } from './view.js';
 
-/** Fencing under a heading of its own. */
+/** A titled list of fencing actions. */
 export interface FencingList {
   readonly title: string;
   readonly lines: readonly string[];
 }
 
-/** Without what was done again since: of each target and action the last success, and the last failure of each node. */
+/** Keeps pending actions and, for each target and action, the last success and each delegate's last failure. */
 export function reduceHistory(history: readonly FencingAction[]): FencingAction[] {
   const kept: FencingAction[] = [];
   const isSame = (a: FencingAction, b: FencingAction) =>
@@ -21,7 +21,7 @@ export function reduceHistory(history: readonly FencingAction[]): FencingAction[
   return kept;
 }
 
-/** What the view shows of fencing, in order; nothing if no fencer has told anything. */
+/** The fencing actions whose targets the view selects. */
 export const shownFencing = ({ fencing = [], onlyNodes }: View): readonly FencingAction[] =>
   fencing.filter(({ target }) => includes(onlyNodes, target));
 
@@ -34,7 +34,7 @@ function linesOf(actions: readonly FencingAction[], { fencing = [], sections, sh
   );
 }
 
-/** What has failed stands with what else has. */
+/** Listed separately, after the failed resource actions. */
 export function failedFencing(view: View): FencingList | undefined {
   const failed = view.sections.has('fencing-failed')
     ? shownFencing(view).filter(({ state }) => state === 'failed')
@@ -42,7 +42,7 @@ export function failedFencing(view: View): FencingList | undefined {
   return failed.length === 0 ? undefined : { title: 'Failed Fencing Actions', lines: linesOf(failed, view) };
 }
 
-/** The rest: all that did not fail, or only what is under way. */
+/** The pending actions and, if requested, the successful ones. */
 export function otherFencing(view: View): FencingList | undefined {
   const whole = view.sections.has('fencing-succeeded');
   if (!whole && !view.sections.has('fencing-pending')) return undefined;

@@ -4,7 +4,7 @@ import { outermost, printableId, topResource } from '../../cib/cluster/model/rel
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { includes, includesNode, isNamed, type Names } from './view.js';
 
-/** Whether a resource is to be left out, because neither it nor anything inside it is named. */
+/** Whether the filter excludes a resource, because it names neither the resource nor a descendant. */
 export function isFiltered(resource: Resource, only: Names, checkParent: boolean): boolean {
   switch (resource.kind) {
     case 'primitive': {
@@ -25,15 +25,15 @@ export function isFiltered(resource: Resource, only: Names, checkParent: boolean
   }
 }
 
-/** Active, but on other nodes than those that are asked for. */
+/** Whether a resource is active, but not on any selected node. */
 export const isElsewhere = (resource: Resource, only: Names): boolean =>
   isActive(resource, false) && !runsOnAny(resource, only);
 
 export const runsOnAny = (resource: Resource, only: Names): boolean =>
   resource.activeNodes.some((node: Node) => includesNode(only, node));
 
-/** Those that are named, or whose parent is; the latest first, as Pacemaker has them. */
-export const namedOf = (resources: readonly Resource[], only: Names): Resource[] =>
+/** The resources that the filter names directly or by their parent, in reverse order as in Pacemaker. */
+export const filterByName = (resources: readonly Resource[], only: Names): Resource[] =>
   resources
     .filter(
       (resource) =>
@@ -41,7 +41,7 @@ export const namedOf = (resources: readonly Resource[], only: Names): Resource[]
     )
     .reverse();
 
-/** Whether it holds of a resource and all (or of any) of what is inside it. */
+/** Whether `test` is true for all (or any) of a resource and its descendants. */
 export function holds(resource: Resource, test: (resource: Resource) => boolean, any: boolean): boolean {
   if (test(resource) === any) return any;
   for (const child of resource.children) if (holds(child, test, any) === any) return any;

@@ -12,7 +12,7 @@ import { isFiltered } from './filter.js';
 import { includes, includesNode, type Names, type View } from './view.js';
 
 export interface ShownHistory {
-  /** As the history names it. */
+  /** The history id. */
   readonly id: string;
   readonly resource: Resource;
   readonly failures: FailureRecord;
@@ -25,7 +25,7 @@ export interface NodeHistory {
   readonly resources: readonly ShownHistory[];
 }
 
-/** Operation history, or only fail counts, of the nodes that are there. */
+/** The operation history, or only the fail counts, of online nodes. */
 export function shownHistory(cluster: Cluster, view: View): NodeHistory[] {
   const shown: NodeHistory[] = [];
   for (const state of cluster.cib.child('status')?.elements('node_state') ?? []) {
@@ -57,11 +57,11 @@ function isShown(resource: Resource, only: Names): boolean {
 
 /** Without notifications, and probes that found nothing. */
 function shownOperations(cluster: Cluster, entry: Element): Element[] {
-  const worth = [...entry.elements('lrm_rsc_op')].filter((operation) => {
+  const visible = [...entry.elements('lrm_rsc_op')].filter((operation) => {
     const task = operation.get('operation');
     if (task === 'notify') return false;
     const probe = task === 'monitor' && (operation.get('interval') ?? '0') === '0';
     return !(probe && int(operation.get('rc-code'), 0) === Exit.notRunning);
   });
-  return byAge(worth.reverse(), cluster);
+  return byAge(visible.reverse(), cluster);
 }

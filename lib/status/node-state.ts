@@ -27,7 +27,7 @@ export function healthOf({ options }: Cluster, node: Node): Health {
   return health;
 }
 
-/** Feature set of a cluster node that is there; before 3.15.1 nodes did not tell theirs. */
+/** The feature set of an online cluster node. Nodes before 3.15.1 did not report it. */
 export function featureSetOf(node: Node): string | undefined {
   if (!node.online || !node.expectedUp || node.kind !== 'cluster') return undefined;
   return node.attributes.get('#feature-set') ?? '<3.15.1';
@@ -38,7 +38,7 @@ export function isMixedVersion({ nodes }: Cluster): boolean {
   return new Set(nodes.map(featureSetOf).filter((version) => version !== undefined)).size > 1;
 }
 
-/** Name of a node, with its host and id in detail. */
+/** A node's name and, with `detail`, its host and id. */
 export function displayName(node: Node, detail: boolean | undefined): string {
   if (!detail) return node.name;
   const host = isGuest(node) ? `@${whereActive(node.remote.container).node?.name ?? ''}` : '';

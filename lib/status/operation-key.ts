@@ -4,7 +4,7 @@ export interface OperationKey {
   readonly intervalMs: number;
 }
 
-/** Take apart `RESOURCE_TASK_INTERVAL`; undefined if it is no such key. */
+/** Parses `RESOURCE_TASK_INTERVAL`; undefined if the key is invalid. */
 export function parseOperationKey(key: string): OperationKey | undefined {
   const interval = /^(.*)_(\d+)$/s.exec(key);
   if (!interval) return undefined;

@@ -1,6 +1,6 @@
 import { historyKey, isMaskedProbe } from '../../cib/cluster/history/operation.js';
 import { exitText } from '../../cib/cluster/history/text.js';
-import { agentAbilities } from '../../cib/cluster/model/agent.js';
+import { agentCapabilities } from '../../cib/cluster/model/agent.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { cloneOf, topResource } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
@@ -19,7 +19,7 @@ const PENDING_STATE: Readonly<Record<string, string>> = {
   demote: 'Demoting',
 };
 
-/** What goes on with a resource that does not change its role. */
+/** The label of a pending operation that does not change the role. */
 export const pendingAction = ({ pendingAction: task }: Resource): string | undefined =>
   task === 'monitor' ? 'Monitoring' : undefined;
 
@@ -27,13 +27,13 @@ export const pendingAction = ({ pendingAction: task }: Resource): string | undef
 export const displayRole = (resource: Resource): Role =>
   resource.role === Role.started && topResource(resource).promotable ? Role.unpromoted : resource.role;
 
-/** Its role, or what it is about to do. */
+/** The resource's role, or its pending change of role. */
 export const stateText = (resource: Resource, pending: boolean): string =>
   (pending ? PENDING_STATE[resource.pendingAction ?? ''] : undefined) ?? roleName(displayRole(resource));
 
 /** `CLASS:PROVIDER:TYPE`, the provider only where the class has any. */
 export function agentText({ agent }: Primitive): string {
-  const provider = agentAbilities(agent.class).provider ? agent.provider : undefined;
+  const provider = agentCapabilities(agent.class).provider ? agent.provider : undefined;
   return [agent.class, provider, agent.type].filter((part) => part !== undefined).join(':');
 }
 
@@ -58,7 +58,7 @@ export interface PrimitiveText {
   readonly nodes?: boolean;
 }
 
-/** One line on a resource: name, agent, state, where, and what is special about it. */
+/** A resource's status line: name, agent, state, node and flags. */
 export function primitiveText(primitive: Primitive, { name, node: at, show, nodes = true }: PrimitiveText): string {
   const multiple = primitive.activeNodes.length > 1;
   const node = show.resourceOnly || multiple ? undefined : (at ?? primitive.lockNode);
@@ -82,7 +82,7 @@ export function primitiveText(primitive: Primitive, { name, node: at, show, node
   return text;
 }
 
-/** What is special about it, as far as people have to know. */
+/** The flags of the status line, such as disabled or unmanaged. */
 export function flagsOf(primitive: Primitive, node: Node | undefined, show: Show): string[] {
   const flags: string[] = [];
   if (node && !node.online && node.unclean) flags.push('UNCLEAN');

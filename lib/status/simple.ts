@@ -1,7 +1,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { plural } from './text/summary.js';
 
-/** One line, for monitoring: as crm_mon --simple-status of Pacemaker 2.1 tells it. */
+/** The one-line status of Pacemaker 2.1's `crm_mon --simple-status`. */
 export function simpleStatus({ nodes, dc, instanceCount }: Cluster): string {
   const offline = nodes.filter(({ online }) => !online).map(({ name }) => `offline node: ${name}`);
   if (!dc || offline.length > 0) {

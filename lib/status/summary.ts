@@ -4,7 +4,7 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { isMixedVersion } from './node-state.js';
 import type { View } from './view.js';
 
-/** What there is to say of a cluster as a whole. */
+/** The data of the Cluster Summary section. */
 export interface Summary {
   readonly stack: string;
   readonly stackState: View['stackState'];

@@ -6,7 +6,7 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { StackState } from './stack-state.js';
 
-/** Ids that a tag stands for; none if there is no such tag. */
+/** A tag's member ids; empty if there is no such tag. */
 const tagged = (cluster: Cluster, tag: string): readonly string[] => cluster.tags.get(tag)?.members ?? [];
 
 export const SECTIONS = [
@@ -56,7 +56,7 @@ export const DETAIL: Show = {
   description: true,
 };
 
-/** Names that something must be among to be shown. */
+/** A filter: the names to show, or `*` for all. */
 export type Names = readonly string[];
 export const ALL: Names = ['*'];
 
@@ -71,11 +71,11 @@ export interface View {
   readonly now: number;
   readonly localNode?: string | undefined;
   readonly stackState?: StackState | undefined;
-  /** What the fencers know; absent if there are none to ask. */
+  /** The fencing history; absent if no fencer is available. */
   readonly fencing?: readonly FencingAction[] | undefined;
 }
 
-/** What is shown of which resources, and on which nodes. */
+/** The display options and filters for rendering resources. */
 export interface Selection {
   readonly show: Show;
   readonly nodes: Names;
@@ -92,14 +92,14 @@ export const includesNode = (names: Names, { name }: Node): boolean =>
 export const isNamed = (names: Names, resource: Resource): boolean =>
   includes(names, printableId(resource)) || (resource.id.includes(':') && includes(names, resource.id));
 
-/** Names of the nodes that a name or a tag stands for; all if there is none. */
+/** The filter for a node name or tag. Without a name, it selects all nodes. */
 export function nodesNamed(cluster: Cluster, name: string | undefined): Names {
   if (name === undefined || name === '*') return ALL;
   if (cluster.nodesByName.has(name.toLowerCase())) return [name];
   return tagged(cluster, name).flatMap((id) => cluster.nodesById.get(id.toLowerCase())?.name ?? []);
 }
 
-/** Names of the resources that an id or a tag stands for; all if there is none. */
+/** The filter for a resource id or tag. Without an id, it selects all resources. */
 export function resourcesNamed(cluster: Cluster, id: string | undefined): Names {
   if (id === undefined || id === '*') return ALL;
   const found = findByName(cluster, id);
@@ -110,7 +110,7 @@ export function resourcesNamed(cluster: Cluster, id: string | undefined): Names 
   });
 }
 
-/** The first resource of that id, or whose id without `:N` it is. */
+/** The first resource whose id matches, with or without `:N`. */
 export function findByName(cluster: Cluster, id: string): Resource | undefined {
   const search = (resources: readonly Resource[]): Resource | undefined => {
     for (const resource of resources) {

@@ -1,7 +1,7 @@
 import { diskDigest } from '../../digest/digest.js';
 import { Element } from '../../xml/element.js';
 
-/** A result, as far as it decides about where in a resource's history it is kept. */
+/** The fields of a result that determine its history entries. */
 export interface RecordedResult {
   /** Name of the resource in the history. */
   readonly resource: string;
@@ -9,18 +9,18 @@ export interface RecordedResult {
   /** Milliseconds. */
   readonly interval: number;
   readonly failed: boolean;
-  /** Of the action: a notification says what it is about. */
+  /** The action's attributes, which give a notification's type and operation. */
   readonly attributes?: ReadonlyMap<string, string> | undefined;
 }
 
-/** Ids of the entries that a result goes to: what was last done, and what last failed, are kept apart. */
+/** Ids of the entries that record a result. The last operation and the last failure have separate entries. */
 export function entryIds({ resource, task, interval, failed, attributes }: RecordedResult): string[] {
   if (task === 'notify') {
     const [type, operation] = ['type', 'operation'].map((name) => attributes?.get(`CRM_meta_notify_${name}`) ?? '');
     return [`${resource}_${type}_notify_${operation}_0`];
   }
   const key = `${resource}_${task}_${interval}`;
-  // Migrations matter for more than one node, and so longer than other operations
+  // A migration also determines the state on another node, so the next operation must not replace it.
   if (task === 'migrate_to' || task === 'migrate_from') return [key];
   const [last, lastFailure] = [`${resource}_last_0`, `${resource}_last_failure_0`];
   if (failed) return interval === 0 ? [lastFailure, last] : [lastFailure];
@@ -29,7 +29,7 @@ export function entryIds({ resource, task, interval, failed, attributes }: Recor
 
 const NO_PARAMETER = new Set(['id', 'crm_feature_set', 'op-digest', 'on_node', 'on_node_uuid', 'pcmk_external_ip']);
 
-/** The parameters among the attributes of an action, as digests count them: also the timeout of a recurring one. */
+/** The action attributes that a digest covers: the parameters, and the timeout of a recurring operation. */
 export function digestedParameters(attributes: ReadonlyMap<string, string>): Map<string, string> {
   const recurring = (attributes.get('CRM_meta_interval') ?? '0') !== '0';
   const counts = (name: string): boolean =>
@@ -37,7 +37,7 @@ export function digestedParameters(attributes: ReadonlyMap<string, string>): Map
   return new Map([...attributes].filter(([name]) => counts(name)));
 }
 
-/** Digest of parameters, in the form in which histories have it. */
+/** The parameter digest that history entries record. */
 export function digestOf(parameters: ReadonlyMap<string, string>): string {
   const flat = [...parameters].sort(([a], [b]) => (a < b ? -1 : 1)).flat();
   return diskDigest(new Element('parameters', flat));

@@ -8,7 +8,7 @@ import { findNode } from '../nodes.js';
 import { compareDigests, needsHostName } from '../operations/digest.js';
 import { Execution, Exit, type HistoryOperation } from './operation.js';
 
-/** Results of probes that tell a state, and are no failures that could expire. */
+/** Probe results that report a state rather than a failure, and so never expire. */
 const PROBE_RESULTS = new Set<number>([
   Exit.ok,
   Exit.notRunning,
@@ -17,13 +17,10 @@ const PROBE_RESULTS = new Set<number>([
   Exit.degradedPromoted,
 ]);
 
-/**
- * Whether a failure has expired. It is to be forgotten if so, or if the parameters it failed
- * with have changed.
- */
+/** Whether a failure has expired. Schedules its cleanup if so, or if the resource's parameters have changed. */
 export function checkExpiry(operation: HistoryOperation): boolean {
   const { resource, node, xml, execution } = operation;
-  // What is not installed must be cleared by hand.
+  // A failure caused by a missing agent must be cleaned up manually.
   if (execution === Execution.notInstalled) return false;
   const isLastFailure = operation.id.endsWith('_last_failure_0');
   const timeout = toSeconds(resource.failureTimeoutMs);
@@ -62,13 +59,13 @@ function recheckAtExpiry({ resource: { cluster }, probe, exit }: HistoryOperatio
  * once, and be repeated for ever. Pacemaker lets both expire.
  */
 function awaitsRecovery({ resource, xml, task, intervalMs }: HistoryOperation): boolean {
-  const isMeant = (resource.isRemoteConnection && intervalMs > 0) || task.startsWith('migrate_');
-  if (!isMeant || !resource.cluster.safeguards) return false;
+  const applies = (resource.isRemoteConnection && intervalMs > 0) || task.startsWith('migrate_');
+  if (!applies || !resource.cluster.safeguards) return false;
   const callOf = (entry: Element): number => int(entry.get('call-id'), -1);
   return !xml.parent?.elements('lrm_rsc_op').some((entry) => callOf(entry) > callOf(xml));
 }
 
-/** A failed monitor of a remote connection is not forgotten before the remote node was fenced. */
+/** A failed monitor of a remote connection does not expire until the remote node has been fenced. */
 function waitsForFencing({ resource, task, intervalMs }: HistoryOperation, isLastFailure: boolean): boolean {
   const { cluster, id, remoteReconnectMs } = resource;
   if (remoteReconnectMs === 0 || !cluster.options.fencingEnabled) return false;

@@ -12,7 +12,7 @@ import type { HistoryOperation } from './operation.js';
 import { Exit, MAY_BE_PROMOTED } from './operation.js';
 import { changeTime, resultText } from './text.js';
 
-/** The state after an operation that failed, and what that asks for. */
+/** Updates the resource's state and the required recovery after a failed operation. */
 export function applyFailure(
   operation: HistoryOperation,
   onFail: OnFail,
@@ -75,7 +75,7 @@ function banEverywhere(resource: Resource): void {
   banned.cluster.scoreTrace?.forbidEverywhere(banned, { source: 'failure' });
 }
 
-/** List an operation among the failed ones, unless it is there already or its node is gone. */
+/** Adds an operation to the failed operations, unless it is already listed or its node is offline. */
 export function recordFailure({ resource, node, xml, key }: HistoryOperation): void {
   if (!node.online) return;
   const { failedOperations, failedKeys } = resource.cluster;
@@ -88,7 +88,7 @@ export function recordFailure({ resource, node, xml, key }: HistoryOperation): v
   failedOperations.push(copy);
 }
 
-/** It is active, in the lowest role that this can mean. */
+/** Sets the lowest active role. */
 export function setActive(resource: Resource): void {
   resource.role = topResource(resource).promotable ? Role.unpromoted : Role.started;
 }

@@ -8,10 +8,7 @@ import { bundleOf, isAnonymousClone, isGuest, isPrimitive, topResource, within }
 import type { Clone, Resource } from '../model/resource.js';
 import { unpackResource } from '../resource.js';
 
-/**
- * The resource that a history of that name on a node is about. Instances of anonymous clones have no
- * name of their own: one that is free is taken, or made.
- */
+/** Finds the resource for a history id on a node. For an anonymous clone, it takes a free instance or creates one. */
 export function findByHistory(cluster: Cluster, node: Node, id: string): Resource | undefined {
   let resource = findResource(cluster, id);
   let top: Resource | undefined;
@@ -35,11 +32,11 @@ export function findByHistory(cluster: Cluster, node: Node, id: string): Resourc
   return resource;
 }
 
-/** The instance of an anonymous clone that is active on a node, or one that is nowhere yet. */
+/** The instance of an anonymous clone that is active on a node, or else an inactive one. */
 function instanceOn(node: Node, clone: Clone, id: string): Resource | undefined {
   const { active, free } = searchInstances(node, clone, id);
   const found = active ?? free;
-  if (found && !needsOwnSlot(found, node, clone)) return found;
+  if (found && !needsExtraInstance(found, node, clone)) return found;
   const build: Build = (element, parent, number) => unpackResource(clone.cluster, element, parent, number);
   const instance = addInstance(clone, build);
   if (!instance) return undefined;
@@ -47,8 +44,8 @@ function instanceOn(node: Node, clone: Clone, id: string): Resource | undefined 
   return memberNamed(instance, id);
 }
 
-/** A slot is not given to a lost node whose resources need no fencing, unless there is one for every node. */
-function needsOwnSlot(found: Resource, node: Node, clone: Clone): boolean {
+/** A lost node gets an extra instance if the resource needs no fencing, unless clone-max equals the node count. */
+function needsExtraInstance(found: Resource, node: Node, clone: Clone): boolean {
   const needsFencing = found.requires === 'fencing' || found.requires === 'unfencing';
   if (needsFencing || (node.online && !node.unclean) || isGuest(node)) return false;
   return clone.cloneMax !== clone.cluster.nodes.length;
@@ -63,7 +60,7 @@ function searchInstances(node: Node, clone: Clone, id: string): Search {
   let free: Resource | undefined;
   let takeFree = true;
   for (const instance of clone.children) {
-    const place = placeOf(instance);
+    const place = firstNodeOf(instance);
     if (place) {
       if (place !== node) continue;
       const member = memberNamed(instance, id);
@@ -80,11 +77,11 @@ function searchInstances(node: Node, clone: Clone, id: string): Search {
   return takeFree ? { free } : {};
 }
 
-/** The first node where anything of an instance is active, or on its way to. */
-function placeOf({ children, activeNodes, pendingNode }: Resource): Node | undefined {
+/** The first node where any member of an instance is active or has a pending operation. */
+function firstNodeOf({ children, activeNodes, pendingNode }: Resource): Node | undefined {
   if (children.length === 0) return activeNodes[0] ?? pendingNode;
   for (const child of children) {
-    const place = placeOf(child);
+    const place = firstNodeOf(child);
     if (place) return place;
   }
   return undefined;

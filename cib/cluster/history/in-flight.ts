@@ -17,7 +17,10 @@ function hostOf(cluster: Cluster, key: string | undefined): Node | undefined {
   return findNode(cluster, host?.get('uname'));
 }
 
-/** Take in an entry if its operation is known to be running. @returns whether it is */
+/**
+ * Records an entry as in flight if its operation is known to be running.
+ * @returns whether it is running
+ */
 export function noteInFlight({ resource, node, xml, task, execution }: HistoryOperation): boolean {
   const { cluster } = resource;
   const host = execution === Execution.pending && hostOf(cluster, xml.get('transition-key'));

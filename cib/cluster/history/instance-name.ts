@@ -1,4 +1,4 @@
-/** What a node's history says of a resource name; undefined if it lacks that name. */
+/** The state that a node's history records for a resource name; undefined if it has no such entry. */
 export type RecordedState = 'active' | 'stopped' | undefined;
 
 /**

@@ -14,36 +14,36 @@ import { followsMigration, MIGRATION_SOURCE } from './order.js';
 const operationsOn = (cluster: Cluster, id: string, node: string): IterableIterator<Element> | readonly Element[] =>
   cluster.history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
 
-/** The one entry that fits; none if there are several. */
-function only(entries: Iterable<Element>, fits: (entry: Element) => boolean): Element | undefined {
+/** The only matching entry; undefined if there are several. */
+function only(entries: Iterable<Element>, matches: (entry: Element) => boolean): Element | undefined {
   let found: Element | undefined;
   for (const entry of entries) {
-    if (!fits(entry)) continue;
+    if (!matches(entry)) continue;
     if (found) return undefined;
     found = entry;
   }
   return found;
 }
 
-/** Names of the nodes that an entry is about. */
+/** The node names of a migration. */
 interface Route {
   readonly source: string;
   readonly target: string;
 }
 
-/** Where a migration went from and to; undefined if the entry does not fit the node it is of, which is logged. */
+/** The source and target of a migration. Logs an error and returns undefined if they do not match the entry's node. */
 function routeOf({ resource, node, xml }: HistoryOperation, end: 'source' | 'target'): Route | undefined {
-  const complain = (text: string): undefined => {
+  const reportError = (text: string): undefined => {
     const message = `Ignoring resource history entry ${xml.id} ${text}`;
     configError(resource.cluster, 'get_migration_node_names', message);
     return undefined;
   };
   const source = xml.get('migrate_source');
   const target = xml.get('migrate_target');
-  if (source === undefined || target === undefined) return complain('without migrate_source and migrate_target');
+  if (source === undefined || target === undefined) return reportError('without migrate_source and migrate_target');
   const here = end === 'source' ? source : target;
   if (here.toLowerCase() === node.name.toLowerCase()) return { source, target };
-  return complain(`because migrate_${end}='${here}' does not match ${node.name}`);
+  return reportError(`because migrate_${end}='${here}' does not match ${node.name}`);
 }
 
 const migrateFrom = ({ resource }: HistoryOperation, { source, target }: Route): Element | undefined =>
@@ -63,7 +63,7 @@ const ifSucceeded = (entry: Element | undefined): Element | undefined =>
 
 const CHANGES_STATE = new Set(['start', 'stop', 'migrate_to', 'migrate_from']);
 
-/** Something later than an entry started, stopped or moved the resource on that node. */
+/** Whether a later operation started, stopped or migrated the resource on that node. */
 function changedAfter({ cluster, id }: Resource, node: string, entry: Element): boolean {
   for (const other of operationsOn(cluster, id, node)) {
     if (other === entry || !CHANGES_STATE.has(other.get('operation') ?? '')) continue;
@@ -110,7 +110,7 @@ function outdatedOn(resource: Resource, node: string, to: Element | undefined, f
   return changedAfter(resource, node, entry) || foundStoppedAfter(resource, node, entry);
 }
 
-/** Nothing is known of the resource on that node but operations that are pending. */
+/** Whether the resource has no completed operation on that node. */
 function unknownOn({ cluster, id }: Resource, node: string): boolean {
   for (const entry of operationsOn(cluster, id, node)) {
     const exit = entry.get('rc-code');
@@ -142,8 +142,8 @@ export function stopArrivalsFromLostNodes(node: Node): void {
   for (const [resource, source] of node.arriving) if (source.unclean || source.remoteReset) requireStop(resource, node);
 }
 
-/** Failed in the middle of a migration: it must be recovered, and not by going on. */
-function failAndStay(resource: Resource): void {
+/** Marks a resource as failed during a migration, so that it is recovered without migrating. */
+function failMigration(resource: Resource): void {
   resource.failed = true;
   resource.stopIfFailed = true;
   resource.migratable = false;
@@ -192,17 +192,17 @@ export function afterMigrateTo(operation: HistoryOperation): void {
   const activeOnTarget = !targetChanged && target?.online === true ? target : undefined;
   if (execution !== Execution.pending) {
     if (activeOnTarget) addRunning(resource, activeOnTarget, true);
-    else failAndStay(resource);
+    else failMigration(resource);
     return;
   }
   if (target?.online && unknownOn(resource, route.target)) return;
   if (activeOnTarget) {
     addRunning(resource, activeOnTarget, false);
-    noteUnderWay(resource, findNode(cluster, route.source), activeOnTarget);
-  } else if (!sourceChanged) failAndStay(resource);
+    notePartialMigration(resource, findNode(cluster, route.source), activeOnTarget);
+  } else if (!sourceChanged) failMigration(resource);
 }
 
-function noteUnderWay(resource: Resource, source: Node | undefined, target: Node): void {
+function notePartialMigration(resource: Resource, source: Node | undefined, target: Node): void {
   if (!source?.online) return;
   resource.migrationTarget = target;
   resource.migrationSource = source;

@@ -15,17 +15,17 @@ import { intervalOf } from './operation.js';
 import { applyOperation } from './operation-result.js';
 import { activeSpan, byAge } from './order.js';
 import { findContainersOfRemoved, removedResource } from './removed.js';
-import { settleState } from './settle.js';
+import { applyHistoryState } from './resource-state.js';
 
-/** What the history of one resource on one node has come to so far. */
+/** State accumulated while unpacking one resource's history on one node. */
 export interface HistoryProgress {
-  /** The worst that failures ask for. */
+  /** The most severe on-fail policy so far. */
   onFail: OnFail;
   lastFailure: Element | undefined;
   readonly stopNeeded: Resource[];
 }
 
-/** The state of resources on a node, by its history. */
+/** Derives the state of a node's resources from its history. */
 export function unpackNodeHistory(cluster: Cluster, node: Node, state: Element, stopNeeded: Resource[]): void {
   const entries = state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [];
   let anyContained = false;
@@ -55,21 +55,21 @@ function unpackHistory(cluster: Cluster, node: Node, entry: Element, stopNeeded:
   const sorted = byAge(operations, cluster);
   for (const operation of sorted) applyOperation(resource, node, operation, progress);
   noteRecurring(resource, node, sorted);
-  settleState(resource, node, progress);
+  applyHistoryState(resource, node, progress);
   noteArriving(resource, node, entry);
   limitRole(resource);
   if (roleElsewhere > resource.role) resource.role = roleElsewhere;
   return resource;
 }
 
-/** The target role bounds what was found out from above. */
+/** Caps the next role at the target role. */
 function limitRole(resource: Resource): void {
   const wanted = targetRole(resource);
   if (wanted === undefined) return;
   if (resource.nextRole === Role.unknown || wanted < resource.nextRole) resource.nextRole = wanted;
 }
 
-/** A resource may be kept for the node that it was shut down with. */
+/** A shutdown lock keeps a resource from starting elsewhere while its node is shut down. */
 function readShutdownLock(cluster: Cluster, resource: Resource, node: Node, entry: Element): void {
   const since = int(entry.get('shutdown-lock'), 0);
   if (since === 0) return;
@@ -84,7 +84,7 @@ function readShutdownLock(cluster: Cluster, resource: Resource, node: Node, entr
   resource.lockTime = since;
 }
 
-/** Recurring operations since the last start go on. */
+/** Records the recurring operations since the last start as active. */
 function noteRecurring(resource: Resource, node: Node, sorted: readonly Element[]): void {
   if (!node.online) return;
   let span: ReturnType<typeof activeSpan> | undefined;

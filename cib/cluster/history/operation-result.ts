@@ -22,7 +22,7 @@ import { Execution, Exit, type HistoryOperation, historyKey, intervalOf, readOpe
 import { remapResult } from './remap.js';
 import { changeTime, exitText, resultText } from './text.js';
 
-/** Take in what one entry of the history says of a resource. */
+/** Applies one history entry to a resource's state. */
 export function applyOperation(resource: Resource, node: Node, xml: Element, progress: HistoryProgress): void {
   const operation = readOperation(resource, node, xml);
   if (!operation) return;
@@ -38,7 +38,7 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   else applyError(operation, progress);
 }
 
-/** Whether an expired result is to be left out altogether. */
+/** Whether to ignore an expired result. */
 function ignoreExpired(operation: HistoryOperation, reported: number): boolean {
   const { resource, node, xml, expected, exit, task, id } = operation;
   const { cluster } = resource;
@@ -60,18 +60,18 @@ function ignoreExpired(operation: HistoryOperation, reported: number): boolean {
   return true;
 }
 
-/** The resource cannot run on this node, and so is not running there: a ban, and no failure. */
+/** The resource cannot run on this node: treat it as stopped and ban it there, without recovery. */
 function maskProbe(operation: HistoryOperation, reported: number, progress: HistoryProgress): void {
   const { resource, node } = operation;
   const text = `Treating probe result '${exitText(reported)}' for ${resource.id} on ${node.name} as 'not running'`;
   note(resource.cluster, 'notice', 'mask_probe_failure', text);
   updateState(operation, operation.expected, progress);
   recordFailure(operation);
-  prefer(wholeOf(resource), node, -INFINITY_SCORE, { source: 'failure', id: operation.id });
+  prefer(banScope(resource), node, -INFINITY_SCORE, { source: 'failure', id: operation.id });
 }
 
-/** What a ban goes for: of what is exchangeable, all. */
-const wholeOf = (resource: Resource): Resource => (resource.unique ? resource : topResource(resource));
+/** A ban on an instance of an anonymous clone applies to the whole clone. */
+const banScope = (resource: Resource): Resource => (resource.unique ? resource : topResource(resource));
 
 function applyPending({ resource, node, xml, task, probe }: HistoryOperation, lastFailure: Element | undefined): void {
   if (lastFailure && isNewerFailure(xml, lastFailure)) return;
@@ -96,7 +96,7 @@ function isNewerFailure(pending: Element, failure: Element): boolean {
   return int(failure.get('last-rc-change'), 0) >= started;
 }
 
-/** The state after an operation that did what it should. */
+/** Updates the resource's state after a successful operation. */
 function updateState(operation: HistoryOperation, exit: number, progress: HistoryProgress): void {
   const { resource, task } = operation;
   let clears = false;
@@ -135,7 +135,7 @@ function updateState(operation: HistoryOperation, exit: number, progress: Histor
   if (clears) clearFailure(resource, progress);
 }
 
-/** A success makes up for what failed before, except for what only people can undo. */
+/** A success cancels the recovery of earlier failures, except under policies that need a cleanup. */
 function clearFailure(resource: Resource, progress: HistoryProgress): void {
   const { onFail } = progress;
   if (onFail === 'stop' || onFail === 'ban' || onFail === 'standby' || onFail === 'fence') return;
@@ -155,21 +155,21 @@ function applyError(operation: HistoryOperation, progress: HistoryProgress): voi
   const meta = operationMeta(resource, node, task, intervalMs, config);
   const onFail = onFailOf(resource, task, intervalMs, meta.get('on-fail'));
   const failRole = roleAfterFailure(resource, task, onFail);
-  const whole = wholeOf(resource);
+  const scope = banScope(resource);
   if (execution === Execution.notInstalled) {
     if (onFail === 'ignore') {
       const text = `Cannot ignore failed ${task} of ${resource.id} on ${node.name}: Resource agent doesn't exist | status=${execution} rc=${operation.exit} id=${operation.id}`;
       note(cluster, 'warning', 'unpack_rsc_op', text);
       progress.onFail = 'ban';
     }
-    prefer(whole, node, -INFINITY_SCORE, { source: 'failure', id: operation.id });
+    prefer(scope, node, -INFINITY_SCORE, { source: 'failure', id: operation.id });
     applyFailure(operation, onFail, failRole, progress);
   } else if (onFail === 'ignore' || (onFail === 'restart-container' && task === 'stop')) {
     pretendSuccess(operation, progress);
     if (onFail === 'restart-container' && !isWorse(progress.onFail, 'restart')) progress.onFail = onFail;
   } else {
     applyFailure(operation, onFail, failRole, progress);
-    banAfterError(operation, whole);
+    banAfterError(operation, scope);
   }
 }
 
@@ -182,17 +182,17 @@ function pretendSuccess(operation: HistoryOperation, progress: HistoryProgress):
   recordFailure(operation);
 }
 
-/** Some errors show that it is no use to try again, on this node or on any. */
-function banAfterError(operation: HistoryOperation, whole: Resource): void {
+/** A hard error bans the resource from this node, and a fatal error from all nodes. */
+function banAfterError(operation: HistoryOperation, scope: Resource): void {
   const { node, execution, exit, id } = operation;
-  const { cluster } = whole;
+  const { cluster } = scope;
   if (execution === Execution.errorHard) {
-    const text = `Preventing ${whole.id} from restarting on ${node.name} because of hard failure (${resultText(operation)}) | ${id}`;
+    const text = `Preventing ${scope.id} from restarting on ${node.name} because of hard failure (${resultText(operation)}) | ${id}`;
     note(cluster, exit === Exit.notInstalled ? 'notice' : 'error', 'unpack_rsc_op', text);
-    prefer(whole, node, -INFINITY_SCORE, { source: 'failure', id: operation.id });
+    prefer(scope, node, -INFINITY_SCORE, { source: 'failure', id: operation.id });
   } else if (execution === Execution.errorFatal) {
-    const text = `Preventing ${whole.id} from restarting anywhere because of fatal failure (${resultText(operation)}) | ${id}`;
+    const text = `Preventing ${scope.id} from restarting anywhere because of fatal failure (${resultText(operation)}) | ${id}`;
     note(cluster, 'error', 'unpack_rsc_op', text);
-    forbidEverywhere(whole, { source: 'failure', id });
+    forbidEverywhere(scope, { source: 'failure', id });
   }
 }

@@ -25,7 +25,7 @@ export const Exit = {
 export const effectiveExit = (exit: number): number =>
   exit === Exit.degraded ? Exit.ok : exit === Exit.degradedPromoted ? Exit.runningPromoted : exit;
 
-/** How the execution of an operation ended, as recorded. */
+/** Values of `op-status`. */
 export const Execution = {
   pending: -1,
   done: 0,
@@ -53,12 +53,11 @@ export interface HistoryOperation {
   readonly key: string;
   readonly task: string;
   readonly intervalMs: number;
-  /** Asks whether the resource is there at all. */
   readonly probe: boolean;
   /** A probe that failed because the resource cannot run there: it counts as not running. */
   readonly masked: boolean;
   readonly exitReason: string;
-  /** -1 if it is not known. */
+  /** The expected exit status; -1 if unknown. */
   readonly expected: number;
   exit: number;
   execution: number;
@@ -66,7 +65,7 @@ export interface HistoryOperation {
 
 const STATEFUL = new Set(['monitor', 'start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from', 'asyncmon']);
 
-/** Read an entry; undefined if it says nothing about the state of the resource, or is wrong, which is logged. */
+/** Parses an entry. Returns undefined if it does not affect the resource's state, or is invalid (which is logged). */
 export function readOperation(resource: Resource, node: Node, xml: Element): HistoryOperation | undefined {
   const { id } = xml;
   const ignore = (source: string, why: string): undefined => {
@@ -107,7 +106,7 @@ export function readOperation(resource: Resource, node: Node, xml: Element): His
   };
 }
 
-/** Entries of old have no key of their own: it was the id. */
+/** Old entries have no `operation_key`; their id is the key. */
 export const historyKey = (xml: Element): string => xml.get('operation_key') || (xml.id ?? '');
 
 export function intervalOf(xml: Element): number {
@@ -118,7 +117,7 @@ export function intervalOf(xml: Element): number {
 const isMasked = (exit: number, execution: number | undefined): boolean =>
   exit === Exit.notInstalled || exit === Exit.invalidParameter || execution === Execution.notInstalled;
 
-/** The same of any entry, be it sound or not. */
+/** Like `HistoryOperation.masked`, for an entry that has not been validated. */
 export const isMaskedProbe = (xml: Element): boolean =>
   xml.get('operation') === 'monitor' &&
   intervalOf(xml) === 0 &&
@@ -133,7 +132,7 @@ export function expectedExit(xml: Element): number {
   return key ? Number(key[1]) : -1;
 }
 
-/** Of a key as the cluster writes it, `1:2:0:graph`; undefined for any other text. */
+/** Fast path for a key in the usual form, `1:2:0:UUID`; undefined for any other text. */
 function thirdNumber(text: string): number | undefined {
   let part = 1;
   let value = 0;
@@ -156,7 +155,7 @@ function thirdNumber(text: string): number | undefined {
 
 const [BLANK, ZERO, NINE, COLON] = [32, 48, 57, 58];
 
-/** Whether the exit status of an entry and its execution are these, as the history has them. */
+/** Whether an entry's operation completed with this exit status. */
 export const endedWith = (xml: Element, exit: number): boolean =>
   int32(xml.get('rc-code'), Exit.error) === exit && int32(xml.get('op-status'), Execution.error) === Execution.done;
 

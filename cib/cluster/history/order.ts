@@ -5,14 +5,13 @@ import { type ClusterLog, configError } from '../log.js';
 import type { Cluster } from '../model/cluster.js';
 
 /**
- * Which of two entries of the history is newer: negative if the second is, positive if the first is,
- * 0 if that cannot be told. Call numbers tell it on one node; times, across nodes; transitions, where
- * one is still pending.
+ * Compares two history entries: positive if `a` is newer, negative if `b` is, 0 if unknown. It uses call ids on one
+ * node, timestamps across nodes, and transition numbers if an entry is pending.
  */
-export function compareAge(a: Element, b: Element, journal: ClusterLog): number {
+export function compareAge(a: Element, b: Element, logger: ClusterLog): number {
   const sameNode = isSameNode(a, b);
   if (sameNode && a.id === b.id) {
-    configError(journal, 'pe__is_newer_op', `Duplicate lrm_rsc_op entries named ${a.id}`);
+    configError(logger, 'pe__is_newer_op', `Duplicate lrm_rsc_op entries named ${a.id}`);
     return 0;
   }
   const callA = int(a.get('call-id'), -1);
@@ -38,7 +37,7 @@ export function followsMigration(entry: Element, half: Element, cluster: Cluster
   if (!cluster.safeguards || isSameNode(entry, half) || !ours || !theirs || ours.number < 0 || theirs.number < 0)
     return compareAge(entry, half, cluster) > 0;
   if (entry.parent?.get(MIGRATION_SOURCE)) return false;
-  // A DC's transitions do not overlap. Of two former terms nothing tells the order but the mark above.
+  // A DC's transitions do not overlap. Only the mark above can order entries from two former terms.
   return ours.graph === theirs.graph ? ours.number > theirs.number : theirs.graph !== currentTerm(cluster.cib);
 }
 
@@ -73,24 +72,21 @@ function compareTransition(a: Element, b: Element, callA: number, callB: number)
   return 0;
 }
 
-/** Which transition of which graph an entry is from. */
+/** The DC's UUID and the transition number of an entry. */
 function transitionOf(entry: Element): { graph: string; number: number } | undefined {
   const magic = /^\s*-?\d+:-?\d+;(-?\d+):(-?\d+):(-?\d+):(\S{1,36})/.exec(entry.get('transition-magic') ?? '');
   return magic ? { number: Number(magic[2]), graph: magic[4] as string } : undefined;
 }
 
 /** Entries from the oldest to the newest. */
-export function byAge(entries: Iterable<Element>, journal: ClusterLog): Element[] {
+export function byAge(entries: Iterable<Element>, logger: ClusterLog): Element[] {
   const list = [...entries];
   if (list.length < 2) return list;
-  // Of two that cannot be told apart, the one that stands later comes first.
-  return sortAsList(list.reverse(), (a, b) => compareAge(a, b, journal));
+  // On a tie, the entry that is later in the document comes first.
+  return sortAsList(list.reverse(), (a, b) => compareAge(a, b, logger));
 }
 
-/**
- * Where in a list by age the operations begin that tell of the present: the last start (or what
- * implies one), and the last stop; -1 if there is none.
- */
+/** Indexes of the last start (or operation that implies one) and the last stop in sorted entries; -1 if none. */
 export function activeSpan(entries: readonly Element[]): { readonly start: number; readonly stop: number } {
   let start = -1;
   let stop = -1;

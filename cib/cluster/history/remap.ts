@@ -11,8 +11,8 @@ import { changeTime, resultText } from './text.js';
 const SOURCE = 'remap_operation';
 
 /**
- * Bring the result of an operation into the form in which it is judged: degraded is as good as sound,
- * a probe that cannot run found nothing, and execution tells done from the several kinds of error.
+ * Normalizes a result: degraded counts as success, a masked probe as not running, and the execution status becomes done
+ * or one of the error kinds.
  */
 export function remapResult(operation: HistoryOperation, progress: HistoryProgress, expired: boolean): void {
   const { resource, node } = operation;
@@ -92,7 +92,7 @@ function treatAsFailure(operation: HistoryOperation, probe: boolean): void {
   operation.execution = Execution.error;
 }
 
-/** It cannot work on this node. If that was a stop, and the node cannot be fenced, nothing helps. */
+/** Marks a hard error. A failed stop blocks the resource if the node cannot be fenced. */
 function failHard(operation: HistoryOperation, expired: boolean): void {
   const { resource, node, xml, task, id, exit } = operation;
   operation.execution = Execution.errorHard;

@@ -6,7 +6,6 @@ import type { HistoryOperation } from './operation.js';
 
 const TEXTS = new Map<number, string>(Object.values(EXIT).map(({ number, description }) => [number, description]));
 
-/** What an exit status of an agent means, in words. */
 export const exitText = (exit: number): string =>
   TEXTS.get(exit) ?? (exit > 128 ? 'Interrupted by signal' : 'Unknown exit status');
 
@@ -25,11 +24,9 @@ const EXECUTION: readonly string[] = [
   'CIB secrets unavailable',
 ];
 
-/** How the execution of an operation ended, in words. */
 export const executionText = (status: number): string =>
   status === -1 ? 'Pending' : (EXECUTION[status] ?? 'Unrecognized status (bug?)');
 
-/** Exit status and reason, in words. */
 export const resultText = ({ exit, exitReason }: Pick<HistoryOperation, 'exit' | 'exitReason'>): string =>
   exitReason === '' ? exitText(exit) : `${exitText(exit)}: ${exitReason}`;
 

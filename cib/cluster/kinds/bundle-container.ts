@@ -6,10 +6,10 @@ import { type BundleSettings, remotePort } from './bundle-settings.js';
 /** The executor that runs in a container. */
 const REMOTE_EXECUTOR = '/usr/sbin/pacemaker-remoted';
 
-/** A replica whose resources are being made. */
+/** A replica whose resources have not been created yet. */
 export type ReplicaPlan = Pick<Replica, 'offset' | 'ipAddress' | 'child'>;
 
-/** An id with what XML does not allow in one replaced. */
+/** Replaces the characters that an XML id does not allow. */
 export const validId = (id: string): string => id.replace(/^[^\p{L}_]/u, '_').replace(/[^\p{L}\p{N}_.:·-]/gu, '.');
 
 /** The resource that runs a replica's container. */
@@ -64,7 +64,7 @@ function runOptions(bundle: string, settings: BundleSettings, hosts: string, rep
   return `${text} ${hosts}`;
 }
 
-/** The resource that gives a replica its address; none if it has none. */
+/** The IP address resource of a replica, if it has an address. */
 export function addressResource(bundle: string, settings: BundleSettings, replica: ReplicaPlan): Element | undefined {
   const { ipAddress } = replica;
   if (settings.ipRangeStart === undefined || ipAddress === undefined) return undefined;
@@ -78,7 +78,7 @@ export function addressResource(bundle: string, settings: BundleSettings, replic
   return primitive;
 }
 
-/** The address after another, within a range of three octets; undefined beyond. */
+/** The next IPv4 address with the same first two octets; undefined if there is none. */
 export function nextAddress(address: string): string | undefined {
   const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)/.exec(address);
   if (!match) return undefined;

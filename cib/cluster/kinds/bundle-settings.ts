@@ -12,7 +12,7 @@ export interface Mount {
   readonly source: string;
   readonly target: string;
   readonly options: string | undefined;
-  /** The source is a directory that has one for each replica. */
+  /** The source has a subdirectory for each replica. */
   readonly perReplica: boolean;
 }
 
@@ -21,7 +21,7 @@ export interface Port {
   readonly target: string;
 }
 
-/** What the elements of a bundle say of its containers. */
+/** A bundle's container, network and storage settings. */
 export interface BundleSettings {
   readonly engine: 'docker' | 'podman';
   readonly image: string | undefined;
@@ -43,7 +43,7 @@ export interface BundleSettings {
 const atLeast = (minimum: number, text: string | undefined): number =>
   text === undefined ? minimum : intAtLeast(minimum, text);
 
-export function readSettings(xml: Element, journal: ClusterLog): BundleSettings | undefined {
+export function readSettings(xml: Element, logger: ClusterLog): BundleSettings | undefined {
   const docker = xml.child('docker');
   const engine = docker ?? xml.child('podman');
   if (!engine) return undefined;
@@ -64,24 +64,24 @@ export function readSettings(xml: Element, journal: ClusterLog): BundleSettings 
     hostInterface: network?.get('host-interface'),
     controlPort: network?.get('control-port'),
     addHost: booleanValue(network?.get('add-host')) !== false,
-    ports: network ? readPorts(network, journal) : [],
-    mounts: readMounts(xml.child('storage'), journal),
+    ports: network ? readPorts(network, logger) : [],
+    mounts: readMounts(xml.child('storage'), logger),
   };
 }
 
-function readPorts(network: Element, journal: ClusterLog): Port[] {
+function readPorts(network: Element, logger: ClusterLog): Port[] {
   const ports: Port[] = [];
   for (const mapping of network.elements('port-mapping')) {
     const port = mapping.get('port');
     const source = port ?? mapping.get('range');
     if (source)
       ports.push({ source, target: (port === undefined ? undefined : mapping.get('internal-port')) ?? source });
-    else configError(journal, 'pe__unpack_bundle', `Invalid port directive ${mapping.id}`);
+    else configError(logger, 'pe__unpack_bundle', `Invalid port directive ${mapping.id}`);
   }
   return ports;
 }
 
-function readMounts(storage: Element | undefined, journal: ClusterLog): Mount[] {
+function readMounts(storage: Element | undefined, logger: ClusterLog): Mount[] {
   const mounts: Mount[] = [];
   for (const mapping of storage?.elements('storage-mapping') ?? []) {
     const directory = mapping.get('source-dir');
@@ -89,12 +89,12 @@ function readMounts(storage: Element | undefined, journal: ClusterLog): Mount[] 
     const target = mapping.get('target-dir');
     if (source !== undefined && target !== undefined) {
       mounts.push({ source, target, options: mapping.get('options'), perReplica: directory === undefined });
-    } else configError(journal, 'pe__unpack_bundle', `Invalid mount directive ${mapping.id}`);
+    } else configError(logger, 'pe__unpack_bundle', `Invalid mount directive ${mapping.id}`);
   }
   return mounts;
 }
 
-/** What Pacemaker Remote in the container needs besides what is configured. */
+/** Adds the mounts and the port that Pacemaker Remote needs in the container. */
 export function addRemoteSettings(settings: BundleSettings): void {
   const { mounts, ports } = settings;
   const logs = mounts.some(({ target }) => target === LOGS);
@@ -107,12 +107,12 @@ export function addRemoteSettings(settings: BundleSettings): void {
 export const remotePort = ({ controlPort }: BundleSettings): string => controlPort ?? REMOTE_PORT;
 
 /** Whether Pacemaker Remote in the container can be reached. */
-export function hasConnection(settings: BundleSettings, id: string, journal: ClusterLog): boolean {
+export function hasConnection(settings: BundleSettings, id: string, logger: ClusterLog): boolean {
   if (settings.ipRangeStart !== undefined) return true;
   if (settings.controlPort === undefined) return false;
   if (settings.replicasPerHost > 1) {
     const text = `Specifying the 'control-port' for ${id} requires 'replicas-per-host=1'`;
-    configError(journal, 'valid_network', text);
+    configError(logger, 'valid_network', text);
     settings.replicasPerHost = 1;
   }
   return true;

@@ -13,7 +13,7 @@ import type { Build, KindReader } from './kind.js';
 import { checkInstances } from './kind.js';
 
 const SOURCE = 'pe__unpack_bundle';
-/** What the bundled resource's own node is worth to it. */
+/** A bundled instance's score on its own guest node. */
 const OWN_NODE_SCORE = 500;
 
 export const bundleReader: KindReader<Bundle> = {
@@ -108,7 +108,7 @@ function planReplicas(bundle: Bundle, settings: BundleSettings): ReplicaPlan[] {
   });
 }
 
-/** Options that let each container know all others by name. */
+/** Container options that add a hosts entry for each replica. */
 function hostEntries(bundle: Bundle, { addHost }: BundleSettings, plans: readonly ReplicaPlan[]): string {
   return plans
     .filter(({ ipAddress }) => ipAddress !== undefined)
@@ -147,7 +147,7 @@ function makeReplica(
   return replica;
 }
 
-/** The container takes up what its contents need. */
+/** The bundled resource's utilization is charged to its container. */
 function swapUtilization(container: Resource, child: Resource): void {
   const needed = [...child.utilization];
   const own = [...container.utilization];
@@ -157,7 +157,7 @@ function swapUtilization(container: Resource, child: Resource): void {
   for (const [name, value] of own) child.utilization.set(name, value);
 }
 
-/** Make the guest node of a replica, and the connection to it. */
+/** Creates a replica's guest node and connection resource. */
 function makeConnection(
   bundle: Bundle,
   settings: BundleSettings,
@@ -199,7 +199,7 @@ function makeConnection(
     cluster.scoreTrace?.add(remote, each.node, -INFINITY_SCORE, { source: 'remote' });
   }
   node.remote = remote;
-  // Unless it is configured as a cluster node
+  // A configured cluster node keeps its kind.
   if (isRemote(node)) node.kind = 'guest';
   remote.container = container;
   remote.remoteNestingAllowed = true;

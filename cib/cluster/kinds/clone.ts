@@ -38,7 +38,7 @@ export const cloneReader: KindReader<Clone> = {
     if (!clone.meta.has('resource-stickiness')) clone.meta.set('resource-stickiness', '1');
     clone.meta.set('globally-unique', String(clone.unique));
     checkInstances(clone.id, clone.cloneMax);
-    // A clone of none still has one instance, which is never started.
+    // With clone-max=0 there is still one instance, which is never started.
     for (let made = 0; made < Math.max(1, clone.cloneMax); made++) {
       if (!addInstance(clone, build)) return false;
     }
@@ -77,12 +77,12 @@ function legacy({ meta, id, cluster }: Clone, name: string, oldName: string): st
   return value;
 }
 
-/** A number, 0 if it is negative or none; the default if nothing is given. */
+/** Parses an integer. A negative or invalid value gives 0, and an absent one the default. */
 function atLeast0(text: string | undefined, byDefault: number): number {
   return text === undefined ? byDefault : intAtLeast(0, text);
 }
 
-/** Make one more instance; one beyond clone-max counts as removed. */
+/** Creates another instance. Instances beyond clone-max are marked as removed. */
 export function addInstance(clone: Clone, build: Build): Resource | undefined {
   const removed = clone.totalClones >= clone.cloneMax;
   const instance = build(clone.childXml, clone, String(clone.totalClones));

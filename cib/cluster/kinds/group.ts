@@ -7,8 +7,8 @@ export const groupReader: KindReader<Group> = {
   create: (base) => Object.assign(base, { kind: 'group', ordered: true, colocated: true } as const),
 
   unpack(group, build) {
-    group.ordered = holds(group, 'ordered');
-    group.colocated = holds(group, 'collocated');
+    group.ordered = legacyFlag(group, 'ordered');
+    group.colocated = legacyFlag(group, 'collocated');
     const instance = group.meta.get('clone');
     for (const element of group.xml.elements('primitive')) {
       const member = build(element, group, instance);
@@ -20,8 +20,8 @@ export const groupReader: KindReader<Group> = {
   },
 };
 
-/** Whether an old option of groups is true, as it is unless it is said to be false. */
-function holds({ meta, cluster }: Group, name: string): boolean {
+/** Reads a deprecated group option, which defaults to true. */
+function legacyFlag({ meta, cluster }: Group, name: string): boolean {
   if (booleanValue(meta.get(name)) !== false) return true;
   const text = `Support for the '${name}' group meta-attribute is deprecated and will be removed in a future release (use a resource set instead)`;
   warnOnce(cluster, 'set_group_flag', `group ${name}`, text);

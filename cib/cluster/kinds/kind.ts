@@ -3,31 +3,31 @@ import type { Element } from '../../xml/element.js';
 import type { Resource, ResourceBase } from '../model/resource.js';
 
 /**
- * Makes the resource of an element, as a part of another.
- * @param instance number of an instance of a clone, for it and all inside it
- * @returns undefined if its configuration cannot be used, which is logged
+ * Creates a child resource from its element.
+ * @param instance the clone instance number, which its descendants share
+ * @returns undefined if its configuration is invalid, which is logged
  */
 export type Build = (element: Element, parent: Resource, instance?: string) => Resource | undefined;
 
 /** How a kind of resource is read from its element. */
 export interface KindReader<R extends Resource = Resource> {
-  /** A resource of this kind, of what all kinds have in common and the defaults of its own. */
+  /** Extends the common fields with this kind's defaults. */
   create(base: ResourceBase): R;
   /**
-   * Read what this kind has of its own, and make the resources inside it.
-   * @returns false if the configuration cannot be used, which is logged
+   * Reads the settings specific to this kind, and creates the children.
+   * @returns false if the configuration is invalid, which is logged
    */
   unpack(resource: R, build: Build): boolean;
 }
 
-const MOST_INSTANCES = 65_536;
+const MAX_INSTANCES = 65_536;
 
 /**
- * Refuse to make more instances than any cluster could run: that is a slip of the keyboard.
+ * Rejects an instance count so large that it must be a typing error.
  * @throws CibError
  */
 export function checkInstances(id: string, count: number): void {
-  if (count > MOST_INSTANCES) {
-    throw new CibError('unpack_error', `${id} has ${count} instances configured; the limit is ${MOST_INSTANCES}`);
+  if (count > MAX_INSTANCES) {
+    throw new CibError('unpack_error', `${id} has ${count} instances configured; the limit is ${MAX_INSTANCES}`);
   }
 }

@@ -6,7 +6,7 @@ import { primitiveReader } from './primitive.js';
 
 const READERS = { primitive: primitiveReader, group: groupReader, clone: cloneReader, bundle: bundleReader };
 
-/** The reader of resources that are written as an element of that name; undefined if it is none. */
+/** The reader for an element name; undefined if the element is not a resource. */
 export function readerOf(name: string): KindReader | undefined {
   const key = name.toLowerCase();
   return Object.hasOwn(READERS, key) ? (READERS[key as keyof typeof READERS] as KindReader) : undefined;

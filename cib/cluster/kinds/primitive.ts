@@ -1,5 +1,5 @@
 import { configError, configWarning } from '../log.js';
-import { agentAbilities } from '../model/agent.js';
+import { agentCapabilities } from '../model/agent.js';
 import { topResource, within } from '../model/relations.js';
 import type { Clone, Primitive, Resource } from '../model/resource.js';
 import type { KindReader } from './kind.js';
@@ -17,10 +17,10 @@ export const primitiveReader: KindReader<Primitive> = {
 
   unpack(primitive) {
     const standard = primitive.xml.get('class');
-    const abilities = agentAbilities(standard);
+    const capabilities = agentCapabilities(standard);
     const top = topResource(primitive);
-    if (!abilities.unique && primitive.unique && top.kind === 'clone') makeAnonymous(top, primitive, standard);
-    if (!abilities.promotable && top.promotable) {
+    if (!capabilities.unique && primitive.unique && top.kind === 'clone') makeAnonymous(top, primitive, standard);
+    if (!capabilities.promotable && top.promotable) {
       const text = `Resource ${primitive.id} is of type ${standard} and therefore cannot be used as a promotable clone resource`;
       configError(primitive.cluster, 'native_unpack', text);
       return false;
@@ -29,7 +29,7 @@ export const primitiveReader: KindReader<Primitive> = {
   },
 };
 
-/** Only agents of some standards can be told which instance they are. */
+/** Only some agent standards support globally unique clones. */
 function makeAnonymous(clone: Clone, primitive: Primitive, standard: string | undefined): void {
   const { cluster } = clone;
   const text = `Ignoring globally-unique for ${clone.id} because ${standard} resources such as ${primitive.id} can be used only as anonymous clones`;

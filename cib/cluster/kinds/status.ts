@@ -1,4 +1,4 @@
-/** What a resource of any kind answers about the state in which it was found. */
+/** Queries on the current state of a resource of any kind. */
 import type { Node } from '../model/node.js';
 import type { Bundle, Replica, Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
@@ -19,7 +19,7 @@ export function isActive(resource: Resource, all: boolean): boolean {
   }
 }
 
-/** The highest role that anything inside a resource has. */
+/** The highest role among a resource's descendants. */
 export function currentRole(resource: Resource): Role {
   if (resource.kind === 'primitive') return resource.role;
   let highest: Role = Role.unknown;
@@ -31,7 +31,7 @@ export function currentRole(resource: Resource): Role {
   return highest;
 }
 
-/** Where a resource is active: the node that stands for all, how many nodes there are, and how many are clean. */
+/** Where a resource is active: a representative node, and the counts of all nodes and of clean nodes. */
 export interface ActiveNodes {
   readonly node: Node | undefined;
   readonly all: number;
@@ -50,8 +50,8 @@ export function whereActive(resource: Resource): ActiveNodes {
 }
 
 /**
- * The node that stands for all is the source of a migration under way; else, unless the resource needs
- * fencing, the first that is online and clean; else the first.
+ * The representative is the source of a partial migration. Otherwise it is the first clean online node if the resource
+ * does not require fencing, or else the first node.
  */
 function countActive(resource: Resource, nodes: Iterable<Node>): ActiveNodes {
   let node: Node | undefined;

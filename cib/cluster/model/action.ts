@@ -15,7 +15,7 @@ export type OnFail =
   | 'standby'
   | 'fence';
 
-/** What holds of an action; combined by `|`, since orderings look at several of them at a time. */
+/** A bit mask, because orderings test several flags at once. */
 export const ActionFlag = {
   /** No agent is run. */
   pseudo: 1 << 0,
@@ -31,27 +31,26 @@ export const ActionFlag = {
   reschedule: 1 << 6,
 } as const;
 
-/** Something to be done, or a point in the transition that others wait for. */
+/** An operation, or a pseudo-action that other actions wait for. */
 export class Action {
-  /** A set of `ActionFlag`. A field and no accessor, since nothing is read more often; see `add` and `clear`. */
+  /** A set of `ActionFlag`. A plain field, because reads are hot. Change it with `add` and `clear`. */
   readonly flags: number;
-  /** What holds of all instances of a clone, and at which of the clone's changes that was reckoned. */
+  /** Cached summary of the flags of a clone's instances, and the `actionChanges` value for which it is valid. */
   flagsOfAll = 0;
   flagsOfAllAt = -1;
-  /** The same of those on a node. */
+  /** The same cache for each node. */
   flagsOnNode: Map<Node, number> | undefined;
   flagsOnNodeAt = -1;
-  /** Name of the operation, e.g. start; of notifications and fencing too. */
+  /** The action name, such as start or notify. */
   task: string;
-  /** Where it runs. */
   node: Node | undefined;
-  /** Of a cancel: what is cancelled. */
+  /** The operation that a cancel action cancels. */
   cancelTask: string | undefined;
-  /** Can be done by the DC for the node. */
+  /** The DC can execute it on behalf of the node. */
   readonly onDc: boolean;
   attributesEvaluated = false;
   inGraph = false;
-  /** On the path that is searched for a loop. */
+  /** On the current path of the cycle search. */
   visited = false;
   inputsMerged = false;
   /** A probe on a remote node that uses the connection before it moves. */
@@ -68,7 +67,7 @@ export class Action {
   /** Meta-attributes; shared by many actions until one of them sets its own, by `setMeta`. */
   meta: ReadonlyMap<string, string> = NO_PAIRS;
   private ownMeta: Map<string, string> | undefined;
-  /** What the agent is told of other instances of a clone: more meta-attributes, which override. */
+  /** Notification variables about the clone's instances. They override `meta`. */
   notifyMeta: ReadonlyMap<string, string> = NO_PAIRS;
   /** Parameters of this action alone. */
   extra: ReadonlyMap<string, string> = NO_PAIRS;
@@ -76,15 +75,15 @@ export class Action {
   /** Actions before and after it, the latest relation last. Pacemaker's lists go from the latest to the first. */
   before: RelatedAction[] = [];
   readonly after: RelatedAction[] = [];
-  /** All flags of the relations to an action after this one; kept once there are many. */
+  /** The combined ordering flags for each successor. Built only when there are many successors. */
   afterFlags: Map<Action, number> | undefined;
-  /** With an ordering that needs a number of runnable ones: how many, and how many there are. */
+  /** For a `minRunnable` ordering: the required and the actual number of runnable predecessors. */
   requiredRunnableBefore = 0;
   runnableBefore = 0;
 
   /**
-   * @param id counts up from 1; the order in which actions came to be decides ties
-   * @param key `RESOURCE_TASK_INTERVAL`, or the like for what is no operation
+   * @param id counts up from 1; creation order breaks ties
+   * @param key `RESOURCE_TASK_INTERVAL`, or a similar key for an action without a resource
    */
   constructor(
     readonly id: number,
@@ -102,7 +101,6 @@ export class Action {
     this.onDc = task === 'lrm_delete';
   }
 
-  /** Set some of `ActionFlag`. */
   add(flags: number): void {
     this.change(this.flags | flags);
   }
@@ -121,7 +119,7 @@ export class Action {
     if (this.resource) noteActionChange(this.resource);
   }
 
-  /** What orderings can make of it is the same as long as this is. */
+  /** A change marker: orderings need re-evaluation only when this value changes. */
   get state(): number {
     return this.resource ? this.resource.actionChanges : this.flags;
   }
@@ -169,7 +167,7 @@ export class Action {
     this.set(ActionFlag.reschedule, value);
   }
 
-  /** Where it runs, unless that is known. */
+  /** Sets the node, unless the action already has one. */
   placeOn(node: Node): void {
     if (this.node) return;
     this.node = node;
@@ -189,7 +187,7 @@ export class Action {
   }
 }
 
-/** What holds of a whole follows from the actions of its parts. */
+/** Also counts the change for all ancestors, whose flags derive from their children's actions. */
 export function noteActionChange(resource: Resource): void {
   for (let up: Resource | undefined = resource; up; up = up.parent) up.actionChanges++;
 }
@@ -199,15 +197,15 @@ const NO_PAIRS: ReadonlyMap<string, string> = new Map();
 /** An action and how it relates to the one that lists it. */
 export interface RelatedAction {
   readonly action: Action;
-  /** A set of `Relation` flags. */
+  /** A set of `OrderingFlag`. */
   flags: number;
   inGraph: boolean;
-  /** At which states of the two it was found to have no effect (any more). */
+  /** The `state` of both actions when this ordering last had no effect. */
   idleAtFirst: number;
   idleAtThen: number;
 }
 
-/** How a first action bears on a then action; combined by `|`. */
+/** A bit mask of how the `first` action of an ordering affects its `then` action. */
 export const OrderingFlag = {
   none: 0,
   /** First runs before then, if both run. */

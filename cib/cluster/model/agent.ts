@@ -1,5 +1,5 @@
-/** What agents of a standard can do that others cannot. */
-export interface AgentAbilities {
+/** The capabilities of an agent standard. */
+export interface AgentCapabilities {
   readonly provider: boolean;
   readonly parameters: boolean;
   /** Can be an instance of a unique clone. */
@@ -9,11 +9,17 @@ export interface AgentAbilities {
   readonly fencing: boolean;
 }
 
-const NONE: AgentAbilities = { provider: false, parameters: false, unique: false, promotable: false, fencing: false };
-const OCF: AgentAbilities = { ...NONE, provider: true, parameters: true, unique: true, promotable: true };
-const STONITH: AgentAbilities = { ...NONE, parameters: true, unique: true, fencing: true };
+const NONE: AgentCapabilities = {
+  provider: false,
+  parameters: false,
+  unique: false,
+  promotable: false,
+  fencing: false,
+};
+const OCF: AgentCapabilities = { ...NONE, provider: true, parameters: true, unique: true, promotable: true };
+const STONITH: AgentCapabilities = { ...NONE, parameters: true, unique: true, fencing: true };
 
-export function agentAbilities(standard: string | undefined): AgentAbilities {
+export function agentCapabilities(standard: string | undefined): AgentCapabilities {
   switch (standard?.toLowerCase()) {
     case 'ocf':
       return OCF;

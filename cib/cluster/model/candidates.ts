@@ -5,10 +5,10 @@ import type { Cause } from './score-trace.js';
 
 export const candidate = (node: Node, score = node.score): Candidate => ({ node, score, count: 0, probe: node.probe });
 
-/** Nodes in an order. Whoever has the same nodes in the same order has the same list: it is made once. */
+/** An immutable, interned list of nodes: the same nodes in the same order share one instance. */
 class NodeList {
   readonly nodes: readonly Node[];
-  /** Place in the list by node serial. */
+  /** Index in the list, by node serial. */
   private readonly places: (number | undefined)[] = [];
   private readonly longer = new Map<Node, NodeList>();
   private lastAdded: Node | undefined;
@@ -24,14 +24,14 @@ class NodeList {
   }
 
   static readonly empty = new NodeList([]);
-  /** Lists of one node; not kept when the node is of no use any more. */
+  /** Single-node lists, held weakly so that they are freed with the node. */
   private static readonly singles = new WeakMap<Node, NodeList>();
 
   placeOf({ serial }: Node): number | undefined {
     return this.places[serial];
   }
 
-  /** The latest that was asked for as a whole, which most resources have: all nodes of the cluster, that grow in number. */
+  /** The last result of `of`. Most resources pass the cluster's node array, which can grow. */
   private static latest: { readonly nodes: readonly Node[]; readonly list: NodeList } | undefined;
 
   static of(nodes: readonly Node[]): NodeList {
@@ -44,7 +44,7 @@ class NodeList {
   }
 
   with(node: Node): NodeList {
-    // As a rule the next resource asks for the same
+    // Fast path: the next resource usually adds the same node.
     if (this.lastAdded === node && this.lastLonger) return this.lastLonger;
     const known = this === NodeList.empty ? NodeList.singles : this.longer;
     let longer = known.get(node);
@@ -65,12 +65,12 @@ class NodeList {
   }
 }
 
-/** How a resource sees nodes, in the order in which they were added: columns, since there are very many of them. */
+/** A resource's allowed nodes in insertion order. Stored as parallel arrays, because there are very many entries. */
 export class Candidates {
   private list = NodeList.empty;
-  /** By place in `nodes`. */
+  /** Parallel to `nodes`. */
   scores: number[] = [];
-  /** Empty as long as nothing is counted, and as long as all are probed as the nodes are. */
+  /** Both stay empty while all entries have their default: a count of 0, and the node's probe mode. */
   private counts: number[] = [];
   private probes: Probe[] = [];
 
@@ -78,7 +78,7 @@ export class Candidates {
     return this.list.nodes.length;
   }
 
-  /** The same array for all that have the same nodes in the same order. */
+  /** Shared by all tables that have the same nodes in the same order. */
   get nodes(): readonly Node[] {
     return this.list.nodes;
   }
@@ -91,7 +91,7 @@ export class Candidates {
     return this.list.placeOf(node) !== undefined;
   }
 
-  /** A score; undefined if the node is no candidate. */
+  /** Undefined if the node is not a candidate. */
   scoreOn(node: Node): number | undefined {
     const place = this.list.placeOf(node);
     return place === undefined ? undefined : this.scores[place];
@@ -117,7 +117,7 @@ export class Candidates {
     this.setProbe(place, probe);
   }
 
-  /** Add nodes that are not among these, with the scores that they begin with. */
+  /** Adds the missing nodes with their initial scores. */
   addAll(nodes: readonly Node[]): void {
     if (this.size > 0) {
       for (const node of nodes) if (!this.has(node)) this.set(node, candidate(node));
@@ -159,7 +159,6 @@ export class Candidates {
     return this.scores.map((_, place) => new CandidateView(this, place));
   }
 
-  /** With candidates that can be changed without changing these. */
   copy(): Candidates {
     const copy = new Candidates();
     copy.list = this.list;
@@ -170,7 +169,7 @@ export class Candidates {
   }
 }
 
-/** A candidate as it is now, in the columns of a list. */
+/** A live view of one entry of `Candidates`. */
 class CandidateView implements Candidate {
   constructor(
     private readonly list: Candidates,
@@ -206,7 +205,7 @@ export function candidatesWith(nodes: readonly Node[], score: number): Candidate
   return candidates;
 }
 
-/** Add a score for one node to a resource and all inside it; the node becomes a candidate if it was none. */
+/** Adds a node score to a resource and its descendants, and adds the node as a candidate if necessary. */
 export function prefer(resource: Resource, node: Node, score: number, cause: Cause): void {
   for (const child of resource.children) prefer(child, node, score, cause);
   resource.cluster.scoreTrace?.add(resource, node, score, cause);
@@ -219,7 +218,7 @@ export function prefer(resource: Resource, node: Node, score: number, cause: Cau
   }
 }
 
-/** Forbid a resource and all inside it to run anywhere. */
+/** Bans a resource and its descendants from all nodes. */
 export function forbidEverywhere(resource: Resource, cause: Cause): void {
   for (const node of resource.cluster.nodes) prefer(resource, node, -INFINITY_SCORE, cause);
   resource.assigned = undefined;

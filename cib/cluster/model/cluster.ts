@@ -21,7 +21,7 @@ export type PlacementStrategy = 'default' | 'utilization' | 'balanced' | 'minima
 
 /** Cluster options, parsed once. Times in milliseconds. */
 export interface ClusterOptions {
-  /** All of them as text, defaults filled in. */
+  /** All options as text, including defaults. */
   readonly text: ReadonlyMap<string, string>;
   readonly symmetric: boolean;
   readonly maintenanceMode: boolean;
@@ -43,25 +43,24 @@ export interface ClusterOptions {
   readonly startFailureIsFatal: boolean;
   readonly placementStrategy: PlacementStrategy;
   readonly healthStrategy: HealthStrategy;
-  /** What the names of node health are worth by that strategy. */
+  /** The scores of red, yellow and green under that strategy. */
   readonly healthScores: HealthScores;
   readonly clusterDelay: string;
   readonly fenceRemoteWithoutQuorum: boolean;
 }
 
-/** What the caller wants of this run. */
 export interface RunOptions {
   /** Milliseconds since 1970-01-01 UTC. */
   readonly now: number;
-  /** The same time in the zone in which rules are to see it; the local one unless given. */
+  /** `now` in the time zone for rule evaluation. The default is the local zone. */
   readonly date?: DateTime;
-  /** The real time in the local zone, from which dates take what they leave out; `date` unless given. */
+  /** The real local time, which supplies a date's missing day or zone. The default is `date`. */
   readonly clock?: DateTime;
   readonly localNode?: string;
   /** Collect allocation scores, and utilization, for output. */
   readonly scores?: boolean;
   readonly utilization?: boolean;
-  /** Keep where scores come from. */
+  /** Record the origin of each score. */
   readonly explain?: boolean;
   /** Secrets may be masked in the CIB: changes of parameters that were masked do not count. */
   readonly sanitized?: boolean;
@@ -77,7 +76,7 @@ export interface RunOptions {
   readonly safeguards?: boolean | undefined;
   /** Called when it is a top-level resource's turn to be assigned. */
   readonly beforeAssignment?: (resource: Resource) => void;
-  /** Of earlier runs with this very configuration. */
+  /** A cache from earlier runs with the same configuration. */
   readonly configurationCache?: ConfigurationCache;
 }
 
@@ -88,27 +87,27 @@ export interface OperationInFlight {
   readonly node: Node;
   /** The cluster node whose controller awaits the result. */
   readonly host: Node;
-  /** Of a migration. */
+  /** The migration target. */
   readonly target: Node | undefined;
 }
 
-/** All that is known and decided in one run: filled by the passes, in order. */
+/** The working state of one run, which the passes fill in order. */
 export interface Cluster {
   readonly cib: Element;
   readonly run: RunOptions;
   /** `RunOptions.safeguards`, with its default. */
   readonly safeguards: boolean;
-  /** When it is, in the zone in which rules see it. */
+  /** The effective time, in the zone for rule evaluation. */
   readonly now: DateTime;
-  /** What completes dates that name no day or zone. */
+  /** Supplies a date's missing day or zone. */
   readonly clock: DateTime;
   readonly options: ClusterOptions;
   readonly resourceDefaults: Element | undefined;
   readonly operationDefaults: Element | undefined;
-  /** Finds what an id-ref means. */
+  /** Resolves an id-ref. */
   readonly find: Finder;
   readonly configurationCache: ConfigurationCache;
-  /** The same for what holds in this run only. */
+  /** Cached values that are valid only for this run. */
   readonly runCache: ConfigurationCache;
   readonly ruleInputsUsed: RuleInputsUsed;
 
@@ -124,7 +123,7 @@ export interface Cluster {
   /** Top level. */
   readonly resources: Resource[];
   readonly resourcesById: Map<string, Resource>;
-  /** Those whose name in the history is not their id. */
+  /** Resources whose history id differs from their id. */
   readonly resourcesByHistoryId: Map<string, Set<Resource>>;
   /** Templates with the resources that use them. */
   readonly templates: Map<string, Tag>;
@@ -132,49 +131,49 @@ export interface Cluster {
   readonly tickets: Map<string, Ticket>;
   /** History entries of failed operations, as `crm_mon` shows them. */
   readonly failedOperations: Element[];
-  /** Key and node of each of them. */
+  /** The operation key and node of each failed operation. */
   readonly failedKeys: Set<string>;
   readonly history: History;
   readonly inFlight: OperationInFlight[];
-  /** Actions that the state calls for, in the order in which that was found. */
+  /** Actions that the current state requires, in order of discovery. */
   readonly requiredActions: RequiredAction[];
   /** Resources that must be stopped. */
   readonly toBeStopped: Set<Resource>;
-  /** To be looked at once resources are assigned. */
+  /** Deferred until resources are assigned. */
   readonly parameterChecks: ParameterCheck[];
-  /** Recurring operations whose failure expired: they are to be run anew, whatever their digests. */
+  /** Recurring operations whose failure has expired. They are rescheduled regardless of their digests. */
   readonly expiredOperations: Set<Element>;
   /** Digests of operation parameters, by node and operation key. */
   readonly digests: Map<Node, Map<string, OperationDigest>>;
   readonly locations: Location[];
   readonly colocations: Colocation[];
   readonly orderings: Ordering[];
-  /** Grows as resources are placed, other than instances of clones. */
+  /** Incremented whenever a resource other than a clone instance is placed. */
   placements: number;
-  /** What `RunOptions` asks to be shown of the placement. */
+  /** The scores and utilization that `RunOptions` requests. */
   readonly scores: ScoreEntry[];
-  /** Where scores come from, if that is asked for. */
+  /** Present with `RunOptions.explain`. */
   readonly scoreTrace: ScoreTrace | undefined;
   instanceCount: number;
   disabledCount: number;
   blockedCount: number;
 
-  // From act and order
+  // From the action and ordering passes
   /** Oldest first. */
   readonly actions: Action[];
-  /** Those of no resource, by key. */
+  /** Actions without a resource, by key. */
   readonly actionsByKey: Map<string, Action>;
   nextActionId: number;
   nextOrderingId: number;
 
-  /** What was decided, and what that changes. */
+  /** The resulting transition and its summary. */
   graph?: Graph;
   changes: readonly TransitionChange[];
 
-  /** Seconds since 1970 at which to decide again at the latest; 0 if nothing is due. */
+  /** The latest time for the next transition, in seconds since 1970; 0 if none is due. */
   recheckBy: number;
   readonly findings: Finding[];
   readonly log: LogEntry[];
-  /** What was warned of once and need not be again. */
+  /** The causes that `warnOnce` has reported. */
   readonly warned: Set<string>;
 }

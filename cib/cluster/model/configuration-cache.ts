@@ -4,7 +4,7 @@ import type { OperationConfig } from '../operations/config.js';
 
 export type Pairs = ReadonlyMap<string, string>;
 
-/** Pairs of an element, and of what it stands in. */
+/** An element's name-value pairs, including those inherited from `parent`. */
 export interface InheritedPairs {
   readonly parent: Element | undefined;
   readonly pairs: Pairs;
@@ -20,17 +20,17 @@ export interface AgentParameters {
 }
 
 /**
- * What follows from the configuration alone, whatever the time and the state of the cluster: read once
- * for all instances of a clone, and by later runs too as long as the configuration stays as it is.
- * Nothing gets in here that a line of the log tells of, since every run is to leave it.
+ * Values that depend only on the configuration, not on the time or the cluster's state. Clone instances share them, and
+ * so do later runs while the configuration is unchanged. Results that log a message are not cached, because each run
+ * must log it again.
  */
 export class ConfigurationCache {
   find: Finder | undefined;
   unfencing: boolean | undefined;
   oldRules: boolean | undefined;
-  /** Whether op_defaults say the same for all operations of all agents. */
+  /** Whether op_defaults has no rules or referenced sets, and so is the same for all operations. */
   plainOperationDefaults: boolean | undefined;
-  /** Configurations with their template taken in. */
+  /** Resource elements after template expansion. */
   readonly expanded = new WeakMap<Element, Element>();
   readonly meta = new WeakMap<Element, InheritedPairs>();
   readonly parameters = new WeakMap<Element, InheritedPairs>();
@@ -38,13 +38,13 @@ export class ConfigurationCache {
   readonly operations = new WeakMap<Element, readonly OperationConfig[]>();
   /** Meta-attributes of operations, by the configuration of the resource. */
   readonly operationMeta = new WeakMap<Element, Map<OperationKey, Pairs>>();
-  /** The same of operations that are configured alike, by all that they are made of. */
-  readonly alikeMeta = new Map<string, Pairs>();
-  /** What agents are given of parameters, by the timeout that counts among them ('' if none does). */
+  /** Meta-attributes shared by identically configured operations, by content key. */
+  readonly metaByContent = new Map<string, Pairs>();
+  /** Agent parameters, by the timeout that their digest includes ('' for none). */
   readonly agentParameters = new WeakMap<Pairs, Map<string, AgentParameters>>();
 }
 
-/** Counts how often the rules of a run asked for what may be another thing in the next. */
+/** Counts how often rules read an input that can differ between runs. */
 export interface RuleInputsUsed {
   time: number;
   node: number;

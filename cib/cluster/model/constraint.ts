@@ -5,7 +5,7 @@ import type { Role } from './role.js';
 export interface Location {
   readonly id: string;
   readonly resource: Resource;
-  /** Applies to this role only; unknown: to all. */
+  /** The role that it applies to; `Role.unknown` for all roles. */
   readonly role: Role;
   readonly probe: Probe;
   /** Nodes and the score each gets. */

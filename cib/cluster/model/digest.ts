@@ -2,9 +2,9 @@
 export type DigestVerdict =
   | 'unknown'
   | 'match'
-  /** Some changed: reload, or for a recurring operation run it anew. */
+  /** Parameters have changed: reload the resource, or reschedule a recurring operation. */
   | 'mismatch'
-  /** Some changed that need a restart. */
+  /** Parameters that require a restart have changed. */
   | 'restart';
 
 /** Digests of the parameters that an operation has now. */
@@ -12,11 +12,11 @@ export interface OperationDigest {
   verdict: DigestVerdict;
   readonly parameters: ReadonlyMap<string, string>;
   readonly all: string;
-  /** Without what cannot be reloaded; only if the history has one. */
+  /** Covers the non-reloadable parameters. Present only if the history has such a digest. */
   readonly restart: string | undefined;
-  /** Without what is secret; only where asked for. */
+  /** Excludes private parameters. Present only on request. */
   readonly secure: string | undefined;
-  /** What those two are made of. */
+  /** The parameters that those two digests cover. */
   readonly restartParameters?: ReadonlyMap<string, string> | undefined;
   readonly secureParameters?: ReadonlyMap<string, string> | undefined;
 }

@@ -1,4 +1,4 @@
-/** Something wrong with the configuration: what crm_verify reports. */
+/** A configuration problem that crm_verify reports. */
 export interface Finding {
   readonly level: 'error' | 'warning';
   readonly text: string;
@@ -6,12 +6,12 @@ export interface Finding {
   readonly isDeprecation?: true;
 }
 
-/** A line for the log, with the name of Pacemaker's function that people filter by. */
+/** A log message. `source` is the name of Pacemaker's function, which operators filter by. */
 export interface LogEntry {
   readonly level: 'error' | 'warning' | 'notice' | 'info' | 'debug';
   readonly source: string;
   readonly text: string;
-  /** A name from before, that works as it always did: worth knowing, nothing to hold a configuration up for. */
+  /** Reports a legacy name that still works. It is no reason to reject a configuration. */
   readonly legacy?: true;
   /** The finding that this line reports. */
   readonly finding?: Finding;

@@ -1,7 +1,7 @@
 import type { Action } from './action.js';
 import type { Role } from './role.js';
 
-/** A transition: what is to be done, and in which order. */
+/** A transition graph. */
 export interface Graph {
   readonly synapses: Synapse[];
 }
@@ -9,7 +9,7 @@ export interface Graph {
 /** An action that can be done when all its inputs are done. */
 export interface Synapse {
   readonly id: number;
-  /** Once something failed, only what has a priority of at least infinity goes on. */
+  /** After a failure, only synapses with a priority of at least INFINITY continue. */
   readonly priority: number;
   readonly action: Action;
   readonly inputs: readonly Action[];
@@ -22,7 +22,7 @@ export interface NodeChange {
   readonly kind: 'node';
   /** E.g. `Fence (reboot)`. */
   readonly task: string;
-  /** Name, and what the node is if it is a guest; undefined in the rare case of none. */
+  /** The node's name, with its container if it is a guest node. */
   readonly node: string | undefined;
   readonly reason: string | undefined;
 }

@@ -1,4 +1,4 @@
-/** Order of node names: without regard to case, and numbers in them by value (then by length). */
+/** Compares node names case-insensitively, and embedded numbers by value and then by length. */
 export function compareNames(a: string, b: string): number {
   let i = 0;
   let j = 0;

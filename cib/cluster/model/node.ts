@@ -1,19 +1,19 @@
 import type { Resource } from './resource.js';
 
-/** A node of the cluster, or one that Pacemaker Remote makes part of it. */
+/** A cluster node or Pacemaker Remote node. */
 export interface Node {
-  /** Place among all nodes in the order in which they came to be known. */
+  /** Position in creation order. */
   readonly serial: number;
-  /** Place in `Cluster.nodes`, known when the unpack pass is done; score tables are arrays by it. */
+  /** Index in `Cluster.nodes` and in score tables. Set at the end of the unpack pass. */
   index: number;
   readonly id: string;
   readonly name: string;
   /** A remote node is a guest once its connection is known to have a container. */
   kind: 'cluster' | 'remote' | 'guest';
-  /** Of remote and guest nodes: the resource that is the connection to them. */
+  /** The connection resource of a remote or guest node. */
   remote: Resource | undefined;
 
-  /** What candidates of this node begin with. */
+  /** The initial score and probe mode of this node as a candidate. */
   score: number;
   probe: Probe;
 
@@ -44,25 +44,25 @@ export interface Node {
   /** Resources that were migrating here and have had no operation here since, with the node that they come from. */
   readonly arriving: Map<Resource, Node>;
 
-  /** Node attributes, transient ones over permanent ones, `#uname` and its like included. */
+  /** Node attributes, including built-in ones such as `#uname`. Transient values override permanent ones. */
   readonly attributes: Map<string, string>;
   readonly utilization: Map<string, string>;
-  /** Fail counts among the attributes; made when first asked for. */
+  /** Built lazily from the attributes. */
   failures: FailureIndex | undefined;
-  /** Active here at the start. */
+  /** Resources that are currently active here. */
   readonly running: Resource[];
   /** Assigned here by the placement, in order. */
   readonly assigned: Resource[];
-  /** How many more there would be by now, if the CIB is only a part of the cluster's. */
+  /** The number of further resources that would be assigned here by now, if the CIB is only a part of the cluster's. */
   omittedLoad: number;
-  /** Sum of the priorities of what is active here; for priority-fencing-delay. */
+  /** The sum of the active resources' priorities, for priority-fencing-delay. */
   priority: number;
 }
 
-/** What a location constraint says of probing on a node. */
+/** A location constraint's resource-discovery. */
 export type Probe = 'always' | 'never' | 'exclusive';
 
-/** A node as one resource sees it. */
+/** An allowed node of one resource. */
 export interface Candidate {
   readonly node: Node;
   score: number;
@@ -75,7 +75,7 @@ export const isRemote = (node: Node): boolean => node.kind !== 'cluster';
 
 /** Fail counts and times of last failures of one node, by name of the resource. */
 export interface FailureIndex {
-  /** As the attributes name the resource, `:N` included. */
+  /** By the name in the attribute, including `:N`. */
   readonly exact: ReadonlyMap<string, FailureRecord>;
   /** Without `:N`: the instances of an anonymous clone together. */
   readonly stripped: ReadonlyMap<string, FailureRecord>;

@@ -2,21 +2,20 @@ import type { Cluster } from './cluster.js';
 import type { Node } from './node.js';
 import type { Bundle, Clone, Group, Primitive, Resource } from './resource.js';
 
-/** The outermost resource that this one is part of, short of a bundle. */
+/** The top-level ancestor, excluding a bundle. */
 export function topResource(resource: Resource): Resource {
   let top = resource;
   while (top.parent && top.parent.kind !== 'bundle') top = top.parent;
   return top;
 }
 
-/** The outermost resource that this one is part of, a bundle too. */
+/** The top-level ancestor, including a bundle. */
 export function outermost(resource: Resource): Resource {
   let top = resource;
   while (top.parent) top = top.parent;
   return top;
 }
 
-/** Whether a resource is run by an agent, rather than made of others. */
 export const isPrimitive = (resource: Resource | undefined): resource is Primitive => resource?.kind === 'primitive';
 
 export const isGroup = (resource: Resource | undefined): resource is Group => resource?.kind === 'group';
@@ -48,11 +47,11 @@ export function bundleOf(resource: Resource): Bundle | undefined {
   return top.kind === 'bundle' ? top : undefined;
 }
 
-/** What runs in a container of a bundle. */
+/** The bundled instance that a replica's container runs. */
 export const contentOf = (container: Resource): Resource | undefined =>
   bundleOf(container)?.replicas.find((replica) => replica.container === container)?.child;
 
-/** A node that is a resource of the cluster: its connection has a container, such as a virtual machine. */
+/** A guest node's connection has a container, such as a virtual machine. */
 export const isGuest = (node: Node): node is Node & { remote: Resource & { container: Resource } } =>
   node.kind !== 'cluster' && node.remote?.container !== undefined;
 
@@ -60,11 +59,11 @@ export const isGuest = (node: Node): node is Node & { remote: Resource & { conta
 export const isRemoteNode = (node: Node | undefined): boolean =>
   node !== undefined && node.kind !== 'cluster' && node.remote?.container === undefined;
 
-/** As people name it: without `:N` for instances of anonymous clones. */
+/** The id for display: without `:N` for instances of anonymous clones. */
 export const printableId = (resource: Resource): string =>
   resource.unique ? resource.id : (resource.xml.id ?? resource.id);
 
-/** A resource and everything inside it, outside first. */
+/** A resource and its descendants, in pre-order. */
 export function* within(resource: Resource): IterableIterator<Resource> {
   yield resource;
   for (const child of resource.children) yield* within(child);

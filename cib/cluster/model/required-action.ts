@@ -2,12 +2,9 @@ import type { Element } from '../../xml/element.js';
 import type { Node } from './node.js';
 import type { Resource } from './resource.js';
 
-/**
- * An action that the state of the cluster calls for, found while it was read. They come before all
- * other actions, in their order.
- */
+/** An action found to be necessary during unpacking. The scheduler creates these first, in order. */
 export type RequiredAction =
-  /** A stop; optional if it turned out later that the resource is stopped. Runnable by what was known of the node then. */
+  /** Optional if the resource is later found stopped. `runnable` reflects the node's state when it was recorded. */
   | {
       readonly kind: 'stop';
       readonly resource: Resource;
@@ -17,7 +14,7 @@ export type RequiredAction =
     }
   | { readonly kind: 'demote'; readonly resource: Resource; readonly node: Node; readonly runnable: boolean }
   | { readonly kind: 'fence'; readonly node: Node; readonly reason: string; readonly priorityDelay: boolean }
-  /** A recurring operation that is active, by the history. */
+  /** A recurring operation that the history shows as active. */
   | {
       readonly kind: 'recurring';
       readonly resource: Resource;
@@ -25,7 +22,7 @@ export type RequiredAction =
       readonly task: string;
       readonly intervalMs: number;
     }
-  /** Forget failures; of a remote connection, after fencing of the remote node. */
+  /** Clears the fail count. For a remote connection, this may have to follow the node's fencing. */
   | {
       readonly kind: 'clear failures';
       readonly resource: Resource;
@@ -40,6 +37,6 @@ export interface ParameterCheck {
   readonly operation: Element;
   readonly resource: Resource;
   readonly node: Node;
-  /** It did not fail, but is part of the present state. */
+  /** The entry is an active operation rather than a failure. */
   readonly isActive?: boolean;
 }

@@ -15,26 +15,26 @@ export type Requires = 'nothing' | 'quorum' | 'fencing' | 'unfencing';
 /** What all kinds of resource have in common. */
 export interface ResourceBase {
   readonly cluster: Cluster;
-  /** Of an instance of a unique clone, with `:N`. */
+  /** Includes `:N` for a clone instance. */
   readonly id: string;
   /** Name in the operation history, where it is not the id: without `:N` for active instances of anonymous clones. */
   historyId: string | undefined;
   /** Configuration, template expanded; instances of a clone share it. Never to be changed. */
   readonly xml: Element;
-  /** Configuration as it stands, before template expansion. */
+  /** The configuration before template expansion. */
   readonly originalXml: Element;
   /** The `operations` element, template expanded. */
   readonly operations: Element | undefined;
-  /** What is in there, once it is read. */
+  /** The parsed `operations`, built lazily. */
   configured: readonly OperationConfig[] | undefined;
   readonly parent: Resource | undefined;
   readonly children: Resource[];
   readonly meta: Map<string, string>;
   readonly utilization: Map<string, string>;
-  /** Parameters by node name ('' where no node is at hand), since rules may make them differ. */
+  /** Parameters by node name ('' for no node), since rules may make them differ. */
   readonly parameterCache: Map<string, ReadonlyMap<string, string>>;
 
-  // Wishes
+  // Settings
   priority: number;
   stickiness: number;
   failureTimeoutMs: number;
@@ -53,7 +53,7 @@ export interface ResourceBase {
   exclusiveProbes: boolean;
   remoteNestingAllowed: boolean;
 
-  // What is
+  // Current state
   blocked: boolean;
   failed: boolean;
   failureIgnored: boolean;
@@ -72,7 +72,7 @@ export interface ResourceBase {
   isReplicaContainer: boolean;
   role: Role;
   activeNodes: Node[];
-  /** Where its state is known, from the history. */
+  /** Nodes where the history shows its state. */
   readonly probed: Map<Node, Node>;
   pendingAction: string | undefined;
   pendingNode: Node | undefined;
@@ -84,7 +84,7 @@ export interface ResourceBase {
   abandonedSource: Node | undefined;
   migrationTarget: Node | undefined;
   readonly danglingMigrationSources: Node[];
-  /** What starts this one: the container of a guest, or what `container` names. */
+  /** The resource that launches this one: a guest's container, or the one that `container` names. */
   container: Resource | undefined;
   readonly contained: Resource[];
 
@@ -92,7 +92,7 @@ export interface ResourceBase {
   candidates: Candidates;
   nextRole: Role;
   assigned: Node | undefined;
-  /** What that node was worth when it was chosen. */
+  /** The node's score when it was assigned. */
   assignedScore: number;
   unassigned: boolean;
   assigning: boolean;
@@ -105,13 +105,13 @@ export interface ResourceBase {
   readonly withThisColocations: Colocation[];
 
   // Actions
-  /** What its kind does in each pass of the scheduler, which sets this and alone knows its type. */
+  /** The scheduler's methods for this kind. Only the scheduler sets this and knows its type. */
   scheduling: unknown;
   /** Oldest first. */
   readonly actions: Action[];
-  /** The same by their key without the id of the resource: `TASK`, or `TASK_INTERVAL` of recurring ones. */
+  /** The actions by `TASK`, or by `TASK_INTERVAL` if recurring. */
   readonly actionsByTask: Map<string, Action[]>;
-  /** Grows with every action of it, or of anything inside it, and with every change of their flags. */
+  /** Incremented whenever this resource or a descendant gains an action, or an action's flags change. */
   actionChanges: number;
   restarting: boolean;
   reload: boolean;
@@ -140,15 +140,15 @@ export interface Clone extends ResourceBase {
   promotedInstances: number;
   ordered: boolean;
   interleave: boolean;
-  /** Instances ever made, removed ones included. */
+  /** The number of instances created, including removed ones. */
   totalClones: number;
   /** Promotion scores have been added to the scores of nodes. */
   promotionAdded: boolean;
   /** Colocations have been added to the priorities of promotion. */
   promotionConstrained: boolean;
-  /** Of start, stop, promote and demote of instances, if these are to be notified. */
+  /** By task (start, stop, promote, demote), if notifications are enabled. */
   readonly notifications: Map<string, Notification>;
-  /** What is cloned, with parameters and meta-attributes of the clone. */
+  /** The element of the cloned primitive or group. */
   childXml: Element;
 }
 
@@ -160,7 +160,7 @@ export interface Replica {
   container: Resource;
   ip: Resource | undefined;
   remote: Resource | undefined;
-  /** The guest node that the replica makes, as the child sees it. */
+  /** The replica's guest node. */
   node: Node | undefined;
 }
 
@@ -178,14 +178,14 @@ export interface Bundle extends ResourceBase {
 
 export type Resource = Primitive | Group | Clone | Bundle;
 
-/** Points in the transition between which instances of a clone are told of what is done with one of them. */
+/** The pseudo-actions that surround the notifications for one clone action. */
 export interface Notification {
-  /** What they are told of: start, stop, promote or demote. */
+  /** The notified action: start, stop, promote or demote. */
   readonly task: string;
-  /** Told before it is done, and all have heard it. */
+  /** The start and completion of the pre-notifications. */
   readonly pre: Action | undefined;
   readonly preDone: Action | undefined;
-  /** Told after it is done, and all have heard it. */
+  /** The start and completion of the post-notifications. */
   readonly post: Action | undefined;
   readonly postDone: Action | undefined;
 }

@@ -1,4 +1,4 @@
-/** Roles in ascending order: a comparison of numbers tells which is the higher. */
+/** Roles in ascending order, so that they can be compared numerically. */
 export const Role = { unknown: 0, stopped: 1, started: 2, unpromoted: 3, promoted: 4 } as const;
 export type Role = (typeof Role)[keyof typeof Role];
 
@@ -6,7 +6,7 @@ const NAMES = ['Unknown', 'Stopped', 'Started', 'Unpromoted', 'Promoted'] as con
 
 export const roleName = (role: Role): (typeof NAMES)[number] => NAMES[role];
 
-/** A role as configurations write it, the names of older versions included; unknown if it is none. */
+/** Parses a role, including the legacy names. An invalid one gives `Role.unknown`. */
 export function parseRole(text: string | undefined): Role {
   switch (text?.toLowerCase()) {
     case 'stopped':

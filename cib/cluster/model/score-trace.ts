@@ -2,7 +2,7 @@ import { INFINITY_SCORE } from '../../number/score.js';
 import type { Node } from './node.js';
 import type { Resource } from './resource.js';
 
-/** What a part of a score stems from. */
+/** The origin of a score contribution. */
 export type Source =
   | 'location'
   | 'health'
@@ -14,9 +14,9 @@ export type Source =
   | 'removed'
   | 'discovery'
   | 'ticket'
-  /** What the resource is to be with, or apart from. */
+  /** A colocation in which this resource is the dependent. */
   | 'colocation'
-  /** What is to be with it, or apart from it: its preferences count, too. */
+  /** The preferences of a resource that is colocated with this one. */
   | 'dependent'
   | 'role'
   | 'promotion'
@@ -28,7 +28,7 @@ export type Source =
 
 export interface Cause {
   readonly source: Source;
-  /** Of the constraint, ticket or attribute. */
+  /** The id of the constraint, ticket or attribute. */
   readonly id?: string | undefined;
   /** The other resource of a colocation. */
   readonly other?: string | undefined;
@@ -36,7 +36,7 @@ export interface Cause {
   readonly detail?: string | undefined;
 }
 
-/** A part of what a node is worth to a resource, or of what the resource is worth to be promoted there. */
+/** One term of a resource's placement or promotion score on a node. */
 export interface Contribution extends Cause {
   readonly resource: Resource;
   readonly node: Node;
@@ -46,7 +46,7 @@ export interface Contribution extends Cause {
 
 type Scores = ReadonlyMap<Node, number>;
 
-/** Where scores come from: kept only if somebody is going to ask. */
+/** Records the origin of scores, for `RunOptions.explain`. */
 export class ScoreTrace {
   private entries: Contribution[] = [];
 
@@ -54,7 +54,7 @@ export class ScoreTrace {
     if (score !== 0) this.entries.push({ resource, node, to, score, ...cause });
   }
 
-  /** For a resource and all inside it. */
+  /** Adds a contribution for a resource and its descendants. */
   addWithin(resource: Resource, node: Node, score: number, cause: Cause): void {
     for (const child of resource.children) this.addWithin(child, node, score, cause);
     this.add(resource, node, score, cause);
@@ -79,18 +79,18 @@ export class ScoreTrace {
     return this.entries.length;
   }
 
-  /** Forget what came after a position: it was only a try. */
+  /** Discards these resources' entries after `position`, when a trial assignment is reverted. */
   rewind(position: number, resources: ReadonlySet<Resource>): void {
     const kept = this.entries.slice(position).filter(({ resource }) => !resources.has(resource));
     this.entries = [...this.entries.slice(0, position), ...kept];
   }
 
-  /** Scores of a resource are set anew. */
+  /** Discards a resource's entries, when its scores are reset. */
   forget(resource: Resource): void {
     this.rewind(0, new Set([resource]));
   }
 
-  /** Everything that bears on a resource, in the order in which it came. */
+  /** A resource's contributions, in order. */
   of(resource: Resource): Contribution[] {
     return this.entries.filter((entry) => entry.resource === resource);
   }

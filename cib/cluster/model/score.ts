@@ -1,8 +1,8 @@
-/** A line of what the placement came to, as `crm_simulate` shows scores and utilization, in order. */
+/** A line of `crm_simulate`'s score and utilization output. */
 export type ScoreEntry =
-  /** Something to be noted, which comes between the scores. */
+  /** A message between the scores. */
   | { readonly kind: 'remark'; readonly text: string }
-  /** What a node is worth to a resource; source is the name of Pacemaker's function. */
+  /** A resource's score on a node. `source` is the name of Pacemaker's function. */
   | {
       readonly kind: 'allocation';
       readonly source: string;
@@ -10,16 +10,16 @@ export type ScoreEntry =
       readonly node: string;
       readonly score: number;
     }
-  /** How much an instance is worth to be promoted; no node if it is inactive. */
+  /** An instance's promotion score. An inactive instance has no node. */
   | { readonly kind: 'promotion'; readonly resource: string; readonly node: string | undefined; readonly score: number }
-  /** What room a node has, at first or in the end. */
+  /** A node's capacity before or after the assignment. */
   | {
       readonly kind: 'capacity';
       readonly when: 'Original' | 'Remaining';
       readonly node: string;
       readonly utilization: readonly (readonly [name: string, value: string])[];
     }
-  /** What a resource takes of the node it is assigned to. */
+  /** A resource's utilization on its assigned node. */
   | {
       readonly kind: 'utilization';
       readonly source: string;

@@ -14,9 +14,9 @@ export interface OperationConfig {
   readonly enabled: boolean;
   readonly role: string | undefined;
   readonly onFail: string | undefined;
-  /** All that is configured, as one text; put together when it is asked for. */
+  /** The attributes as a cache key, built lazily. */
   content: string | undefined;
-  /** Meta-attributes of that operation, if they are the same for whoever has it. */
+  /** Cached meta-attributes, if they are the same for every resource that uses this operation. */
   meta: Pairs | undefined;
 }
 
@@ -24,7 +24,7 @@ const NONE: readonly OperationConfig[] = [];
 
 /** Configured operations of a resource, in order; read once for all instances of a clone. */
 export function configuredOperations(resource: Resource): readonly OperationConfig[] {
-  // All actions of a resource ask
+  // Cached, because each of the resource's actions needs it.
   resource.configured ??= configuredIn(resource);
   return resource.configured;
 }
@@ -41,11 +41,11 @@ function configuredIn({ operations, cluster }: Resource): readonly OperationConf
   return value;
 }
 
-function readConfig(xml: Element, journal: ClusterLog): OperationConfig {
+function readConfig(xml: Element, logger: ClusterLog): OperationConfig {
   return {
     xml,
     name: xml.get('name'),
-    intervalMs: intervalMs(xml.get('interval'), journal),
+    intervalMs: intervalMs(xml.get('interval'), logger),
     enabled: booleanValue(xml.get('enabled')) !== false,
     role: xml.get('role'),
     onFail: xml.get('on-fail'),
@@ -54,10 +54,7 @@ function readConfig(xml: Element, journal: ClusterLog): OperationConfig {
   };
 }
 
-/**
- * How an operation of that name and interval is configured. What is configured for `migrate` goes for
- * both halves of a migration.
- */
+/** Finds the configured operation with this name and interval. `migrate` applies to both halves of a migration. */
 export function findConfig(
   resource: Resource,
   name: string,
@@ -86,6 +83,6 @@ function exact(
 const PROMOTED = /^(?:promoted|master)$/i;
 export const isForPromoted = ({ role }: OperationConfig): boolean => PROMOTED.test(role ?? '');
 
-/** A monitor that is run again and again, and is enabled. */
+/** Whether it is an enabled recurring monitor. */
 export const isRecurringMonitor = ({ name, intervalMs: interval, enabled }: OperationConfig): boolean =>
   name === 'monitor' && interval > 0 && enabled;

@@ -9,7 +9,7 @@ import { pairsOf } from '../context.js';
 import { whereActive } from '../kinds/status.js';
 import { note } from '../log.js';
 import { parameters } from '../meta.js';
-import { agentAbilities } from '../model/agent.js';
+import { agentCapabilities } from '../model/agent.js';
 import type { AgentParameters, ConfigurationCache, Pairs } from '../model/configuration-cache.js';
 import type { DigestVerdict, OperationDigest } from '../model/digest.js';
 import type { Node } from '../model/node.js';
@@ -18,11 +18,11 @@ import type { Resource } from '../model/resource.js';
 import { findConfig } from './config.js';
 import { metaOf } from './shared-meta.js';
 
-/** Not part of what an agent is given. */
+/** Attributes that digests exclude. */
 const NO_PARAMETER = /^(?:CRM_meta_.*|id|crm_feature_set|op-digest|on_node|on_node_uuid|pcmk_external_ip)$/s;
 const TIMEOUT = 'CRM_meta_timeout';
 /** From this feature set on, secure digests are of all parameters but the secret ones. */
-const SECURE_OF_ALL = '3.16.0';
+const FULL_SECURE_DIGEST_SINCE = '3.16.0';
 
 /** MD5 of parameters, in the form in which the cluster records it. */
 export function parameterDigest(values: ReadonlyMap<string, string>): string {
@@ -38,12 +38,12 @@ export function needsHostName(resource: Resource): boolean {
   if (resource.isRemoteConnection) return parameters(resource).get('addr')?.toLowerCase() === '#uname';
   const { configurationCache } = resource.cluster;
   if (configurationCache.parameters.has(resource.xml)) return false;
-  // Pacemaker asks for the parameters in any case, and with them for when their rules are to be judged anew
+  // Pacemaker always evaluates the parameters here, which requests a recheck for when their rules change.
   if (resource.xml.elements('instance_attributes').some((block) => block.child('rule'))) parameters(resource);
   return false;
 }
 
-/** The name of the node where the container of a bundle's connection runs, or is to. */
+/** The name of the assigned or current host of a bundle connection's container. */
 export function hostName(connection: Resource): string | undefined {
   if (!needsHostName(connection)) return undefined;
   const container = bundleOf(connection)?.replicas.find(({ remote }) => remote === connection)?.container;
@@ -75,8 +75,12 @@ export function calculateDigests(resource: Resource, node: Node, query: DigestQu
   const timeout = interval === 0 ? undefined : meta.get('timeout');
   const { parameters: filtered, digest } =
     host === undefined && !overrides && extra.size === 0
-      ? givenOwn(cluster.configurationCache, own, timeout)
-      : given(merged(host === undefined ? [] : [['addr', host]], overrides ?? [], own, extra), interval, timeout);
+      ? cachedDigest(cluster.configurationCache, own, timeout)
+      : filterAndDigest(
+          merged(host === undefined ? [] : [['addr', host]], overrides ?? [], own, extra),
+          interval,
+          timeout,
+        );
   const restartParameters = restartPart(filtered, operation, cluster.expiredOperations);
   const restart = restartParameters === filtered ? digest : restartParameters && parameterDigest(restartParameters);
   const verdict = interval === 0 && extra.size > 0 ? 'restart' : 'match';
@@ -95,7 +99,7 @@ class Digests implements OperationDigest {
     private readonly securePart: () => Pairs | undefined,
   ) {}
 
-  // Seldom looked at: only where the others differ
+  // Computed lazily, because it is needed only when the other digests differ.
 
   get secureParameters(): Pairs | undefined {
     return this.securePart();
@@ -107,15 +111,15 @@ class Digests implements OperationDigest {
   }
 }
 
-/** Tables made one; where several have a name, the first counts. */
+/** Merges tables. The first value of a name wins. */
 function merged(...tables: Iterable<readonly [string, string]>[]): Map<string, string> {
   const all = new Map<string, string>();
   for (const table of tables) for (const [name, value] of table) if (!all.has(name)) all.set(name, value);
   return all;
 }
 
-/** What counts for a digest, and the digest: of recurring operations the timeout counts too. */
-function given(all: Pairs, interval: number, timeout: string | undefined): AgentParameters {
+/** The parameters that a digest covers, and the digest. A recurring operation includes its timeout. */
+function filterAndDigest(all: Pairs, interval: number, timeout: string | undefined): AgentParameters {
   const kept = new Map<string, string>();
   for (const [name, value] of all) if (!NO_PARAMETER.test(name)) kept.set(name, value);
   const overridden = all.get(TIMEOUT) ?? timeout;
@@ -123,8 +127,8 @@ function given(all: Pairs, interval: number, timeout: string | undefined): Agent
   return { parameters: kept, digest: parameterDigest(kept) };
 }
 
-/** The same for the parameters of a resource and no others, calculated once. */
-function givenOwn(
+/** A cached `filterAndDigest` for a resource's own parameters. */
+function cachedDigest(
   { agentParameters: all }: ConfigurationCache,
   own: Pairs,
   timeout: string | undefined,
@@ -132,7 +136,7 @@ function givenOwn(
   const byTimeout = all.get(own) ?? new Map<string, AgentParameters>();
   all.set(own, byTimeout);
   const key = timeout ?? '';
-  const known = byTimeout.get(key) ?? given(own, timeout === undefined ? 0 : 1, timeout);
+  const known = byTimeout.get(key) ?? filterAndDigest(own, timeout === undefined ? 0 : 1, timeout);
   byTimeout.set(key, known);
   return known;
 }
@@ -153,12 +157,12 @@ function securePart(
   own: ReadonlyMap<string, string>,
   { operation, overrides }: DigestQuery,
 ): Map<string, string> {
-  const old = compareVersions(featureSetOf(resource, operation), SECURE_OF_ALL) < 0;
+  const old = compareVersions(featureSetOf(resource, operation), FULL_SECURE_DIGEST_SINCE) < 0;
   const secret = operation ? operation.get('op-secure-params')?.split(' ') : ['passwd', 'password', 'user'];
-  const fencing = agentAbilities(resource.xml.get('class')).fencing;
+  const fencing = agentCapabilities(resource.xml.get('class')).fencing;
   const kept = new Map<string, string>();
   for (const [name, value] of old ? [...(overrides ?? []), ...own] : all) {
-    // The timeout is no secret, but was never part of this
+    // The secure digest has never included the timeout.
     if (name === TIMEOUT || secret?.includes(name) || kept.has(name)) continue;
     if (old && (NO_PARAMETER.test(name) || (fencing && FENCING_PARAMETER.test(name)))) continue;
     kept.set(name, value);
@@ -173,7 +177,7 @@ const FENCING_PARAMETER =
 const featureSetOf = ({ cluster }: Resource, operation: Element | undefined): string =>
   operation?.get('crm_feature_set') ?? cluster.cib.get('crm_feature_set') ?? FEATURE_SET;
 
-/** Digests as above, calculated once for each operation on a node. */
+/** `calculateDigests`, cached by node and operation. */
 export function digestsOf(resource: Resource, node: Node, query: DigestQuery): OperationDigest {
   const { cluster, id } = resource;
   const key = `${id}_${query.task}_${query.intervalMs}`;
@@ -184,7 +188,7 @@ export function digestsOf(resource: Resource, node: Node, query: DigestQuery): O
   return found;
 }
 
-/** Compare the parameters that an operation was run with, by the history, with those it has now. */
+/** Compares an operation's recorded digests with those of its current parameters. */
 export function compareDigests(resource: Resource, node: Node, operation: Element): OperationDigest {
   const { cluster, id } = resource;
   const task = operation.get('operation') ?? '';

@@ -2,8 +2,7 @@
 export const operationKey = (resource: string, task: string, intervalMs = 0): string =>
   `${resource}_${task}_${intervalMs}`;
 
-/** The same without the resource: what its actions are found by. */
+/** The key of `Resource.actionsByTask`. */
 export const taskKey = (task: string, intervalMs = 0): string => (intervalMs === 0 ? task : `${task}_${intervalMs}`);
 
-/** A one-time monitor asks whether the resource is there at all. */
 export const isProbe = (task: string, intervalMs: number): boolean => task === 'monitor' && intervalMs === 0;

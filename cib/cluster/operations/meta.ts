@@ -6,18 +6,18 @@ import { addPairs, pairsOf } from '../context.js';
 import { toSeconds } from '../interval.js';
 import { type ClusterLog, configError, note } from '../log.js';
 import { agentOf, parameters } from '../meta.js';
-import { agentAbilities } from '../model/agent.js';
+import { agentCapabilities } from '../model/agent.js';
 import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';
 import { configuredOperations, isRecurringMonitor, type OperationConfig } from './config.js';
 import { validateOnFail } from './on-fail.js';
 
 const DEFAULT_TIMEOUT_MS = 20_000;
-const LARGEST_INT = 2_147_483_647;
+const INT_MAX = 2_147_483_647;
 
 /**
- * Meta-attributes of an operation: its own, op_defaults, and what follows from other operations.
- * Interval, timeout and start-delay are in milliseconds.
+ * An operation's meta-attributes: its own, op_defaults, and values inherited from other operations. Interval, timeout
+ * and start-delay are in milliseconds.
  */
 export function operationMeta(
   resource: Resource,
@@ -40,7 +40,7 @@ export function operationMeta(
   meta.delete('id');
   if (interval > 0) meta.set('interval', String(interval));
   else meta.delete('interval');
-  if (agentAbilities(xml.get('class')).fencing && (name === 'start' || isProbe)) {
+  if (agentCapabilities(xml.get('class')).fencing && (name === 'start' || isProbe)) {
     const timeout = parameters(resource, node).get('pcmk_monitor_timeout');
     if (timeout !== undefined) meta.set('timeout', timeout);
   }
@@ -60,9 +60,9 @@ function mostFrequentMonitor(resource: Resource): OperationConfig | undefined {
 
 const PARSER = 'pcmk__parse_ms';
 
-/** A time of an operation is a number with a unit; unlike an interval, it cannot be an ISO 8601 duration. */
-function milliseconds(journal: ClusterLog, text: string): number | undefined {
-  const warn = (message: string): void => note(journal, 'warning', PARSER, message);
+/** A timeout or delay is a number with a unit. Unlike an interval, it cannot be an ISO 8601 duration. */
+function milliseconds(logger: ClusterLog, text: string): number | undefined {
+  const warn = (message: string): void => note(logger, 'warning', PARSER, message);
   if (text.startsWith('P')) {
     warn(`'${text}' is not a valid time duration: ${new CibError('bad_input').message}`);
     return undefined;
@@ -75,9 +75,9 @@ function milliseconds(journal: ClusterLog, text: string): number | undefined {
   }
 }
 
-function timeoutMs(journal: ClusterLog, text: string | undefined): number {
-  const value = text === undefined ? undefined : milliseconds(journal, text);
-  return value === undefined || value <= 0 ? DEFAULT_TIMEOUT_MS : Math.min(value, LARGEST_INT);
+function timeoutMs(logger: ClusterLog, text: string | undefined): number {
+  const value = text === undefined ? undefined : milliseconds(logger, text);
+  return value === undefined || value <= 0 ? DEFAULT_TIMEOUT_MS : Math.min(value, INT_MAX);
 }
 
 function setStartDelay(
@@ -88,7 +88,7 @@ function setStartDelay(
 ): void {
   const delay = meta.get('start-delay');
   if (delay !== undefined) {
-    meta.set('start-delay', String(Math.min(milliseconds(resource.cluster, delay) ?? 0, LARGEST_INT)));
+    meta.set('start-delay', String(Math.min(milliseconds(resource.cluster, delay) ?? 0, INT_MAX)));
     return;
   }
   const origin = meta.get('interval-origin');

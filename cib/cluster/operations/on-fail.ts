@@ -19,10 +19,10 @@ const SEVERITY: readonly OnFail[] = [
   'fence',
 ];
 
-/** Whether one reaction to a failure goes further than another. */
+/** Whether on-fail policy `a` is more severe than `b`. */
 export const isWorse = (a: OnFail, b: OnFail): boolean => SEVERITY.indexOf(a) > SEVERITY.indexOf(b);
 
-/** Take out of meta-attributes an on-fail that is not allowed, and put in the one that a demote inherits. */
+/** Removes an on-fail value that the operation does not allow. A demote inherits that of the promoted monitor. */
 export function validateOnFail(
   resource: Resource,
   name: string,
@@ -53,7 +53,7 @@ export function validateOnFail(
   }
 }
 
-/** What a failure of an operation leads to: as configured, or by default. */
+/** The configured or default on-fail policy of an operation. */
 export function onFailOf(resource: Resource, name: string, interval: number, value: string | undefined): OnFail {
   const { cluster, isRemoteConnection, managed } = resource;
   const isProbe = name === 'monitor' && interval === 0;

@@ -9,9 +9,8 @@ import { taskKey } from './key.js';
 import { operationMeta } from './meta.js';
 
 /**
- * Meta-attributes of an operation. They are the same for all instances of a clone on all nodes, and
- * for most operations that are configured alike: read once for all of them; unless something is wrong
- * with them, which is logged for each.
+ * `operationMeta`, cached across clone instances, nodes and most identically configured operations. A result with
+ * findings is not cached, so that they are logged for each use.
  */
 export function metaOf(
   resource: Resource,
@@ -30,7 +29,7 @@ export function metaOf(
   const known = configurationCache.operationMeta.get(xml)?.get(key) ?? runCache.operationMeta.get(xml)?.get(key);
   if (known) return known;
   const content = contentKey(cluster, resource, task, intervalMs, config);
-  const alike = content === undefined ? undefined : configurationCache.alikeMeta.get(content);
+  const alike = content === undefined ? undefined : configurationCache.metaByContent.get(content);
   if (alike) {
     if (own) own.meta = alike;
     else keep(configurationCache, resource, key, alike);
@@ -39,18 +38,18 @@ export function metaOf(
   const findings = cluster.findings.length;
   const { value, cacheable } = evaluate(cluster, () => operationMeta(resource, node, task, intervalMs, config));
   if (cluster.findings.length > findings) return value;
-  if (content !== undefined && cacheable) configurationCache.alikeMeta.set(content, value);
+  if (content !== undefined && cacheable) configurationCache.metaByContent.set(content, value);
   return keep(cacheable ? configurationCache : runCache, resource, key, value);
 }
 
 const isPlain = (defaults: Element | undefined): boolean =>
   defaults?.elements().every((block) => !block.has('id-ref') && block.child('rule') === undefined) !== false;
 
-/** Whether what is configured is the operation itself; there may be others that go by it. */
+/** Whether `config` is this exact operation, rather than a fallback such as `migrate`. */
 const isOwn = (config: OperationConfig | undefined, task: string, intervalMs: number): boolean =>
   config !== undefined && config.name === task && config.intervalMs === intervalMs;
 
-/** Found sooner by what is at hand than by a text made for it. */
+/** Prefers the config object as the key, which is faster than building a string. */
 function keyOf(task: string, intervalMs: number, config: OperationConfig | undefined): OperationKey {
   if (!config) return taskKey(task, intervalMs);
   return isOwn(config, task, intervalMs) ? config : `${taskKey(task, intervalMs)} ${config.xml.id ?? ''}`;
@@ -62,7 +61,7 @@ function keep({ operationMeta: all }: ConfigurationCache, { xml }: Resource, key
   return value;
 }
 
-/** All that an operation's meta-attributes are made of, if that can be told with little effort. */
+/** A key that covers all inputs of an operation's meta-attributes; undefined if there is no cheap one. */
 function contentKey(
   { configurationCache }: Cluster,
   { xml }: Resource,
@@ -70,7 +69,7 @@ function contentKey(
   intervalMs: number,
   config: OperationConfig | undefined,
 ): string | undefined {
-  // Of a demote other operations may decide, of a probe's timeout as well
+  // A demote's on-fail and a probe's timeout can come from other operations.
   if (task === 'demote' || (task === 'monitor' && intervalMs === 0)) return undefined;
   let key = taskKey(task, intervalMs);
   if (!configurationCache.plainOperationDefaults)

@@ -20,13 +20,12 @@ export interface PageOptions {
   readonly cgi: boolean;
   readonly stylesheet?: string | undefined;
   readonly title?: string | undefined;
-  /** Seconds after which a browser is to load the page again. */
+  /** The browser's reload interval in seconds. */
   readonly refresh?: number | undefined;
   /** Listed at the end. */
   readonly errors?: readonly string[];
 }
 
-/** A whole page. */
 export function pageText(body: readonly Element[], options: PageOptions): string {
   const { cgi, stylesheet, title = 'Cluster Status', refresh, errors = [] } = options;
   const head = tag('head', {}, tag('title', {}, title), tag('meta', { charset: 'utf-8' }));

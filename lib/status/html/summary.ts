@@ -6,35 +6,35 @@ import { stackText } from '../stack-state.js';
 import { type Summary, summaryOf } from '../summary.js';
 import { NO_QUORUM, plural, writtenText } from '../text/summary.js';
 import type { View } from '../view.js';
-import { point, section } from './outline.js';
+import { listItem, section } from './outline.js';
 import { tag } from './write.js';
 
-/** What there is to say of the cluster as a whole, and how it is set up. */
+/** The Cluster Summary and Config Options sections. */
 export function summaryHtml(cluster: Cluster, view: View): Element[] {
   const { sections, show } = view;
   const summary = summaryOf(cluster, view);
-  const points: Element[] = [];
-  if (sections.has('stack')) points.push(point(['Stack: ', 'bold'], [stackText(summary.stack, summary.stackState)]));
-  if (sections.has('dc')) points.push(dcPoint(summary, show.nodeId));
+  const items: Element[] = [];
+  if (sections.has('stack')) items.push(listItem(['Stack: ', 'bold'], [stackText(summary.stack, summary.stackState)]));
+  if (sections.has('dc')) items.push(dcItem(summary, show.nodeId));
   if (sections.has('times')) {
     const local = summary.localNode;
     const on = local === undefined ? [] : ([[' on '], [local]] as const);
-    points.push(
-      point(['Last updated: ', 'bold'], [ctime(summary.now / 1000)], ...on),
-      point(['Last change: ', 'bold'], [writtenText(summary)]),
+    items.push(
+      listItem(['Last updated: ', 'bold'], [ctime(summary.now / 1000)], ...on),
+      listItem(['Last change: ', 'bold'], [writtenText(summary)]),
     );
   }
   if (sections.has('counts')) {
-    points.push(point([`${plural(cluster.nodes.length, 'node')} configured`]), instancesPoint(cluster));
+    items.push(listItem([`${plural(cluster.nodes.length, 'node')} configured`]), instancesItem(cluster));
   }
-  const head = points.length > 0 ? section('Cluster Summary', points) : [];
-  return sections.has('options') ? [...head, ...section('Config Options', optionPoints(cluster))] : head;
+  const head = items.length > 0 ? section('Cluster Summary', items) : [];
+  return sections.has('options') ? [...head, ...section('Config Options', optionItems(cluster))] : head;
 }
 
-function dcPoint({ dc, dcVersion, mixedVersion, quorum }: Summary, detail: boolean | undefined): Element {
+function dcItem({ dc, dcVersion, mixedVersion, quorum }: Summary, detail: boolean | undefined): Element {
   const title = ['Current DC: ', 'bold'] as const;
-  if (!dc) return point(title, ['NONE', 'warning']);
-  return point(
+  if (!dc) return listItem(title, ['NONE', 'warning']);
+  return listItem(
     title,
     [`${displayName(dc, detail)} (version ${dcVersion ?? 'unknown'}) -`],
     ...(mixedVersion ? ([[' MIXED-VERSION', 'warning']] as const) : []),
@@ -44,7 +44,7 @@ function dcPoint({ dc, dcVersion, mixedVersion, quorum }: Summary, detail: boole
   );
 }
 
-function instancesPoint({ instanceCount, disabledCount, blockedCount }: Cluster): Element {
+function instancesItem({ instanceCount, disabledCount, blockedCount }: Cluster): Element {
   const all = `${plural(instanceCount, 'resource instance')} configured`;
   const [disabled, blocked] = [
     ['DISABLED', 'bold'],
@@ -52,13 +52,13 @@ function instancesPoint({ instanceCount, disabledCount, blockedCount }: Cluster)
   ] as const;
   const failed = [' from further action due to failure)'] as const;
   if (disabledCount > 0 && blockedCount > 0) {
-    return point([`${all} (${disabledCount} `], disabled, [`, ${blockedCount} `], blocked, failed);
+    return listItem([`${all} (${disabledCount} `], disabled, [`, ${blockedCount} `], blocked, failed);
   }
-  if (disabledCount > 0) return point([`${all} (${disabledCount} `], disabled, [')']);
-  return blockedCount > 0 ? point([`${all} (${blockedCount} `], blocked, failed) : point([all]);
+  if (disabledCount > 0) return listItem([`${all} (${disabledCount} `], disabled, [')']);
+  return blockedCount > 0 ? listItem([`${all} (${blockedCount} `], blocked, failed) : listItem([all]);
 }
 
-function optionPoints({ options }: Cluster): Element[] {
+function optionItems({ options }: Cluster): Element[] {
   const { fencingEnabled, symmetric, noQuorumPolicy, maintenanceMode, stopAll } = options;
   const plain = (text: string): Element => tag('li', {}, text);
   const management = 'Resource management: ';
@@ -68,9 +68,9 @@ function optionPoints({ options }: Cluster): Element[] {
     plain(`Cluster is ${symmetric ? 'symmetric' : 'asymmetric'}`),
     plain(`No quorum policy: ${NO_QUORUM[noQuorumPolicy]}`),
     maintenanceMode
-      ? point([management], ['DISABLED', 'bold'], [idle])
+      ? listItem([management], ['DISABLED', 'bold'], [idle])
       : stopAll
-        ? point([management], ['STOPPED', 'bold'], [' (the cluster will keep all resources stopped)'])
+        ? listItem([management], ['STOPPED', 'bold'], [' (the cluster will keep all resources stopped)'])
         : plain(`${management}enabled`),
   ];
 }

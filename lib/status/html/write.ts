@@ -1,6 +1,6 @@
 import { Element, type Node, Text } from '../../../cib/xml/element.js';
 
-/** Elements that begin no line, and those that have no end. */
+/** Inline elements start no new line, and void elements have no end tag. */
 const INLINE = new Set(['span', 'br']);
 const VOID = new Set(['meta', 'link', 'br']);
 /** Their text is not markup. */

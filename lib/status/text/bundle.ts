@@ -25,7 +25,7 @@ export function bundleText(bundle: Bundle, selection: Selection, describe: Descr
   return shown ? [list(header(bundle, selection), below)] : [];
 }
 
-/** A replica in one line: the state of what is bundled, under the name of its node. */
+/** A replica's status line: the bundled resource's state under its node's name. */
 function replicaLine(replica: Replica, { show }: Selection): Outline[] {
   const { container, ipAddress } = replica;
   const child = replica.child ?? container;

@@ -43,13 +43,13 @@ const shownInstances = (clone: Clone, { nodes, resources }: Selection): Resource
   return clone.children.filter((instance) => !isElsewhere(instance, nodes) && !isFiltered(instance, resources, named));
 };
 
-/** An instance that has a line of its own, even if that is empty, brings the heading. */
+/** The heading is shown if any instance is listed individually, even if its entry is empty. */
 const anyAlone = (clone: Clone, selection: Selection): boolean =>
   shownInstances(clone, selection).some((instance) => presentation(clone, instance, selection.show) === 'alone');
 
 type Presentation = 'alone' | 'stopped' | 'hidden' | { readonly node: Node; readonly role: Role };
 
-/** Whether an instance is shown for itself, or only its node among others. */
+/** Whether an instance is listed individually, or only as a name in a node list. */
 function presentation(clone: Clone, instance: Resource, show: Show): Presentation {
   const partly = isActive(instance, false);
   if (show.cloneDetail) return 'alone';
@@ -66,7 +66,7 @@ function presentation(clone: Clone, instance: Resource, show: Show): Presentatio
   return { node, role: currentRole(instance) };
 }
 
-/** The node where all of an instance is active, if it is one. */
+/** The node where an instance is active, if there is exactly one. */
 function onlyNode(instance: Resource): Node | undefined {
   const nodes = new Set<Node>();
   for (const { children, activeNodes } of within(instance)) {
@@ -96,7 +96,7 @@ export const targetRoleText = (clone: Clone): string | undefined =>
 
 const configuredRole = (clone: Clone): Role => parseRole(targetRoleText(clone));
 
-/** Nodes where it could be but is not, by why; undefined if there are none to tell of. */
+/** The allowed nodes without an instance, grouped by reason; undefined if there are none. */
 function stoppedLists(
   clone: Clone,
   { nodes: only }: Selection,

@@ -1,4 +1,4 @@
-/** What the entries of resources of all kinds are made of. */
+/** Helpers shared by the text entries of all resource kinds. */
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { isTrue } from '../../../cib/options/boolean.js';
@@ -6,10 +6,10 @@ import { item, type Mark, type Outline } from '../../command/outline.js';
 import { primitiveText } from '../primitive.js';
 import type { Selection, Show } from '../view.js';
 
-/** Says what there is to say of a resource. What is made of others is handed it for these. */
+/** Renders a resource. Collective resources receive this function to render their children. */
 export type Describe = (resource: Resource, selection: Selection) => Outline[];
 
-/** A primitive under a name of choice; nothing if it is one that the cluster made and those are not shown. */
+/** Renders a primitive under the given name. Implicit resources are hidden unless requested. */
 export function namedPrimitive(primitive: Primitive, name: string, node: Node | undefined, show: Show): Outline[] {
   if (isTrue(primitive.meta.get('internal-rsc')) && !show.implicit) return [];
   return [item(primitiveText(primitive, { name, node, show }), markOf(primitive))];

@@ -9,7 +9,7 @@ import type { Show } from '../view.js';
 
 const atLeast0 = (text: string | undefined): number => Math.max(0, int(text, 0));
 
-/** What is known of a failed operation, for people or in detail. */
+/** Describes a failed operation, briefly or in detail. */
 export function failureText(operation: Element, { failedDetail }: Show): string {
   return failedDetail ? technical(operation) : friendly(operation);
 }

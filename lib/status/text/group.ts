@@ -3,14 +3,14 @@ import type { Group, Resource } from '../../../cib/cluster/model/resource.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { list, type Outline } from '../../command/outline.js';
 import { briefList } from '../brief.js';
-import { isFiltered, namedOf } from '../filter.js';
+import { filterByName, isFiltered } from '../filter.js';
 import { isNamed, type Names, type Selection, type Show } from '../view.js';
 import { type Describe, descriptionText, managementFlag } from './entry.js';
 
 export function groupText(group: Group, selection: Selection, describe: Describe): Outline[] {
   const { show, resources } = selection;
   if (show.brief) {
-    const members = namedOf(group.children, resources);
+    const members = filterByName(group.children, resources);
     return members.length === 0 ? [] : [list(header(group, show), briefList(members, { ...show, inactive: true }))];
   }
   const shown = shownMembers(group, resources, show);

@@ -3,12 +3,12 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import { isGuest } from '../../../cib/cluster/model/relations.js';
 import { item, type Outline } from '../../command/outline.js';
 import { briefList } from '../brief.js';
-import { namedOf } from '../filter.js';
+import { filterByName } from '../filter.js';
 import { displayName, featureSetOf, healthOf, stateText } from '../node-state.js';
 import { includesNode, type View } from '../view.js';
 import { resourceText } from './resource.js';
 
-/** Nodes: those about which there is something to say, then lists of the others by state. */
+/** Lists nodes with a notable state individually, and then the others grouped by state. */
 export function nodeList(cluster: Cluster, view: View): Outline[] {
   const { show } = view;
   const alone: Outline[] = [];
@@ -50,7 +50,7 @@ function nodeEntry(cluster: Cluster, node: Node, { show, onlyNodes, onlyResource
   if (!show.byNode) return [item(text)];
   const detail = { ...show, resourceOnly: true };
   if (show.brief) {
-    const named = namedOf(node.running, onlyResources);
+    const named = filterByName(node.running, onlyResources);
     if (named.length === 0) return [];
     return [heading(text, briefList(named, { ...detail, inactive: false }))];
   }

@@ -9,7 +9,7 @@ import { cloneText } from './clone.js';
 import { namedPrimitive } from './entry.js';
 import { groupText } from './group.js';
 
-/** What there is to say of a resource; nothing if it is left out. */
+/** Renders a resource, unless the filter excludes it. */
 export function resourceText(resource: Resource, selection: Selection): Outline[] {
   if (isFiltered(resource, selection.resources, true)) return [];
   switch (resource.kind) {

@@ -10,7 +10,7 @@ import { shownBans } from '../bans.js';
 import { briefList } from '../brief.js';
 import { shownFailures } from '../failures.js';
 import { type FencingList, failedFencing, otherFencing } from '../fencing.js';
-import { namedOf, runsOnAny } from '../filter.js';
+import { filterByName, runsOnAny } from '../filter.js';
 import { shownHistory } from '../history.js';
 import { displayName } from '../node-state.js';
 import { shownTickets } from '../tickets.js';
@@ -22,8 +22,8 @@ import { resourceText } from './resource.js';
 import { maintenanceText, summaryText } from './summary.js';
 
 /**
- * The state of a cluster as text, section by section.
- * @param level how deep it stands below headings of others
+ * The cluster status as text.
+ * @param level the indentation level
  */
 export function statusText(cluster: Cluster, view: View, level = 0): string {
   const { sections } = view;
@@ -65,15 +65,15 @@ export function closingLists(cluster: Cluster, view: View): Outline[] {
 }
 
 /**
- * Resources, under the heading that fits.
- * @param summary say so if there are none
+ * The resources section.
+ * @param summary add a message if it is empty
  */
 export function resourceList(cluster: Cluster, view: View, summary: boolean): Outline[] {
   const { show, onlyNodes, onlyResources } = view;
   if (show.byNode && !show.inactive) return [];
   const entries: Outline[] = [];
   const brief = show.brief && !show.byNode;
-  if (brief) entries.push(...briefList(namedOf(cluster.resources, onlyResources), show));
+  if (brief) entries.push(...briefList(filterByName(cluster.resources, onlyResources), show));
   for (const resource of cluster.resources) {
     const active = isActive(resource, true);
     if (resource.removed && !active) continue;

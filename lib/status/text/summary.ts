@@ -59,7 +59,7 @@ const optionsText = ({ fencingEnabled, symmetric, noQuorumPolicy }: ClusterOptio
   `No quorum policy: ${NO_QUORUM[noQuorumPolicy]}`,
 ];
 
-/** A notice that the cluster leaves resources alone, or keeps them stopped; '' if it does not. */
+/** The notice for maintenance-mode or stop-all-resources; '' if neither is set. */
 export function maintenanceText({ maintenanceMode, stopAll }: ClusterOptions): string {
   if (maintenanceMode) {
     return `

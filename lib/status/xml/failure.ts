@@ -33,6 +33,6 @@ export function failureXml(operation: Element): Element {
   return xml;
 }
 
-/** Here Pacemaker escapes what is then escaped once more. */
+/** Pacemaker escapes the exit reason twice. */
 const escapeReason = (text: string): string =>
   /[<>&"\t\n\r]/.test(text) ? escapeText(text).replaceAll('"', '&quot;') : text;

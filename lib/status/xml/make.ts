@@ -14,6 +14,6 @@ export function element(
   return made;
 }
 
-/** An element around others; none if there are none. */
+/** Wraps elements in a parent, which is omitted if it would be empty. */
 export const around = (name: string, children: readonly Element[]): Element[] =>
   children.length > 0 ? [element(name, {}, children)] : [];

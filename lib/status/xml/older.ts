@@ -2,15 +2,14 @@ import { readdirSync } from 'node:fs';
 import type { Element } from '../../../cib/xml/element.js';
 
 /**
- * pcs holds what crm_mon says against the schema of results that is installed on the host, and takes
- * nothing that the schema does not know. Where that is an older Pacemaker's, pcs is told no more than
- * its schema has words for.
+ * pcs validates crm_mon's XML against the API schema installed on the host, and rejects unknown attributes. If that
+ * schema is from an older Pacemaker, the output for pcs omits the newer attributes.
  */
 
 const SCHEMAS = '/usr/share/pacemaker/api';
 const PCS: ReadonlySet<string> = new Set(['pcs', 'pcsd', 'pcs_internal']);
 
-/** Attributes by element, with the minor version of the results (2.x) that brought them. */
+/** Attributes by element, with the minor API version (2.x) that introduced them. */
 const SINCE: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   bundle: { maintenance: 28 },
   clone: { maintenance: 28 },
@@ -23,13 +22,13 @@ const SINCE: Readonly<Record<string, Readonly<Record<string, number>>>> = {
 };
 /** Before this version a ticket was shown without attributes of its own. */
 const TICKET_ATTRIBUTES = 35;
-const OF_EVERY_TICKET: ReadonlySet<string> = new Set(['id', 'status', 'standby', 'last-granted']);
+const BASIC_TICKET_ATTRIBUTES: ReadonlySet<string> = new Set(['id', 'status', 'standby', 'last-granted']);
 
 /** Whether a command line is that of pcs, which an interpreter runs. */
 export const isPcs = (commandLine: readonly string[]): boolean =>
   commandLine.slice(0, 4).some((word) => PCS.has(word.slice(word.lastIndexOf('/') + 1)));
 
-/** Minor version of the results that installed schemas describe; undefined if there are none. */
+/** The highest minor API version among the installed schemas; undefined if there are none. */
 export function installedApi(directory = SCHEMAS): number | undefined {
   let names: string[];
   try {
@@ -42,7 +41,7 @@ export function installedApi(directory = SCHEMAS): number | undefined {
   return known.length === 0 ? undefined : Math.max(...known);
 }
 
-/** Take away what a version of the results does not know. */
+/** Removes the attributes that an API version lacks. */
 export function reduceTo(version: number, roots: readonly Element[]): readonly Element[] {
   for (const root of roots) {
     for (const element of root.walk()) {
@@ -50,7 +49,7 @@ export function reduceTo(version: number, roots: readonly Element[]): readonly E
         if (since > version) element.unset(name);
       }
       if (element.name !== 'ticket' || version >= TICKET_ATTRIBUTES) continue;
-      for (const [name] of [...element.attributes()]) if (!OF_EVERY_TICKET.has(name)) element.unset(name);
+      for (const [name] of [...element.attributes()]) if (!BASIC_TICKET_ATTRIBUTES.has(name)) element.unset(name);
     }
   }
   return roots;

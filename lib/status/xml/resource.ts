@@ -10,7 +10,7 @@ import { shownMembers } from '../text/group.js';
 import { ALL, includes, isNamed, type Selection } from '../view.js';
 import { element } from './make.js';
 
-/** What there is to say of a resource; nothing if it is left out. */
+/** Renders a resource, unless the filter excludes it. */
 export function resourceXml(resource: Resource, selection: Selection): Element[] {
   if (isFiltered(resource, selection.resources, true)) return [];
   switch (resource.kind) {

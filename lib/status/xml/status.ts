@@ -24,7 +24,7 @@ import { nodesXml } from './node.js';
 import { resourceXml } from './resource.js';
 import { summaryXml } from './summary.js';
 
-/** The state of a cluster as XML, an element for each section that has something in it. */
+/** The cluster status as XML, with an element for each non-empty section. */
 export function statusXml(cluster: Cluster, view: View): Element[] {
   const { sections } = view;
   const parts: Element[] = [...around('summary', summaryXml(cluster, view))];
@@ -124,7 +124,7 @@ function operationXml(operation: Element, { show }: View): Element {
   });
 }
 
-const SHOWN_APART = new Set(['last-granted', 'expires']);
+const OMITTED_TICKET_ATTRIBUTES = new Set(['last-granted', 'expires']);
 
 function ticketXml({ id, granted, standby, lastGranted, attributes }: Ticket): Element {
   const xml = element('ticket', {
@@ -134,7 +134,7 @@ function ticketXml({ id, granted, standby, lastGranted, attributes }: Ticket): E
     'last-granted': lastGranted > -1 ? ctime(lastGranted) : undefined,
   });
   for (const name of hashOrder(attributes.keys())) {
-    if (!SHOWN_APART.has(name)) xml.set(name, attributes.get(name) ?? '');
+    if (!OMITTED_TICKET_ATTRIBUTES.has(name)) xml.set(name, attributes.get(name) ?? '');
   }
   return xml;
 }

@@ -31,7 +31,7 @@ t.test('infinity stays infinity', (t) => {
   t.end();
 });
 
-t.test('instances of an anonymous clone share theirs, unique ones do not', (t) => {
+t.test('only anonymous clone instances share a fail count', (t) => {
   const transient = { n1: { 'fail-count-A#start_0': '2', 'fail-count-A:1#start_0': '1' } };
   t.equal(countOf({ resources: CLONE, transient }, 'A:0').failCount, 3);
   const unique = CLONE.replace('<clone id="C">', `<clone id="C">${meta('C', { 'globally-unique': 'true' })}`);
@@ -51,7 +51,7 @@ t.test('failures expire', (t) => {
   t.end();
 });
 
-t.test('a failure to be left for people does not expire', (t) => {
+t.test('a failure with on-fail=block does not expire', (t) => {
   const operations = '<operations><op id="A-m" name="monitor" interval="10s" on-fail="block"/></operations>';
   const small: Small = {
     resources: dummy('A', meta('A', { 'failure-timeout': '60s' }) + operations),

@@ -109,7 +109,7 @@ const cases: readonly Case[] = [
   },
 ];
 
-t.test('what a history says', (t) => {
+t.test('resource state from the history', (t) => {
   for (const { name, entries, inside = '', small = {}, state, required = [] } of cases) {
     const found = cluster({
       ...small,
@@ -122,7 +122,7 @@ t.test('what a history says', (t) => {
   t.end();
 });
 
-t.test('a resource that is configured no more', (t) => {
+t.test('a removed resource', (t) => {
   const history = { n1: { gone: [START] } };
   const found = cluster({ history });
   t.equal(stateOf(resourceIn(found, 'gone')), 'Started n1 removed');
@@ -153,7 +153,7 @@ t.test('a cloned resource on more nodes than there are instances', (t) => {
   t.end();
 });
 
-t.test('active in several places', (t) => {
+t.test('a resource that is active on several nodes', (t) => {
   const history = { n1: { A: [START] }, n2: { A: [START] } };
   const found = (policy: string) =>
     resourceIn(cluster({ resources: dummy('A', meta('A', { 'multiple-active': policy })), history }), 'A');
@@ -164,7 +164,7 @@ t.test('active in several places', (t) => {
   t.end();
 });
 
-t.test('the same probe fails as often as it is masked', (t) => {
+t.test('masked probe failures', (t) => {
   const { failedOperations, resourcesById } = cluster({
     resources: dummy('A'),
     history: { n1: { A: [{ task: 'monitor', exit: 5, status: 7 }] } },
@@ -177,7 +177,7 @@ t.test('the same probe fails as often as it is masked', (t) => {
   t.end();
 });
 
-t.test('the document is left as it was', (t) => {
+t.test('unpacking does not change the CIB', (t) => {
   const found = cluster({ resources: dummy('A'), history: { n1: { A: [START, FAILED] } } });
   const [operation] = [...found.cib.walk()].filter((element) => element.get('operation') === 'monitor');
   t.notOk(operation?.has('rsc-id'));

@@ -103,7 +103,7 @@ t.test('an unfinished migration may have left the resource on a remote node', (t
   t.end();
 });
 
-t.test('an entry that does not fit its node is left out', (t) => {
+t.test('a migration entry for another node is ignored', (t) => {
   const found = cluster({
     resources: dummy('A'),
     history: { n1: { A: [START, { task: 'migrate_to', more: 'migrate_source="n2" migrate_target="n1"' }] } },

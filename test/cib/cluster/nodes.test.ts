@@ -14,7 +14,7 @@ function textOf(node: Node | undefined): string {
   return [node.online ? 'online' : 'offline', ...flags.filter((flag) => node[flag])].join(' ');
 }
 
-t.test('what a node_state says', (t) => {
+t.test('node status from node_state', (t) => {
   const cases: readonly (readonly [string, string, Small, string])[] = [
     ['a member', UP, FENCING, 'online'],
     ['a member, by times', `in_ccm="${SECONDS}" crmd="${SECONDS}" join="member" expected="member"`, FENCING, 'online'],
@@ -46,7 +46,7 @@ t.test('what a node_state says', (t) => {
   t.end();
 });
 
-t.test('why a node is to be fenced', (t) => {
+t.test('fencing reasons', (t) => {
   const cases: readonly (readonly [string, string])[] = [
     ['in_ccm="true" crmd="online" join="banned" expected="member"', 'peer failed Pacemaker membership criteria'],
     ['in_ccm="true" crmd="online" join="nack" expected="member"', 'peer was in an unknown state'],

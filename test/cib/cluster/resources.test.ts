@@ -2,7 +2,7 @@ import t from 'tap';
 import { meta } from '../../harness/cib.js';
 import { cluster, dummy, resourceIn, type Small } from './small.js';
 
-t.test('resources of every kind, with those inside them', (t) => {
+t.test('resources of every kind and their children', (t) => {
   const { resourcesById } = cluster({
     resources: `${dummy('A')}<group id="G">${dummy('G1')}${dummy('G2')}</group>
       <clone id="C">${dummy('D')}</clone><clone id="CG"><group id="H">${dummy('H1')}</group></clone>
@@ -25,7 +25,7 @@ t.test('resources of every kind, with those inside them', (t) => {
   t.end();
 });
 
-t.test('what a bundle makes', (t) => {
+t.test('the implicit resources of a bundle', (t) => {
   const found = cluster({
     resources: `<bundle id="B"><docker image="x" replicas="1" options="-q" run-command="/bin/go"/>
       <network ip-range-start="10.0.0.1" host-interface="eth0" host-netmask="24" control-port="9999">
@@ -66,7 +66,7 @@ t.test('what a bundle makes', (t) => {
   t.end();
 });
 
-t.test('where meta-attributes come from', (t) => {
+t.test('meta-attribute precedence', (t) => {
   const defaults = meta('d', { priority: '1', 'resource-stickiness': '1', 'migration-threshold': '1' });
   const group = (inside: string, own: string) => `<group id="G">${inside}${dummy('A', own)}</group>`;
   const found = resourceIn(
@@ -80,7 +80,7 @@ t.test('where meta-attributes come from', (t) => {
   t.end();
 });
 
-t.test('a template gives agent and operations, and what the resource has of its own comes on top', (t) => {
+t.test('a resource inherits from its template and overrides it', (t) => {
   const found = cluster({
     resources: `<template id="T" class="ocf" provider="heartbeat" type="Xen"><operations>
         <op id="T-m" name="monitor" interval="10s"/><op id="T-s" name="start" timeout="1min"/></operations></template>
@@ -96,7 +96,7 @@ t.test('a template gives agent and operations, and what the resource has of its 
   t.end();
 });
 
-t.test('what a resource requires', (t) => {
+t.test('the requires meta-attribute', (t) => {
   const device = dummy('F', '', 'class="stonith" type="x"');
   const cases: readonly (readonly [string, string, Small, string])[] = [
     ['A', dummy('A'), {}, 'quorum'],
@@ -122,7 +122,7 @@ t.test('what a resource requires', (t) => {
   t.end();
 });
 
-t.test('what is wrong with a configuration is told', (t) => {
+t.test('configuration errors are reported', (t) => {
   const cases: readonly (readonly [Small, RegExp])[] = [
     [{ options: { 'fencing-enabled': 'true' } }, /^Resource start-up disabled since no fencing resources/],
     [{ resources: '<group id="G"/>' }, /^Group G has no members$/],
@@ -146,7 +146,7 @@ t.test('what is wrong with a configuration is told', (t) => {
   t.end();
 });
 
-t.test('how many resources there are', (t) => {
+t.test('resource counts', (t) => {
   const { instanceCount, disabledCount } = cluster({
     resources: `<clone id="C">${meta('C', { 'target-role': 'Stopped' })}${dummy('A')}</clone>${dummy('B')}`,
   });
@@ -154,7 +154,7 @@ t.test('how many resources there are', (t) => {
   t.end();
 });
 
-t.test('what no cluster could run', (t) => {
+t.test('excessive instance counts', (t) => {
   const many = `<clone id="C">${meta('C', { 'clone-max': '2000000000' })}${dummy('A')}</clone>`;
   t.throws(() => cluster({ resources: many }), { code: 'unpack_error', message: /^C has 2000000000 instances/ });
   const circle = dummy('A', meta('A', { container: 'B' })) + dummy('B', meta('B', { container: 'A' }));

@@ -88,7 +88,7 @@ for (const [attributes, message] of FAULTS) {
   });
 }
 
-t.test('what is no number is compared as text, and it is said so', async (t) => {
+t.test('invalid numbers are compared as strings, with a warning', async (t) => {
   const judged = judge('<expression id="e" attribute="size" operation="gt" value="10"/>', world);
   t.match(judged, {
     verdict: 'satisfied',
@@ -96,7 +96,7 @@ t.test('what is no number is compared as text, and it is said so', async (t) => 
   });
 });
 
-t.test('without a pattern a percent sign is one', async (t) => {
+t.test('without a pattern, a percent sign is literal', async (t) => {
   const percent = new Map([['%1', 'x']]);
   const { verdict } = judge('<expression id="e" attribute="%1" operation="defined"/>', { nodeAttributes: percent });
   t.equal(verdict, 'satisfied');

@@ -120,7 +120,7 @@ for (const [xml, messages, code = 'unpack_error'] of FAULTS) {
   });
 }
 
-t.test('a date without a zone is in the local one, whatever the zone of the time to judge at', async (t) => {
+t.test('a date without a zone is local, regardless of the zone of the evaluation time', async (t) => {
   // The clock of these tests is two hours east of UTC.
   t.equal(judge('<date_expression id="e" operation="lt" end="2031-06-18 12:30:45"/>').verdict, 'expired');
   t.equal(judge('<date_expression id="e" operation="lt" end="2031-06-18 12:30:46"/>').verdict, 'satisfied');

@@ -29,12 +29,12 @@ t.test('the highest score counts', async (t) => {
   t.same(unpack([LOW, block('id="n" score="-5"', pair('n1', 'a', 'n'))]).values, { a: 'low', b: 'low' });
 });
 
-t.test('of equal scores the block that stands last', async (t) => {
+t.test('the last set wins a tie', async (t) => {
   t.same(unpack([FIRST, LAST]).values, { a: 'last', c: 'first' });
   t.same(unpack([LAST, FIRST]).values, { a: 'first', c: 'first' });
 });
 
-t.test('within a block the pair that stands first', async (t) => {
+t.test('the first pair in a set wins', async (t) => {
   t.same(unpack([block('id="b"', pair('1', 'a', 'one'), pair('2', 'a', 'two'))]).values, { a: 'one' });
 });
 
@@ -67,14 +67,14 @@ t.test('blocks and pairs can be references', async (t) => {
   t.match(lost.findings, [{ level: 'error', message: /id-ref 'lost'/ }]);
 });
 
-t.test('#default takes back what more important blocks set', async (t) => {
+t.test('#default removes a value from a set of higher precedence', async (t) => {
   const reset = block('id="reset" score="-1"', pair('d1', 'a', '#Default'), pair('d2', 'z', '#default'));
   const { values, findings } = unpack([HIGH, reset, LOW]);
   t.same(values, { b: 'low' });
   t.equal(findings.length, 2);
 });
 
-t.test('pairs in an element of their own, as they were long ago', async (t) => {
+t.test('pairs in a legacy attributes element', async (t) => {
   t.same(
     unpack(['<meta_attributes id="m"><attributes><nvpair id="n" name="a" value="old"/></attributes></meta_attributes>'])
       .values,
@@ -84,7 +84,7 @@ t.test('pairs in an element of their own, as they were long ago', async (t) => {
   );
 });
 
-t.test('what is incomplete is passed over; a score that is none counts as 0', async (t) => {
+t.test('incomplete pairs are skipped, and an invalid score counts as 0', async (t) => {
   const odd = block(
     'id="odd" score="much"',
     '<nvpair id="1" name="a"/>',

@@ -30,7 +30,7 @@ for (const [xml, verdict] of CASES) {
   t.test(xml, async (t) => t.equal(judge(xml).verdict, verdict));
 }
 
-t.test('faults are told, and a rule is judged as far as needed', async (t) => {
+t.test('errors are reported, and evaluation short-circuits', async (t) => {
   const messages = (xml: string): string[] => judge(xml).findings.map(({ message }) => message);
   t.same(messages(rule('or', YES, FAULTY)), []);
   t.same(messages(rule('or', FAULTY, YES)), ['Treating expression faulty as not passing because it has no operation']);
@@ -118,7 +118,7 @@ for (const [attributes, verdict] of OPERATIONS) {
   });
 }
 
-t.test('references do not multiply without end', async (t) => {
+t.test('the expansion of references is limited', async (t) => {
   const doubling = (_: unknown, i: number) => `<rule id="d${i + 1}">${`<rule id-ref="d${i}"/>`.repeat(2)}</rule>`;
   const verdictOf = (length: number) =>
     judge(rule('and', `<rule id="d0">${YES}</rule>`, ...Array.from({ length }, doubling))).verdict;

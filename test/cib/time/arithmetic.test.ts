@@ -70,11 +70,11 @@ for (const [date, duration, sum, difference] of SUMS) {
   });
 }
 
-t.test('a leap year ending plus a year has day 0, as with the peer', async (t) => {
+t.test('the last day of a leap year plus a year has day 0, as in Pacemaker', async (t) => {
   t.equal(shown(add(parseDate('2032-12-31', NOW), parseDuration('P1Y'))), '2033-01-00 00:00:00Z');
 });
 
-t.test('the smallest integer is taken away as the peer does it', async (t) => {
+t.test('INT_MIN is subtracted as in Pacemaker', async (t) => {
   const from = parseDate('2031-01-01', NOW);
   const smallest = { years: 0, months: 0, days: 0, seconds: -INT_MAX - 1 };
   t.same(subtract(from, smallest), addSeconds(addSeconds(from, -1), INT_MAX));

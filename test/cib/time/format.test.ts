@@ -41,7 +41,7 @@ for (const [day, week] of Object.entries(WEEKS)) {
   });
 }
 
-t.test('times that are none', async (t) => {
+t.test('invalid times', async (t) => {
   t.equal(formatDate(at(0, 0)), '<undefined time>');
   t.equal(formatDate(at(2031, 0)), '2031-01-00 00:00:00Z');
   t.equal(formatDate(at(2031, 0), { form: 'week' }), '00:00:00Z');

@@ -21,7 +21,7 @@ const holds = (t: { pass(): unknown }, property: fc.IProperty<[DateTime]>) => {
   t.pass();
 };
 
-t.test('what is printed is read back', async (t) => {
+t.test('formatting and parsing round-trip', async (t) => {
   for (const form of ['calendar', 'week'] as const) {
     holds(
       t,
@@ -64,7 +64,7 @@ t.test('weeks run from Monday to Sunday without a gap', async (t) => {
   );
 });
 
-t.test('later is later, and there is a way back', async (t) => {
+t.test('addition is monotonic and reversible', async (t) => {
   fc.assert(
     fc.property(date, fc.integer({ min: 1, max: 2_000_000_000 }), (made, seconds) => {
       fc.pre(made.year > 100 && made.year < 9900);

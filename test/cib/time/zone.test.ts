@@ -38,7 +38,7 @@ for (const [zone, date, hours] of OFFSETS) {
   });
 }
 
-t.test('what describes no zone', async (t) => {
+t.test('invalid zones', async (t) => {
   for (const text of ['', 'nonsense', 'Europe/Berlin', 'CET-1CEST,M3.5.0', 'CET-1CEST,M13.5.0,M10.5.0', 'A1']) {
     t.equal(parsePosixZone(text), undefined, text);
   }
@@ -79,7 +79,7 @@ for (const name of NAMES) {
   });
 }
 
-t.test('dates are told in the local zone', async (t) => {
+t.test('dates are shown in the local zone', async (t) => {
   setLocalZone(() => parsePosixZone('JST-9'));
   t.teardown(() => setLocalZone(() => undefined));
   t.equal(ctime(epoch('2026-08-31T15:30:05Z')), 'Tue Sep  1 00:30:05 2026');

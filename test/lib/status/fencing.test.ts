@@ -26,7 +26,7 @@ const view = (sections: string, detailed = false): View => ({
   ...{ onlyNodes: ['*'], onlyResources: ['*'], now: at(10), fencing: reduceHistory(HISTORY) },
 });
 
-t.test('only the last of its kind is of interest', async (t) => {
+t.test('the reduced history keeps the last action of each kind', async (t) => {
   t.same(
     reduceHistory(HISTORY).map(({ id }) => id),
     ['a', 'b', 'c'],

@@ -53,7 +53,7 @@ t.test('options of the page', async (t) => {
   );
 });
 
-t.test('what went wrong is told on the page', async (t) => {
+t.test('errors are shown on the page', async (t) => {
   const env = { CIB_file: join(t.testdir(), 'missing.xml') };
   const { stdout, stderr, code } = await invoke(crmMon, ['--output-as=html'], { env, now });
   t.match(stdout, '<body><ul><li>Could not connect to the CIB: No such device or address</li></ul></body>');

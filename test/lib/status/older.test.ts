@@ -5,7 +5,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { installedApi, isPcs, reduceTo } from '../../../lib/status/xml/older.js';
 
-t.test('who asks', async (t) => {
+t.test('recognizes pcs as the caller', async (t) => {
   const cases: [string, boolean][] = [
     ['/usr/bin/python3 -Es /usr/sbin/pcs -f cib.xml status', true],
     ['/usr/bin/python3 -Es /usr/sbin/pcsd', true],
@@ -17,7 +17,7 @@ t.test('who asks', async (t) => {
   for (const [line, expected] of cases) t.equal(isPcs(line.split(' ')), expected, line);
 });
 
-t.test('what schemas are installed', async (t) => {
+t.test('finds the installed API version', async (t) => {
   const folder = t.testdir();
   t.equal(installedApi(folder), undefined);
   for (const name of ['crm_mon-2.9.rng', 'nodes-2.24.rng', 'api-result-1.1.rng', 'api-result.rng'])
@@ -26,7 +26,7 @@ t.test('what schemas are installed', async (t) => {
   t.equal(installedApi(join(folder, 'none')), undefined);
 });
 
-t.test('what an older schema does not know is left out', async (t) => {
+t.test('omits attributes that an older schema lacks', async (t) => {
   const status = (text: string) => [parseXml(`<r>${text}</r>`)];
   const text =
     '<resource id="a" removed="false" maintenance="true"/><node maintenance="true"/><ticket id="t" standby="false" owner="x"/>';

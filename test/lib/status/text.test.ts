@@ -104,7 +104,7 @@ t.test('as XML and JSON', async (t) => {
   );
 });
 
-t.test('what it cannot do', async (t) => {
+t.test('errors', async (t) => {
   const lines: readonly (readonly [string, RegExp])[] = [
     ['-1 --include=nonsense', /--include options: all, attributes, bans\[:PREFIX\]/],
     ['-1 --exclude=nonsense', /--exclude options: all, attributes, bans, counts/],

@@ -1,4 +1,4 @@
-import { agentAbilities } from '../../../cib/cluster/model/agent.js';
+import { agentCapabilities } from '../../../cib/cluster/model/agent.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, Text } from '../../../cib/xml/element.js';
 import { type AgentName, agentName } from '../../../lib/agents/name.js';
@@ -28,6 +28,6 @@ function parseSpec(spec: string): AgentName | undefined {
   const [standard = '', second = '', ...rest] = spec.split(':');
   if (standard === '' || second === '') return undefined;
   const type = rest.join(':');
-  if (agentAbilities(standard).provider) return type === '' ? undefined : agentName(standard, second, type);
+  if (agentCapabilities(standard).provider) return type === '' ? undefined : agentName(standard, second, type);
   return agentName(standard, undefined, [second, ...rest].join(':'));
 }

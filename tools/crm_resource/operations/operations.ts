@@ -1,7 +1,7 @@
 import { historyKey } from '../../../cib/cluster/history/operation.js';
 import { executionText } from '../../../cib/cluster/history/text.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
-import { agentAbilities } from '../../../cib/cluster/model/agent.js';
+import { agentCapabilities } from '../../../cib/cluster/model/agent.js';
 import { isPrimitive, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { int } from '../../../cib/number/int.js';
@@ -70,6 +70,6 @@ function operationXml({ entry, node, resource }: ListedOperation): Element {
 
 /** In this output, a class without providers gets an empty provider field. */
 function agentText({ agent }: Primitive): string {
-  const provider = agentAbilities(agent.class).provider ? agent.provider : '';
+  const provider = agentCapabilities(agent.class).provider ? agent.provider : '';
   return `${agent.class}:${provider ?? ''}:${agent.type}`;
 }

@@ -1,5 +1,5 @@
 import type { RuleContext } from '../../../cib/rules/context.js';
-import { judgeLifetime } from '../../../cib/rules/lifetime.js';
+import { evaluateLifetime } from '../../../cib/rules/lifetime.js';
 import { localTime } from '../../../cib/time/local.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
@@ -31,7 +31,7 @@ export function judgeOf({ world, env, reports }: PcsContext): Judge {
     return unjudged;
   }
   const context: RuleContext = { now: localTime(world.now()) };
-  return (rule) => LIFETIMES[judgeLifetime(rule, context).code] ?? 'UNKNOWN';
+  return (rule) => LIFETIMES[evaluateLifetime(rule, context).code] ?? 'UNKNOWN';
 }
 
 interface DateData {

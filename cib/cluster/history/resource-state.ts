@@ -13,8 +13,8 @@ import { requireDemote, requireStop, withdrawStop } from '../required-actions.js
 import { addRunning, block } from '../running.js';
 import type { HistoryProgress } from './node.js';
 
-/** Draw the conclusions from the history of a resource on a node. */
-export function settleState(resource: Resource, node: Node, progress: HistoryProgress): void {
+/** Applies the state and recovery that result from a resource's history on a node. */
+export function applyHistoryState(resource: Resource, node: Node, progress: HistoryProgress): void {
   const knownActive = resource.role > Role.stopped;
   if (resource.role !== Role.unknown) noteProbed(resource, node);
   if (knownActive && !node.online && !node.maintenance && resource.managed) fenceForActive(resource, node);
@@ -39,7 +39,7 @@ export function settleState(resource: Resource, node: Node, progress: HistoryPro
   }
 }
 
-/** Its state there is known, also as that of what it is an exchangeable part of. */
+/** Marks the resource as probed on a node, along with any anonymous clone that contains it. */
 function noteProbed(resource: Resource, node: Node): void {
   for (let at: Resource | undefined = resource; at; at = at.parent) {
     if (!at.probed.has(node)) at.probed.set(node, node);
