@@ -3,7 +3,7 @@ import { describeRefusal, describeWait, readRefusals, readWaits } from '../docum
 import { withoutInstance } from './find.js';
 import { currentRole } from './kinds/status.js';
 import type { Cluster } from './model/cluster.js';
-import { within } from './model/relations.js';
+import { bundleOf, within } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 import { Role } from './model/role.js';
 
@@ -60,7 +60,7 @@ function* fencedBoots({ nodes }: Cluster): IterableIterator<Block> {
 }
 
 function* doubtfulPromotions({ resources }: Cluster): IterableIterator<Block> {
-  const unbundled = resources.flatMap((top): Resource[] => (top.kind === 'bundle' ? top.children : [top]));
+  const unbundled = resources.map((top) => bundleOf(top)?.child ?? top);
   for (const clone of unbundled.filter(({ promotable }) => promotable))
     for (const instance of clone.children.filter(mayHidePromotion))
       for (const { id, activeNodes } of [...within(instance)].filter(({ mayBePromoted }) => mayBePromoted)) {
