@@ -68,7 +68,7 @@ export async function runLine(
     await announceLiveCommand(route.path, context);
     const answer = await perform(route.command, await withActualIds(route.path, route.words, context), context);
     const status = answer ? print(answer, formatOf(line.given), streams) : 0;
-    if (status === 0 && !context.has('dry-run')) reportSuccess(['pcs', ...route.path], [...line.given.keys()]);
+    if (status === 0) reportSuccess(['pcs', ...route.path], [...line.given.keys()]);
     return status;
   } catch (error) {
     if (error instanceof Refused) {

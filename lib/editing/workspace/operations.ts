@@ -29,10 +29,10 @@ export function ownOperations(
   name: string | undefined,
   remark: Remark,
 ): Element {
-  unshare(editor, primitive, remark);
+  unshareOperations(editor, primitive, remark);
   const list = primitive.child('operations') ?? primitive.append(new Element('operations'));
   for (const referrer of editor.referrersOf(list.id ?? '')) {
-    if (referrer.name === 'operations') unshare(editor, referrer.parent as Element, remark);
+    if (referrer.name === 'operations') unshareOperations(editor, referrer.parent as Element, remark);
   }
   const hidden = new Set(list.elements('op').map(overrideKey));
   for (const op of templateOperations(editor, primitive)) {
@@ -41,7 +41,8 @@ export function ownOperations(
   return list;
 }
 
-function unshare(editor: ConfigurationEditor, resource: Element, remark: Remark): void {
+/** Replace a reference to shared operations with copies of them. */
+export function unshareOperations(editor: ConfigurationEditor, resource: Element, remark: Remark): void {
   const own = resource.child('operations');
   const reference = (own ?? templateListOf(editor, resource))?.get('id-ref');
   if (reference === undefined) return;

@@ -36,3 +36,11 @@ function mergeInto(primitive: Element, child: Element): void {
 
 const keyOf = (part: Element): string =>
   [part.name, part.get('name'), part.name === 'op' ? part.get('interval') : ''].join(' ');
+
+export function templateOf(primitive: Element): Element | undefined {
+  const name = primitive.get('template');
+  if (name === undefined) return undefined;
+  let section = primitive;
+  while (section.parent && section.name !== 'resources') section = section.parent;
+  return section.elements('template').find(({ id }) => id === name);
+}

@@ -1,4 +1,5 @@
 /** Edits of the CIB's fencing, as pure functions that serve both a step and its effect. */
+
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
@@ -6,18 +7,11 @@ import { retrying } from '../../clients/cib/retry.js';
 import { plainPairs } from '../../editing/settings/assign.js';
 import { writeOver } from '../../editing/workspace/commit.js';
 import { readCurrent } from '../../editing/workspace/current.js';
+import { templateOf } from '../../editing/workspace/template.js';
 import { diskParameter, SBD_AGENTS, splitDisks } from '../../protection/sbd-devices.js';
 import type { HostEngine } from '../hosts.js';
 
 export type CibEdit = (cib: Element) => void;
-
-export function templateOf(device: Element): Element | undefined {
-  const name = device.get('template');
-  if (name === undefined) return undefined;
-  let section = device;
-  while (section.parent && section.name !== 'resources') section = section.parent;
-  return section.elements('template').find(({ id }) => id === name);
-}
 
 export const agentOf = (device: Element): string => (templateOf(device) ?? device).get('type') ?? '';
 

@@ -10,11 +10,12 @@ import { Element } from '../../../cib/xml/element.js';
 import { parseLeniently } from '../../corosync/document.js';
 import { votesIn } from '../../corosync/votes.js';
 import { addPair } from '../../editing/settings/assign.js';
+import { templateOf } from '../../editing/workspace/template.js';
 import { namesByAddress } from '../corosync/names.js';
 import type { Step } from '../driver.js';
 import type { HostEngine } from '../hosts.js';
 import { editsCib } from '../protection/effects.js';
-import { agentOf, editCib, fenceDevices, templateOf } from './cib.js';
+import { agentOf, editCib, fenceDevices } from './cib.js';
 
 /** The winner's head start. */
 const RACE_DELAY_SECONDS = 15;

@@ -33,3 +33,18 @@ t.test('only a run that succeeds clears a command', async (t) => {
   t.ok(after.neverRun.includes('pcs tag config: --output-format'));
   t.notMatch(after.problems.join(), 'watchdog test');
 });
+
+t.test('a dry run of pcs counts only for --dry-run', async (t) => {
+  const commands = await inventory([
+    [
+      ['pcs', 'cluster', 'stop'],
+      ['dry-run', 'all'],
+    ],
+  ]);
+  const stop = commands.find(({ name }) => name === 'pcs cluster stop');
+  t.equal(stop?.hasRun, false);
+  t.same(
+    stop?.options.filter(({ hasRun }) => hasRun),
+    [{ name: '--dry-run', hasRun: true }],
+  );
+});

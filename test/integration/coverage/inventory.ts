@@ -24,6 +24,8 @@ type Runs = ReadonlyMap<unknown, ReadonlySet<string>>;
 
 export async function inventory(successes: readonly Success[]): Promise<CommandItem[]> {
   const runs = new Map<unknown, Set<string>>();
+  // A dry run of pcs counts only for --dry-run.
+  const dryRuns = new Set<unknown>();
   for (const [[program, ...path], given] of successes) {
     const entry =
       program === 'crm'
@@ -31,11 +33,15 @@ export async function inventory(successes: readonly Success[]): Promise<CommandI
         : program === 'pcs'
           ? (await routeOf(NOUNS, path)).command
           : program;
+    if (program === 'pcs' && given.includes('dry-run')) {
+      dryRuns.add(entry);
+      continue;
+    }
     const words = runs.get(entry) ?? new Set();
     for (const word of given) words.add(word);
     runs.set(entry, words);
   }
-  return [...(await crmCommands(runs)), ...(await pcsCommands(runs)), ...(await toolCommands(runs))];
+  return [...(await crmCommands(runs)), ...(await pcsCommands(runs, dryRuns)), ...(await toolCommands(runs))];
 }
 
 async function crmEntry(level: Level, [name = '', ...rest]: readonly string[]): Promise<Command | undefined> {
@@ -65,14 +71,17 @@ function crmOptions({ grammar, isStatement }: Command): (readonly string[])[] {
   return [...flags, ...[...new Set(keywords)].map((word) => [word])];
 }
 
-async function pcsCommands(runs: Runs): Promise<CommandItem[]> {
+async function pcsCommands(runs: Runs, dryRuns: ReadonlySet<unknown>): Promise<CommandItem[]> {
   const items = new Map<PcsCommand, CommandItem>();
   const visit = (name: string, entry: Noun | PcsCommand): void => {
     if (isNoun(entry)) {
       for (const [word, below] of Object.entries(entry.commands)) visit(`${name} ${word}`, below);
     } else if (!items.has(entry)) {
       const names = [...(entry.options ?? []), ...(entry.formats?.length ? (['output-format'] as const) : [])];
-      const options = names.map((option) => ({ name: spelled(option), hasRun: runs.get(entry)?.has(option) ?? false }));
+      const options = names.map((option) => ({
+        name: spelled(option),
+        hasRun: option === 'dry-run' ? dryRuns.has(entry) : (runs.get(entry)?.has(option) ?? false),
+      }));
       items.set(entry, { name, hasRun: runs.has(entry), options });
     }
   };

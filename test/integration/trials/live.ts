@@ -105,6 +105,13 @@ export const LIVE: Trials = {
     ['pcs resource debug-promote manual --full', 'cat $HOME/manual', /^promoted/],
     ['pcs resource debug-demote manual', 'cat $HOME/manual', /^unpromoted/],
     ['pcs resource debug-stop manual', ROLE, /returned 7/],
+    ...Object.entries({ start: 0, monitor: 0, promote: 8, demote: 0, stop: 7 }).map(
+      ([action, code]): Trial => [
+        `pcs resource debug-${action} manual --force --full`,
+        ROLE,
+        new RegExp(`returned ${code}`),
+      ],
+    ),
     ['! crm_resource --force-start -r db-clone', /not safe to .* here/],
     ['crm_resource --force-start -r manual --timeout 60s', ROLE, /returned 0/],
     ['crm_resource --force-promote -r manual', ROLE, /returned 8/],
@@ -163,6 +170,7 @@ export const LIVE: Trials = {
     ['pcs stonith history update', /gather fencing-history from all nodes/],
     ['pcs stonith history cleanup node3', 'pcs stonith history show', /^0 events found/],
     ['pcs stonith confirm node3 --force', 'pcs stonith history show', /delegate=a human/],
+    ['pcs stonith confirm node3 --yes', /confirmed fenced/],
     ['stonith_admin --register spare --agent fence_mock --option log=$HOME/spare', 'stonith_admin -L', /spare/],
     'stonith_admin --register-level node3 --index 1 --device spare',
     ['stonith_admin --reboot node3', 'cat $HOME/spare', /^reboot node3\n$/],
@@ -174,19 +182,21 @@ export const LIVE: Trials = {
   ],
 
   restarting: [
-    ...['crm resource restart a', 'pcs resource restart a', 'crm_resource --restart -r a'].flatMap((line): Trial[] => [
-      // A start empties the state file.
-      'crm_node --name > $HOME/a',
-      [line, 'cat $HOME/a', /^$/],
-      IDLE,
-    ]),
+    ...['crm resource restart a', 'pcs resource restart a --wait=100', 'crm_resource --restart -r a'].flatMap(
+      (line): Trial[] => [
+        // A start empties the state file.
+        'crm_node --name > $HOME/a',
+        [line, 'cat $HOME/a', /^$/],
+        IDLE,
+      ],
+    ),
   ],
 
   moving: [
     'pcs constraint location b prefers node1=10',
     'pcs resource meta b resource-stickiness=100 --wait',
     ['pcs resource relocate run b', WHERE_B, /node1/],
-    ['pcs resource move b node2', WHERE_B, /node2/],
+    ['pcs resource move b node2 --strict', WHERE_B, /node2/],
     ['pcs resource relocate show', /Move +b +\( node2 -> node1/],
     ['pcs resource relocate dry-run b', /b prefers node1/],
     'pcs constraint location add pcs-relocate-b b node2 score=1',
@@ -195,6 +205,8 @@ export const LIVE: Trials = {
     ['pcs resource clear db-clone --expired', 'pcs constraint ref db-clone', /cli-ban/],
     ['pcs resource clear db-clone --promoted --wait', 'pcs constraint ref db-clone', /No Matches/],
     ['pcs resource move-with-constraint db-clone node2 --promoted --wait', /promoted on node 'node2'/],
+    'pcs resource clear db-clone --wait',
+    ['pcs resource move db-clone node1 --promoted --wait=100', /promoted on node 'node1'/],
     // The probe finds it running although it is disabled, so the cluster stops it.
     'pcs resource debug-start manual',
     ['pcs resource refresh manual node=node1 --strict', ROLE, /returned 7/],
@@ -208,11 +220,20 @@ export const LIVE: Trials = {
     ['pcs resource group add ws w --wait', /'ws' is running on node/],
     ['pcs resource group delete ws --wait', 'pcs resource group list', /^$/],
     ['pcs resource clone w --wait', /running on nodes '?node1'?, '?node2/],
-    ['pcs resource unclone w --wait', /running on node '?node/],
+    ['pcs resource update w-clone clone-max=1 --wait', /running on node 'node/],
+    ['pcs resource update w state=$HOME/w --agent-validation --wait', /running on node 'node/],
+    ['pcs resource update w state= --wait', /running on node 'node/],
+    ['pcs resource unclone w-clone --wait', /running on node '?node/],
     ['pcs resource promotable w --wait', /is promoted on node/],
     ['pcs resource disable w-clone --safe --no-strict --wait', /not running/],
     ['pcs resource delete w --no-stop', 'crm_resource --list-raw', butNot(/manual/, /w/)],
     ['! pcs stonith update mock log= --agent-validation', /no log/],
+    ['pcs stonith update mock pcmk_delay_max=0 --agent-validation --wait', /'mock' is running/],
+    ['pcs stonith meta mock priority=1 --force --wait', /'mock' is running/],
+    'pcs resource create brief ocf:metronome:Dummy --wait',
+    ['pcs resource delete brief --force --future', /Stopping resource 'brief'/],
+    ['pcs resource refresh --force', /Waiting for .* from the controller/],
+    IDLE,
     ['pcs stonith disable mock --force --wait', /not running/],
     ['pcs stonith enable mock --wait', /'mock' is running/],
   ],
@@ -233,6 +254,8 @@ export const LIVE: Trials = {
     ['crm resource secret b show delay', /^0\n$/],
     ['crm resource secret b check delay', /^$/],
     ['pcs resource config b --show-secrets', /delay=0/],
+    ['crm resource secret mock set token 7', 'pcs stonith config mock --show-secrets', /token=7/],
+    'crm resource secret mock delete token',
     ['pcs config show --show-secrets', /delay=0/],
     ['crm resource secret b unstash delay', 'crm resource param b show delay', /^0\n$/],
     ['crm resource secret b stash delay', 'crm resource param b show delay', /lrm:\/\//],

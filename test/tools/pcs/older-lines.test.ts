@@ -29,6 +29,8 @@ const LINES: Readonly<Record<string, string | undefined>> = {
   'resource master a': 'resource promotable a a-master',
   'constraint colocation add a b -INFINITY': 'constraint colocation add a with b -INFINITY',
   'resource standby n1': undefined,
+  'resource show --groups -f x': '-f x resource group list',
+  'resource master -f x m a': '-f x resource promotable a m',
   'status groups': 'resource group list',
 };
 

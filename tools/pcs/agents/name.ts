@@ -1,4 +1,6 @@
+import type { Element } from '../../../cib/xml/element.js';
 import { type AgentName, agentText } from '../../../lib/agents/name.js';
+import { templateOf } from '../../../lib/editing/workspace/template.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { enumerated } from '../output/messages.js';
@@ -45,4 +47,11 @@ async function guessed(context: PcsContext, text: string): Promise<AgentName> {
   }
   context.reports.info(`Assumed agent name '${agentText(only)}' (deduced from '${text}')`);
   return only;
+}
+
+/** The agent of a primitive, or of its template. */
+export function agentNameOf(primitive: Element): AgentName {
+  const source = templateOf(primitive) ?? primitive;
+  const [standard = '', provider, type = ''] = ['class', 'provider', 'type'].map((name) => source.get(name));
+  return { standard, ...(provider === undefined ? {} : { provider }), type };
 }

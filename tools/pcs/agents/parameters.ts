@@ -1,5 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { snapshotAgents } from '../../../lib/agents/snapshot.js';
+import { templateOf } from '../../../lib/editing/workspace/template.js';
 import { ON_BEHALF } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { valueIn, valuesIn } from '../editing/nvset.js';
@@ -45,8 +46,10 @@ export async function checkChangedParameters(
 ): Promise<void> {
   const { reports } = context;
   const before = reports.count;
-  const current = valuesIn(resource, 'instance_attributes');
-  const final = new Map([...current, ...changes].filter(([name]) => changes.get(name) !== ''));
+  const template = templateOf(resource);
+  const inherited = template ? valuesIn(template, 'instance_attributes') : [];
+  const current = new Map([...inherited, ...valuesIn(resource, 'instance_attributes')]);
+  const final = new Map([...inherited, ...[...current, ...changes].filter(([name]) => changes.get(name) !== '')]);
   if (!agent.problem) {
     // What is set already was accepted once
     const added = new Map([...changes].filter(([name]) => !current.has(name)));

@@ -64,18 +64,20 @@ const SCORE = /^[-+]?(?:\d+|infinity)$/i;
 
 /** `a b INFINITY`: that form had no roles. Without a score, today's pcs reads two words as a role and a resource. */
 const withoutWith: Renewal = (rest) => {
-  const places = rest.flatMap((word, at) => (isName(word) && !SCORE.test(word) && rest[at - 1] !== '-f' ? at : []));
+  const places = rest.flatMap((word, at) => (isName(word) && !SCORE.test(word) ? at : []));
   return places.length === 2 && rest.some((word) => SCORE.test(word.replace(/^score=/, '')))
     ? ['constraint', 'colocation', 'add', ...rest.toSpliced(places[1] as number, 0, 'with')]
     : undefined;
 };
 
+const PRECEDES_ID = /^(?:(?:--)?(?:group|before|after)|bundle|clone|promotable)$/;
+
 /** pcs 0.9 named the clone of `resource create db … master` db-master. */
 const create: Renewal = (rest) => {
-  const idAt = rest.findIndex((word, at) => isName(word) && rest[at - 1] !== '-f');
+  const idAt = rest.findIndex(isName);
   const words = rest.flatMap((word, at) => {
-    // Its id may be anything.
-    const today = (at !== idAt && (KEYWORDS.get(word) ?? roleOption(word))) || word;
+    const isId = at === idAt || (word === 'master' && PRECEDES_ID.test(rest[at - 1] ?? ''));
+    const today = (!isId && (KEYWORDS.get(word) ?? roleOption(word))) || word;
     const next = rest[at + 1] ?? '-';
     const hasId = isName(next) && next !== 'meta' && next !== 'op';
     return today === 'promotable' && today !== word && !hasId ? [today, `${rest[idAt]}-master`] : today;
@@ -132,10 +134,13 @@ const RENEWALS: Readonly<Record<string, Renewal>> = {
 export function renewedLine(argv: readonly string[]): readonly string[] | undefined {
   const start = argv.findIndex((word, at) => !isOption(word) && argv[at - 1] !== '-f');
   if (start < 0) return undefined;
+  const words = argv.slice(start);
+  const file = words.includes('-f') ? words.splice(words.indexOf('-f'), 2) : [];
+  if (file.length === 1) return undefined;
   for (const count of [3, 2]) {
-    const name = argv.slice(start, start + count).join(' ');
-    const renewed = Object.hasOwn(RENEWALS, name) && RENEWALS[name]?.(argv.slice(start + count));
-    if (renewed) return [...argv.slice(0, start), ...renewed];
+    const name = words.slice(0, count).join(' ');
+    const renewed = Object.hasOwn(RENEWALS, name) && RENEWALS[name]?.(words.slice(count));
+    if (renewed) return [...argv.slice(0, start), ...file, ...renewed];
   }
   return renewedSetup(argv);
 }

@@ -1,10 +1,10 @@
 import { Element } from '../../../cib/xml/element.js';
+import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { cleaned } from '../editing/nvset.js';
+import { cleaned, freeId } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
-import { nodeNames } from '../node/names.js';
 import { idProblems } from '../output/messages.js';
 import { listed } from '../output/text.js';
 import { isScore } from '../validation/forms.js';
@@ -14,7 +14,8 @@ import { checkResource, parseTarget, type Target } from './resources.js';
 export const DISCOVERIES = ['always', 'exclusive', 'never'];
 
 interface Placing {
-  readonly id: string;
+  /** Generated if omitted. */
+  readonly id?: string;
   readonly node: string;
   readonly score: string;
   readonly more?: readonly (readonly [string, string])[];
@@ -27,7 +28,7 @@ async function place(context: PcsContext, target: Target, placings: readonly Pla
   if (!context.isAboutCluster || context.has('force')) {
     reports.warning('Validation for node existence in the cluster will be skipped');
   } else {
-    const nodes = nodeNames(workspace.cib);
+    const nodes = new Set(nodeNamesIn(workspace.cib));
     for (const { node } of placings) {
       if (!nodes.has(node)) reports.objection(missingNode(node));
     }
@@ -35,21 +36,24 @@ async function place(context: PcsContext, target: Target, placings: readonly Pla
   }
   for (const { id, score } of placings) {
     if (!isScore(score)) throw new Refused(`invalid score '${score}', use integer or INFINITY or -INFINITY`);
-    const [problem] = idProblems(id, 'constraint id');
+    const [problem] = id === undefined ? [] : idProblems(id, 'constraint id');
     if (problem !== undefined) throw new Refused(problem);
   }
   if (target.attribute === 'rsc') checkResource(context, workspace.cib, target.value);
   workspace.edit((editor) => {
     const section = editor.section('constraints');
-    for (const { id, node, score, more = [] } of placings) {
+    return placings.map(({ id: given, node, score, more = [] }) => {
       for (const other of section.elements('rsc_location')) {
         const isSame = other.get('node') === node && other.get(target.attribute) === target.value;
-        if (other.id === id || isSame) other.remove();
+        if (other.id !== given && !isSame) continue;
+        other.remove();
+        editor.ids.delete(other.id ?? '');
       }
+      const id = given ?? freeId(editor, cleaned(`location-${target.value}-${node}-${score}`));
       const made = section.append(new Element('rsc_location', { id, [target.attribute]: target.value, node, score }));
       for (const [name, value] of more) made.set(name, value);
-    }
-    return placings.map(({ id }) => id);
+      return id;
+    });
   });
   await context.commit(workspace);
 }
@@ -68,8 +72,9 @@ export const preferring = (prefers: boolean): PcsCommand => ({
       const [node = '', ...rest] = word.split('=');
       const given = rest.length === 0 ? 'INFINITY' : rest.join('=');
       // A wrong score is complained of as it was typed
-      const score = prefers || !isScore(given) ? given : given.startsWith('-') ? given.slice(1) : `-${given}`;
-      return { id: cleaned(`location-${target.value}-${node}-${score}`), node, score };
+      const score =
+        prefers || !isScore(given) ? given : given.startsWith('-') ? given.slice(1) : `-${given.replace('+', '')}`;
+      return { node, score };
     });
     await place(context, target, placings);
   },

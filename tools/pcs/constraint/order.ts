@@ -132,8 +132,6 @@ export const removeOrder: PcsCommand = {
           constraint.remove();
           isFound = true;
         }
-      }
-      for (const constraint of section.elements()) {
         if (forget(constraint, words)) isFound = true;
       }
       if (!isFound) throw new Refused('No matching resources found in ordering list');

@@ -39,7 +39,7 @@ const capital = (text: string): string => text.charAt(0).toUpperCase() + text.sl
 
 /** Options with some values made uniform, as people may write them in any case. */
 const uniform = (options: Options, forms: Readonly<Record<string, (value: string) => string>>): Options =>
-  new Map([...options].map(([name, value]) => [name, forms[name]?.(value) ?? value]));
+  new Map([...options].map(([name, value]) => [name, (Object.hasOwn(forms, name) && forms[name]?.(value)) || value]));
 
 const lower = (value: string): string => value.toLowerCase();
 

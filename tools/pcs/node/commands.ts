@@ -1,3 +1,4 @@
+import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
 import type { Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -7,7 +8,6 @@ import { onThisHost } from '../pcsd/local.js';
 import { runTool } from '../system/tool.js';
 import { attribute, utilization } from './attributes.js';
 import { missingNode, setAttributes } from './edit.js';
-import { nodeNames } from './names.js';
 
 /** Nodes that a line names; this one, if it names none. */
 async function chosen(context: PcsContext, names: readonly string[], all: readonly string[]): Promise<string[]> {
@@ -38,7 +38,7 @@ const switching = (name: 'standby' | 'maintenance', on: boolean, help: string): 
     const wait = prepareWait(context, false);
     wait.check();
     const workspace = await context.workspace();
-    const nodes = await chosen(context, words, [...nodeNames(workspace.cib)]);
+    const nodes = await chosen(context, words, nodeNamesIn(workspace.cib));
     const values = new Map([[name, on ? 'on' : '']]);
     workspace.edit((editor) => {
       for (const node of nodes) setAttributes(editor, node, values);

@@ -1,8 +1,8 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
 import { Refused } from '../cli/errors.js';
 import { type SetName, setValues } from '../editing/nvset.js';
-import { nodeNames } from './names.js';
 
 export const missingNode = (name: string): string => `Node '${name}' does not appear to exist in configuration`;
 
@@ -11,7 +11,7 @@ export function nodeIn(editor: ConfigurationEditor, name: string, problem = miss
   const section = editor.section('nodes');
   const found = section.elements('node').find((node) => node.get('uname') === name);
   if (found) return found;
-  if (!nodeNames(editor.cib).has(name)) throw new Refused(problem);
+  if (!nodeNamesIn(editor.cib).includes(name)) throw new Refused(problem);
   return section.append(new Element('node', { id: name, uname: name, type: 'remote' }));
 }
 

@@ -1,4 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
 import { watchdogProblems } from '../../../lib/editing/checks/watchdog.js';
 import { type ParameterData, parameterLines } from '../agents/describe.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
@@ -23,7 +24,12 @@ async function change(context: PcsContext, changes: ReadonlyMap<string, string>)
   const workspace = await context.workspace();
   const set = propertySet(workspace.cib);
   const names = set?.elements('nvpair').map((pair) => pair.get('name') ?? '') ?? [];
-  await checkProperties(context, changes, set?.id ?? 'cib-bootstrap-options', names);
+  await checkProperties(
+    context,
+    changes,
+    set?.id ?? OPTIONS,
+    names.flatMap((name) => [name, otherNameOf(name) ?? name]),
+  );
   context.reports.check();
   const now = context.world.now().getTime();
   const known = watchdogProblems(workspace.cib, now);
@@ -101,10 +107,14 @@ const config: PcsCommand = {
     const values = data?.nvpairs.map(({ name, value }): [string, string] => [name, value]) ?? [];
     const text = (): string[] => {
       if (words.length === 0 && !given.has('all')) return data ? setLines(data, 'Cluster Properties') : [];
-      const known = new Set(values.map(([name]) => name));
+      const known = new Map(values);
+      for (const [name, value] of values) {
+        const alias = otherNameOf(name);
+        if (alias !== undefined && !known.has(alias)) known.set(alias, value);
+      }
       const unset = defaultsOf(PROPERTIES).filter(([name]) => !known.has(name));
       const lines = [
-        ...values.map((pair) => [pair[0], assigned(pair)] as const),
+        ...[...known].map((pair) => [pair[0], assigned(pair)] as const),
         ...unset.map((pair) => [pair[0], `${assigned(pair)} (default)`] as const),
       ].filter(([name]) => words.length === 0 || words.includes(name));
       const heading = `Cluster Properties:${data ? ` ${data.id}` : ''}`;

@@ -1,6 +1,8 @@
 import { Element } from '../../../cib/xml/element.js';
+import { agentText } from '../../../lib/agents/name.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { readAgent } from '../agents/agent.js';
+import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -101,15 +103,14 @@ export async function checkAgents(
 ): Promise<void> {
   const { reports } = context;
   for (const primitive of primitivesIn(resource)) {
-    const [standard = '', provider, type = ''] = ['class', 'provider', 'type'].map((name) => primitive.get(name));
-    const name = { standard, ...(provider === undefined ? {} : { provider }), type };
+    const name = agentNameOf(primitive);
     const place = ` of resource '${primitive.id}'${resource.name === 'group' ? ` in group '${resource.id}'` : ''}`;
-    const isOcf = standard === 'ocf';
+    const isOcf = name.standard === 'ocf';
     const agent = isOcf ? await readAgent(context, name) : undefined;
     if (agent?.problem !== undefined) reports.objection(agent.problem);
     const known = agent ?? {
       name,
-      fullName: [standard, provider, type].filter(Boolean).join(':'),
+      fullName: agentText(name),
       version: '',
       actions: [],
     };
@@ -149,6 +150,7 @@ export const unclone: PcsCommand = {
     if (id === undefined || more.length > 0) throw new CommandLineError();
     const workspace = await context.workspace();
     const wait = prepareWait(context);
+    let member = id;
     workspace.edit((editor) => {
       const found = findElement(editor.cib, id);
       const resource = found && isClone(found) ? (found.child('primitive') ?? found.child('group')) : found;
@@ -159,16 +161,17 @@ export const unclone: PcsCommand = {
       const clone = group?.parent ?? resource.parent;
       if (!clone || !isClone(clone)) throw new Refused(`'${resource.id}' is not a clone resource`);
       wait.check();
+      member = resource.id ?? id;
       resource.remove();
       editor.section('resources').append(resource);
       // Others of the group stay cloned
-      if (group?.child('primitive')) return [resource.id ?? ''];
+      if (group?.child('primitive')) return [member];
       forgetId(editor, clone.id ?? '');
       clone.remove();
       editor.markRemoved(clone.id ?? '');
-      return [resource.id ?? ''];
+      return [member];
     });
     await context.commit(workspace);
-    await wait.done([id]);
+    await wait.done([member]);
   },
 };

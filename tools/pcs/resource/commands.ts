@@ -141,7 +141,8 @@ export const RESOURCE: Noun = {
       hidden: true,
       options: ['f', 'full', 'hide-inactive'],
       run(words, context) {
-        const isConfig = words.length > 0 || context.has('full');
+        const isConfig =
+          words.length > 0 || context.has('full') || (context.value('output-format') ?? 'text') !== 'text';
         context.reports.deprecation(
           `This command has been replaced by 'pcs resource ${isConfig ? 'config' : 'status'}'.`,
         );

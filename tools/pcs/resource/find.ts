@@ -12,13 +12,15 @@ const KINDS = [...RESOURCES];
 export const findResources = (cib: Element, ids: readonly string[]): Element[] => resourcesBy(finderIn(cib), ids);
 
 export function resourcesBy(find: Finder, ids: readonly string[]): Element[] {
-  const found = new Set<Element>();
-  for (const element of ids.flatMap((id) => find(id) ?? [])) {
-    if (RESOURCES.has(element.name)) found.add(element);
-    if (element.name !== 'tag') continue;
-    for (const { id = '' } of element.elements('obj_ref')) for (const each of resourcesBy(find, [id])) found.add(each);
-  }
-  return [...found];
+  const seen = new Set<Element>();
+  const visit = (id: string): void => {
+    const element = find(id);
+    if (!element || seen.has(element)) return;
+    seen.add(element);
+    for (const member of element.elements('obj_ref')) visit(member.id ?? '');
+  };
+  ids.forEach(visit);
+  return [...seen].filter(({ name }) => RESOURCES.has(name));
 }
 
 /** The same; those that are not there are reported. */
@@ -52,3 +54,7 @@ export function refuseFencing(cib: Element, ids: readonly string[], instead?: st
   const hint = instead === undefined ? '' : ` Please use '${instead}' instead.`;
   throw new Refused(`This command does not accept stonith resources.${hint}`);
 }
+
+/** Whether an id has the form of a container, address or connection that Pacemaker creates for a bundle. */
+export const isImplicitIn = (bundle: string, id: string): boolean =>
+  id.startsWith(bundle) && /^-(?:(?:docker-|podman-|rkt-)?\d+|ip-\d[\d.]*)$/.test(id.slice(bundle.length));

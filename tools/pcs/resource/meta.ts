@@ -12,6 +12,7 @@ import { setValues, valuesIn } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
+import { isFenceDevice } from '../stonith/find.js';
 import { checkValue, PORT, TIME } from '../validation/checks.js';
 import { roleIn } from '../validation/schema.js';
 import { isClone, refuseFencing } from './find.js';
@@ -69,12 +70,14 @@ export async function updateMeta([id, ...words]: readonly string[], context: Pcs
 /** Change meta-attributes of any resource or fence device. */
 export async function changeMeta(context: PcsContext, id: string, meta: ReadonlyMap<string, string>): Promise<void> {
   const { reports } = context;
+  const wait = prepareWait(context);
+  wait.check();
   const workspace = await context.workspace();
   const { cib } = workspace;
   const resource = findElement(cib, id);
   if (!resource) throw new Refused(notThere(id, 'resource'));
   if (!RESOURCES.has(resource.name)) throw new Refused(notOfType(id, 'resource'));
-  const isFencing = resource.get('class') === 'stonith';
+  const isFencing = isFenceDevice(resource);
   const isKnown = resource.name === 'primitive' || resource.name === 'group';
   if (isKnown) checkMeta(reports, meta, isFencing ? 'stonith' : 'resource');
   else warnUnchecked(reports, meta, 'bundle / clone');
@@ -88,9 +91,6 @@ export async function changeMeta(context: PcsContext, id: string, meta: Readonly
   });
   await context.commit(workspace);
   await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
-  if (!context.has('wait')) return;
-  const wait = prepareWait(context);
-  wait.check();
   await wait.done([id]);
 }
 

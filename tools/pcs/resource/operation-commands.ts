@@ -1,6 +1,8 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import { unshareOperations } from '../../../lib/editing/workspace/operations.js';
 import { readAgent } from '../agents/agent.js';
+import { agentNameOf } from '../agents/name.js';
 import type { Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -25,7 +27,9 @@ export async function addOperation([id, name, ...words]: readonly string[], cont
   if (name === undefined) throw new CommandLineError();
   const operation = checkedOperation(context, name, options, known);
   workspace.edit((editor) => {
-    putOperation(editor, primitiveOf(editor.cib, id), operation, { strict: !context.has('force') });
+    const primitive = primitiveOf(editor.cib, id);
+    unshareOperations(editor, primitive, (text) => reports.info(text));
+    putOperation(editor, primitive, operation, { strict: !context.has('force') });
     return [id];
   });
   await context.commit(workspace);
@@ -47,8 +51,7 @@ export function primitiveOf(cib: Element, id: string): Element {
 
 /** Names of the operations that a resource's agent has; undefined, with a warning, if it does not say. */
 export async function operationsOf(context: PcsContext, resource: Element): Promise<string[] | undefined> {
-  const [standard = '', provider, type = ''] = ['class', 'provider', 'type'].map((name) => resource.get(name));
-  const agent = await readAgent(context, { standard, ...(provider === undefined ? {} : { provider }), type });
+  const agent = await readAgent(context, agentNameOf(resource));
   if (agent.problem === undefined) return agent.actions.map(({ name }) => name);
   context.reports.warning(agent.problem);
   return undefined;

@@ -1,4 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { agentText } from '../../../lib/agents/name.js';
+import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { findElement, notOfType, notThere, RESOURCES } from '../editing/elements.js';
@@ -76,7 +78,7 @@ function treeFrom(cib: Element, resource: Element): Branch {
 }
 
 function describe(element: Element): Omit<Thing, 'members'> {
-  const agent = ['class', 'provider', 'type'].flatMap((name) => element.get(name) ?? []).join(':');
+  const agent = agentText(agentNameOf(element));
   const kind = element.name === 'primitive' ? agent : element.name === 'master' ? 'clone' : element.name;
   return { id: element.id ?? '', title: element.id ?? '', more: ` (resource: ${kind})`, details: [] };
 }

@@ -1,5 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { agentText } from '../../../lib/agents/name.js';
 import type { Agent } from '../agents/agent.js';
+import { agentNameOf } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
@@ -21,7 +23,7 @@ export async function knownNodes(context: PcsContext, cib: Element): Promise<Kno
   const [names, addresses] = [new Set<string>(), new Set<string>()];
   for (const primitive of cib.child('configuration')?.child('resources')?.walk() ?? []) {
     if (primitive.name !== 'primitive') continue;
-    const agent = ['class', 'provider', 'type'].map((name) => primitive.get(name)).join(':');
+    const agent = agentText(agentNameOf(primitive));
     const guest = valueIn(primitive, 'meta_attributes', 'remote-node');
     if (isRemoteAgent(agent)) {
       names.add(primitive.id ?? '');

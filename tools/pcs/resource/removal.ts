@@ -1,9 +1,14 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { agentText } from '../../../lib/agents/name.js';
+import { definitionsOf } from '../../../lib/editing/settings/precedence.js';
+import { agentNameOf } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
-import { RESOURCES } from '../editing/elements.js';
+import { finderIn, RESOURCES } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
 import { type Removal, removeElements, reportRemoval } from '../editing/removal.js';
 import { byCharacters, listed, plural } from '../output/text.js';
+import { isFenceDevice } from '../stonith/find.js';
+import { containerOf, primitivesIn } from './find.js';
 import { removalPolicy } from './ordered.js';
 import { isRemoteAgent } from './remote.js';
 
@@ -24,10 +29,12 @@ export async function removeResources(
     removal = removeElements(editor, ids, reports);
     return [];
   });
-  const resources = [...removal.removed.values()].filter(({ name }) => RESOURCES.includes(name));
+  // The removed elements are detached from their templates.
+  const find = finderIn(before);
+  const resources = [...removal.removed].flatMap(([id, { name }]) => (RESOURCES.includes(name) && find(id)) || []);
   for (const resource of resources) checkIsNoNode(context, resource);
   checkFencingStays(context, before, resources);
-  const others = resources.filter((resource) => resource.get('class') !== 'stonith');
+  const others = resources.filter((resource) => !isFenceDevice(resource));
   await checkStopped(context, others.map(({ id = '' }) => id).sort(byCharacters), stopsFirst);
   reports.check();
   reportRemoval(reports, removal);
@@ -36,7 +43,7 @@ export async function removeResources(
 
 function checkIsNoNode({ reports }: PcsContext, primitive: Element): void {
   if (primitive.name !== 'primitive') return;
-  const agent = ['class', 'provider', 'type'].map((name) => primitive.get(name)).join(':');
+  const agent = agentText(agentNameOf(primitive));
   if (valueIn(primitive, 'meta_attributes', 'remote-node') !== undefined) {
     reports.error(
       `this command is not sufficient for removing a guest node: '${primitive.id}', use 'pcs cluster node remove-guest'`,
@@ -52,15 +59,23 @@ function checkIsNoNode({ reports }: PcsContext, primitive: Element): void {
 /** Fence devices that do not cut a node off by themselves. */
 const HELPERS = new Set(['fence_heuristics_ping', 'fence_kdump', 'fence_sbd', 'fence_watchdog']);
 
+function isDisabled(resource: Element): boolean {
+  const role = definitionsOf(resource, 'meta_attributes', 'target-role')[0]?.pair.get('value');
+  const container = containerOf(resource);
+  return role?.toLowerCase() === 'stopped' || (container !== undefined && isDisabled(container));
+}
+
 /** Is anything left that can fence nodes, when these no longer do? */
 export function checkFencingStays({ reports }: PcsContext, cib: Element, going: readonly Element[]): void {
-  const ids = new Set(going.filter((element) => element.get('class') === 'stonith').map(({ id }) => id));
+  const ids = new Set(
+    going
+      .flatMap(primitivesIn)
+      .filter(isFenceDevice)
+      .map(({ id }) => id),
+  );
   if (ids.size === 0) return;
-  const active = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(
-    (element) =>
-      element.get('class') === 'stonith' &&
-      !HELPERS.has(element.get('type') ?? '') &&
-      valueIn(element, 'meta_attributes', 'target-role')?.toLowerCase() !== 'stopped',
+  const active = primitivesIn(cib).filter(
+    (each) => isFenceDevice(each) && !HELPERS.has(agentNameOf(each).type) && !isDisabled(each),
   );
   const options = cib.child('configuration')?.child('crm_config');
   // The cluster notes here whether SBD runs

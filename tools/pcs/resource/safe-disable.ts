@@ -4,7 +4,8 @@ import { CommandLineError } from '../cli/errors.js';
 import type { OptionName } from '../cli/options.js';
 import { prepareWait } from '../cli/wait.js';
 import { byCharacters, listed, plural } from '../output/text.js';
-import { findResources, refuseFencing } from './find.js';
+import { findResources, isImplicitIn, refuseFencing } from './find.js';
+import { checkFencingStays } from './removal.js';
 import { simulation } from './simulation.js';
 import { disable, stopInConfiguration } from './switches.js';
 
@@ -47,6 +48,7 @@ async function carefully(ids: readonly string[], context: PcsContext): Promise<v
   refuseFencing(workspace.cib, ids, 'pcs stonith disable');
   const wait = prepareWait(context);
   wait.check();
+  if (!context.has('simulate')) checkFencingStays(context, workspace.cib, findResources(workspace.cib, ids));
   await stopInConfiguration(context, workspace, ids);
   const others = await affected(context, workspace, ids);
   const brief = context.has('brief');
@@ -70,12 +72,15 @@ async function carefully(ids: readonly string[], context: PcsContext): Promise<v
 async function affected(context: PcsContext, workspace: Workspace, ids: readonly string[]): Promise<string[]> {
   const { impactOfEdits } = await import('../../../lib/editing/impact/edits.js');
   const { effects } = await impactOfEdits(workspace, await context.cib(), context.world.now().getTime());
-  const own = new Set(
-    findResources(workspace.cib, ids).flatMap((resource) => [...resource.walk()].map(({ id }) => id)),
-  );
+  const own = findResources(workspace.cib, ids).flatMap((resource) => [...resource.walk()]);
+  const isOwn = (subject: string): boolean =>
+    own.some(
+      ({ id = '', name }) =>
+        id === subject || (name === 'bundle' && isImplicitIn(id, subject) && !workspace.findResource(subject)),
+    );
   const strict = !context.has('no-strict');
   const subjects = effects
     .filter(({ what }) => strict || what === 'Stop' || what === 'Demote')
     .map(({ subject }) => subject.split(':')[0] ?? '');
-  return [...new Set(subjects)].filter((id) => !own.has(id)).sort(byCharacters);
+  return [...new Set(subjects)].filter((id) => !isOwn(id)).sort(byCharacters);
 }

@@ -11,7 +11,7 @@ import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
 import { askTool } from '../system/tool.js';
 import { isSchemaTrue } from '../validation/values.js';
-import { containerOf, isClone, namedResources, primitivesIn, refuseFencing } from './find.js';
+import { containerOf, findResources, isClone, namedResources, primitivesIn, refuseFencing } from './find.js';
 import { setDisabled, setMeta } from './primitive.js';
 import { checkFencingStays } from './removal.js';
 
@@ -42,7 +42,7 @@ export async function setEnabled(context: PcsContext, ids: readonly string[], on
   const wait = prepareWait(context);
   wait.check();
   const workspace = await context.workspace();
-  if (!on) checkFencingStays(context, workspace.cib, namedSilently(workspace.cib, ids));
+  if (!on) checkFencingStays(context, workspace.cib, findResources(workspace.cib, ids));
   const named = await edit(context, workspace, ids, on);
   await context.commit(workspace);
   await wait.done(named, on);
@@ -80,11 +80,6 @@ async function edit(context: PcsContext, workspace: Workspace, ids: readonly str
     [['target-role', on ? '' : 'Stopped']],
   );
   return found;
-}
-
-function namedSilently(cib: Element, ids: readonly string[]): Element[] {
-  const named = new Set(ids);
-  return [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(({ id = '' }) => named.has(id));
 }
 
 /** What has to be enabled so that a resource can start. */
@@ -155,7 +150,7 @@ async function changeManaged(
     return named.flatMap(({ id }) => id ?? []);
   });
   await context.commit(workspace);
-  const changed = namedResources(context, workspace.cib, ids).flatMap(whatToUnmanage);
+  const changed = findResources(workspace.cib, ids).flatMap(whatToUnmanage);
   await warnOfOverrides(
     context,
     changed.map(({ id = '' }) => workspace.findResource(id)),
@@ -174,7 +169,7 @@ function whatUnmanages(resource: Element): Element[] {
   const around: Element[] = [];
   for (let at = containerOf(resource); at; at = containerOf(at)) around.push(at);
   const inside = [...resource.walk()].filter(({ name }) => name === 'primitive' || name === 'group');
-  return [resource, ...around, ...(resource.name === 'bundle' ? [] : inside)];
+  return [resource, ...around, ...inside];
 }
 
 /**

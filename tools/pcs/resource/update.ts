@@ -1,6 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { isStonith, readAgent } from '../agents/agent.js';
+import { unshareOperations } from '../../../lib/editing/workspace/operations.js';
+import { readAgent } from '../agents/agent.js';
+import { agentNameOf } from '../agents/name.js';
 import { checkChangedParameters } from '../agents/parameters.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -9,6 +11,8 @@ import { pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { setValues, valueIn } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
+import { listed } from '../output/text.js';
+import { isFenceDevice } from '../stonith/find.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
 import { checkAgents, cloneWords } from './clone.js';
 import { isClone, refuseFencing } from './find.js';
@@ -16,6 +20,8 @@ import { asClone, warnUnchecked } from './meta.js';
 import { checkedOperation, looseOptions, putOperation } from './operation-commands.js';
 import type { Operation } from './operations.js';
 import { checkGuest, knownNodes } from './remote.js';
+
+const isPair = (word: string): boolean => word.includes('=');
 
 interface UpdateWords {
   readonly parameters: readonly string[];
@@ -36,7 +42,7 @@ function updateWords(words: readonly string[]): UpdateWords {
     else if (current === 'op') {
       if (!word.includes('=') && found.operations.at(-1)?.length !== 0) found.operations.push([]);
       found.operations.at(-1)?.push(word);
-    } else if (current === 'parameters' || word.includes('=')) found[current].push(word);
+    } else found[current].push(word);
   }
   return { ...found, operations: found.operations.filter(({ length }) => length > 0) };
 }
@@ -61,14 +67,19 @@ export async function updateResource([id, ...words]: readonly string[], context:
   }
   const { cib } = workspace;
   const resource = findElement(cib, id);
-  if (resource && isClone(resource)) return updateClone(context, resource, wanted);
+  if (resource && isClone(resource)) {
+    await updateClone(context, resource, wanted);
+    return wait.done([id]);
+  }
   if (resource?.name !== 'primitive') throw new Refused(`Unable to find resource: ${id}`);
+  const ignored = [...wanted.parameters, ...wanted.meta].filter((word) => !isPair(word));
+  if (ignored.length > 0) reports.warning(`Ignoring ${listed(ignored)}: expected <option>=<value>`);
   const parameters = looseOptions(wanted.parameters);
   const known = await checkParameters(context, cib, resource, parameters);
-  const meta = pairs(wanted.meta);
+  const meta = pairs(wanted.meta.filter(isPair));
   await checkNode(context, cib, resource, meta);
   if ([...meta.values()].some((value) => value !== '')) {
-    const noun = resource.get('class') === 'stonith' ? 'stonith' : 'resource';
+    const noun = isFenceDevice(resource) ? 'stonith' : 'resource';
     reports.warning(
       `Meta attributes are not validated by this command. For validation, please use 'pcs ${noun} meta' instead.`,
     );
@@ -81,6 +92,7 @@ export async function updateResource([id, ...words]: readonly string[], context:
     const element = findElement(editor.cib, id) as Element;
     setValues(editor, element, 'instance_attributes', parameters);
     setValues(editor, element, 'meta_attributes', meta);
+    if (operations.length > 0) unshareOperations(editor, element, (text) => reports.info(text));
     for (const operation of operations) replaceOperation(editor, element, operation);
     return [id];
   });
@@ -97,8 +109,7 @@ async function checkParameters(
   resource: Element,
   parameters: ReadonlyMap<string, string>,
 ): Promise<string[] | undefined> {
-  const [standard = '', provider, type = ''] = ['class', 'provider', 'type'].map((name) => resource.get(name));
-  const agent = await readAgent(context, { standard, ...(provider === undefined ? {} : { provider }), type });
+  const agent = await readAgent(context, agentNameOf(resource));
   if (agent.problem !== undefined) context.reports.objection(agent.problem);
   else {
     const resources = cib.child('configuration')?.child('resources') as Element;
@@ -115,7 +126,7 @@ async function checkNode(
   meta: ReadonlyMap<string, string>,
 ): Promise<void> {
   const name = meta.get('remote-node');
-  if (name === undefined || isStonith({ standard: resource.get('class') ?? '' })) return;
+  if (name === undefined || isFenceDevice(resource)) return;
   if (valueIn(resource, 'meta_attributes', 'remote-node') === name) return;
   checkGuest(context, cib, await knownNodes(context, cib), meta, true);
   context.reports.check();
@@ -137,7 +148,12 @@ function replaceOperation(editor: ConfigurationEditor, resource: Element, operat
 
 /** What is said of a clone is about its meta-attributes. */
 async function updateClone(context: PcsContext, clone: Element, wanted: UpdateWords): Promise<void> {
-  const words = ['meta', ...wanted.parameters, ...wanted.meta, ...wanted.operations.flatMap((each) => ['op', ...each])];
+  const words = [
+    'meta',
+    ...wanted.parameters,
+    ...wanted.meta.filter(isPair),
+    ...wanted.operations.flatMap((each) => ['op', ...each]),
+  ];
   const { meta } = cloneWords(words, context);
   const inner = clone.child('primitive') ?? clone.child('group');
   if (inner) await checkAgents(context, inner, meta);

@@ -176,7 +176,7 @@ const FORMS: readonly Form<Condition>[] = [
   function comparison(reader) {
     const name = reader.word();
     const operation = reader.keyword('eq', 'ne', 'gte', 'gt', 'lte', 'lt');
-    const type = reader.optional(() => reader.keyword('integer', 'number', 'string', 'version'));
+    const type = reader.optional(() => reader.match(/(?:integer|number|string|version)(?![^\s()])/iy).toLowerCase());
     return { kind: 'attribute', name, operation, value: reader.word(), ...(type === undefined ? {} : { type }) };
   },
   function resource(reader) {

@@ -4,7 +4,8 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { localNodeNames } from '../corosync/file.js';
 import { byCharacters } from '../output/text.js';
-import { askTool, runTool } from '../system/tool.js';
+import { runTool } from '../system/tool.js';
+import { statusSection } from './section.js';
 
 /** `pcs status nodes [corosync|both|config]` */
 export async function nodeStatus(words: readonly string[], context: PcsContext): Promise<Answer> {
@@ -15,12 +16,8 @@ export async function nodeStatus(words: readonly string[], context: PcsContext):
   return { text: () => [...corosync, ...pacemaker] };
 }
 
-async function nodesOf(context: PcsContext): Promise<Element[]> {
-  const { status, elements } = await askTool(context, 'crm_mon', ['--one-shot', '--inactive']);
-  const nodes = elements.find(({ name }) => name === 'nodes');
-  if (status !== 0 || !nodes) throw new Refused('error running crm_mon, is pacemaker running?');
-  return nodes.elements('node');
-}
+const nodesOf = async (context: PcsContext): Promise<Element[]> =>
+  (await statusSection(context, 'nodes')).elements('node');
 
 const listedAfter = (title: string, names: readonly string[]): string => [` ${title}:`, ...names].join(' ');
 

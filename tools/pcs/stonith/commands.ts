@@ -1,4 +1,3 @@
-import type { Element } from '../../../cib/xml/element.js';
 import { agentAsJson } from '../agents/data.js';
 import { description } from '../cib/commands.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
@@ -21,7 +20,7 @@ import { setEnabled } from '../resource/switches.js';
 import { updateResource } from '../resource/update.js';
 import { resourceStatus } from '../status/resources.js';
 import { create } from './create.js';
-import { refuseResources } from './find.js';
+import { isFenceDevice, refuseResources } from './find.js';
 import { LEVEL } from './levels.js';
 import { confirm, describe, fence, HISTORY, list } from './operate.js';
 import { SBD } from './sbd.js';
@@ -64,8 +63,6 @@ const status: PcsCommand = {
   },
 };
 
-const isDevice = (element: Element): boolean => element.get('class') === 'stonith';
-
 async function removeDevices(ids: readonly string[], context: PcsContext): Promise<void> {
   if (ids.length === 0) throw new CommandLineError();
   distinct(ids);
@@ -74,7 +71,7 @@ async function removeDevices(ids: readonly string[], context: PcsContext): Promi
   if (missing.length > 0) {
     throw new CommandLineError(`Unable to find stonith ${plural(missing, 'resource')}: ${listed(missing)}`);
   }
-  const others = ids.filter((id) => !findResources(cib, [id]).every(isDevice));
+  const others = ids.filter((id) => !findResources(cib, [id]).every(isFenceDevice));
   if (others.length > 0) {
     throw new CommandLineError(
       `This command cannot remove ${plural(others, 'resource')}: ${listed(others)}. Use 'pcs resource remove' instead.`,
@@ -133,7 +130,7 @@ export const STONITH: Noun = {
       hidden: true,
       options: ['f', 'hide-inactive'],
       run: (words, context) =>
-        words.length === 0
+        words.length === 0 && (context.value('output-format') ?? 'text') === 'text'
           ? formerly('stonith status', status).run(words, context)
           : formerly('stonith config', config).run(words, context),
     },

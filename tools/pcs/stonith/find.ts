@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { templateOf } from '../../../lib/hosts/steps/cib.js';
+import { templateOf } from '../../../lib/editing/workspace/template.js';
 import { Refused } from '../cli/errors.js';
 import { findResources } from '../resource/find.js';
 

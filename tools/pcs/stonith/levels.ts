@@ -1,4 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
+import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -6,7 +7,6 @@ import { byKeyword, pair, pairsOf } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
-import { nodeNames } from '../node/names.js';
 import { idProblems, missingOptions, taken, wrongValue } from '../output/messages.js';
 import { listed } from '../output/text.js';
 import { isInteger } from '../validation/values.js';
@@ -91,7 +91,7 @@ const add: PcsCommand = {
     if (id !== undefined) for (const problem of idProblems(id, 'fencing level id')) reports.error(problem);
     if (!isInteger(index, 1, 9)) reports.error(wrongValue('level', index, '1..9'));
     const node = target.get('target');
-    if (node !== undefined && !nodeNames(cib).has(node)) reports.objection(missingNode(node));
+    if (node !== undefined && !nodeNamesIn(cib).includes(node)) reports.objection(missingNode(node));
     checkDevices(context, cib, devices);
     reports.check();
     if (levelsIn(cib).some(matches({ index, target, devices }))) {
@@ -177,7 +177,7 @@ export async function verifyLevels(context: PcsContext): Promise<void> {
   const levels = levelsIn(cib);
   const devices = new Set(levels.flatMap((level) => (level.get('devices') ?? '').split(',')));
   if (devices.size > 0) checkDevices(context, cib, [...devices].sort(), false);
-  const nodes = nodeNames(cib);
+  const nodes = new Set(nodeNamesIn(cib));
   for (const node of [...new Set(levels.flatMap((level) => level.get('target') ?? []))].sort()) {
     if (!nodes.has(node)) reports.error(missingNode(node));
   }

@@ -1,4 +1,5 @@
 import type { Element } from '../../../../cib/xml/element.js';
+import { agentNameOf } from '../../agents/name.js';
 import { type SetData, setData } from '../../editing/nvset-text.js';
 import { unjudged } from '../../rules/data.js';
 import { currentRole } from '../../validation/schema.js';
@@ -110,13 +111,14 @@ export function resourcesData(cib: Element): ResourcesData {
   };
 }
 
+function agentData(primitive: Element): PrimitiveData['agent_name'] {
+  const { standard, provider = null, type } = agentNameOf(primitive);
+  return { standard, provider, type };
+}
+
 const primitiveData = (element: Element): PrimitiveData => ({
   id: element.id ?? '',
-  agent_name: {
-    standard: element.get('class') ?? '',
-    provider: text(element, 'provider'),
-    type: element.get('type') ?? '',
-  },
+  agent_name: agentData(element),
   description: text(element, 'description'),
   operations: element.child('operations')?.elements('op').map(operationData) ?? [],
   ...sets(element),

@@ -15,7 +15,7 @@ export function warnOfOmissions(resource: Element, reports: Reports): void {
     omitSets(resource, ['instance_attributes', 'utilization']);
     return;
   }
-  if (resource.has('template')) omit(`template '${resource.get('template')}', with the agent and inherited settings`);
+  if (resource.has('template')) omit(`template '${resource.get('template')}', with the inherited settings`);
   const operations = resource.child('operations');
   if (operations?.has('id-ref')) omit('the reference to shared operations');
   const ops = operations?.elements('op') ?? [];

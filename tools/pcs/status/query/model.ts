@@ -1,8 +1,9 @@
 import { isTrue } from '../../../../cib/options/boolean.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import type { PcsContext } from '../../cli/context.js';
-import { askTool } from '../../system/tool.js';
+import { isImplicitIn } from '../../resource/find.js';
 import { currentRole } from '../../validation/schema.js';
+import { statusSection } from '../section.js';
 
 export const TYPES = ['primitive', 'group', 'clone', 'bundle'] as const;
 export type ResourceType = (typeof TYPES)[number];
@@ -24,8 +25,7 @@ export interface Running {
 
 /** All resources of the cluster, each before what it is made of. */
 export async function runningResources(context: PcsContext): Promise<readonly Running[]> {
-  const { elements } = await askTool(context, 'crm_mon', ['-1', '-r']);
-  const top = elements.find(({ name }) => name === 'resources')?.elements() ?? [];
+  const top = (await statusSection(context, 'resources')).elements();
   const flat = (each: Running): Running[] => [each, ...each.members.filter(isConfigured).flatMap(flat)];
   return top.map((element) => read(element, undefined, false)).flatMap(flat);
 }
@@ -59,9 +59,8 @@ function idOf({ id = '' }: Element): [id: string, instance: string | undefined] 
 /** What runs in a replica is where its container is: for Pacemaker it is on a node of its own. */
 function inReplica(replica: Element, bundle: Running, isUnique: boolean): Running {
   const all = replica.elements('resource').map((resource) => read(resource, bundle, isUnique));
-  const isImplicit = ({ id }: Running): boolean => id.startsWith(`${bundle.id}-`);
   const container = all.find(({ id }) => id === `${bundle.id}-${bundle.element.get('type')}-${replica.id}`);
-  const member = all.find((each) => !isImplicit(each));
+  const member = all.find((each) => !isImplicitIn(bundle.id, each.id));
   const found = member ?? container ?? (all[0] as Running);
   return { ...found, nodes: container?.nodes ?? found.nodes };
 }
