@@ -3,10 +3,10 @@ import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
-import { listed } from '../output/text.js';
+import { capitalized, listed } from '../output/text.js';
 import { isScore } from '../validation/forms.js';
 import { fullPair, requireNewId, STANDALONE_SCORE } from '../validation/ids.js';
-import { currentRole, roleIn, withSchema } from '../validation/schema.js';
+import { CLUSTER_UPGRADED, currentRole, roleIn, withSchema } from '../validation/schema.js';
 import { checkResource } from './resources.js';
 
 export const ROLES = ['Stopped', 'Started', 'Promoted', 'Unpromoted'];
@@ -40,12 +40,10 @@ function sidesIn(words: readonly string[]): { first: Side; second: Side; options
 
 function roleOf(typed: string | undefined): string | undefined {
   if (typed === undefined) return undefined;
-  const role = typed.charAt(0).toUpperCase() + typed.slice(1).toLowerCase();
+  const role = capitalized(typed);
   if (ROLES.includes(role)) return role;
   throw new Refused(`invalid role value '${typed}', allowed values are: ${listed(ROLES)}`);
 }
-
-const UPGRADED = 'Cluster CIB has been upgraded to latest version';
 
 export const addColocation: PcsCommand = {
   syntax:
@@ -63,7 +61,7 @@ export const addColocation: PcsCommand = {
     const pairs = options.map(fullPair);
     const opened = await context.workspace();
     const isInfluenced = pairs.some(([name]) => name === 'influence');
-    const workspace = isInfluenced ? await withSchema(opened, '3.6', context.reports, UPGRADED) : opened;
+    const workspace = isInfluenced ? await withSchema(opened, '3.6', context.reports, CLUSTER_UPGRADED) : opened;
     let roles = [roleOf(first.role), roleOf(second.role)];
     // If one role matters, the other resource has to run
     if (roles.some(Boolean)) roles = roles.map((role) => role ?? 'Started');

@@ -6,6 +6,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { finderIn } from '../editing/elements.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { exclusiveOptions } from '../output/messages.js';
+import { capitalized } from '../output/text.js';
 import { checkRule } from '../rules/check.js';
 import { appendRule } from '../rules/make.js';
 import { type Combined, parseRule } from '../rules/parse.js';
@@ -35,8 +36,6 @@ function optionsIn(words: readonly string[], known: readonly string[]): { option
   return { options: new Map(pairs), rest: words.slice(leading.length) };
 }
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).toLowerCase();
-
 /** The rule that was typed, with its options; what is wrong is reported. @throws Refused if anything was */
 function checkedRule({ reports }: PcsContext, cib: Element, options: Options, text: string): Combined {
   if (options.has('score') && options.has('score-attribute')) {
@@ -48,7 +47,7 @@ function checkedRule({ reports }: PcsContext, cib: Element, options: Options, te
     reports.error(`invalid score '${score}', use integer or INFINITY or -INFINITY`);
   }
   const role = options.get('role');
-  const roles = new Map(role === undefined ? [] : [['role', capital(role)]]);
+  const roles = new Map(role === undefined ? [] : [['role', capitalized(role)]]);
   checkValue(reports, roles, 'role', oneOf(['Promoted', 'Unpromoted']), { typed: role });
   if (text.trim() === '') reports.error('No rule expression was specified');
   const rule = text.trim() === '' ? undefined : parseRule(text, reports);
@@ -60,7 +59,7 @@ function checkedRule({ reports }: PcsContext, cib: Element, options: Options, te
 function putRule(editor: ConfigurationEditor, constraint: Element, rule: Combined, options: Options): void {
   const element = appendRule(editor, constraint, rule, options.get('id'));
   const [role, attribute] = [options.get('role'), options.get('score-attribute')];
-  if (role) element.set('role', roleIn(editor.cib, capital(role)));
+  if (role) element.set('role', roleIn(editor.cib, capitalized(role)));
   if (attribute) element.set('score-attribute', attribute);
   else element.set('score', options.get('score') || 'INFINITY');
 }

@@ -6,6 +6,7 @@ import { pairs } from '../cli/words.js';
 import { finderIn, notThere } from '../editing/elements.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { idProblems, taken } from '../output/messages.js';
+import { capitalized } from '../output/text.js';
 import { checkNames, checkValue, type Options, oneOf, SCHEMA_BOOLEAN } from '../validation/checks.js';
 import { isScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
@@ -35,8 +36,6 @@ interface Kind {
   complete(context: PcsContext, options: Options): Options;
 }
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).toLowerCase();
-
 /** Options with some values made uniform, as people may write them in any case. */
 const uniform = (options: Options, forms: Readonly<Record<string, (value: string) => string>>): Options =>
   new Map([...options].map(([name, value]) => [name, (Object.hasOwn(forms, name) && forms[name]?.(value)) || value]));
@@ -63,7 +62,7 @@ const ORDER: Kind = {
   help: 'Order resource sets: the members of a set start in sequence, then those of the next set.',
   options: ['symmetrical', 'kind'],
   complete({ reports }, options) {
-    const found = uniform(options, { kind: capital, symmetrical: lower });
+    const found = uniform(options, { kind: capitalized, symmetrical: lower });
     checkValue(reports, found, 'kind', oneOf(['Optional', 'Mandatory', 'Serialize']), { typed: options.get('kind') });
     const typed = options.get('symmetrical');
     checkValue(reports, found, 'symmetrical', oneOf(['0', '1', 'false', 'true']), { typed });
@@ -126,7 +125,7 @@ function checkAll(context: PcsContext, cib: Element, sets: readonly ResourceSet[
   reports.check();
   const found = sets.map(({ ids, options: typed }) => {
     for (const id of ids) constrained(reports, find, id);
-    const options = uniform(typed, { role: capital });
+    const options = uniform(typed, { role: capitalized });
     checkSet(context, options, typed);
     return { ids, options };
   });

@@ -1,4 +1,4 @@
-import { assigned, indented, quoted } from '../output/text.js';
+import { assigned, capitalized, indented, quoted } from '../output/text.js';
 import { type RuleData, ruleLines } from '../rules/data.js';
 import type {
   Colocation,
@@ -24,9 +24,6 @@ const given = (pairs: readonly (readonly [string, string | boolean | null])[]): 
     return [[name, typeof value === 'string' ? value : value ? '1' : '0']];
   });
 
-const capital = (text: string | null): string | null =>
-  text && text.charAt(0).toUpperCase() + text.slice(1).toLowerCase();
-
 export const setOptions = (set: SetOfResources): Pair[] =>
   given([
     ['sequential', set.sequential],
@@ -35,7 +32,7 @@ export const setOptions = (set: SetOfResources): Pair[] =>
     ['action', set.action],
     ['role', set.role],
     ['score', set.score],
-    ['kind', capital(set.kind)],
+    ['kind', set.kind && capitalized(set.kind)],
   ]);
 
 export const locationOptions = ({ resource_discovery }: LocationAttributes): Pair[] =>

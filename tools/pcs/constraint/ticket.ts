@@ -6,6 +6,7 @@ import { finderIn } from '../editing/elements.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { missingOptions } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
+import { capitalized } from '../output/text.js';
 import { checkNames, checkValue, oneOf } from '../validation/checks.js';
 import { checkNewId } from '../validation/ids.js';
 import { currentRole, roleIn } from '../validation/schema.js';
@@ -22,8 +23,6 @@ export function checkTicket(reports: Reports, ticket: string | undefined): void 
     reports.error(`booth ticket name '${ticket}' is not valid, use up to 63 alphanumeric characters or dash`);
   }
 }
-
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).toLowerCase();
 
 export const addTicket: PcsCommand = {
   syntax: '<ticket> [<role>] <resource id> [<option>=<value>]... [id=<constraint-id>]',
@@ -49,12 +48,12 @@ export const addTicket: PcsCommand = {
     const options = new Map([...typed, ...(policy === undefined ? [] : [['loss-policy', policy] as const])]);
     checkNames(reports, options, ['id', 'loss-policy']);
     checkNewId(reports, workspace.cib, options.get('id'));
-    const roles = new Map(role === undefined ? [] : [['role', capital(role)]]);
+    const roles = new Map(role === undefined ? [] : [['role', capitalized(role)]]);
     checkValue(reports, roles, 'role', oneOf(ROLES), { typed: role });
     checkValue(reports, options, 'loss-policy', LOSS_POLICIES, { typed: typed.get('loss-policy') });
     reports.check();
     workspace.edit((editor) => {
-      const known = role && roleIn(editor.cib, capital(role));
+      const known = role && roleIn(editor.cib, capitalized(role));
       const label = ['ticket', ticket, resource, ...(known ? [known] : [])].join('-');
       const made = new Element('rsc_ticket', {
         id: options.get('id') ?? freeId(editor, cleaned(label)),

@@ -4,7 +4,7 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace/configu
 import { isConstraint } from '../../../lib/editing/workspace/constraints.js';
 import { type Deletion, deleteWithDependants, referrersIn } from '../../../lib/editing/workspace/dependants.js';
 import type { Reports } from '../output/reports.js';
-import { byCharacters, indented, listed, plural } from '../output/text.js';
+import { byCharacters, capitalized, indented, listed, plural } from '../output/text.js';
 import { finderIn, notOfType, notThere, RESOURCES, typeName } from './elements.js';
 
 export interface Removal extends Deletion {
@@ -70,7 +70,7 @@ export function reportRemoval(reports: Reports, { removed, asked, holders }: Rem
   const lines = [...holders.keys()].sort(byCharacters).flatMap((id) => {
     const name = removed.get(id)?.name ?? 'element';
     const from = new Map(holders.get(id)?.map((holder) => [holder.id ?? '', holder.name]));
-    return [`${capital(typeName(name))} '${id}' from:`, ...indented(byType(from))];
+    return [`${capitalized(typeName(name))} '${id}' from:`, ...indented(byType(from))];
   });
   reports.info(['Removing references:', ...indented(lines)].join('\n'));
 }
@@ -79,7 +79,5 @@ export function reportRemoval(reports: Reports, { removed, asked, holders }: Rem
 function byType(elements: Iterable<readonly [id: string, name: string]>): string[] {
   const ids = new Map<string, string[]>();
   for (const [id, name] of elements) addTo(ids, name, id);
-  return [...ids].map(([name, those]) => `${capital(plural(those, typeName(name)))}: ${listed(those)}`).sort();
+  return [...ids].map(([name, those]) => `${capitalized(plural(those, typeName(name)))}: ${listed(those)}`).sort();
 }
-
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).toLowerCase();

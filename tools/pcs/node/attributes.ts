@@ -6,9 +6,8 @@ import { pairs } from '../cli/words.js';
 import { exportedValues } from '../editing/export.js';
 import { type SetData, setData, setLines } from '../editing/nvset-text.js';
 import { warnOfOverrides } from '../editing/overrides.js';
-import { indented, listed, shellPairs, shellWord } from '../output/text.js';
-import { propertySet } from '../property/edit.js';
-import { PROPERTIES } from '../property/parameters.js';
+import { indented, shellPairs, shellWord } from '../output/text.js';
+import { warnIfUnused } from '../resource/utilization.js';
 import { unjudged } from '../rules/data.js';
 import { isInteger } from '../validation/values.js';
 import { nodeIn, setAttributes, setUtilization } from './edit.js';
@@ -44,18 +43,6 @@ interface Shown {
 const ATTRIBUTES: Shown = { command: 'attribute', set: 'instance_attributes', title: 'Attributes' };
 const UTILIZATION: Shown = { command: 'utilization', set: 'utilization', title: 'Utilization' };
 
-const UTILIZING = ['balanced', 'minimal', 'utilization'];
-
-function warnOfStrategy({ reports }: PcsContext, cib: Element): void {
-  const set = propertySet(cib);
-  const value = set?.elements('nvpair').find((pair) => pair.get('name') === 'placement-strategy');
-  const fallback = PROPERTIES.find(({ name }) => name === 'placement-strategy')?.default ?? '';
-  if (UTILIZING.includes(value?.get('value') ?? fallback)) return;
-  reports.warning(
-    `Utilization attributes configuration has no effect until cluster property option 'placement-strategy' is set to one of the values: ${listed(UTILIZING)}`,
-  );
-}
-
 async function show(context: PcsContext, words: readonly string[], { command, set, title }: Shown): Promise<Answer> {
   const only = context.value('name');
   const isText = (context.value('output-format') ?? 'text') === 'text';
@@ -66,7 +53,7 @@ async function show(context: PcsContext, words: readonly string[], { command, se
   const all = (cib.child('configuration')?.child('nodes')?.elements('node') ?? []).map(nodeData);
   const nodes = all.filter(({ uname }) => words.length === 0 || words[0] === uname);
   if (words.length > 0 && nodes.length === 0) throw new CommandLineError(`Unable to find a node: ${words[0]}`);
-  if (isText && set === 'utilization') warnOfStrategy(context, cib);
+  if (isText && set === 'utilization') warnIfUnused(context, cib);
   const valuesOf = (node: NodeData): SetData | undefined => {
     const [first] = node[set];
     const nvpairs = first?.nvpairs.filter(({ name }) => only === undefined || name === only) ?? [];
@@ -133,7 +120,7 @@ export const utilization: PcsCommand = {
     if (options.length === 0) return show(context, words, UTILIZATION);
     checkSetting(context);
     const workspace = await context.workspace();
-    warnOfStrategy(context, workspace.cib);
+    warnIfUnused(context, workspace.cib);
     const values = pairs(options);
     workspace.edit((editor) => {
       const element = nodeIn(editor, node, `Unable to find a node: ${node}`);

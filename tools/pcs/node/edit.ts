@@ -1,6 +1,6 @@
-import { Element } from '../../../cib/xml/element.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
+import { nodeNamed } from '../../../lib/editing/workspace/nodes.js';
 import { Refused } from '../cli/errors.js';
 import { type SetName, setValues } from '../editing/nvset.js';
 
@@ -8,11 +8,9 @@ export const missingNode = (name: string): string => `Node '${name}' does not ap
 
 /** The element of a node. Remote nodes have none before there is something to say of them. @throws Refused */
 export function nodeIn(editor: ConfigurationEditor, name: string, problem = missingNode(name)): Element {
-  const section = editor.section('nodes');
-  const found = section.elements('node').find((node) => node.get('uname') === name);
-  if (found) return found;
-  if (!nodeNamesIn(editor.cib).includes(name)) throw new Refused(problem);
-  return section.append(new Element('node', { id: name, uname: name, type: 'remote' }));
+  const node = nodeNamed(editor.cib, name);
+  if (!node) throw new Refused(problem);
+  return node;
 }
 
 type Values = ReadonlyMap<string, string>;

@@ -53,3 +53,5 @@ export const sortedPairs = <T extends readonly string[]>(pairs: Iterable<T>): T[
   [...pairs].sort(
     (a, b) => byCharacters(a[0] as string, b[0] as string) || byCharacters(a[1] as string, b[1] as string),
   );
+
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).toLowerCase();

@@ -3,6 +3,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairsOf } from '../cli/words.js';
 import { aType, findElement, notOfType, RESOURCES } from '../editing/elements.js';
+import { joinOutputs } from '../output/text.js';
 import { runTool } from '../system/tool.js';
 import { secondsIn } from '../validation/values.js';
 import { containerOf, isClone, refuseFencing } from './find.js';
@@ -12,11 +13,7 @@ import { containerOf, isClone, refuseFencing } from './find.js';
 /** @returns what it says @throws Refused with that, after a headline, if it fails */
 async function carryOut(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
   const { status, output, complaints } = await runTool(context, 'crm_resource', args);
-  const parts = status === 0 ? [output, complaints] : [complaints, output];
-  const text = parts
-    .map((part) => part.trim())
-    .filter(Boolean)
-    .join('\n');
+  const text = status === 0 ? joinOutputs(output, complaints) : joinOutputs(complaints, output);
   if (status !== 0) throw new Refused(`${problem}\n${text}`);
   return text;
 }

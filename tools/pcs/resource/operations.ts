@@ -5,7 +5,7 @@ import { Refused } from '../cli/errors.js';
 import { cleaned, freeId, newSet } from '../editing/nvset.js';
 import { exclusiveOptions, idProblems, taken } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
-import { byCharacters } from '../output/text.js';
+import { byCharacters, capitalized } from '../output/text.js';
 import { checkNames, checkRequired, checkValue, oneOf, SCHEMA_BOOLEAN, TIME } from '../validation/checks.js';
 import { roleIn } from '../validation/schema.js';
 import { secondsIn } from '../validation/values.js';
@@ -46,8 +46,6 @@ export const uniform = (operation: Operation): Map<string, string> =>
       name === 'role' ? capitalized(value) : LOWER_CASE.has(name) ? value.toLowerCase() : value,
     ]),
   );
-
-const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1).toLowerCase();
 
 /** @param known operations that the agent has; anything goes if it does not say */
 export function checkOperation(reports: Reports, typed: Operation, known: readonly string[] | undefined): void {

@@ -1,7 +1,7 @@
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import type { OptionName } from '../cli/options.js';
+import { type OptionName, spelled } from '../cli/options.js';
 import { prepareWait } from '../cli/wait.js';
 import { byCharacters, listed, plural } from '../output/text.js';
 import { findResources, isImplicitIn, refuseFencing } from './find.js';
@@ -13,9 +13,7 @@ import { disable, stopInConfiguration } from './switches.js';
 
 /** @throws CommandLineError if one option was given with others that it does not go with */
 function incompatible(context: PcsContext, option: OptionName, others: readonly OptionName[]): void {
-  const found = others
-    .filter((name) => context.has(name))
-    .map((name) => (name.length === 1 ? `-${name}` : `--${name}`));
+  const found = others.filter((name) => context.has(name)).map(spelled);
   if (context.has(option) && found.length > 0) {
     throw new CommandLineError(`'--${option}' cannot be used with ${listed(found)}`);
   }
