@@ -1,6 +1,6 @@
 import type { NounIndex } from './cli/command.js';
 
-/** What follows `pcs`. Each loads only its own modules. */
+/** The top-level commands. Each loads its modules lazily. */
 export const NOUNS: NounIndex = {
   acl: {
     summary: 'Manage access control lists (ACLs).',

@@ -5,17 +5,17 @@ import { versionText } from '../../lib/pcsd/version.js';
 import {
   type Answer,
   isNoun,
+  matchesPlaceholder,
   type Noun,
   type NounIndex,
   type OutputFormat,
   type PcsCommand,
-  standsFor,
 } from './cli/command.js';
 import { PcsContext } from './cli/context.js';
 import { CommandLineError, Refused } from './cli/errors.js';
 import { announceLiveCommand } from './cli/live-commands.js';
 import { withActualIds } from './cli/older-ids.js';
-import { renewedLine } from './cli/older-lines.js';
+import { translateLegacyLine } from './cli/older-lines.js';
 import { type OptionName, spelled } from './cli/options.js';
 import { type Given, type Line, parseLine } from './cli/parse.js';
 import { usageOf } from './cli/usage.js';
@@ -23,7 +23,7 @@ import { jsonLines, jsonText } from './output/json.js';
 import { lineOf, type Report } from './output/reports.js';
 import { listed, plural, quoted } from './output/text.js';
 
-/** Where a line leads: the command, and the words that are left for it. */
+/** A resolved command and its remaining arguments. */
 interface Route {
   readonly path: readonly string[];
   readonly command: PcsCommand | undefined;
@@ -38,32 +38,33 @@ export async function runLine(
   streams: Streams,
   reportLine: (report: Report) => string = lineOf,
 ): Promise<number> {
-  const renewed = renewedLine(typed);
-  const argv = renewed ?? typed;
-  const say = (report: Report): void => {
+  const translated = translateLegacyLine(typed);
+  const argv = translated ?? typed;
+  const emit = (report: Report): void => {
     if (report.severity !== 'debug' || argv.includes('--debug')) streams.stderr(reportLine(report));
   };
   const fail = (text: string): number => {
-    say({ severity: 'error', text });
+    emit({ severity: 'error', text });
     return 1;
   };
-  if (renewed) say({ severity: 'deprecation', text: `This command has been replaced by 'pcs ${renewed.join(' ')}'.` });
+  if (translated)
+    emit({ severity: 'deprecation', text: `This command has been replaced by 'pcs ${translated.join(' ')}'.` });
   let route: Route = { path: [], command: undefined, words: [] };
   try {
     const line = parseLine(argv);
     if (line.negative.length > 0) {
       const text = `Using ${quoted(line.negative)} without '--' is deprecated, those parameters will be considered position independent options in future pcs versions`;
-      say({ severity: 'deprecation', text });
+      emit({ severity: 'deprecation', text });
     }
-    const told = await information(nouns, line);
-    if (told !== undefined) {
-      streams.stdout(told);
+    const infoText = await helpOrVersion(nouns, line);
+    if (infoText !== undefined) {
+      streams.stdout(infoText);
       return 0;
     }
     route = await routeOf(nouns, line.words);
     if (!route.command) throw new CommandLineError();
     checkOptions(route.command, line.given);
-    const context = new PcsContext(line.given, make({ program: 'pcs', argv, format: 'text', verbosity: 0 }), say);
+    const context = new PcsContext(line.given, make({ program: 'pcs', argv, format: 'text', verbosity: 0 }), emit);
     await noteEditAttempt(route, context);
     await announceLiveCommand(route.path, context);
     const answer = await perform(route.command, await withActualIds(route.path, route.words, context), context);
@@ -75,7 +76,7 @@ export async function runLine(
       if (error.message !== '') fail(error.message);
       return error.status;
     }
-    if (error instanceof CibError) return fail(explained(error));
+    if (error instanceof CibError) return fail(errorText(error));
     if (!(error instanceof CommandLineError)) throw error;
     if (error.message !== '') fail(error.message);
     if (error.more.hint !== undefined) streams.stderr(`Hint: ${error.more.hint}\n`);
@@ -106,14 +107,14 @@ async function perform(
   return (await command.run(words, context)) ?? undefined;
 }
 
-/** Without a cluster there is no configuration: that is what most who see this have forgotten. */
-const explained = ({ code, located, details }: CibError): string =>
+/** A connection error usually means that the cluster was not started. */
+const errorText = ({ code, located, details }: CibError): string =>
   code === 'ENOTCONN'
     ? 'unable to get cib, is the cluster running on this host? (pcs cluster start)'
     : [located, ...details].join('\n');
 
-/** What is asked for by an option or by `help`, whatever the command. */
-async function information(nouns: NounIndex, { words, given }: Line): Promise<string | undefined> {
+/** The version or help text, if requested. */
+async function helpOrVersion(nouns: NounIndex, { words, given }: Line): Promise<string | undefined> {
   if (given.has('version')) return versionText(given.has('full'), (await import('./capabilities.js')).PCS_CAPABILITIES);
   if (given.has('fullhelp')) {
     const all = await Promise.all(Object.keys(nouns).map((noun) => usageOf(nouns, [noun])));
@@ -124,7 +125,7 @@ async function information(nouns: NounIndex, { words, given }: Line): Promise<st
   return at === 0 || at === 1 ? usageOf(nouns, [...words.slice(0, at), ...words.slice(at + 1)]) : undefined;
 }
 
-/** The command that words lead to, if there is one. */
+/** Resolve the positional arguments to a command. */
 export async function routeOf(nouns: NounIndex, words: readonly string[]): Promise<Route> {
   const [first = '', ...others] = words;
   if (!Object.hasOwn(nouns, first)) return { path: [], command: undefined, words };
@@ -136,7 +137,9 @@ export async function routeOf(nouns: NounIndex, words: readonly string[]): Promi
     const { commands, otherwise }: Noun = entry;
     const word = rest[0] ?? otherwise;
     if (word === undefined) return { path, command: undefined, words: rest };
-    const name = Object.hasOwn(commands, word) ? word : Object.keys(commands).find((each) => standsFor(each, word));
+    const name = Object.hasOwn(commands, word)
+      ? word
+      : Object.keys(commands).find((each) => matchesPlaceholder(each, word));
     if (name === undefined) return { path: [...path, ''], command: undefined, words: rest };
     if (name !== word) taken.push(word);
     path.push(word);
@@ -149,7 +152,7 @@ export async function routeOf(nouns: NounIndex, words: readonly string[]): Promi
 export function checkOptions({ options = [], formats = [], changed }: PcsCommand, given: Given): void {
   const known = new Set<OptionName>([...options, 'debug']);
   if (formats.length > 0) known.add('output-format');
-  // Whatever works on a file edits a configuration, and can tell what it would do.
+  // Every command that takes -f supports a dry run.
   if (known.has('f')) known.add('dry-run');
   // On a live cluster it may also have to be forced, for lack of quorum.
   if (known.has('f') && !given.has('f')) known.add('force');

@@ -4,7 +4,7 @@ import { localDaemons } from '../../lib/command/daemons.js';
 import { quoteWords } from '../../lib/command/quote.js';
 import { ON_BEHALF } from '../../lib/pcsd/host.js';
 import { capture, type Embedder } from '../../tools/embedded.js';
-import { renewedLine } from '../../tools/pcs/cli/older-lines.js';
+import { translateLegacyLine } from '../../tools/pcs/cli/older-lines.js';
 import type { OptionName } from '../../tools/pcs/cli/options.js';
 import { parseLine } from '../../tools/pcs/cli/parse.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
@@ -60,7 +60,7 @@ export async function run(
 }
 
 async function check(words: readonly string[]): Promise<void> {
-  const line = parseLine(renewedLine(words) ?? words);
+  const line = parseLine(translateLegacyLine(words) ?? words);
   const { command } = await routeOf(NOUNS, line.words);
   const options = [...line.given.keys()];
   const isEditing = ALLOWED_NOUNS.has(line.words[0] ?? '') && (!command || command.options?.includes('f'));

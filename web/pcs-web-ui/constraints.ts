@@ -1,5 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
-import { ruleData, unjudged } from '../../tools/pcs/rules/data.js';
+import { ruleData, skipEvaluation } from '../../tools/pcs/rules/data.js';
 
 type Attributes = Readonly<Record<string, unknown>>;
 
@@ -26,7 +26,7 @@ function locations(element: Element): readonly Attributes[] {
   return rules.map((rule) => ({
     ...attributesOf(element),
     ...attributesOf(rule),
-    rule_string: ruleData(rule, unjudged).as_string,
+    rule_string: ruleData(rule, skipEvaluation).as_string,
   }));
 }
 

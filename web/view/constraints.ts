@@ -6,7 +6,7 @@ import {
   type WithSets,
 } from '../../tools/pcs/constraint/data.js';
 import { isNegative, withoutSign } from '../../tools/pcs/constraint/show.js';
-import { unjudged } from '../../tools/pcs/rules/data.js';
+import { skipEvaluation } from '../../tools/pcs/rules/data.js';
 import type { ConstraintLink, ConstraintView } from './view.js';
 
 const VERBS: Readonly<Record<string, string>> = {
@@ -38,7 +38,7 @@ const view = (
 
 /** Constraints as sentences. */
 export function constraintViews(cib: Element): ConstraintView[] {
-  const found = constraintsIn(cib, unjudged);
+  const found = constraintsIn(cib, skipEvaluation);
   return [
     ...found.location.map(location),
     ...withSets('location', found.location_set, ', ', () => ({ note: 'has a location constraint' })),

@@ -32,12 +32,12 @@ for (const [line, [code, stderr]] of Object.entries(CASES)) {
   });
 }
 
-t.test('numbers below zero are words, options where the line has a --', async (t) => {
+t.test('negative numbers are positional unless the line has a --', async (t) => {
   t.match(await cib.pcs('acl enable -5'), { code: 1, stderr: /^Deprecation Warning: Using '-5' without '--'/ });
   t.match(await cib.pcs('-5 -- acl enable'), { code: 1, stderr: /^Error: option -5 not recognized/ });
 });
 
-t.test('a dry run tells of the change and makes none', async (t) => {
+t.test('a dry run reports the change without applying it', async (t) => {
   const before = cib.text;
   const { code, stdout } = await cib.pcs('acl enable --dry-run');
   t.match(

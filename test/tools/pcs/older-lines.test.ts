@@ -1,7 +1,7 @@
 import t from 'tap';
-import { renewedLine } from '../../../tools/pcs/cli/older-lines.js';
+import { translateLegacyLine } from '../../../tools/pcs/cli/older-lines.js';
 
-/** What guides for older versions say, and what it is today; undefined if it still is that. */
+/** Legacy command lines and their translations; undefined if none is needed. */
 const LINES: Readonly<Record<string, string | undefined>> = {
   'cluster standby n1': 'node standby n1',
   '-f cib.xml cluster unstandby n1': '-f cib.xml node unstandby n1',
@@ -35,5 +35,5 @@ const LINES: Readonly<Record<string, string | undefined>> = {
 };
 
 for (const [line, today] of Object.entries(LINES)) {
-  t.test(`pcs ${line}`, async (t) => t.equal(renewedLine(line.split(' '))?.join(' '), today));
+  t.test(`pcs ${line}`, async (t) => t.equal(translateLegacyLine(line.split(' '))?.join(' '), today));
 }

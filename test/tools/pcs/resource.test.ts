@@ -44,7 +44,7 @@ t.test('a resource has the operations that its agent advises', async (t) => {
   t.match(cib.text, /<op id="a-start-interval-0s" name="start" interval="0s" timeout="5s"\/>/);
 });
 
-t.test('places', async (t) => {
+t.test('placement in groups, clones and bundles', async (t) => {
   await pcs(`resource create a ${PLAIN} group g --future`);
   await pcs(`resource create b ${PLAIN} group g --future`);
   await pcs(`resource create c ${PLAIN} group g after a --future`);
@@ -90,7 +90,7 @@ for (const [line, message] of Object.entries(WRONG)) {
   });
 }
 
-t.test('values that are unique together', async (t) => {
+t.test('unique parameter groups', async (t) => {
   await pcs('resource create a ocf:test:Needy ip=1 port=2');
   t.match(await pcs('resource create b ocf:test:Needy ip=1 port=3'), { code: 0 });
   t.match(await pcs('resource create c ocf:test:Needy ip=1 port=2'), {
@@ -110,11 +110,11 @@ const STORIES: Readonly<Record<string, readonly [lines: readonly string[], cmd: 
     ],
     'pcs resource group add g \\\n  b a',
   ],
-  'the last member takes the group with it': [
+  'removing the last member removes the group': [
     ['resource create a Plain', 'resource group add g a', 'resource group remove g a'],
     'pcs resource create --no-default-ops --force -- a ocf:test:Plain',
   ],
-  'clones, and none': [
+  'clone and unclone': [
     ['resource create a Plain', 'resource clone a many meta interleave=true', 'resource meta many interleave= x=1'],
     'pcs resource clone a many \\\n  meta x=1',
   ],
@@ -126,11 +126,11 @@ const STORIES: Readonly<Record<string, readonly [lines: readonly string[], cmd: 
     ],
     'container docker \\\n    image=x replicas=2 \\\n  network control-port=3 \\\n  storage-map source-dir=/s target-dir=/t',
   ],
-  'what is disabled': [
+  'disable and unmanage': [
     ['resource create a Plain --disabled', 'resource enable a', 'resource unmanage a'],
     'meta is-managed=false',
   ],
-  'operations take the place of others': [
+  'update replaces an operation': [
     [
       'resource create a Plain',
       'resource update a op monitor interval=3s',
@@ -151,7 +151,7 @@ for (const [name, [lines, cmd]] of Object.entries(STORIES)) {
   });
 }
 
-t.test('what is removed takes with it what names it', async (t) => {
+t.test('deleting a resource deletes its references', async (t) => {
   for (const line of ['create a Plain', 'create b Plain', 'clone a']) await pcs(`resource ${line}`);
   await pcs('constraint order a-clone then b');
   t.match(await pcs('resource remove a'), {
@@ -162,7 +162,7 @@ t.test('what is removed takes with it what names it', async (t) => {
   t.notMatch(cib.text, /rsc_order/);
 });
 
-t.test('how resources hang together', async (t) => {
+t.test('resource relations', async (t) => {
   for (const line of ['create a Plain', 'create b Plain', 'group add g a']) await pcs(`resource ${line}`);
   await pcs('constraint order b then g');
   t.match(await pcs('resource relations b'), {

@@ -29,7 +29,7 @@ const UNABLE = 'Error: Errors have occurred, therefore pcs is unable to continue
 
 const CASES: Readonly<Record<string, Case>> = {
   'a property is set': { lines: ['property set maintenance-mode=true'], has: /name="maintenance-mode" value="true"/ },
-  'what older guides say for a resource works': {
+  'legacy resource syntax works': {
     lines: ['resource show A'],
     says: "Deprecation Warning: This command has been replaced by 'pcs resource config'.\n",
   },
@@ -43,7 +43,7 @@ const CASES: Readonly<Record<string, Case>> = {
     says: /^Deprecation Warning: Specifying a rule as multiple arguments/,
     has: /<rsc_expression id="d-rule-rsc-Dummy" type="Dummy"\/>/,
   },
-  'a fencing level names devices that are there': {
+  'a fencing level names existing devices': {
     lines: ['stonith level add 1 regexp%n[12] F'],
     has: /<fencing-level id="fl-n12-1" index="1" devices="F" target-pattern="n\[12\]"\/>/,
   },
@@ -52,7 +52,7 @@ const CASES: Readonly<Record<string, Case>> = {
     says: /Removing references:\n {2}Resource 'F' from:\n {4}Fencing level: 'fl-n1-1'\n/,
     has: /<fencing-level id="fl-n1-1" index="1" devices="G"/,
   },
-  'resources are no fence devices': {
+  'resources are not fence devices': {
     lines: ['stonith disable A'],
     says: "Error: This command does not accept resources. Please use 'pcs resource disable' instead.\n",
     code: 1,
@@ -61,7 +61,7 @@ const CASES: Readonly<Record<string, Case>> = {
     lines: ['node standby n1'],
     has: /<instance_attributes id="nodes-1">\s*<nvpair id="nodes-1-standby" name="standby" value="on"\/>/,
   },
-  'an attribute that should go was there': {
+  'removing a missing attribute fails': {
     lines: ['node attribute n1 rack='],
     says: "Error: attribute: 'rack' doesn't exist for node: 'n1'\n",
     code: 2,
@@ -92,12 +92,12 @@ const CASES: Readonly<Record<string, Case>> = {
     has: /<recipient id="a-recipient" value="joe">\s*<instance_attributes/,
   },
   'a resource prefers a node': { lines: ['constraint location A prefers n1'], says: UNCHECKED, has: LOCATION },
-  'a constraint is about the clone': {
+  'a constraint must refer to the clone': {
     lines: ['constraint location C prefers n1'],
     says: `${UNCHECKED}Error: C is a clone resource, you should use the clone id: C-clone when adding constraints. Use --force to override.\n`,
     code: 1,
   },
-  'a rule stands in the place of a node': {
+  'a rule replaces the node': {
     lines: ['constraint location A prefers n1', 'constraint rule add location-A-n1-INFINITY score=5 defined#rack'],
     has: /<rsc_location id="location-A-n1-INFINITY" rsc="A">\s*<rule [^>]*score="5"/,
   },
@@ -105,7 +105,7 @@ const CASES: Readonly<Record<string, Case>> = {
     lines: ['constraint colocation add A with B score=5'],
     has: /<rsc_colocation rsc="A" with-rsc="B" score="5" id="colocation-A-B-5"\/>/,
   },
-  'what is removed takes what names it along': {
+  'deletion removes references': {
     lines: ['constraint location A prefers n1', 'constraint remove location-A-n1-INFINITY'],
     has: /<constraints\/>/,
   },

@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { findElement, notThere, searchProblem } from '../editing/elements.js';
+import { findElement, notFound, searchProblem } from '../editing/elements.js';
 import { freeId } from '../editing/nvset.js';
 import { idProblems, taken, wrongValue } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
@@ -118,7 +118,7 @@ export class Acls {
     for (const { kind, scope, value } of permissions) {
       if (!KINDS.includes(kind)) this.reports.error(wrongValue('permission', kind, KINDS));
       if (!Object.hasOwn(SCOPES, scope)) this.reports.error(wrongValue('scope type', scope, Object.keys(SCOPES)));
-      if (scope === 'id' && !findElement(this.editor.cib, value)) this.reports.error(notThere(value, 'id'));
+      if (scope === 'id' && !findElement(this.editor.cib, value)) this.reports.error(notFound(value, 'id'));
     }
   }
 

@@ -6,11 +6,11 @@ import { parseMetadata } from '../../../lib/agents/parse-metadata.js';
 import type { PcsContext } from '../cli/context.js';
 import { runTool } from '../system/tool.js';
 
-/** An agent as pcs sees it: with the parameters that Pacemaker and the agents' library add. */
+/** An agent's metadata, including the parameters that Pacemaker and the OCF shell library add. */
 export interface Agent {
   readonly name: AgentName;
   readonly fullName: string;
-  /** Why it cannot be described; then nothing is known of its parameters and operations. */
+  /** Why the metadata is unavailable. The parameters and actions are then empty. */
   readonly problem?: string;
   readonly version: string;
   readonly short: string;
@@ -20,11 +20,11 @@ export interface Agent {
 }
 
 export interface AgentParameter extends Parameter {
-  /** Those of a group are unique together among resources of the agent. */
+  /** The combined values of a group must be unique among the agent's resources. */
   readonly uniqueGroup?: string;
 }
 
-/** What an agent says of an operation. */
+/** An action in the agent's metadata. */
 export interface AgentAction {
   readonly name: string;
   /** `timeout`, `interval`, `role`, `start-delay`, `depth`, `automatic`, `on_target` */
@@ -35,7 +35,7 @@ const SUPPORTED = ['1.0', '1.1'];
 
 export const isStonith = ({ standard }: Pick<AgentName, 'standard'>): boolean => standard === 'stonith';
 
-/** Ask an agent what it is; one that gives no answer has a `problem`. */
+/** Read an agent's metadata. A failure is returned in `problem`. */
 export async function readAgent(context: PcsContext, name: AgentName): Promise<Agent> {
   const fullName = agentText(name);
   const unknown = (problem: string): Agent => ({
@@ -65,47 +65,47 @@ export async function readAgent(context: PcsContext, name: AgentName): Promise<A
   return { name, fullName, version, short, long, parameters: parametersOf(name, metadata), actions };
 }
 
-/** Parameters that the library of OCF agents gives to each. */
+/** Parameters that the OCF shell library adds to every agent. */
 const TRACING: readonly Parameter[] = [
-  added({
+  advancedParameter({
     name: 'trace_ra',
     type: 'integer',
     default: '0',
     short: 'Set to 1 to trace what the agent does',
     long: 'Set to 1 to trace what the agent does, command by command, into "trace_file" or a file for each operation.',
   }),
-  added({ name: 'trace_file', type: 'string', short: 'File for the trace', long: 'File for the trace.' }),
+  advancedParameter({ name: 'trace_file', type: 'string', short: 'File for the trace', long: 'File for the trace.' }),
 ];
 
-function added(parameter: Pick<Parameter, 'name' | 'type' | 'default' | 'short' | 'long'>): Parameter {
+function advancedParameter(parameter: Pick<Parameter, 'name' | 'type' | 'default' | 'short' | 'long'>): Parameter {
   const marks = { required: false, unique: false, deprecated: false, advanced: true, generated: false };
   return { ...marks, replacedWith: [], values: [], ...parameter };
 }
 
 function parametersOf(name: AgentName, { version, parameters }: AgentMetadata): AgentParameter[] {
-  const own = version === '1.0' ? parameters.map((parameter) => asInNewer(parameter, parameters)) : parameters;
-  if (isStonith(name)) return [...ofFencing(own), ...FENCING_PARAMETERS.options.map(ofPacemaker)];
+  const own = version === '1.0' ? parameters.map((parameter) => toOcf11(parameter, parameters)) : parameters;
+  if (isStonith(name)) return [...fenceAgentParameters(own), ...FENCING_PARAMETERS.options.map(fencerParameter)];
   if (name.provider !== 'heartbeat' && name.provider !== 'pacemaker') return [...own];
   const known = new Set(own.map((parameter) => parameter.name.toLowerCase()));
   return [...own, ...TRACING.filter((parameter) => !known.has(parameter.name))];
 }
 
-/** Version 1.0 of the API marks unique parameters one by one, and what replaces another in the newer one. */
-function asInNewer(parameter: Parameter, all: readonly Parameter[]): AgentParameter {
+/** Convert OCF 1.0's `unique` and `obsoletes` to OCF 1.1's unique groups and replacements. */
+function toOcf11(parameter: Parameter, all: readonly Parameter[]): AgentParameter {
   const { name, unique } = parameter;
   const replacedWith = all.filter(({ obsoletes }) => obsoletes === name).map((newer) => newer.name);
   return { ...parameter, replacedWith: replacedWith.sort(), ...(unique ? { uniqueGroup: name } : {}) };
 }
 
-const ofPacemaker = ({ values = [], ...option }: (typeof FENCING_PARAMETERS.options)[number]): Parameter => ({
-  ...added({ long: '', ...option }),
+const fencerParameter = ({ values = [], ...option }: (typeof FENCING_PARAMETERS.options)[number]): Parameter => ({
+  ...advancedParameter({ long: '', ...option }),
   advanced: option.advanced === true,
   deprecated: option.deprecated === true,
   values,
 });
 
-/** What fence agents are told by Pacemaker need not be configured; what is for the command line cannot be. */
-function ofFencing(parameters: readonly AgentParameter[]): AgentParameter[] {
+/** Make the parameters that the fencer supplies optional, and drop the command-line ones. */
+function fenceAgentParameters(parameters: readonly AgentParameter[]): AgentParameter[] {
   const port = new Set(['port']);
   for (const name of port) {
     for (const newer of parameters.find((parameter) => parameter.name === name)?.replacedWith ?? []) port.add(newer);

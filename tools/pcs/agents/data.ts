@@ -17,7 +17,7 @@ export const parameterData = (agent: Agent, parameter: AgentParameter): Paramete
   reloadable: !parameter.unique,
 });
 
-/** In the older form of metadata a parameter is unique by itself. */
+/** In OCF 1.0, each unique parameter is a group of its own. */
 const groupOf = ({ version }: Agent, group: string | undefined, name: string): string | null =>
   group === undefined ? null : version === '1.0' ? `_pcs_unique_group_${name}` : group;
 

@@ -1,6 +1,6 @@
 import { indented, listed } from '../output/text.js';
 
-/** A parameter of an agent, or an option of the cluster, in the form that JSON output has. */
+/** An agent parameter or cluster option, as in the JSON output. */
 export interface ParameterData {
   readonly name: string;
   readonly shortdesc: string | null;
@@ -17,10 +17,10 @@ export interface ParameterData {
   readonly reloadable: boolean;
 }
 
-/** The group of a parameter that is unique by itself begins so. */
+/** Prefix of a unique group with a single parameter. */
 const UNIQUE_ALONE = '_pcs_unique_group_';
 
-/** What `describe` shows of a parameter. */
+/** A parameter in the output of `describe`. */
 export function parameterLines(parameter: ParameterData): string[] {
   const { name, deprecated_by, unique_group: group, enum_values: values } = parameter;
   const marks = [

@@ -2,16 +2,16 @@ import type { AgentName } from '../../../lib/agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { runTool } from '../system/tool.js';
 
-/** Which agents there are on this host. */
+/** Lists the agents installed on this host. */
 
-/** Programs among the fence agents that are none, or not to be used in a cluster. */
+/** Programs named fence_* that are not fence agents, or are unsuitable for a cluster. */
 const IGNORED = new Set(
   ['ack_manual', 'check', 'kdump_send', 'legacy', 'na', 'node', 'nss_wrapper', 'pcmk', 'sanlockd', 'tool', 'virtd']
     .concat('vmware_helper')
     .map((name) => `fence_${name}`),
 );
 
-/** From where agents are: `ocf:heartbeat`, `systemd`. */
+/** A standard and provider: `ocf:heartbeat`, `systemd`. */
 export type AgentOrigin = Omit<AgentName, 'type'>;
 
 async function listed(context: PcsContext, ...args: readonly string[]): Promise<string[]> {
@@ -36,7 +36,6 @@ export async function standardsAndProviders(context: PcsContext): Promise<AgentO
   );
 }
 
-/** Types of the agents from there. */
 export async function agentTypes(context: PcsContext, { standard, provider }: AgentOrigin): Promise<string[]> {
   const origin = provider === undefined ? standard : `${standard}:${provider}`;
   return (await listed(context, '--list-agents', origin)).filter((type) => !IGNORED.has(type));

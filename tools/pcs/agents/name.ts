@@ -9,7 +9,7 @@ import { agentTypes, standardsAndProviders } from './list.js';
 /** Classes that a CIB can name. */
 const STANDARDS = ['heartbeat', 'lsb', 'ocf', 'service', 'stonith', 'systemd'];
 
-/** `ocf:heartbeat:IPaddr2`, `systemd:nginx`, `systemd:getty@tty1:2`; undefined if it is no name of an agent. */
+/** Parse `ocf:heartbeat:IPaddr2`, `systemd:nginx` or `systemd:getty@tty1:2`; undefined if invalid. */
 export function parseAgent(text: string): AgentName | undefined {
   const instance = /^(systemd|service):([^:@]+@.*)$/.exec(text);
   if (instance) return { standard: instance[1] as string, type: instance[2] as string };
@@ -20,11 +20,11 @@ export function parseAgent(text: string): AgentName | undefined {
 }
 
 /**
- * The agent that a command names: in full, or by its type if there is only one of that.
- * @throws Refused if it names none, or several
+ * Resolve a full agent name, or a type alone.
+ * @throws Refused if no agent matches, or several do
  */
 export async function namedAgent(context: PcsContext, text: string): Promise<AgentName> {
-  if (!text.includes(':')) return guessed(context, text);
+  if (!text.includes(':')) return findByType(context, text);
   const name = parseAgent(text);
   if (name) return name;
   throw new Refused(
@@ -32,7 +32,7 @@ export async function namedAgent(context: PcsContext, text: string): Promise<Age
   );
 }
 
-async function guessed(context: PcsContext, text: string): Promise<AgentName> {
+async function findByType(context: PcsContext, text: string): Promise<AgentName> {
   const found: AgentName[] = [];
   for (const origin of await standardsAndProviders(context)) {
     for (const type of await agentTypes(context, origin)) {

@@ -8,13 +8,13 @@ import { deprecatedOption, missingOptions } from '../output/messages.js';
 import { listed, plural, quoted } from '../output/text.js';
 import { checkNames, checkNotEmpty, type Options } from '../validation/checks.js';
 import { type Agent, isStonith } from './agent.js';
-import { type Validation, validated, validationText } from './validate.js';
+import { runValidateAll, type Validation, validationText } from './validate.js';
 
-/** What is said of the parameters of a resource by its agent, and by others of the same agent. */
+/** Validates a resource's parameters against its agent's metadata and against other resources. */
 
 const typeOf = (agent: Agent): string => (isStonith(agent.name) ? 'stonith' : 'resource');
 
-/** Check the parameters of a new resource, which is not in the CIB yet; `byAgent` has its agent look, too. */
+/** Check the parameters of a resource that is not in the CIB yet. `byAgent` also runs validate-all. */
 export async function checkNewParameters(
   context: PcsContext,
   agent: Agent,
@@ -27,7 +27,7 @@ export async function checkNewParameters(
   for (const name of given.keys()) checkNotEmpty(reports, given, name);
   if (!agent.problem) {
     checkNames(reports, given, namesOf(agent), { type: typeOf(agent), forceable: true });
-    checkNeeded(context, agent, given, undefined);
+    checkRequiredParameters(context, agent, given, undefined);
     warnOfDeprecated(context, agent, given);
   }
   checkFencingAction(context, agent, given);
@@ -51,17 +51,17 @@ export async function checkChangedParameters(
   const current = new Map([...inherited, ...valuesIn(resource, 'instance_attributes')]);
   const final = new Map([...inherited, ...[...current, ...changes].filter(([name]) => changes.get(name) !== '')]);
   if (!agent.problem) {
-    // What is set already was accepted once
+    // Existing parameters were accepted earlier.
     const added = new Map([...changes].filter(([name]) => !current.has(name)));
     checkNames(reports, added, namesOf(agent), { type: typeOf(agent), forceable: true });
     warnOfDeprecated(context, agent, new Map([...changes].filter(([, value]) => value !== '')));
-    checkNeeded(context, agent, final, changes);
+    checkRequiredParameters(context, agent, final, changes);
   }
   checkFencingAction(context, agent, changes);
   if (agent.problem) return;
   checkUnique(context, agent, changes, resources, resource.id);
   if (reports.count > before || !canValidate(context, agent)) return;
-  const original = await validated(context, agent, current);
+  const original = await runValidateAll(context, agent, current);
   if (original.valid) return selfValidation(context, agent, final);
   reports.warning(
     original.valid === undefined
@@ -74,7 +74,7 @@ const namesOf = (agent: Agent): string[] => agent.parameters.map(({ name }) => n
 
 function warnOfDeprecated({ reports }: PcsContext, agent: Agent, given: Options): void {
   for (const { name, deprecated, replacedWith } of agent.parameters) {
-    // There is a message of its own for the action of fence agents
+    // `checkFencingAction` reports a fence agent's `action`.
     if (!deprecated || !given.has(name) || (isStonith(agent.name) && name === 'action')) continue;
     reports.warning(deprecatedOption(name, replacedWith, typeOf(agent)));
   }
@@ -86,17 +86,22 @@ function checkFencingAction({ reports }: PcsContext, agent: Agent, given: Option
 }
 
 /**
- * Are the parameters there that the agent needs? An older one will do in the place of one that replaces it.
- * @param changes only what has to do with these
+ * Report missing required parameters. A deprecated parameter satisfies its replacement.
+ * @param changes check only these parameters
  */
-function checkNeeded({ reports }: PcsContext, agent: Agent, given: Options, changes: Options | undefined): void {
+function checkRequiredParameters(
+  { reports }: PcsContext,
+  agent: Agent,
+  given: Options,
+  changes: Options | undefined,
+): void {
   const missing: string[] = [];
   for (const { name, required, deprecated } of agent.parameters) {
     if (!required || deprecated) continue;
     const older = replacedBy(agent, name);
-    const fitting = [name, ...older];
-    if (changes && changes.size > 0 && !fitting.some((each) => changes.has(each))) continue;
-    if (fitting.some((each) => given.has(each))) continue;
+    const alternatives = [name, ...older];
+    if (changes && changes.size > 0 && !alternatives.some((each) => changes.has(each))) continue;
+    if (alternatives.some((each) => given.has(each))) continue;
     if (older.length === 0) missing.push(name);
     else {
       const all = [`'${name}'`, ...older.sort().map((each) => `'${each}' (deprecated)`)];
@@ -116,7 +121,7 @@ function replacedBy({ parameters }: Agent, name: string): string[] {
   return [...found].slice(1);
 }
 
-/** Some parameters, alone or together, must not be the same for two resources. */
+/** Report unique parameters, or groups of them, that have the same values in another resource. */
 function checkUnique(
   { reports }: PcsContext,
   agent: Agent,
@@ -128,11 +133,11 @@ function checkUnique(
   for (const { name, uniqueGroup } of agent.parameters) {
     if (uniqueGroup !== undefined) groups.set(uniqueGroup, [...(groups.get(uniqueGroup) ?? []), name]);
   }
-  const alike = [...resources.walk()].filter((element) => element.id !== self && isOf(agent, element));
+  const sameAgent = [...resources.walk()].filter((element) => element.id !== self && usesAgent(agent, element));
   for (const [group, names] of groups) {
     const values = names.sort().map((name) => given.get(name) ?? '');
     if (values.every((value) => value === '')) continue;
-    const others = alike.filter((other) =>
+    const others = sameAgent.filter((other) =>
       names.every((name, at) => (valueIn(other, 'instance_attributes', name) ?? '') === values[at]),
     );
     if (others.length === 0) continue;
@@ -145,7 +150,7 @@ function checkUnique(
   }
 }
 
-const isOf = ({ name }: Agent, element: Element): boolean =>
+const usesAgent = ({ name }: Agent, element: Element): boolean =>
   element.name === 'primitive' &&
   element.get('class') === name.standard &&
   element.get('type') === name.type &&
@@ -157,11 +162,11 @@ const canValidate = ({ env }: PcsContext, { name, actions }: Agent): boolean =>
   (name.standard === 'ocf' || isStonith(name)) &&
   actions.some((action) => action.name === 'validate-all');
 
-/** Let the agent itself look at its parameters. What it finds is a warning, unless --agent-validation is given. */
+/** Run the agent's validate-all. Its findings are warnings, unless --agent-validation is given. */
 async function selfValidation(context: PcsContext, agent: Agent, given: Options): Promise<void> {
   if (!canValidate(context, agent)) return;
   const { reports } = context;
-  const result: Validation = await validated(context, agent, given);
+  const result: Validation = await runValidateAll(context, agent, given);
   if (result.valid && result.reason === '') return;
   const strict = context.has('agent-validation');
   if (!strict) {

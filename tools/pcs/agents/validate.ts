@@ -6,31 +6,30 @@ import { runTool } from '../system/tool.js';
 import type { Options } from '../validation/checks.js';
 import { type Agent, isStonith } from './agent.js';
 
-/** What an agent says of its parameters. */
+/** The result of an agent's validate-all. */
 export interface Validation {
-  /** Undefined if its answer could not be understood. */
+  /** Undefined if the output could not be parsed. */
   readonly valid: boolean | undefined;
-  /** Lines that it wrote, or why they could not be understood. */
+  /** The agent's output, or the parse error. */
   readonly reason: string;
 }
 
 export const validationText = ({ reason }: Validation): string =>
   indented(reason === '' ? [] : reason.split('\n')).join('\n');
 
-/** What stands in the CIB in the place of a secret: the agent cannot be told the secret itself. */
+/** The CIB's placeholder for a secret. The agent gets a dummy value instead. */
 const SECRET = 'lrm://';
 
-/** Let an agent look at parameters. */
-export async function validated(context: PcsContext, { name }: Agent, parameters: Options): Promise<Validation> {
+export async function runValidateAll(context: PcsContext, { name }: Agent, parameters: Options): Promise<Validation> {
   const options = [...parameters]
     .sort(([a], [b]) => byCharacters(a, b))
     .flatMap(([key, value]) => ['--option', `${key}=${value === SECRET ? 'secret-value' : value}`]);
-  const ask = ['--validate', '--output-as', 'xml'];
+  const common = ['--validate', '--output-as', 'xml'];
   const provider = name.provider === undefined ? [] : ['--provider', name.provider];
   const [tool, agent, element] = isStonith(name)
     ? ['stonith_admin', ['--agent', name.type], 'validate']
     : ['crm_resource', ['--class', name.standard, '--agent', name.type, ...provider], 'resource-agent-action'];
-  const { status, output } = await runTool(context, tool as string, [...ask, ...(agent as string[]), ...options]);
+  const { status, output } = await runTool(context, tool as string, [...common, ...(agent as string[]), ...options]);
   try {
     const outputs =
       parseXml(output)
@@ -48,7 +47,7 @@ export async function validated(context: PcsContext, { name }: Agent, parameters
             .join('\n'),
         )
         .join('\n');
-    // Some agents write their complaints to standard output
+    // Some agents write errors to standard output.
     return { valid: status === 0, reason: from('stderr') || (status === 0 ? '' : from('stdout')) };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

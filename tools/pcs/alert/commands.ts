@@ -6,10 +6,10 @@ import { CommandLineError } from '../cli/errors.js';
 import { formerly } from '../cli/older.js';
 import { byKeyword, pairs, pairsOf } from '../cli/words.js';
 import { findElement, searchProblem } from '../editing/elements.js';
-import { cleaned, freeId, setValues } from '../editing/nvset.js';
+import { freeId, sanitizeId, setValues } from '../editing/nvset.js';
 import { jsonText } from '../output/json.js';
 import { idProblems, missingOptions, taken } from '../output/messages.js';
-import { alertCommands, alertData, alertLines, olderData } from './show.js';
+import { alertCommands, alertData, alertLines, legacyAlertData } from './show.js';
 
 const FORMATS: readonly OutputFormat[] = ['cmd', 'json'];
 const OPTIONS = '[options <option>=<value>...] [meta <meta-option>=<value>...]';
@@ -36,7 +36,7 @@ const config: PcsCommand = {
   },
 };
 
-/** What follows the names of an alert or recipient: its own options, those for the program, meta attributes. */
+/** The arguments of an alert or recipient: its XML attributes, instance attributes and meta-attributes. */
 interface Details {
   readonly own: ReadonlyMap<string, string>;
   readonly options: ReadonlyMap<string, string>;
@@ -64,7 +64,7 @@ function checkId({ reports }: PcsContext, cib: Element, id: string | undefined, 
 }
 
 /** An alert or recipient. @throws Refused if there is none */
-function found({ reports }: PcsContext, cib: Element, id: string, name: 'alert' | 'recipient'): Element {
+function requireElement({ reports }: PcsContext, cib: Element, id: string, name: 'alert' | 'recipient'): Element {
   const alerts = alertsIn(cib);
   const element = [...(alerts?.walk() ?? [])].find((each) => each.name === name && each.id === id);
   if (!element) reports.error(searchProblem(cib, id, alerts, name));
@@ -85,9 +85,9 @@ const create: PcsCommand = {
     checkId(context, workspace.cib, id, 'alert-id');
     context.reports.check();
     workspace.edit((editor) => {
-      const made = new Element('alert', { id: id || freeId(editor, 'alert'), path: path ?? '' });
-      setDetails(editor, editor.section('alerts').append(made), details);
-      return [made.id ?? ''];
+      const created = new Element('alert', { id: id || freeId(editor, 'alert'), path: path ?? '' });
+      setDetails(editor, editor.section('alerts').append(created), details);
+      return [created.id ?? ''];
     });
     await context.commit(workspace);
   },
@@ -102,7 +102,7 @@ const update: PcsCommand = {
     const details = detailsIn(words, ['description', 'path']);
     const workspace = await context.workspace();
     workspace.edit((editor) => {
-      const alert = found(context, editor.cib, id, 'alert');
+      const alert = requireElement(context, editor.cib, id, 'alert');
       const path = details.own.get('path');
       if (path) alert.set('path', path);
       setDetails(editor, alert, details);
@@ -112,7 +112,7 @@ const update: PcsCommand = {
   },
 };
 
-const removing = (name: 'alert' | 'recipient', syntax: string, help: string): PcsCommand => ({
+const removeCommand = (name: 'alert' | 'recipient', syntax: string, help: string): PcsCommand => ({
   syntax,
   help,
   options: ['f'],
@@ -133,7 +133,7 @@ const removing = (name: 'alert' | 'recipient', syntax: string, help: string): Pc
   },
 });
 
-/** An alert tells each recipient once. */
+/** Recipient values must be unique within an alert. */
 function checkValue({ reports }: PcsContext, alert: Element, value: string, id: string): void {
   const others = alert.elements('recipient').filter((each) => each.get('value') === value && each.id !== id);
   if (others.length > 0) reports.objection(`Recipient '${value}' in alert '${alert.id}' already exists`);
@@ -149,16 +149,16 @@ const addRecipient: PcsCommand = {
     const [id, value] = [details.own.get('id'), details.own.get('value')];
     const workspace = await context.workspace();
     workspace.edit((editor) => {
-      const alert = found(context, editor.cib, alertId, 'alert');
+      const alert = requireElement(context, editor.cib, alertId, 'alert');
       if (value) checkValue(context, alert, value, id ?? '');
       else context.reports.error(missingOptions(['value']));
       checkId(context, editor.cib, id, 'recipient-id');
       context.reports.check();
-      const made = new Element('recipient', {
-        id: id || freeId(editor, cleaned(`${alertId}-recipient`)),
+      const created = new Element('recipient', {
+        id: id || freeId(editor, sanitizeId(`${alertId}-recipient`)),
         value: value ?? '',
       });
-      setDetails(editor, alert.append(made), details);
+      setDetails(editor, alert.append(created), details);
       return [alertId];
     });
     await context.commit(workspace);
@@ -175,7 +175,7 @@ const updateRecipient: PcsCommand = {
     const value = details.own.get('value');
     const workspace = await context.workspace();
     workspace.edit((editor) => {
-      const recipient = found(context, editor.cib, id, 'recipient');
+      const recipient = requireElement(context, editor.cib, id, 'recipient');
       if (value) checkValue(context, recipient.parent as Element, value, id);
       else if (value === '') context.reports.error("Recipient value '' is not valid.");
       context.reports.check();
@@ -187,8 +187,8 @@ const updateRecipient: PcsCommand = {
   },
 };
 
-const remove = removing('alert', '<alert-id> ...', 'Remove alerts.');
-const removeRecipient = removing('recipient', '<recipient-id> ...', 'Remove recipients of alerts.');
+const remove = removeCommand('alert', '<alert-id> ...', 'Remove alerts.');
+const removeRecipient = removeCommand('recipient', '<recipient-id> ...', 'Remove recipients of alerts.');
 
 export const ALERT: Noun = {
   otherwise: 'config',
@@ -209,7 +209,7 @@ export const ALERT: Noun = {
       async run(words, context): Promise<Answer> {
         if (words.length > 0) throw new CommandLineError();
         const alerts = alertsIn((await context.workspace()).cib)?.elements('alert') ?? [];
-        return { text: () => [jsonText(alerts.map(olderData))] };
+        return { text: () => [jsonText(alerts.map(legacyAlertData))] };
       },
     },
   },

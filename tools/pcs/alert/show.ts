@@ -3,27 +3,27 @@ import { exportedValues, warnOmitted } from '../editing/export.js';
 import { type SetData, setData, setLines } from '../editing/nvset-text.js';
 import type { Reports } from '../output/reports.js';
 import { indented, listed, shellPairs, shellWord } from '../output/text.js';
-import { unjudged } from '../rules/data.js';
+import { skipEvaluation } from '../rules/data.js';
 
-/** What alerts and recipients have in common, in the form that JSON output has. */
-interface Described {
+/** The fields that alerts and recipients share in the JSON output. */
+interface CommonData {
   readonly id: string;
   readonly description: string | null;
   readonly meta_attributes: readonly SetData[];
   readonly instance_attributes: readonly SetData[];
 }
 
-interface RecipientData extends Described {
+interface RecipientData extends CommonData {
   readonly value: string;
 }
 
-interface AlertData extends Described {
+interface AlertData extends CommonData {
   readonly path: string;
   readonly recipients: readonly RecipientData[];
   readonly select: SelectData | null;
 }
 
-/** Of what an alert is told; of everything, if it has no such selection. */
+/** The events that an alert receives. Without a selection it receives all. */
 interface SelectData {
   readonly nodes: boolean;
   readonly fencing: boolean;
@@ -33,7 +33,7 @@ interface SelectData {
 }
 
 const setsOf = (element: Element, name: string): SetData[] =>
-  element.elements(name).map((set) => setData(set, unjudged));
+  element.elements(name).map((set) => setData(set, skipEvaluation));
 
 export const alertData = (alert: Element): AlertData => ({
   id: alert.id ?? '',
@@ -64,15 +64,16 @@ function selectData(select: Element | undefined): SelectData | null {
   };
 }
 
-/** Only the first set counts, and it is shown if it has values. */
+/** Only the first set is shown, and only if it has values. */
 const firstSet = (sets: readonly SetData[]): SetData | undefined => (sets[0]?.nvpairs.length ? sets[0] : undefined);
 
-function valueLines({ instance_attributes, meta_attributes }: Described): string[] {
+function valueLines({ instance_attributes, meta_attributes }: CommonData): string[] {
   const [options, meta] = [firstSet(instance_attributes), firstSet(meta_attributes)];
   return [...(options ? setLines(options, 'Attributes') : []), ...(meta ? setLines(meta, 'Meta Attributes') : [])];
 }
 
-const descriptionLines = ({ description }: Described): string[] => (description ? [`Description: ${description}`] : []);
+const descriptionLines = ({ description }: CommonData): string[] =>
+  description ? [`Description: ${description}`] : [];
 
 export function alertLines(alert: AlertData): string[] {
   const recipients = alert.recipients.flatMap((recipient) => [
@@ -96,7 +97,7 @@ function selectLines(select: SelectData): string[] {
   return [...plain, `attributes${names === '' ? '' : `: ${names}`}`];
 }
 
-/** Commands that make the same alert. */
+/** Commands that recreate the alert. */
 export function alertCommands(alert: AlertData, reports: Reports): string[] {
   if (alert.select) warnOmitted(reports, `the event selection of alert '${alert.id}'`);
   return [
@@ -110,7 +111,7 @@ export function alertCommands(alert: AlertData, reports: Reports): string[] {
 
 function commandFor(
   begin: string,
-  { description, instance_attributes, meta_attributes }: Described,
+  { description, instance_attributes, meta_attributes }: CommonData,
   reports: Reports,
 ): string {
   const set = (keyword: string, sets: readonly SetData[]): string[] => {
@@ -121,8 +122,8 @@ function commandFor(
   return [begin, ...about, ...set('options', instance_attributes), ...set('meta', meta_attributes)].join(' ');
 }
 
-/** An alert in the form in which `pcsd` told it to older clients. */
-export function olderData(alert: Element): unknown {
+/** An alert in pcsd's legacy JSON format. */
+export function legacyAlertData(alert: Element): unknown {
   const described = (element: Element) => {
     const pairs = (name: string) =>
       (element.child(name)?.elements('nvpair') ?? []).map((pair) => ({

@@ -1,12 +1,12 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
-import { aType, findElement, notThere, RESOURCES, typeName } from '../editing/elements.js';
+import { aType, findElement, notFound, RESOURCES, typeName } from '../editing/elements.js';
 
 /** Elements that can have a description. */
 const DESCRIBED = [...RESOURCES, 'acl_permission', 'acl_role', 'alert', 'node', 'recipient'];
 
-/** Show or set the description of an element. @param kind what the command calls it */
+/** Show or set the description of an element. @param kind the element's name in the help */
 export const description = (kind = 'element'): PcsCommand => ({
   syntax: `<${kind}-id>\n${kind === 'element' ? 'element ' : ''}description <${kind}-id> <text>`,
   help: `Show the description of ${kind === 'element' ? 'an element' : `a ${kind}`} of the configuration, or set it; an empty one removes it.`,
@@ -16,7 +16,7 @@ export const description = (kind = 'element'): PcsCommand => ({
     const { reports } = context;
     const workspace = await context.workspace();
     const element = findElement(workspace.cib, id);
-    if (!element) reports.error(notThere(id));
+    if (!element) reports.error(notFound(id));
     else if (!DESCRIBED.includes(element.name)) {
       const those = typeName(...DESCRIBED);
       reports.error(`'${id}' is ${aType(element.name)}, descriptions are only supported for ${those}`);

@@ -3,61 +3,61 @@ import type { OptionName } from './options.js';
 
 export type OutputFormat = 'text' | 'json' | 'cmd' | 'xml';
 
-/** What a command found. Text is for people; the others are rendered only if asked for. */
+/** A command's result. Only the requested format is rendered. */
 export interface Answer {
   /** Lines; none prints nothing. */
   readonly text: () => readonly string[];
   /** Plain data. */
   readonly json?: () => unknown;
-  /** JSON takes a line for each element. */
+  /** Pretty-print the JSON. */
   readonly spread?: boolean;
-  /** Commands of pcs that make the same. */
+  /** pcs commands that recreate the configuration. */
   readonly cmd?: () => readonly string[];
   readonly exit?: number;
 }
 
-/** One command: a row of its noun's table, from which come routing, checks of options, help and completion. */
+/** A row in a noun's command table, which drives routing, option checks, help and completion. */
 export interface PcsCommand {
-  /** What follows its name, as help shows it: `<resource id>... [--wait[=n]]`. */
+  /** The arguments in the usage line: `<resource id>... [--wait[=n]]`. */
   readonly syntax?: string;
   /** One or more paragraphs. */
   readonly help: string;
-  /** Options that it takes beside --debug and --output-format. */
+  /** Supported options, besides --debug and --output-format. */
   readonly options?: readonly OptionName[];
-  /** Forms of --output-format that it has; every command has text. */
+  /** Supported output formats, besides text. */
   readonly formats?: readonly OutputFormat[];
-  /** The pcs since which other options are right, for who still types the old ones. */
+  /** The pcs version that changed the options, for the hint after an unsupported one. */
   readonly changed?: string;
-  /** Works, and is in no help: what older guides say. */
+  /** Omitted from the help. */
   readonly hidden?: boolean;
-  /** @returns nothing if there is nothing to show, or a line that `context.print` has shown */
+  /** @returns the output, unless there is none or the command has printed it */
   run(
     words: readonly string[],
     context: PcsContext,
   ): Promise<Answer | undefined> | Answer | undefined | Promise<void> | void;
 }
 
-/** Commands below a word; the help of a noun begins with its summary in `NounIndex`. */
+/** A group of subcommands. The summary of a top-level group is in `NounIndex`. */
 export interface Noun {
-  /** By their names. A name in brackets, `<resource>`, stands for any other word, which the command gets, too. */
+  /** A bracketed name, such as `<resource>`, matches any other word and passes it to the command. */
   readonly commands: Readonly<Record<string, PcsCommand | Noun>>;
-  /** The command that is meant if none is named. */
+  /** The default subcommand. */
   readonly otherwise?: string;
   readonly hidden?: boolean;
 }
 
-/** Does a name in brackets stand for a word? One with `=` stands for a pair. */
-export const standsFor = (name: string, word: string): boolean =>
+/** Whether a bracketed name matches a word. A name with `=` matches only pairs. */
+export const matchesPlaceholder = (name: string, word: string): boolean =>
   /^[<[]/.test(name) && (!name.includes('=') || word.includes('='));
 
 export const isNoun = (entry: PcsCommand | Noun): entry is Noun => 'commands' in entry;
 
-/** The nouns by name, with what help says of them all. */
+/** The top-level commands by name. */
 export type NounIndex = Readonly<Record<string, NounEntry>>;
 
 export interface NounEntry {
   readonly summary: string;
-  /** What the first line of its help has in the place of a command: `[commands]...`, if nothing else is said. */
+  /** The subcommand placeholder in the usage line. Default: `[commands]...`. */
   readonly placeholder?: string;
   load(): Promise<Noun>;
 }

@@ -17,7 +17,7 @@ import { Refused } from './errors.js';
 import type { OptionName } from './options.js';
 import type { Given } from './parse.js';
 
-/** What a command of pcs works with: the options, the world, and the configuration. */
+/** The context of a pcs command: its options, process environment and CIB. */
 export class PcsContext {
   readonly reports: Reports;
   private client: Promise<CibClient> | undefined;
@@ -56,7 +56,7 @@ export class PcsContext {
     return file !== undefined && file !== '-' && !existsSync(file);
   }
 
-  /** The same line as a dry run, on a copy of its CIB. */
+  /** The context for a dry run on a copy of the CIB. */
   onCopy(file: string): PcsContext {
     const given = new Map([...this.given].filter(([name]) => name !== 'wait'));
     return new PcsContext(given, this.world, this.report, file);
@@ -73,12 +73,12 @@ export class PcsContext {
     }
   }
 
-  /** The same line, on the CIB of a file. */
+  /** The same context with `-f file`. */
   on(file: string): PcsContext {
     return new PcsContext(new Map([...this.given, ['f', file]]), this.world, this.report);
   }
 
-  /** The environment, in which -f FILE is the CIB: for tools that are run, too. */
+  /** The environment for CIB clients and tools, with `-f FILE` as `CIB_file`. */
   get env(): Context['env'] {
     const file = this.copy ?? this.value('f');
     return file === undefined ? this.world.env : { ...this.world.env, CIB_file: file, CIB_shadow: undefined };
@@ -91,15 +91,15 @@ export class PcsContext {
     return this.has('force') ? this.client.then(forced) : this.client;
   }
 
-  /** The configuration, to be looked at and edited; `commit` writes it. */
+  /** Open the configuration for reading and editing; `commit` writes it. */
   async workspace(): Promise<Workspace> {
     return Workspace.open(await this.cib());
   }
 
   /**
-   * Write what was edited.
+   * Write the edits.
    * @param removal first stop the running resources that the edits remove
-   * @throws Refused if an error was reported, or it cannot be written
+   * @throws Refused if an error was reported, or the write fails
    */
   async commit(workspace: Workspace, removal?: RemovalPolicy): Promise<void> {
     this.reports.check();

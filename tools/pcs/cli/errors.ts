@@ -1,4 +1,4 @@
-/** A command line that cannot be understood. Without a message the answer is the command's usage. */
+/** An invalid command line. Without a message, the command's usage is printed. */
 export class CommandLineError extends Error {
   override readonly name = 'CommandLineError';
 
@@ -10,7 +10,7 @@ export class CommandLineError extends Error {
   }
 }
 
-/** The command cannot do what it was asked for; what stands against it is in the message, or was reported before (''). */
+/** The command failed. An empty message means that the errors were already reported. */
 export class Refused extends Error {
   override readonly name = 'Refused';
 

@@ -21,7 +21,7 @@ function actualId(configuration: Configuration, word: string): string {
   return pairs.some((pair) => pair.get('name') === 'promotable' && isTrue(pair.get('value') ?? '')) ? other : word;
 }
 
-/** The words of a command, with the id that each such clone really has. */
+/** Replace `ID-master` or `ID-clone` in the arguments with the clone's actual id. */
 export async function withActualIds(
   path: readonly string[],
   words: readonly string[],

@@ -1,20 +1,20 @@
 import { parseRole, roleName } from '../../../cib/cluster/model/role.js';
 import { renewedSetup } from '../cluster/older-setup.js';
 
-/** Lines as guides for pcs 0.9 and 0.10 have them, in the words of today. */
+/** Translates command lines of pcs 0.9 and 0.10 to the current syntax. */
 
-/** What follows the words that a command was known by; undefined if that is right as it is. */
-type Renewal = (rest: readonly string[]) => readonly string[] | undefined;
+/** Maps a legacy command's arguments to a whole command line; undefined if they need no translation. */
+type Translation = (rest: readonly string[]) => readonly string[] | undefined;
 
 const to =
-  (...path: readonly string[]): Renewal =>
+  (...path: readonly string[]): Translation =>
   (rest) => [...path, ...rest];
 
 const isOption = (word: string): boolean => word.startsWith('-');
 const isName = (word: string): boolean => !isOption(word) && !word.includes('=');
 
-/** The id of what is made came first. */
-const promotable: Renewal = (rest) => {
+/** `resource master` took the clone's id first. */
+const promotable: Translation = (rest) => {
   const [id, resource] = rest.filter(isName);
   const others = rest.filter((word) => !isName(word));
   return [
@@ -25,7 +25,7 @@ const promotable: Renewal = (rest) => {
   ];
 };
 
-const forgetFailures: Renewal = ([id = '', node, ...others]) => [
+const failcountReset: Translation = ([id = '', node, ...others]) => [
   ...['resource', 'cleanup', id, ...(node === undefined ? [] : [isName(node) ? `node=${node}` : node])],
   ...others,
 ];
@@ -36,24 +36,24 @@ const KEYWORDS: ReadonlyMap<string, string> = new Map([
   ['master', 'promotable'],
 ]);
 
-/** With words replaced; undefined if none was. */
+/** Translate single arguments; undefined if none changes. */
 const replacing =
-  (path: readonly string[], today: (word: string, at: number) => string | undefined): Renewal =>
+  (path: readonly string[], current: (word: string, at: number) => string | undefined): Translation =>
   (rest) => {
-    const words = rest.map((word, at) => today(word, at) ?? word);
+    const words = rest.map((word, at) => current(word, at) ?? word);
     return words.some((word, at) => word !== rest[at]) ? [...path, ...words] : undefined;
   };
 
-const roleToday = (word: string): string | undefined =>
+const legacyRole = (word: string): string | undefined =>
   /^(?:master|slave)$/i.test(word) ? roleName(parseRole(word)) : undefined;
 /** `role=Master` */
 const roleOption = (word: string): string | undefined => {
-  const role = roleToday(/^role=(.*)$/.exec(word)?.[1] ?? '');
+  const role = legacyRole(/^role=(.*)$/.exec(word)?.[1] ?? '');
   return role && `role=${role}`;
 };
 
 /** `property set --node n1 a=b` */
-const ofNode: Renewal = (rest) => {
+const nodeProperty: Translation = (rest) => {
   const at = rest.findIndex((word) => /^--node(?:=|$)/.test(word));
   if (at < 0) return undefined;
   const attached = /^--node=(.*)$/.exec(rest[at] as string)?.[1];
@@ -63,7 +63,7 @@ const ofNode: Renewal = (rest) => {
 const SCORE = /^[-+]?(?:\d+|infinity)$/i;
 
 /** `a b INFINITY`: that form had no roles. Without a score, today's pcs reads two words as a role and a resource. */
-const withoutWith: Renewal = (rest) => {
+const withoutWith: Translation = (rest) => {
   const places = rest.flatMap((word, at) => (isName(word) && !SCORE.test(word) ? at : []));
   return places.length === 2 && rest.some((word) => SCORE.test(word.replace(/^score=/, '')))
     ? ['constraint', 'colocation', 'add', ...rest.toSpliced(places[1] as number, 0, 'with')]
@@ -73,34 +73,34 @@ const withoutWith: Renewal = (rest) => {
 const PRECEDES_ID = /^(?:(?:--)?(?:group|before|after)|bundle|clone|promotable)$/;
 
 /** pcs 0.9 named the clone of `resource create db … master` db-master. */
-const create: Renewal = (rest) => {
+const create: Translation = (rest) => {
   const idAt = rest.findIndex(isName);
   const words = rest.flatMap((word, at) => {
     const isId = at === idAt || (word === 'master' && PRECEDES_ID.test(rest[at - 1] ?? ''));
-    const today = (!isId && (KEYWORDS.get(word) ?? roleOption(word))) || word;
+    const current = (!isId && (KEYWORDS.get(word) ?? roleOption(word))) || word;
     const next = rest[at + 1] ?? '-';
     const hasId = isName(next) && next !== 'meta' && next !== 'op';
-    return today === 'promotable' && today !== word && !hasId ? [today, `${rest[idAt]}-master`] : today;
+    return current === 'promotable' && current !== word && !hasId ? [current, `${rest[idAt]}-master`] : current;
   });
   return words.some((word, at) => word !== rest[at]) ? ['resource', 'create', ...words] : undefined;
 };
 
-/** `master a with slave b 100`: where a single word stands, it is a resource. */
-const together: Renewal = (rest) => {
+/** `master a with slave b 100`. A single word on either side is a resource, not a role. */
+const colocation: Translation = (rest) => {
   const middle = rest.indexOf('with');
   if (middle < 0) return withoutWith(rest);
   const isRole = (at: number): boolean => {
     const next = rest[at + 1];
     return next !== undefined && next !== 'with' && isName(next) && !SCORE.test(next);
   };
-  const words = rest.map((word, at) => ((at === 0 || at === middle + 1) && isRole(at) && roleToday(word)) || word);
+  const words = rest.map((word, at) => ((at === 0 || at === middle + 1) && isRole(at) && legacyRole(word)) || word);
   return words.some((word, at) => word !== rest[at]) ? ['constraint', 'colocation', 'add', ...words] : undefined;
 };
 
-const onPromoted = (command: string): Renewal =>
+const onPromoted = (command: string): Translation =>
   replacing(['resource', command], (word) => (word === '--master' ? '--promoted' : undefined));
 
-const RENEWALS: Readonly<Record<string, Renewal>> = {
+const TRANSLATIONS: Readonly<Record<string, Translation>> = {
   'cluster quorum': to('quorum'),
   'cluster remote-node add': to('cluster', 'node', 'add-guest'),
   'cluster remote-node remove': to('cluster', 'node', 'remove-guest'),
@@ -108,19 +108,19 @@ const RENEWALS: Readonly<Record<string, Renewal>> = {
   'cluster unstandby': to('node', 'unstandby'),
   'cluster uidgid rm': to('cluster', 'uidgid', 'remove'),
   'cluster verify': replacing(['cluster', 'verify'], (word) => (word === '-V' ? '--full' : undefined)),
-  'constraint colocation add': together,
+  'constraint colocation add': colocation,
   'constraint colocation list': to('constraint', 'colocation', 'config'),
   'constraint location': replacing(['constraint', 'location'], roleOption),
   'constraint location list': to('constraint', 'location', 'config'),
   'constraint order list': to('constraint', 'order', 'config'),
   'constraint ticket list': to('constraint', 'ticket', 'config'),
   'pcsd clear-auth': to('pcsd', 'deauth'),
-  'property set': ofNode,
-  'property show': ofNode,
+  'property set': nodeProperty,
+  'property show': nodeProperty,
   'resource ban': onPromoted('ban'),
   'resource clear': onPromoted('clear'),
   'resource create': create,
-  'resource failcount reset': forgetFailures,
+  'resource failcount reset': failcountReset,
   'resource master': promotable,
   'resource move': onPromoted('move'),
   'resource show': (rest) => (rest.includes('--groups') ? ['resource', 'group', 'list'] : undefined),
@@ -128,10 +128,10 @@ const RENEWALS: Readonly<Record<string, Renewal>> = {
 };
 
 /**
- * @param argv what follows `pcs`
- * @returns nothing if the line is one of today
+ * @param argv the arguments of `pcs`
+ * @returns undefined if the line already has the current syntax
  */
-export function renewedLine(argv: readonly string[]): readonly string[] | undefined {
+export function translateLegacyLine(argv: readonly string[]): readonly string[] | undefined {
   const start = argv.findIndex((word, at) => !isOption(word) && argv[at - 1] !== '-f');
   if (start < 0) return undefined;
   const words = argv.slice(start);
@@ -139,8 +139,8 @@ export function renewedLine(argv: readonly string[]): readonly string[] | undefi
   if (file.length === 1) return undefined;
   for (const count of [3, 2]) {
     const name = words.slice(0, count).join(' ');
-    const renewed = Object.hasOwn(RENEWALS, name) && RENEWALS[name]?.(words.slice(count));
-    if (renewed) return [...argv.slice(0, start), ...file, ...renewed];
+    const translated = Object.hasOwn(TRANSLATIONS, name) && TRANSLATIONS[name]?.(words.slice(count));
+    if (translated) return [...argv.slice(0, start), ...file, ...translated];
   }
   return renewedSetup(argv);
 }

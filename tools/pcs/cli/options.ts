@@ -1,8 +1,8 @@
 import { flag, type OptionTable, optional, value } from '../../../lib/os/arguments/option.js';
 
 /**
- * Options of `pcs`, by the names of pcs 0.12. All are known everywhere, so that they may stand anywhere
- * in the line; each command says which of them it takes.
+ * The options of pcs 0.12. They are parsed globally, so they may appear anywhere in the line. Each command lists those
+ * that it supports.
  */
 export const OPTIONS = {
   after: value('ID', 'Insert after this element'),
@@ -68,5 +68,5 @@ export const OPTIONS = {
 
 export type OptionName = keyof typeof OPTIONS;
 
-/** As it is typed: `-f`, `--force`. */
+/** An option with its dashes: `-f`, `--force`. */
 export const spelled = (name: string): string => (name.length === 1 ? `-${name}` : `--${name}`);

@@ -9,15 +9,15 @@ export type Given = ReadonlyMap<OptionName, string>;
 export interface Line {
   readonly words: readonly string[];
   readonly given: Given;
-  /** Numbers below zero that came without `--` before them. */
+  /** Negative numbers that were not preceded by `--`. */
   readonly negative: readonly string[];
 }
 
 const NEGATIVE = /^-(?:infinity|\d+(?:\.\d*)?(?:e[+-]?\d+)?|\.\d+)$/i;
 
 /**
- * Options may stand anywhere among the words, and long ones be cut short (getopt_long(3)). A number below
- * zero is a word, unless the line has a `--`, after which all are words.
+ * Options may appear anywhere, and long ones may be abbreviated, as in getopt_long(3). Everything after `--` is
+ * positional. So is a negative number in a line without `--`.
  * @throws CommandLineError
  */
 export function parseLine(argv: readonly string[]): Line {
@@ -56,11 +56,11 @@ export function parseLine(argv: readonly string[]): Line {
 function long(text: string): [OptionName, string | undefined] {
   const [typed = '', ...rest] = text.split('=');
   const names = (Object.keys(OPTIONS) as OptionName[]).filter((name) => name.length > 1);
-  const fitting = names.includes(typed as OptionName)
+  const matches = names.includes(typed as OptionName)
     ? [typed as OptionName]
     : names.filter((name) => name.startsWith(typed));
-  if (fitting.length > 1) throw new CommandLineError(`option --${typed} not a unique prefix`, { usage: true });
-  const [name] = fitting;
+  if (matches.length > 1) throw new CommandLineError(`option --${typed} not a unique prefix`, { usage: true });
+  const [name] = matches;
   if (name === undefined) throw new CommandLineError(`option --${typed} not recognized`, { usage: true });
   return [name, rest.length > 0 ? rest.join('=') : undefined];
 }
@@ -74,7 +74,7 @@ function short(text: string): [OptionName, string | undefined] {
   return [found[0], text.length > 1 ? text.slice(1) : undefined];
 }
 
-/** @throws CommandLineError if two of them were given that exclude each other */
+/** @throws CommandLineError if more than one of the options is given */
 export function exclusive(given: Given, ...names: readonly OptionName[]): void {
   const found = names.filter((name) => given.has(name)).map(spelled);
   if (found.length > 1) throw new CommandLineError(`Only one of ${listed(found)} can be used`);

@@ -16,9 +16,9 @@ export const GLOBAL_OPTIONS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Help of a noun, or of the commands below it that begin with a path: `pcs resource`, `pcs resource op add`.
- * @param path words after `pcs`, the noun first; a line that leads nowhere gets the help of the last word that
- * did, and '' stands for a word that is no command
+ * The help of the commands under a path: `pcs resource`, `pcs resource op add`.
+ * @param path the words after `pcs`, with '' for an unknown command. An unknown path gets the help of its longest
+ * known prefix.
  */
 export async function usageOf(nouns: NounIndex, [name, ...path]: readonly string[]): Promise<string> {
   const found = name !== undefined && Object.hasOwn(nouns, name) ? nouns[name] : undefined;
@@ -65,7 +65,7 @@ function overview(nouns: NounIndex): string {
   );
 }
 
-/** Paragraphs in lines of at most 80 characters; later lines of a paragraph stand further in. */
+/** Wrap paragraphs at 80 columns, with an optional hanging indent. */
 function wrapped(text: string, indent: number, hanging = 0): string {
   const lines = text.split('\n').flatMap((paragraph) => {
     const found: string[] = [];

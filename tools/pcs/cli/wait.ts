@@ -6,25 +6,25 @@ import { secondsIn } from '../validation/values.js';
 import type { PcsContext } from './context.js';
 import { CommandLineError, Refused } from './errors.js';
 
-/** `--wait`: a command that ends when the cluster has done what follows from its change. */
+/** `--wait`: waits until the cluster has applied a command's change. */
 export interface Wait {
   /** @throws Refused if there is no cluster to wait for, or the timeout is invalid */
   check(): void;
   /**
-   * Wait, if that is asked for, and report where resources run.
-   * @param running whether they should, if that matters
-   * @throws Refused if it takes too long, or they do what they should not
+   * With --wait, wait and report where the resources run.
+   * @param running the expected state, if any
+   * @throws Refused on a timeout or an unexpected state
    */
   done(resources?: readonly string[], running?: boolean): Promise<void>;
-  /** The same, for goals. */
+  /** Like `done`, but checks goals. */
   reached(goals: readonly Goal[]): Promise<void>;
 }
 
-/** @param isLeaving whether the command will lose the option one day */
-export function prepareWait(context: PcsContext, isLeaving = true): Wait {
+/** @param isDeprecated whether --wait is deprecated for this command */
+export function prepareWait(context: PcsContext, isDeprecated = true): Wait {
   const { reports } = context;
   if (!context.has('wait')) return { check: () => {}, done: async () => {}, reached: async () => {} };
-  if (isLeaving) reports.deprecation(WAIT_DEPRECATED);
+  if (isDeprecated) reports.deprecation(WAIT_DEPRECATED);
   return {
     check() {
       if (!context.isLive) throw new Refused("Cannot use '-f' together with '--wait'");
@@ -32,7 +32,7 @@ export function prepareWait(context: PcsContext, isLeaving = true): Wait {
     },
     async done(resources = [], running) {
       if (running === false) return this.reached(resources.map((id) => ({ kind: 'stop', id })));
-      const cluster = await settle(context, waitSeconds(context));
+      const cluster = await waitUntilIdle(context, waitSeconds(context));
       const { isRunning, placementOf } = await import('../../../lib/editing/live/goals.js');
       for (const id of resources) {
         const placement = placementOf(cluster, id);
@@ -40,7 +40,7 @@ export function prepareWait(context: PcsContext, isLeaving = true): Wait {
       }
       reports.check();
     },
-    reached: async (goals) => reportGoals(context, await settle(context, waitSeconds(context)), goals),
+    reached: async (goals) => reportGoals(context, await waitUntilIdle(context, waitSeconds(context)), goals),
   };
 }
 
@@ -70,8 +70,8 @@ export async function reportGoals({ reports }: PcsContext, cluster: Cluster, goa
   reports.check();
 }
 
-/** Wait until the cluster is idle. @throws Refused if that takes longer than so many seconds */
-export async function settle(context: PcsContext, seconds = 0): Promise<Cluster> {
+/** Wait until the cluster is idle. @throws Refused on a timeout */
+export async function waitUntilIdle(context: PcsContext, seconds = 0): Promise<Cluster> {
   const limit = seconds === 0 ? '' : ` (timeout: ${seconds} ${plural(seconds, 'second')})`;
   context.reports.info(`Waiting for the cluster to apply configuration changes${limit}...`);
   const { WaitTimeout, waitForIdle } = await import('../../../lib/editing/live/wait.js');
@@ -86,7 +86,7 @@ export async function settle(context: PcsContext, seconds = 0): Promise<Cluster>
 /** `pcs status wait` */
 export async function waitNow([time, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
-  await settle(context, timeoutIn(time));
+  await waitUntilIdle(context, timeoutIn(time));
 }
 
 function placementText(id: string, { promoted, started, unpromoted }: Placement): string {

@@ -2,9 +2,9 @@ import { repeated } from '../../../lib/editing/lists.js';
 import { listed, plural } from '../output/text.js';
 import { CommandLineError } from './errors.js';
 
-/** Forms of arguments that many commands share. */
+/** Parsers for common argument forms. */
 
-/** `name=value`. An empty value removes what is there. */
+/** Parse `name=value`. The value may be empty. */
 export function pair(word: string): readonly [name: string, value: string] {
   const at = word.indexOf('=');
   if (at < 0) throw new CommandLineError(`missing value of '${word}' option`);
@@ -12,7 +12,7 @@ export function pair(word: string): readonly [name: string, value: string] {
   return [word.slice(0, at), word.slice(at + 1)];
 }
 
-/** `name=value …`; the same name may only come again with the same value. */
+/** Parse `name=value …`. A repeated name must have the same value. */
 export function pairs(words: readonly string[]): Map<string, string> {
   const found = new Map<string, string>();
   for (const [name, value] of words.map(pair)) {
@@ -27,16 +27,16 @@ export function pairs(words: readonly string[]): Map<string, string> {
   return found;
 }
 
-/** @throws CommandLineError if a word comes twice */
+/** @throws CommandLineError for duplicate arguments */
 export function distinct(words: readonly string[]): void {
   const twice = new Set(repeated(words));
   if (twice.size > 0) throw new CommandLineError(`duplicate ${plural(twice.size, 'argument')}: ${listed(twice)}`);
 }
 
 /**
- * Words by the keyword before them, a list for each time that it comes: `a op x op y` with the keyword
- * `op` gives `{ '': [['a']], op: [['x'], ['y']] }`.
- * @throws CommandLineError if `first` is false and words come before any keyword
+ * Group arguments by the preceding keyword, with one list per occurrence: `a op x op y` gives `{ '': [['a']], op:
+ * [['x'], ['y']] }`.
+ * @throws CommandLineError if `first` is false and arguments precede the first keyword
  */
 export function byKeyword(
   words: readonly string[],
@@ -60,7 +60,7 @@ export function byKeyword(
   return found;
 }
 
-/** Pairs of which only some names are known. @throws CommandLineError for others */
+/** Like `pairs`. @throws CommandLineError for an unknown name */
 export function pairsOf(words: readonly string[], known: readonly string[]): Map<string, string> {
   const found = pairs(words);
   const others = [...found.keys()].filter((name) => !known.includes(name));

@@ -10,7 +10,7 @@ import { setData, setLines } from '../editing/nvset-text.js';
 import { indented } from '../output/text.js';
 import { showConfiguration as quorum } from '../quorum/quorum.js';
 import { configuredResources } from '../resource/config/config.js';
-import { unjudged } from '../rules/data.js';
+import { skipEvaluation } from '../rules/data.js';
 import { nodeStatus } from '../status/nodes.js';
 import { levelLines, levelsData } from '../stonith/topology.js';
 
@@ -20,7 +20,7 @@ const configOutput = async (noun: Noun, context: PcsContext): Promise<readonly s
 
 const defaultLines = (cib: Element, section: 'rsc_defaults' | 'op_defaults'): string[] =>
   (cib.child('configuration')?.child(section)?.elements('meta_attributes') ?? []).flatMap((set) =>
-    setLines(setData(set, unjudged), 'Meta Attrs', true),
+    setLines(setData(set, skipEvaluation), 'Meta Attrs', true),
   );
 
 type Part = readonly [title: string, lines: readonly string[]];
@@ -43,7 +43,7 @@ export async function cibLines(context: PcsContext): Promise<readonly string[]> 
     ['Resources:', indented((await configuredResources('resource', [], context)).text())],
     ['Stonith Devices:', indented((await configuredResources('stonith', [], context)).text())],
     ['Fencing Levels:', indented(levelLines(levelsData(cib)))],
-    ['', constraintLines(constraintsIn(cib, unjudged), true)],
+    ['', constraintLines(constraintsIn(cib, skipEvaluation), true)],
     ['Alerts:', indented(await configOutput(ALERT, context))],
     ['Resources Defaults:', indented(defaultLines(cib, 'rsc_defaults'))],
     ['Operations Defaults:', indented(defaultLines(cib, 'op_defaults'))],

@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { cleaned, freeId } from '../editing/nvset.js';
+import { freeId, sanitizeId } from '../editing/nvset.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
 import { capitalized, listed } from '../output/text.js';
 import { isScore } from '../validation/forms.js';
@@ -16,7 +16,7 @@ interface Side {
   readonly role: string | undefined;
 }
 
-/** `[role] a with [role] b` and what follows. @throws CommandLineError */
+/** Parse `[role] a with [role] b [options]`. @throws CommandLineError */
 function sidesIn(words: readonly string[]): { first: Side; second: Side; options: string[] } {
   const at = words.indexOf('with');
   const [before, after] = [words.slice(0, at), words.slice(at + 1)];
@@ -63,7 +63,7 @@ export const addColocation: PcsCommand = {
     const isInfluenced = pairs.some(([name]) => name === 'influence');
     const workspace = isInfluenced ? await withSchema(opened, '3.6', context.reports, CLUSTER_UPGRADED) : opened;
     let roles = [roleOf(first.role), roleOf(second.role)];
-    // If one role matters, the other resource has to run
+    // If only one role is given, the other defaults to Started.
     if (roles.some(Boolean)) roles = roles.map((role) => role ?? 'Started');
     for (const { resource } of [first, second]) checkResource(context, workspace.cib, resource);
     for (const [name, value] of pairs) {
@@ -72,33 +72,33 @@ export const addColocation: PcsCommand = {
     }
     score ??= 'INFINITY';
     workspace.edit((editor) => {
-      const made = new Element('rsc_colocation', { rsc: first.resource, 'with-rsc': second.resource, score });
+      const created = new Element('rsc_colocation', { rsc: first.resource, 'with-rsc': second.resource, score });
       for (const [at, name] of ['rsc-role', 'with-rsc-role'].entries()) {
-        if (roles[at]) made.set(name, roleIn(editor.cib, roles[at]));
+        if (roles[at]) created.set(name, roleIn(editor.cib, roles[at]));
       }
-      for (const [name, value] of pairs) made.set(name, value);
-      if (!made.id) {
-        made.set('id', freeId(editor, cleaned(`colocation-${first.resource}-${second.resource}-${score}`)));
+      for (const [name, value] of pairs) created.set(name, value);
+      if (!created.id) {
+        created.set('id', freeId(editor, sanitizeId(`colocation-${first.resource}-${second.resource}-${score}`)));
       }
       const section = editor.section('constraints');
-      if (!context.has('force')) checkDuplicates(section, made);
-      section.append(made);
-      return [made.id ?? ''];
+      if (!context.has('force')) checkDuplicates(section, created);
+      section.append(created);
+      return [created.id ?? ''];
     });
     await context.commit(workspace);
   },
 };
 
-/** What two colocations must have in common to say the same. */
-const meaningOf = (constraint: Element): string => {
+/** Colocations with the same key are duplicates. */
+const duplicateKey = (constraint: Element): string => {
   const roles = ['rsc-role', 'with-rsc-role'].map((name) => currentRole(constraint.get(name) || 'Started'));
   return JSON.stringify([constraint.get('rsc'), constraint.get('with-rsc'), ...roles]);
 };
 
-function checkDuplicates(section: Element, made: Element): void {
+function checkDuplicates(section: Element, created: Element): void {
   const duplicates = section
     .elements('rsc_colocation')
-    .filter((other) => !other.child('resource_set') && meaningOf(other) === meaningOf(made));
+    .filter((other) => !other.child('resource_set') && duplicateKey(other) === duplicateKey(created));
   if (duplicates.length === 0) return;
   const lines = duplicates.map((constraint) => {
     const shown = ['rsc', 'with-rsc', 'id', 'score'];

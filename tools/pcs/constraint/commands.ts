@@ -8,14 +8,14 @@ import { findElement } from '../editing/elements.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
 import { byCharacters, indented, listed } from '../output/text.js';
 import { addColocation, removeColocation } from './colocation.js';
-import { showing, showLocations } from './config.js';
-import { addLocation, preferring } from './location.js';
+import { configCommand, showLocations } from './config.js';
+import { addLocation, preferenceCommand } from './location.js';
 import { addRule, locationByRule } from './location-rule.js';
 import { addOrder, removeOrder } from './order.js';
 import { colocateSets, orderSets, ticketSets } from './sets.js';
 import { addTicket, removeTicket } from './ticket.js';
 
-/** Remove constraints by their ids. @param what those that the command removes, for its complaint about others */
+/** Remove constraints by id. @param what the accepted element names, and their label in errors */
 async function removeByIds(
   context: PcsContext,
   ids: readonly string[],
@@ -93,10 +93,10 @@ const ref: PcsCommand = {
 };
 
 const shown = {
-  all: showing('Show constraints. --all includes expired ones; --full shows IDs.'),
-  orders: showing('Show order constraints.', ['order', 'order_set']),
-  colocations: showing('Show colocation constraints.', ['colocation', 'colocation_set']),
-  tickets: showing('Show ticket constraints.', ['ticket', 'ticket_set']),
+  all: configCommand('Show constraints. --all includes expired ones; --full shows IDs.'),
+  orders: configCommand('Show order constraints.', ['order', 'order_set']),
+  colocations: configCommand('Show colocation constraints.', ['colocation', 'colocation_set']),
+  tickets: configCommand('Show ticket constraints.', ['ticket', 'ticket_set']),
 };
 
 export const CONSTRAINT: Noun = {
@@ -109,7 +109,7 @@ export const CONSTRAINT: Noun = {
       otherwise: 'config',
       commands: {
         '<resource>': {
-          commands: { prefers: preferring(true), avoids: preferring(false), rule: locationByRule },
+          commands: { prefers: preferenceCommand(true), avoids: preferenceCommand(false), rule: locationByRule },
         },
         config: showLocations,
         show: formerly('constraint location config', showLocations),

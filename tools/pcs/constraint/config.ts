@@ -2,7 +2,7 @@ import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { indented, listed } from '../output/text.js';
-import { judgeOf } from '../rules/data.js';
+import { ruleEvaluator } from '../rules/data.js';
 import { type Constraints, constraintsIn, type Location, NONE } from './data.js';
 import { groupedByNode, groupedByResource } from './grouped.js';
 import { parseTarget } from './resources.js';
@@ -13,7 +13,7 @@ const isExpired = ({ attributes }: Pick<Location, 'attributes'>): boolean =>
   attributes.rules.length > 0 && attributes.rules.every((rule) => rule.in_effect === 'EXPIRED');
 
 async function current(context: PcsContext): Promise<Constraints> {
-  const found = constraintsIn((await context.workspace()).cib, judgeOf(context));
+  const found = constraintsIn((await context.workspace()).cib, ruleEvaluator(context));
   if (context.has('all')) return found;
   return {
     ...found,
@@ -35,8 +35,8 @@ function answer(constraints: Constraints, context: PcsContext): Answer {
   };
 }
 
-/** `config` of some kinds of constraints. */
-export const showing = (help: string, kinds?: readonly (keyof Constraints)[]): PcsCommand => ({
+/** The `config` command, optionally limited to some kinds of constraints. */
+export const configCommand = (help: string, kinds?: readonly (keyof Constraints)[]): PcsCommand => ({
   syntax: `[--output-format text|cmd|json] [--full]${kinds ? '' : ' [--all]'}`,
   help,
   options: ['f', 'full', ...(kinds ? [] : (['all'] as const))],
@@ -71,18 +71,18 @@ export const showLocations: PcsCommand = {
     const full = context.has('full');
     const lines =
       keyword === 'nodes'
-        ? groupedByNode(location.filter(isOn(names)), full, context.reports)
-        : groupedByResource(location.filter(isAbout(names)), full);
+        ? groupedByNode(location.filter(matchesNodes(names)), full, context.reports)
+        : groupedByResource(location.filter(matchesResources(names)), full);
     return { text: () => (lines.length === 0 ? [] : ['Location Constraints:', ...indented(lines)]) };
   },
 };
 
-const isOn =
+const matchesNodes =
   (nodes: readonly string[]) =>
   ({ attributes }: Location): boolean =>
     nodes.length === 0 || (attributes.node !== null && nodes.includes(attributes.node));
 
-function isAbout(names: readonly string[]): (location: Location) => boolean {
+function matchesResources(names: readonly string[]): (location: Location) => boolean {
   const targets = names.map(parseTarget);
   return ({ resource_id, resource_pattern }) =>
     targets.length === 0 ||

@@ -1,9 +1,9 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { type Judge, type RuleData, ruleData } from '../rules/data.js';
+import { type RuleData, type RuleEvaluator, ruleData } from '../rules/data.js';
 import { currentRole } from '../validation/schema.js';
 import { isSchemaTrue } from '../validation/values.js';
 
-/** Constraints in the form that JSON output has. What is not said is null. */
+/** Constraints as in the JSON output. Unset attributes are null. */
 
 type Text = string | null;
 
@@ -114,7 +114,7 @@ const number = (element: Element, name: string): number | null => {
   const value = element.get(name);
   return value === undefined ? null : Number(value);
 };
-const truth = (element: Element, name: string): boolean | null => {
+const boolean = (element: Element, name: string): boolean | null => {
   const value = element.get(name);
   return value === undefined ? null : isSchemaTrue(value);
 };
@@ -122,8 +122,8 @@ const truth = (element: Element, name: string): boolean | null => {
 const setsIn = (constraint: Element): SetOfResources[] =>
   constraint.elements('resource_set').map((set) => ({
     set_id: set.id ?? '',
-    sequential: truth(set, 'sequential'),
-    require_all: truth(set, 'require-all'),
+    sequential: boolean(set, 'sequential'),
+    require_all: boolean(set, 'require-all'),
     ordering: text(set, 'ordering'),
     action: text(set, 'action'),
     role: role(set, 'role'),
@@ -132,33 +132,33 @@ const setsIn = (constraint: Element): SetOfResources[] =>
     resources_ids: set.elements('resource_ref').map(({ id }) => id ?? ''),
   }));
 
-const rulesIn = (holder: Element | undefined, judge: Judge): RuleData[] =>
-  holder?.elements('rule').map((rule) => ruleData(rule, judge)) ?? [];
+const rulesIn = (holder: Element | undefined, evaluate: RuleEvaluator): RuleData[] =>
+  holder?.elements('rule').map((rule) => ruleData(rule, evaluate)) ?? [];
 
-const locationAttributes = (element: Element, judge: Judge): LocationAttributes => ({
+const locationAttributes = (element: Element, evaluate: RuleEvaluator): LocationAttributes => ({
   constraint_id: element.id ?? '',
   score: text(element, 'score'),
   node: text(element, 'node'),
-  rules: rulesIn(element, judge),
-  lifetime: rulesIn(element.child('lifetime'), judge),
+  rules: rulesIn(element, evaluate),
+  lifetime: rulesIn(element.child('lifetime'), evaluate),
   resource_discovery: text(element, 'resource-discovery'),
 });
 
-const location = (element: Element, judge: Judge): Location => ({
+const location = (element: Element, evaluate: RuleEvaluator): Location => ({
   resource_id: text(element, 'rsc'),
   resource_pattern: text(element, 'rsc-pattern'),
   role: role(element, 'role'),
-  attributes: locationAttributes(element, judge),
+  attributes: locationAttributes(element, evaluate),
 });
 
-const colocationAttributes = (element: Element, judge: Judge): ColocationAttributes => ({
+const colocationAttributes = (element: Element, evaluate: RuleEvaluator): ColocationAttributes => ({
   constraint_id: element.id ?? '',
   score: text(element, 'score'),
   influence: text(element, 'influence'),
-  lifetime: rulesIn(element.child('lifetime'), judge),
+  lifetime: rulesIn(element.child('lifetime'), evaluate),
 });
 
-const colocation = (element: Element, judge: Judge): Colocation => ({
+const colocation = (element: Element, evaluate: RuleEvaluator): Colocation => ({
   resource_id: element.get('rsc') ?? '',
   with_resource_id: element.get('with-rsc') ?? '',
   node_attribute: text(element, 'node-attribute'),
@@ -166,13 +166,13 @@ const colocation = (element: Element, judge: Judge): Colocation => ({
   with_resource_role: role(element, 'with-rsc-role'),
   resource_instance: number(element, 'rsc-instance'),
   with_resource_instance: number(element, 'with-rsc-instance'),
-  attributes: colocationAttributes(element, judge),
+  attributes: colocationAttributes(element, evaluate),
 });
 
 const orderAttributes = (element: Element): OrderAttributes => ({
   constraint_id: element.id ?? '',
-  symmetrical: truth(element, 'symmetrical'),
-  require_all: truth(element, 'require-all'),
+  symmetrical: boolean(element, 'symmetrical'),
+  require_all: boolean(element, 'require-all'),
   score: text(element, 'score'),
   kind: text(element, 'kind'),
 });
@@ -199,27 +199,27 @@ const ticket = (element: Element): Ticket => ({
   attributes: ticketAttributes(element),
 });
 
-/** Constraints of one kind: those on single resources, and those on sets. */
-function both<Plain, Attributes extends Identified>(
+/** Split the constraints of one kind into plain and set constraints. */
+function splitBySets<Plain, Attributes extends Identified>(
   elements: readonly Element[],
-  plain: (element: Element, judge: Judge) => Plain,
-  attributes: (element: Element, judge: Judge) => Attributes,
-  judge: Judge,
+  plain: (element: Element, evaluate: RuleEvaluator) => Plain,
+  attributes: (element: Element, evaluate: RuleEvaluator) => Attributes,
+  evaluate: RuleEvaluator,
 ): [Plain[], WithSets<Attributes>[]] {
   const withSets = elements.filter((element) => element.child('resource_set'));
   return [
-    elements.filter((element) => !withSets.includes(element)).map((element) => plain(element, judge)),
-    withSets.map((element) => ({ resource_sets: setsIn(element), attributes: attributes(element, judge) })),
+    elements.filter((element) => !withSets.includes(element)).map((element) => plain(element, evaluate)),
+    withSets.map((element) => ({ resource_sets: setsIn(element), attributes: attributes(element, evaluate) })),
   ];
 }
 
 /** All constraints of a CIB. */
-export function constraintsIn(cib: Element, judge: Judge): Constraints {
+export function constraintsIn(cib: Element, evaluate: RuleEvaluator): Constraints {
   const of = (name: string): Element[] => cib.child('configuration')?.child('constraints')?.elements(name) ?? [];
-  const [locations, locationSets] = both(of('rsc_location'), location, locationAttributes, judge);
-  const [colocations, colocationSets] = both(of('rsc_colocation'), colocation, colocationAttributes, judge);
-  const [orders, orderSets] = both(of('rsc_order'), order, orderAttributes, judge);
-  const [tickets, ticketSets] = both(of('rsc_ticket'), ticket, ticketAttributes, judge);
+  const [locations, locationSets] = splitBySets(of('rsc_location'), location, locationAttributes, evaluate);
+  const [colocations, colocationSets] = splitBySets(of('rsc_colocation'), colocation, colocationAttributes, evaluate);
+  const [orders, orderSets] = splitBySets(of('rsc_order'), order, orderAttributes, evaluate);
+  const [tickets, ticketSets] = splitBySets(of('rsc_ticket'), ticket, ticketAttributes, evaluate);
   return {
     location: locations,
     location_set: locationSets,

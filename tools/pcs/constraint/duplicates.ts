@@ -1,14 +1,14 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
 import { indented, plural } from '../output/text.js';
-import { unjudged } from '../rules/data.js';
+import { skipEvaluation } from '../rules/data.js';
 import { constraintsIn } from './data.js';
 import { linesById } from './show.js';
 
-/** Constraints that say the same as a new one stand against it. They are shown. */
+/** List the existing duplicates of a new constraint, and report a forceable error. */
 export function reportDuplicates({ reports }: PcsContext, cib: Element, ids: readonly string[]): void {
   if (ids.length === 0) return;
-  const lines = linesById(constraintsIn(cib, unjudged));
+  const lines = linesById(constraintsIn(cib, skipEvaluation));
   const shown = [...lines].filter(([id]) => ids.includes(id)).flatMap(([, text]) => indented(text));
   reports.info(['Duplicate constraints:', ...shown].join('\n'));
   reports.objection(`Duplicate ${plural(ids, 'constraint')} already ${plural(ids, 'exists', 'exist')}`);

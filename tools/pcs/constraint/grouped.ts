@@ -4,7 +4,7 @@ import { ruleLines } from '../rules/data.js';
 import type { Location } from './data.js';
 import { isNegative, withoutSign } from './show.js';
 
-/** Locations by resource, or by node. */
+/** Formats location constraints grouped by resource or by node. */
 
 const idOf = ({ attributes }: Location, ids: boolean): string => (ids ? ` (id: ${attributes.constraint_id})` : '');
 const scoreOf = ({ attributes }: Location): string => withoutSign(attributes.score || '0');
@@ -19,8 +19,8 @@ function groups(locations: readonly Location[], nameOf: (location: Location) => 
   return found;
 }
 
-/** Those that speak for a node, and those that speak against it. */
-function forAndAgainst(
+/** List positive and negative scores under separate titles. */
+function linesBySign(
   locations: readonly Location[],
   titles: readonly [string, string],
   line: (location: Location) => string,
@@ -47,7 +47,7 @@ export function groupedByResource(locations: readonly Location[], ids: boolean):
     (each) => `Resource pattern: ${each.resource_pattern}`,
   );
   return [...resources, ...patterns].flatMap(([title, those]) => {
-    const plain = forAndAgainst(
+    const plain = linesBySign(
       those.filter((location) => !hasRules(location)),
       ['Prefers:', 'Avoids:'],
       (location) => `node '${location.attributes.node}' with score ${scoreOf(location)}${idOf(location, ids)}`,
@@ -66,7 +66,7 @@ export function groupedByNode(locations: readonly Location[], ids: boolean, repo
   return [...groups(named, ({ attributes }) => attributes.node ?? '')].flatMap(([node, those]) => [
     `Node: ${node}`,
     ...indented(
-      forAndAgainst(those, ['Preferred by:', 'Avoided by:'], (location) => {
+      linesBySign(those, ['Preferred by:', 'Avoided by:'], (location) => {
         const { resource_id, resource_pattern } = location;
         const what = resource_pattern ? `resource pattern '${resource_pattern}'` : `resource '${resource_id}'`;
         return `${what} with score ${scoreOf(location)}${idOf(location, ids)}`;

@@ -4,7 +4,7 @@ import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { finderIn } from '../editing/elements.js';
-import { cleaned, freeId } from '../editing/nvset.js';
+import { freeId, sanitizeId } from '../editing/nvset.js';
 import { exclusiveOptions } from '../output/messages.js';
 import { capitalized } from '../output/text.js';
 import { checkRule } from '../rules/check.js';
@@ -18,17 +18,17 @@ import { checkNewId } from '../validation/ids.js';
 import { roleIn, withSchema } from '../validation/schema.js';
 import { reportDuplicates } from './duplicates.js';
 import { DISCOVERIES } from './location.js';
-import { constrained, parseTarget, type Target } from './resources.js';
+import { findConstrainable, parseTarget, type Target } from './resources.js';
 
-/** It has all that a location rule can use, and every supported Pacemaker has it. */
+/** This schema supports all location rule features, and every supported Pacemaker has it. */
 const RULE_SCHEMA = '3.7';
 
-const OF_RULE = ['id', 'role', 'score', 'score-attribute'];
-const OF_CONSTRAINT = ['constraint-id', 'resource-discovery'];
+const RULE_OPTIONS = ['id', 'role', 'score', 'score-attribute'];
+const CONSTRAINT_OPTIONS = ['constraint-id', 'resource-discovery'];
 
 type Options = ReadonlyMap<string, string>;
 
-/** Options at the beginning of a line, and the words of the rule after them. */
+/** Split the leading options from the rule expression. */
 function optionsIn(words: readonly string[], known: readonly string[]): { options: Options; rest: readonly string[] } {
   const end = words.findIndex((word) => !word.includes('=') || !known.includes(word.split('=')[0] as string));
   const leading = end < 0 ? words : words.slice(0, end);
@@ -36,7 +36,7 @@ function optionsIn(words: readonly string[], known: readonly string[]): { option
   return { options: new Map(pairs), rest: words.slice(leading.length) };
 }
 
-/** The rule that was typed, with its options; what is wrong is reported. @throws Refused if anything was */
+/** Parse and validate a rule and its options. @throws Refused after reporting the errors */
 function checkedRule({ reports }: PcsContext, cib: Element, options: Options, text: string): Combined {
   if (options.has('score') && options.has('score-attribute')) {
     reports.error(exclusiveOptions(['score', 'score-attribute'], 'rule'));
@@ -75,22 +75,22 @@ export const locationByRule: PcsCommand = {
   async run([resource = '', ...words], context) {
     if (words.length === 0) throw new CommandLineError();
     const target = parseTarget(resource);
-    const { options, rest } = optionsIn(words, [...OF_RULE, ...OF_CONSTRAINT]);
+    const { options, rest } = optionsIn(words, [...RULE_OPTIONS, ...CONSTRAINT_OPTIONS]);
     const text = ruleIn(rest, context);
     const { reports } = context;
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, reports);
-    if (target.attribute === 'rsc') constrained(reports, finderIn(workspace.cib), target.value);
+    if (target.attribute === 'rsc') findConstrainable(reports, finderIn(workspace.cib), target.value);
     checkNewId(reports, workspace.cib, options.get('constraint-id'));
     checkValue(reports, options, 'resource-discovery', oneOf(DISCOVERIES), { forceable: true });
     const rule = checkedRule(context, workspace.cib, options, text);
     workspace.edit((editor) => {
-      const id = options.get('constraint-id') || freeId(editor, cleaned(`location-${target.value}`));
-      const made = new Element('rsc_location', { id, [target.attribute]: target.value });
+      const id = options.get('constraint-id') || freeId(editor, sanitizeId(`location-${target.value}`));
+      const created = new Element('rsc_location', { id, [target.attribute]: target.value });
       const discovery = options.get('resource-discovery');
-      if (discovery) made.set('resource-discovery', discovery);
-      editor.section('constraints').append(made);
-      putRule(editor, made, rule, options);
-      reportDuplicates(context, workspace.cib, sameRule(editor.cib, made, target));
+      if (discovery) created.set('resource-discovery', discovery);
+      editor.section('constraints').append(created);
+      putRule(editor, created, rule, options);
+      reportDuplicates(context, workspace.cib, sameRule(editor.cib, created, target));
       reports.check();
       return [id];
     });
@@ -98,7 +98,7 @@ export const locationByRule: PcsCommand = {
   },
 };
 
-/** `pcs constraint rule add`: a location holds if any of its rules does. */
+/** `pcs constraint rule add` */
 export const addRule: PcsCommand = {
   syntax:
     '<constraint id> [id=<rule id>] [role=Promoted|Unpromoted] [score=<score> | score-attribute=<attribute>] <expression>',
@@ -106,7 +106,7 @@ export const addRule: PcsCommand = {
   options: ['f'],
   async run([id, ...words], context) {
     if (id === undefined || words.length === 0) throw new CommandLineError();
-    const { options, rest } = optionsIn(words, OF_RULE);
+    const { options, rest } = optionsIn(words, RULE_OPTIONS);
     const text = ruleIn(rest, context);
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, context.reports);
     const find = (cib: Element): Element | undefined =>
@@ -123,12 +123,12 @@ export const addRule: PcsCommand = {
   },
 };
 
-/** Other constraints on the same resource with a rule that means the same. */
-function sameRule(cib: Element, made: Element, { attribute, value }: Target): string[] {
-  const wanted = ruleText(made.child('rule') as Element, true);
+/** Other constraints on the same resource with an equivalent rule. */
+function sameRule(cib: Element, created: Element, { attribute, value }: Target): string[] {
+  const wanted = ruleText(created.child('rule') as Element, true);
   const others = cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? [];
   return others
-    .filter((other) => other !== made && !other.child('resource_set') && other.get(attribute) === value)
+    .filter((other) => other !== created && !other.child('resource_set') && other.get(attribute) === value)
     .filter((other) => other.elements('rule').some((rule) => ruleText(rule, true) === wanted))
     .map(({ id = '' }) => id);
 }

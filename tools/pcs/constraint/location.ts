@@ -3,7 +3,7 @@ import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { cleaned, freeId } from '../editing/nvset.js';
+import { freeId, sanitizeId } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
 import { idProblems } from '../output/messages.js';
 import { listed } from '../output/text.js';
@@ -13,7 +13,7 @@ import { checkResource, parseTarget, type Target } from './resources.js';
 
 export const DISCOVERIES = ['always', 'exclusive', 'never'];
 
-interface Placing {
+interface Preference {
   /** Generated if omitted. */
   readonly id?: string;
   readonly node: string;
@@ -21,20 +21,20 @@ interface Placing {
   readonly more?: readonly (readonly [string, string])[];
 }
 
-/** Say how much a resource prefers nodes, in the place of what was said before. */
-async function place(context: PcsContext, target: Target, placings: readonly Placing[]): Promise<void> {
+/** Create location constraints, replacing those for the same resource and node. */
+async function setPreferences(context: PcsContext, target: Target, preferences: readonly Preference[]): Promise<void> {
   const workspace = await context.workspace();
   const { reports } = context;
   if (!context.isAboutCluster || context.has('force')) {
     reports.warning('Validation for node existence in the cluster will be skipped');
   } else {
     const nodes = new Set(nodeNamesIn(workspace.cib));
-    for (const { node } of placings) {
+    for (const { node } of preferences) {
       if (!nodes.has(node)) reports.objection(missingNode(node));
     }
     reports.check('');
   }
-  for (const { id, score } of placings) {
+  for (const { id, score } of preferences) {
     if (!isScore(score)) throw new Refused(`invalid score '${score}', use integer or INFINITY or -INFINITY`);
     const [problem] = id === undefined ? [] : idProblems(id, 'constraint id');
     if (problem !== undefined) throw new Refused(problem);
@@ -42,16 +42,18 @@ async function place(context: PcsContext, target: Target, placings: readonly Pla
   if (target.attribute === 'rsc') checkResource(context, workspace.cib, target.value);
   workspace.edit((editor) => {
     const section = editor.section('constraints');
-    return placings.map(({ id: given, node, score, more = [] }) => {
+    return preferences.map(({ id: given, node, score, more = [] }) => {
       for (const other of section.elements('rsc_location')) {
         const isSame = other.get('node') === node && other.get(target.attribute) === target.value;
         if (other.id !== given && !isSame) continue;
         other.remove();
         editor.ids.delete(other.id ?? '');
       }
-      const id = given ?? freeId(editor, cleaned(`location-${target.value}-${node}-${score}`));
-      const made = section.append(new Element('rsc_location', { id, [target.attribute]: target.value, node, score }));
-      for (const [name, value] of more) made.set(name, value);
+      const id = given ?? freeId(editor, sanitizeId(`location-${target.value}-${node}-${score}`));
+      const created = section.append(
+        new Element('rsc_location', { id, [target.attribute]: target.value, node, score }),
+      );
+      for (const [name, value] of more) created.set(name, value);
       return id;
     });
   });
@@ -59,7 +61,7 @@ async function place(context: PcsContext, target: Target, placings: readonly Pla
 }
 
 /** `pcs constraint location <resource> prefers` and `avoids`. */
-export const preferring = (prefers: boolean): PcsCommand => ({
+export const preferenceCommand = (prefers: boolean): PcsCommand => ({
   syntax: '<node>[=<score>] [<node>[=<score>]]...',
   help:
     `Create location constraints that make a resource ${prefers ? 'prefer' : 'avoid'} nodes. The default score is ` +
@@ -68,15 +70,15 @@ export const preferring = (prefers: boolean): PcsCommand => ({
   async run([resource = '', ...nodes], context) {
     if (nodes.length === 0) throw new CommandLineError();
     const target = parseTarget(resource);
-    const placings = nodes.map((word): Placing => {
+    const preferences = nodes.map((word): Preference => {
       const [node = '', ...rest] = word.split('=');
       const given = rest.length === 0 ? 'INFINITY' : rest.join('=');
-      // A wrong score is complained of as it was typed
+      // Keep an invalid score unchanged for the error message.
       const score =
         prefers || !isScore(given) ? given : given.startsWith('-') ? given.slice(1) : `-${given.replace('+', '')}`;
       return { node, score };
     });
-    await place(context, target, placings);
+    await setPreferences(context, target, preferences);
   },
 });
 
@@ -104,6 +106,6 @@ export const addLocation: PcsCommand = {
         throw new Refused(`invalid ${name} value '${value}', allowed values are: ${values}, use --force to override`);
       } else more.push([name, value]);
     }
-    await place(context, target, [{ id, node, score, more }]);
+    await setPreferences(context, target, [{ id, node, score, more }]);
   },
 };

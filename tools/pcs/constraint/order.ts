@@ -4,7 +4,7 @@ import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { finderIn } from '../editing/elements.js';
-import { cleaned, freeId } from '../editing/nvset.js';
+import { freeId, sanitizeId } from '../editing/nvset.js';
 import { deprecatedOption } from '../output/messages.js';
 import { fullPair, requireNewId } from '../validation/ids.js';
 import { BOOLEANS } from '../validation/values.js';
@@ -17,7 +17,7 @@ const HINT = {
   usage: true,
 };
 
-/** Options of an order, in the order in which they were given; `symmetrical` is last. */
+/** Parse the options in their given sequence, with `symmetrical` last. */
 function optionsIn(words: readonly string[], cib: Element): [string, string][] {
   const found: [string, string][] = [];
   let symmetrical: string | undefined;
@@ -63,13 +63,13 @@ export const addOrder: PcsCommand = {
     if (strength[0] === 'score') context.reports.deprecation(deprecatedOption('score', []));
     workspace.edit((editor) => {
       const label = options.some(([name]) => name === strength[0]) ? strength[1] : 'mandatory';
-      const made = new Element('rsc_order', { first, then });
-      for (const [name, value] of options) made.set(name, value);
-      if (!made.id) made.set('id', freeId(editor, cleaned(`order-${first}-${then}-${label}`)));
+      const created = new Element('rsc_order', { first, then });
+      for (const [name, value] of options) created.set(name, value);
+      if (!created.id) created.set('id', freeId(editor, sanitizeId(`order-${first}-${then}-${label}`)));
       const section = editor.section('constraints');
-      if (!context.has('force')) checkDuplicates(section, made);
-      section.append(made);
-      return [made.id ?? ''];
+      if (!context.has('force')) checkDuplicates(section, created);
+      section.append(created);
+      return [created.id ?? ''];
     });
     const more = options.filter(([name]) => name !== 'kind' && name !== 'score').map((pair) => pair.join('='));
     context.reports.info(`Adding ${first} ${then} (${strength.join(': ')}) (Options: ${more.join(' ')})`);
@@ -86,23 +86,23 @@ export function inSameGroup(cib: Element, ...ids: readonly string[]): boolean {
   return new Set(groups).size < groups.length;
 }
 
-const meaningOf = (constraint: Element): string => {
+const duplicateKey = (constraint: Element): string => {
   const actions = ['first-action', 'then-action'].map((name) => constraint.get(name)?.toLowerCase() || 'start');
   return JSON.stringify([constraint.get('first'), constraint.get('then'), ...actions]);
 };
 
-function checkDuplicates(section: Element, made: Element): void {
+function checkDuplicates(section: Element, created: Element): void {
   const duplicates = section
     .elements('rsc_order')
-    .filter((other) => !other.child('resource_set') && meaningOf(other) === meaningOf(made));
+    .filter((other) => !other.child('resource_set') && duplicateKey(other) === duplicateKey(created));
   if (duplicates.length === 0) return;
-  const lines = duplicates.map((constraint) => `  ${described(constraint)}`);
+  const lines = duplicates.map((constraint) => `  ${orderText(constraint)}`);
   throw new Refused(['duplicate constraint already exists, use --force to override', ...lines].join('\n'));
 }
 
 const DESCRIBED = ['first', 'then', 'first-action', 'then-action', 'id', 'score', 'kind', 'symmetrical'];
 
-function described(constraint: Element): string {
+function orderText(constraint: Element): string {
   const get = (name: string): string => constraint.get(name) ?? '';
   const strength = get('kind') || !get('score') ? `(kind:${get('kind') || 'Mandatory'})` : `(score:${get('score')})`;
   const isOneWay = constraint.has('symmetrical') && booleanValue(get('symmetrical')) !== true;
@@ -132,7 +132,7 @@ export const removeOrder: PcsCommand = {
           constraint.remove();
           isFound = true;
         }
-        if (forget(constraint, words)) isFound = true;
+        if (removeFromSets(constraint, words)) isFound = true;
       }
       if (!isFound) throw new Refused('No matching resources found in ordering list');
       return [];
@@ -141,8 +141,8 @@ export const removeOrder: PcsCommand = {
   },
 };
 
-/** Take resources out of the sets of a constraint; what is empty then goes. @returns whether there were any */
-export function forget(constraint: Element, ids: readonly string[]): boolean {
+/** Remove resources from a constraint's sets, then any empty set or constraint. @returns whether any was found */
+export function removeFromSets(constraint: Element, ids: readonly string[]): boolean {
   let isFound = false;
   for (const set of constraint.elements('resource_set')) {
     for (const reference of set.elements('resource_ref')) {

@@ -1,27 +1,27 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { type Finder, findElement, notOfType, notThere, RESOURCES, typeName } from '../editing/elements.js';
+import { type Finder, findElement, notFound, notOfType, RESOURCES, typeName } from '../editing/elements.js';
 import type { Reports } from '../output/reports.js';
 
-/** What constraints are about. */
+/** Resolves the resources that constraints refer to. */
 
 const CONSTRAINABLE = [...RESOURCES, 'tag'];
-/** Resources that run more than once; constraints are about them, not about what is in them. */
-const MULTIPLE = ['clone', 'master', 'bundle'];
+/** Multi-instance resources. Constraints should refer to them rather than to their members. */
+const MULTI_INSTANCE = ['clone', 'master', 'bundle'];
 
 function outerOf(element: Element): Element | undefined {
   let at = element.parent;
-  while (at && !MULTIPLE.includes(at.name)) at = at.parent;
+  while (at && !MULTI_INSTANCE.includes(at.name)) at = at.parent;
   return at ?? undefined;
 }
 
-/** What has that id; reported if a constraint cannot be about it. */
-export function constrained(reports: Reports, find: Finder, id: string): Element | undefined {
+/** Find an element, and report an error if a constraint cannot refer to it. */
+export function findConstrainable(reports: Reports, find: Finder, id: string): Element | undefined {
   const element = find(id);
-  if (!element) reports.error(notThere(id));
+  if (!element) reports.error(notFound(id));
   else if (!CONSTRAINABLE.includes(element.name)) reports.error(notOfType(id, ...CONSTRAINABLE));
-  else if (!MULTIPLE.includes(element.name)) {
+  else if (!MULTI_INSTANCE.includes(element.name)) {
     const outer = outerOf(element);
     if (outer) {
       const kind = typeName(outer.name);
@@ -32,11 +32,11 @@ export function constrained(reports: Reports, find: Finder, id: string): Element
   return element;
 }
 
-/** The same for commands that say so in their own way. @throws Refused */
+/** The same check with the messages of pcs's older commands. @throws Refused */
 export function checkResource(context: PcsContext, cib: Element, id: string): void {
   const element = findElement(cib, id);
   if (!element || !RESOURCES.includes(element.name)) throw new Refused(`Resource '${id}' does not exist`);
-  const outer = MULTIPLE.includes(element.name) ? undefined : outerOf(element);
+  const outer = MULTI_INSTANCE.includes(element.name) ? undefined : outerOf(element);
   if (!outer || context.has('force')) return;
   const kind = typeName(outer.name);
   const advice = `you should use the ${kind} id: ${outer.id} when adding constraints`;

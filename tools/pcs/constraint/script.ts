@@ -4,13 +4,10 @@ import type { Colocation, Constraints, Location, Order, SetOfResources, Ticket, 
 import { colocationOptions, locationOptions, orderOptions, type Pair, setOptions, ticketOptions } from './show.js';
 
 /** Options that `set` takes, and those that `setoptions` takes for orders. */
-const OF_SETS = ['action', 'require-all', 'role', 'sequential'];
-const OF_ORDER_SETS = ['id', 'symmetrical', 'kind'];
+const SET_OPTIONS = ['action', 'require-all', 'role', 'sequential'];
+const ORDER_SET_OPTIONS = ['id', 'symmetrical', 'kind'];
 
-/**
- * Commands that make the same constraints, each a list of lines. Those that no command can make are left
- * out, with a warning.
- */
+/** Commands that recreate the constraints, each as a list of lines. Unsupported ones are omitted with a warning. */
 export function constraintCommands(constraints: Constraints, reports: Reports): string[][] {
   const script = new Script(reports);
   for (const { attributes } of constraints.location_set) {
@@ -114,7 +111,7 @@ class Script {
 
   orderSetPairs(attributes: Order['attributes']): Pair[] | undefined {
     const pairs: Pair[] = [['id', attributes.constraint_id], ...orderOptions(attributes)];
-    const other = pairs.find(([name]) => !OF_ORDER_SETS.includes(name));
+    const other = pairs.find(([name]) => !ORDER_SET_OPTIONS.includes(name));
     return other ? this.omitted(`Option '${other[0]}'`, attributes.constraint_id) : pairs;
   }
 
@@ -138,7 +135,7 @@ class Script {
 
   private set(set: SetOfResources): string | undefined {
     const pairs = setOptions(set);
-    const other = pairs.find(([name]) => !OF_SETS.includes(name));
+    const other = pairs.find(([name]) => !SET_OPTIONS.includes(name));
     if (other) return this.omit(`Option '${other[0]}' detected in resource set '${set.set_id}'`);
     return ['set', ...set.resources_ids.map(shellWord), ...(pairs.length === 0 ? [] : [shellPairs(pairs)])].join(' ');
   }

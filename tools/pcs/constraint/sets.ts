@@ -3,8 +3,8 @@ import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
-import { finderIn, notThere } from '../editing/elements.js';
-import { cleaned, freeId } from '../editing/nvset.js';
+import { finderIn, notFound } from '../editing/elements.js';
+import { freeId, sanitizeId } from '../editing/nvset.js';
 import { idProblems, taken } from '../output/messages.js';
 import { capitalized } from '../output/text.js';
 import { checkNames, checkValue, type Options, oneOf, SCHEMA_BOOLEAN } from '../validation/checks.js';
@@ -14,7 +14,7 @@ import { roleIn, withSchema } from '../validation/schema.js';
 import { ROLES } from './colocation.js';
 import { reportDuplicates } from './duplicates.js';
 import { ACTIONS, inSameGroup } from './order.js';
-import { constrained } from './resources.js';
+import { findConstrainable } from './resources.js';
 import { checkTicket, LOSS_POLICIES } from './ticket.js';
 
 /** Constraints on sets of resources: `pcs constraint … set a b sequential=false set c setoptions …`. */
@@ -25,19 +25,19 @@ interface ResourceSet {
 }
 
 interface Kind {
-  /** Element of such a constraint, and how the ids of new ones begin. */
+  /** The XML element name. `label` is the prefix of generated ids. */
   readonly element: string;
   readonly label: string;
   readonly syntax: string;
   readonly help: string;
-  /** Options of the constraint as a whole, beside its id. */
+  /** Allowed `setoptions`, besides `id`. */
   readonly options: readonly string[];
-  /** Options with their values as the CIB has them; what is wrong is reported. */
+  /** Validate and normalize the options. */
   complete(context: PcsContext, options: Options): Options;
 }
 
-/** Options with some values made uniform, as people may write them in any case. */
-const uniform = (options: Options, forms: Readonly<Record<string, (value: string) => string>>): Options =>
+/** Normalize the values of case-insensitive options. */
+const normalize = (options: Options, forms: Readonly<Record<string, (value: string) => string>>): Options =>
   new Map([...options].map(([name, value]) => [name, (Object.hasOwn(forms, name) && forms[name]?.(value)) || value]));
 
 const lower = (value: string): string => value.toLowerCase();
@@ -62,7 +62,7 @@ const ORDER: Kind = {
   help: 'Order resource sets: the members of a set start in sequence, then those of the next set.',
   options: ['symmetrical', 'kind'],
   complete({ reports }, options) {
-    const found = uniform(options, { kind: capitalized, symmetrical: lower });
+    const found = normalize(options, { kind: capitalized, symmetrical: lower });
     checkValue(reports, found, 'kind', oneOf(['Optional', 'Mandatory', 'Serialize']), { typed: options.get('kind') });
     const typed = options.get('symmetrical');
     checkValue(reports, found, 'symmetrical', oneOf(['0', '1', 'false', 'true']), { typed });
@@ -77,7 +77,7 @@ const TICKET: Kind = {
   help: 'Make resource sets depend on a ticket.',
   options: ['loss-policy', 'ticket'],
   complete({ reports }, options) {
-    const found = uniform(options, { 'loss-policy': lower });
+    const found = normalize(options, { 'loss-policy': lower });
     checkTicket(reports, found.get('ticket'));
     checkNames(reports, found, ['id', 'loss-policy', 'ticket']);
     checkValue(reports, found, 'loss-policy', LOSS_POLICIES, { typed: options.get('loss-policy') });
@@ -107,25 +107,25 @@ function setsIn(words: readonly string[]): { readonly sets: ResourceSet[]; reado
   return { sets, options: pairs(options) };
 }
 
-const OF_SET = ['action', 'require-all', 'role', 'sequential'];
+const SET_OPTIONS = ['action', 'require-all', 'role', 'sequential'];
 
 function checkSet({ reports }: PcsContext, options: Options, typed = options): void {
-  checkNames(reports, options, OF_SET, { type: 'set' });
+  checkNames(reports, options, SET_OPTIONS, { type: 'set' });
   checkValue(reports, options, 'action', oneOf(ACTIONS));
   checkValue(reports, options, 'require-all', SCHEMA_BOOLEAN);
   checkValue(reports, options, 'role', oneOf(ROLES), { typed: typed.get('role') });
   checkValue(reports, options, 'sequential', SCHEMA_BOOLEAN);
 }
 
-/** Check sets and options of a constraint on a ticket: all that is wrong is told at once. */
-function checkAll(context: PcsContext, cib: Element, sets: readonly ResourceSet[], options: Options) {
+/** Validate a ticket constraint's sets and options, reporting all errors together. */
+function checkTicketSets(context: PcsContext, cib: Element, sets: readonly ResourceSet[], options: Options) {
   const { reports } = context;
   const find = finderIn(cib);
-  for (const id of sets.flatMap(({ ids }) => ids)) if (!find(id)) reports.error(notThere(id));
+  for (const id of sets.flatMap(({ ids }) => ids)) if (!find(id)) reports.error(notFound(id));
   reports.check();
   const found = sets.map(({ ids, options: typed }) => {
-    for (const id of ids) constrained(reports, find, id);
-    const options = uniform(typed, { role: capitalized });
+    for (const id of ids) findConstrainable(reports, find, id);
+    const options = normalize(typed, { role: capitalized });
     checkSet(context, options, typed);
     return { ids, options };
   });
@@ -135,8 +135,8 @@ function checkAll(context: PcsContext, cib: Element, sets: readonly ResourceSet[
   return { sets: found, options: complete };
 }
 
-/** The same for other kinds, one thing after the other. */
-function checkInTurn(context: PcsContext, cib: Element, kind: Kind, sets: readonly ResourceSet[], options: Options) {
+/** Validate an order or colocation, stopping at the first error as pcs does. */
+function checkOtherSets(context: PcsContext, cib: Element, kind: Kind, sets: readonly ResourceSet[], options: Options) {
   const { reports } = context;
   const find = finderIn(cib);
   checkNames(reports, options, [...kind.options, 'id']);
@@ -153,7 +153,7 @@ function checkInTurn(context: PcsContext, cib: Element, kind: Kind, sets: readon
     checkSet(context, set.options);
     reports.check();
     for (const id of set.ids) {
-      constrained(reports, find, id);
+      findConstrainable(reports, find, id);
       reports.check();
     }
   }
@@ -164,53 +164,53 @@ function checkInTurn(context: PcsContext, cib: Element, kind: Kind, sets: readon
   return { sets, options: complete };
 }
 
-const creating = (kind: Kind): PcsCommand => ({
+const createCommand = (kind: Kind): PcsCommand => ({
   syntax: `<resource1> [<resourceN>]... [<option>=<value>]... [set <resourceX>...] [setoptions ${kind.syntax}]`,
   help: `${kind.help} Options of a set: action, role, sequential, require-all.`,
   options: ['f', 'force'],
   async run(words, context) {
     const given = setsIn(words);
     const opened = await context.workspace();
-    const isInfluenced = kind === COLOCATION && given.options.has('influence');
-    const workspace = isInfluenced ? await withSchema(opened, '3.6', context.reports) : opened;
+    const hasInfluence = kind === COLOCATION && given.options.has('influence');
+    const workspace = hasInfluence ? await withSchema(opened, '3.6', context.reports) : opened;
     const { sets, options } =
       kind === TICKET
-        ? checkAll(context, workspace.cib, given.sets, given.options)
-        : checkInTurn(context, workspace.cib, kind, given.sets, given.options);
+        ? checkTicketSets(context, workspace.cib, given.sets, given.options)
+        : checkOtherSets(context, workspace.cib, kind, given.sets, given.options);
     workspace.edit((editor) => {
       const all = sets.flatMap(({ ids }) => ids);
       const label = all.slice(0, 3).map((id) => `${id.charAt(0)}${id.at(-1)}`);
-      const id = options.get('id') ?? freeId(editor, cleaned(`${kind.label}_set_${label.join('')}`));
+      const id = options.get('id') ?? freeId(editor, sanitizeId(`${kind.label}_set_${label.join('')}`));
       const section = editor.section('constraints');
-      const made = new Element(kind.element, { id });
-      for (const [name, value] of options) if (value !== '') made.set(name, value);
+      const created = new Element(kind.element, { id });
+      for (const [name, value] of options) if (value !== '') created.set(name, value);
       for (const set of sets) {
-        const element = made.append(new Element('resource_set', { id: freeId(editor, `${id}_set`) }));
+        const element = created.append(new Element('resource_set', { id: freeId(editor, `${id}_set`) }));
         for (const [name, value] of set.options) {
           if (value !== '') element.set(name, name === 'role' ? roleIn(editor.cib, value) : value);
         }
         for (const resource of set.ids) element.append(new Element('resource_ref', { id: resource }));
       }
-      const same = section.elements(kind.element).filter((other) => meaningOf(other) === meaningOf(made));
+      const same = section.elements(kind.element).filter((other) => duplicateKey(other) === duplicateKey(created));
       reportDuplicates(
         context,
         workspace.cib,
         same.map((other) => other.id ?? ''),
       );
       context.reports.check();
-      section.append(made);
+      section.append(created);
       return [id];
     });
     await context.commit(workspace);
   },
 });
 
-/** Constraints on the same resources say the same, in the same sets and for the same ticket. */
-const meaningOf = (constraint: Element): string => {
+/** Constraints with the same sets and ticket are duplicates. */
+const duplicateKey = (constraint: Element): string => {
   const sets = constraint.elements('resource_set').map((set) => set.elements('resource_ref').map(({ id }) => id));
   return JSON.stringify([sets, constraint.get('ticket') ?? null]);
 };
 
-export const colocateSets = creating(COLOCATION);
-export const orderSets = creating(ORDER);
-export const ticketSets = creating(TICKET);
+export const colocateSets = createCommand(COLOCATION);
+export const orderSets = createCommand(ORDER);
+export const ticketSets = createCommand(TICKET);

@@ -14,7 +14,7 @@ import type {
   WithSets,
 } from './data.js';
 
-/** Options of constraints and sets, in the order in which they are shown. Those without a value are left out. */
+/** An option of a constraint or set. */
 
 export type Pair = readonly [name: string, value: string];
 
@@ -120,7 +120,7 @@ function setLines({ resource_sets, attributes }: WithSets, details: readonly str
   return [`Set Constraint:${ids ? ` ${attributes.constraint_id}` : ''}`, ...indented([...details, ...sets])];
 }
 
-/** Every kind of constraint: its key in the data, its title, and how one looks. */
+/** The title and formatter of each kind of constraint. */
 const SECTIONS: readonly {
   readonly title: string;
   lines(constraints: Constraints, ids: boolean): string[][];
@@ -157,14 +157,14 @@ const SECTIONS: readonly {
   },
 ];
 
-/** Constraints as people read them. @param ids whether ids are shown */
+/** Format constraints as text. @param ids whether ids are shown */
 export const constraintLines = (constraints: Constraints, ids: boolean): string[] =>
   SECTIONS.flatMap(({ title, lines }) => {
     const found = lines(constraints, ids).flat();
     return found.length === 0 ? [] : [title, ...indented(found)];
   });
 
-/** Each constraint by itself, with its ids, in the order of their kinds: `[id, lines]`. */
+/** The text of each constraint by its id, ordered by kind. */
 export const linesById = (constraints: Constraints): Map<string, string[]> => {
   const ids = [
     ...[constraints.location, constraints.location_set, constraints.colocation, constraints.colocation_set],

@@ -3,7 +3,7 @@ import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
 import { finderIn } from '../editing/elements.js';
-import { cleaned, freeId } from '../editing/nvset.js';
+import { freeId, sanitizeId } from '../editing/nvset.js';
 import { missingOptions } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { capitalized } from '../output/text.js';
@@ -12,8 +12,8 @@ import { checkNewId } from '../validation/ids.js';
 import { currentRole, roleIn } from '../validation/schema.js';
 import { ROLES } from './colocation.js';
 import { reportDuplicates } from './duplicates.js';
-import { forget } from './order.js';
-import { constrained } from './resources.js';
+import { removeFromSets } from './order.js';
+import { findConstrainable } from './resources.js';
 
 export const LOSS_POLICIES = oneOf(['fence', 'stop', 'freeze', 'demote']);
 
@@ -42,7 +42,7 @@ export const addTicket: PcsCommand = {
     }
     const { reports } = context;
     const workspace = await context.workspace();
-    constrained(reports, finderIn(workspace.cib), resource);
+    findConstrainable(reports, finderIn(workspace.cib), resource);
     checkTicket(reports, ticket);
     const policy = typed.get('loss-policy')?.toLowerCase();
     const options = new Map([...typed, ...(policy === undefined ? [] : [['loss-policy', policy] as const])]);
@@ -55,29 +55,29 @@ export const addTicket: PcsCommand = {
     workspace.edit((editor) => {
       const known = role && roleIn(editor.cib, capitalized(role));
       const label = ['ticket', ticket, resource, ...(known ? [known] : [])].join('-');
-      const made = new Element('rsc_ticket', {
-        id: options.get('id') ?? freeId(editor, cleaned(label)),
+      const created = new Element('rsc_ticket', {
+        id: options.get('id') ?? freeId(editor, sanitizeId(label)),
         ...(known ? { 'rsc-role': known } : {}),
         ...(policy ? { 'loss-policy': policy } : {}),
         ticket,
         rsc: resource,
       });
       const section = editor.section('constraints');
-      const same = section.elements('rsc_ticket').filter((other) => meaningOf(other) === meaningOf(made));
+      const same = section.elements('rsc_ticket').filter((other) => duplicateKey(other) === duplicateKey(created));
       reportDuplicates(
         context,
         workspace.cib,
         same.map(({ id = '' }) => id),
       );
       reports.check();
-      section.append(made);
-      return [made.id ?? ''];
+      section.append(created);
+      return [created.id ?? ''];
     });
     await context.commit(workspace);
   },
 };
 
-const meaningOf = (constraint: Element): string =>
+const duplicateKey = (constraint: Element): string =>
   JSON.stringify([
     constraint.get('ticket'),
     constraint.get('rsc') ?? {},
@@ -96,7 +96,7 @@ export const removeTicket: PcsCommand = {
       let isFound = false;
       for (const constraint of constraints.filter((each) => each.get('ticket') === ticket)) {
         if (constraint.get('rsc') === resource) constraint.remove();
-        else if (!forget(constraint, [resource])) continue;
+        else if (!removeFromSets(constraint, [resource])) continue;
         isFound = true;
       }
       if (!isFound) throw new Refused('no matching ticket constraint found');

@@ -8,7 +8,7 @@ import { ownPairs } from '../editing/export.js';
 import { type SetData, setData, setLines } from '../editing/nvset-text.js';
 import type { Reports } from '../output/reports.js';
 import { indented, shellPairs, shellWord, sortedPairs } from '../output/text.js';
-import { judgeOf, unjudged } from '../rules/data.js';
+import { ruleEvaluator, skipEvaluation } from '../rules/data.js';
 import { createSet, type Defaults, removeSets, updateOnly, updateSet } from './edit.js';
 
 const config = (defaults: Defaults): PcsCommand => ({
@@ -25,11 +25,11 @@ const config = (defaults: Defaults): PcsCommand => ({
       throw new CommandLineError(`option '--full' is not compatible with '${format}' output format.`);
     }
     const { cib } = await context.workspace();
-    const judge = context.has('no-expire-check') ? unjudged : judgeOf(context);
+    const evaluate = context.has('no-expire-check') ? skipEvaluation : ruleEvaluator(context);
     const section = cib.child('configuration')?.child(defaults.section);
     const all = (name: string): SetData[] =>
       (section?.elements(name) ?? [])
-        .map((set: Element) => setData(set, judge))
+        .map((set: Element) => setData(set, evaluate))
         .filter(({ rule }) => context.has('all') || rule?.in_effect !== 'EXPIRED');
     const meta = all('meta_attributes');
     return {
@@ -55,7 +55,7 @@ function commandsFor({ command }: Defaults, set: SetData, reports: Reports): str
   return [lines.join(' \\\n')];
 }
 
-/** Words by keyword, each of which may come once. @throws CommandLineError */
+/** Group arguments by keyword. @throws CommandLineError for a repeated keyword */
 function once(words: readonly string[], keywords: readonly string[], first: boolean): (keyword: string) => string[] {
   const groups = byKeyword(words, keywords, first);
   for (const [keyword, lists] of groups) {

@@ -2,7 +2,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { overridesOfSet } from '../../../lib/editing/settings/overrides.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement } from '../editing/elements.js';
-import { cleaned, freeId, setValue, shortLabel } from '../editing/nvset.js';
+import { freeId, sanitizeId, setValue, shortLabel } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { checkMeta } from '../resource/meta.js';
 import { type Allowed, checkRule } from '../rules/check.js';
@@ -14,24 +14,24 @@ import { isScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
 import { withSchema } from '../validation/schema.js';
 
-/** What there are defaults for. */
+/** Describes resource defaults or operation defaults. */
 export interface Defaults {
   readonly section: 'rsc_defaults' | 'op_defaults';
-  /** Words of its commands. */
+  /** The command prefix. */
   readonly command: string;
   readonly things: string;
-  /** Conditions that its rules can have, beside dates. */
+  /** Expression types that its rules allow, besides dates. */
   readonly allowed: readonly Allowed[];
 }
 
-export const OF_RESOURCES: Defaults = {
+export const RESOURCE_DEFAULTS: Defaults = {
   section: 'rsc_defaults',
   command: 'resource defaults',
   things: 'resources',
   allowed: ['resource'],
 };
 
-export const OF_OPERATIONS: Defaults = {
+export const OPERATION_DEFAULTS: Defaults = {
   section: 'op_defaults',
   command: 'resource op defaults',
   things: 'operations',
@@ -43,24 +43,25 @@ type Values = ReadonlyMap<string, string>;
 const warn = ({ reports }: PcsContext): void =>
   reports.warning('Defaults do not apply to resources which override them with their own defined values');
 
-/** Which names have an effect is known of primitives only: those that a rule about agents speaks of. */
-function checkValues({ reports }: PcsContext, { section }: Defaults, values: Values, isAboutAgents: boolean): void {
+/** Meta-attributes are known only for primitives, so they are validated only if the rule selects agents. */
+function checkValues({ reports }: PcsContext, { section }: Defaults, values: Values, selectsAgents: boolean): void {
   if (section !== 'rsc_defaults' || values.size === 0) return;
-  if (isAboutAgents) checkMeta(reports, values, 'resource / stonith');
+  if (selectsAgents) checkMeta(reports, values, 'resource / stonith');
   else reports.warning('Meta attributes of bundle / clone / group / resource are not validated');
 }
 
-const typedAboutAgents = ({ conditions }: Combined): boolean =>
-  conditions.every((part) => part.kind === 'resource' || ('conditions' in part && typedAboutAgents(part)));
+const conditionSelectsAgents = ({ conditions }: Combined): boolean =>
+  conditions.every((part) => part.kind === 'resource' || ('conditions' in part && conditionSelectsAgents(part)));
 
-const aboutAgents = (rule: Element | undefined): boolean =>
-  rule?.elements().every((part) => part.name === 'rsc_expression' || (part.name === 'rule' && aboutAgents(part))) ===
-  true;
+const ruleSelectsAgents = (rule: Element | undefined): boolean =>
+  rule
+    ?.elements()
+    .every((part) => part.name === 'rsc_expression' || (part.name === 'rule' && ruleSelectsAgents(part))) === true;
 
 interface NewSet {
   readonly values: Values;
   readonly options: Values;
-  /** Words of its rule; none if it has none. */
+  /** The rule's arguments; empty without a rule. */
   readonly rule: readonly string[];
 }
 
@@ -81,7 +82,7 @@ export async function createSet(
   }
   const rule = text === '' ? undefined : parseRule(text, reports);
   if (rule) checkRule(reports, rule, defaults.allowed);
-  checkValues(context, defaults, values, rule !== undefined && typedAboutAgents(rule));
+  checkValues(context, defaults, values, rule !== undefined && conditionSelectsAgents(rule));
   reports.check();
   workspace.edit((editor) => {
     const set = newSet(editor.section(defaults.section), options.get('id') || idIn(editor, defaults));
@@ -96,13 +97,13 @@ export async function createSet(
 }
 
 const idIn = (editor: Parameters<typeof freeId>[0], { section }: Defaults): string =>
-  freeId(editor, cleaned(`${section}-meta_attributes`));
+  freeId(editor, sanitizeId(`${section}-meta_attributes`));
 
 const newSet = (section: Element, id: string): Element => section.append(new Element('meta_attributes', { id }));
 
 const SETS = ['instance_attributes', 'meta_attributes'];
 
-/** The set of that id; undefined if there is none, which is reported. */
+/** Find a set by id, or report an error. */
 function setNamed({ reports }: PcsContext, cib: Element, { section }: Defaults, id: string): Element | undefined {
   const holder = cib.child('configuration')?.child(section);
   const set = SETS.map((name) => holder?.child(name, id)).find(Boolean);
@@ -136,7 +137,7 @@ export async function updateSet(context: PcsContext, defaults: Defaults, id: str
     const set = setNamed(context, editor.cib, defaults, id);
     context.reports.check();
     if (!set) return [];
-    checkValues(context, defaults, values, aboutAgents(set.child('rule')));
+    checkValues(context, defaults, values, ruleSelectsAgents(set.child('rule')));
     for (const [name, value] of values) setValue(editor, set, name, value, shortLabel(name));
     for (const text of overridesOfSet(set, values)) context.reports.warning(text);
     return [id];
@@ -145,7 +146,7 @@ export async function updateSet(context: PcsContext, defaults: Defaults, id: str
   await context.commit(workspace);
 }
 
-/** Change the only set that there is, or make the first. */
+/** Update the only set, creating it if there is none. */
 export async function updateOnly(context: PcsContext, defaults: Defaults, values: Values): Promise<void> {
   if (values.size === 0) return;
   const { reports } = context;
@@ -159,7 +160,7 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
   }
   warn(context);
   if (sets.length === 0 && [...values.values()].every((value) => value === '')) return;
-  checkValues(context, defaults, values, aboutAgents(sets[0]?.child('rule')));
+  checkValues(context, defaults, values, ruleSelectsAgents(sets[0]?.child('rule')));
   workspace.edit((editor) => {
     const section = editor.section(defaults.section);
     const set = section.child('meta_attributes') ?? newSet(section, idIn(editor, defaults));

@@ -2,22 +2,22 @@ import { repeated } from '../../../lib/editing/lists.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
 
-/** Changes to what something is made of: resources of a group, devices of a fencing level. */
+/** A change to the members of a container, such as the resources of a group. */
 export interface ContentChange {
-  /** How the container is called, and its id. */
+  /** The container's type in messages. */
   readonly container: string;
   readonly id: string;
-  /** How one of its parts is called. */
+  /** The member type in messages. */
   readonly item: string;
   readonly added: readonly string[];
   readonly removed: readonly string[];
   readonly present: readonly string[];
-  /** Beside which of them the new ones are put. */
+  /** The member next to which the new ones are inserted. */
   readonly adjacent?: string | undefined;
   readonly mayBeEmpty?: boolean;
 }
 
-/** Report what makes no sense about such a change. */
+/** Validate a change of members. */
 export function checkContent(reports: Reports, change: ContentChange): void {
   const { added, removed, present, adjacent, item } = change;
   const items = plural(2, item);

@@ -1,14 +1,14 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { byCharacters } from '../output/text.js';
 
-/** Elements of a configuration by their ids, and how messages speak of them. */
+/** Finds configuration elements by id, and names their types in messages. */
 
-/** Elements whose id is that of another one, or a name of their own kind. */
+/** Elements whose id is a reference, or belongs to a separate namespace. */
 const WITHOUT_ID = new Set(['acl_target', 'role', 'obj_ref', 'resource_ref']);
 
 /**
- * What has an id, wherever it stands. The name of a guest node counts as the id of its resource: the cluster
- * makes a connection of that name.
+ * Find a configuration element by id. A guest node's name finds its resource, because the cluster creates a connection
+ * resource with that id.
  */
 export function findElement(cib: Element, id: string): Element | undefined {
   for (const element of searchOrder(cib)) if (namesOf(element).includes(id)) return element;
@@ -45,7 +45,6 @@ function namesOf(element: Element): string[] {
   return names;
 }
 
-/** What can be a resource. */
 export const RESOURCES = ['bundle', 'clone', 'group', 'master', 'primitive'];
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -64,23 +63,23 @@ const NAMES: Readonly<Record<string, string>> = {
   rsc_ticket: 'ticket constraint',
 };
 
-/** How messages call elements of these names: `clone / resource`. */
+/** The element types as named in messages: `clone / resource`. */
 export const typeName = (...names: readonly string[]): string =>
   [...new Set(names.map((name) => NAMES[name] ?? name))].sort(byCharacters).join(' / ');
 
-/** The same with its article: `an ACL role`. */
+/** `typeName` with an article: `an ACL role`. */
 export const aType = (...names: readonly string[]): string => {
   const text = typeName(...names);
   return `${/^(?:ACL|options set)/.test(text) ? 'an' : 'a'} ${text}`;
 };
 
-/** @param expected names of elements that it could be */
-export const notThere = (id: string, ...expected: readonly string[]): string =>
+/** @param expected the accepted element names */
+export const notFound = (id: string, ...expected: readonly string[]): string =>
   `${expected.length === 0 ? '' : `${typeName(...expected)} `}'${id}' does not exist`;
 
 export const notOfType = (id: string, ...expected: readonly string[]): string => `'${id}' is not ${aType(...expected)}`;
 
-/** Why no element of those names has the id, within a context or at all. */
+/** The error for a failed lookup: the id is missing, has the wrong type, or is outside `context`. */
 export function searchProblem(
   cib: Element,
   id: string,
@@ -91,7 +90,7 @@ export function searchProblem(
   const inside = context?.id === undefined ? undefined : `${typeName(context.name)} '${context.id}'`;
   if (!found) {
     return inside === undefined
-      ? notThere(id, ...expected)
+      ? notFound(id, ...expected)
       : `there is no ${typeName(...expected)} '${id}' in the ${context?.name} '${context?.id}'`;
   }
   if (!expected.includes(found.name)) return notOfType(id, ...expected);

@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { assigned, byCharacters, indented, sortedPairs } from '../output/text.js';
-import { effectLabel, type Judge, type RuleData, ruleData, ruleLines } from '../rules/data.js';
+import { effectLabel, type RuleData, type RuleEvaluator, ruleData, ruleLines } from '../rules/data.js';
 
 interface PairData {
   readonly id: string;
@@ -8,7 +8,7 @@ interface PairData {
   readonly value: string;
 }
 
-/** A set of names and values, in the form that JSON output has. */
+/** An attribute set as in the JSON output. */
 export interface SetData {
   readonly id: string;
   readonly options: Readonly<Record<string, string>>;
@@ -16,7 +16,7 @@ export interface SetData {
   readonly nvpairs: readonly PairData[];
 }
 
-export function setData(set: Element, judge: Judge): SetData {
+export function setData(set: Element, evaluate: RuleEvaluator): SetData {
   const rule = set.child('rule');
   const pairs = set.elements('nvpair').map((pair) => ({
     id: pair.id ?? '',
@@ -26,12 +26,12 @@ export function setData(set: Element, judge: Judge): SetData {
   return {
     id: set.id ?? '',
     options: Object.fromEntries(set.attributes().filter(([name]) => name !== 'id')),
-    rule: rule ? ruleData(rule, judge) : null,
+    rule: rule ? ruleData(rule, evaluate) : null,
     nvpairs: pairs.sort((a, b) => byCharacters(a.id, b.id)),
   };
 }
 
-/** Values that are kept out of the CIB: by name, undefined if the value is not to be shown. */
+/** Secret values by name; undefined for a hidden value. */
 export type Secrets = ReadonlyMap<string, string | undefined>;
 
 /** @param ids whether ids are shown */

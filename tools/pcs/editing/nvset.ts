@@ -5,9 +5,9 @@ import { nameOfPair } from '../../../lib/editing/settings/precedence.js';
 import type { Configuration, ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { byCharacters } from '../output/text.js';
 
-/** Sets of names and values, and the ids that pcs gives to what it makes. */
+/** Edits attribute sets, and generates ids as pcs does. */
 
-/** An id that nothing has: as wanted, or with the first number that makes it free. It is taken from now on. */
+/** Reserve an unused id, adding a numeric suffix if necessary. */
 export function freeId(editor: Pick<Configuration, 'ids'>, wanted: string): string {
   let id = wanted;
   for (let count = 1; editor.ids.has(id); count++) id = `${wanted}-${count}`;
@@ -15,8 +15,8 @@ export function freeId(editor: Pick<Configuration, 'ids'>, wanted: string): stri
   return id;
 }
 
-/** Characters that an id cannot have are left out; it begins with a letter or `_`. */
-export const cleaned = (id: string): string => id.replace(/[^A-Za-z0-9_.-]/g, '').replace(/^[^A-Za-z_]+/, '');
+/** Drop the characters that are invalid in an id, which must begin with a letter or `_`. */
+export const sanitizeId = (id: string): string => id.replace(/[^A-Za-z0-9_.-]/g, '').replace(/^[^A-Za-z_]+/, '');
 
 export type SetName = 'instance_attributes' | 'meta_attributes' | 'utilization' | 'cluster_property_set';
 
@@ -45,15 +45,15 @@ export function newSet(
   values: ReadonlyMap<string, string>,
 ): void {
   if (values.size === 0) return;
-  const set = owner.append(new Element(name, { id: freeId(editor, cleaned(`${owner.id}-${name}`)) }));
+  const set = owner.append(new Element(name, { id: freeId(editor, sanitizeId(`${owner.id}-${name}`)) }));
   for (const [key, value] of [...values].sort(([a], [b]) => byCharacters(a, b))) {
-    set.append(new Element('nvpair', { id: freeId(editor, cleaned(`${set.id}-${key}`)), name: key, value }));
+    set.append(new Element('nvpair', { id: freeId(editor, sanitizeId(`${set.id}-${key}`)), name: key, value }));
   }
 }
 
 /**
- * Set values outside sets with rules; an empty value removes what is there.
- * @param at where a set is put that was not there
+ * Set values in sets without rules. An empty value removes the attribute.
+ * @param at where a new set is inserted
  */
 export function setValues(
   editor: ConfigurationEditor,
@@ -79,8 +79,8 @@ export function setValues(
 }
 
 /**
- * Set one value of a set; an empty one removes what is there.
- * @param label what stands for the name in the id of a new one
+ * Set one value in a set. An empty value removes the attribute.
+ * @param label the suffix of a new pair's id
  */
 export function setValue(editor: ConfigurationEditor, set: Element, name: string, value: string, label = name): void {
   const [first, ...others] = [...set.elements('nvpair')].filter((pair) => pair.get('name') === name);
@@ -91,7 +91,7 @@ export function setValue(editor: ConfigurationEditor, set: Element, name: string
 }
 
 const newPair = (editor: ConfigurationEditor, set: Element, name: string, value: string, label: string): Element =>
-  new Element('nvpair', { id: freeId(editor, cleaned(`${set.id}-${label}`)), name, value });
+  new Element('nvpair', { id: freeId(editor, sanitizeId(`${set.id}-${label}`)), name, value });
 
-/** How much of a name is in the id of a value, where any set can be changed by itself. */
+/** pcs truncates the name in the ids of properties and defaults. */
 export const shortLabel = (name: string): string => name.slice(0, 20);

@@ -5,7 +5,7 @@ import { isConstraint } from '../../../lib/editing/workspace/constraints.js';
 import { type Deletion, deleteWithDependants, referrersIn } from '../../../lib/editing/workspace/dependants.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, capitalized, indented, listed, plural } from '../output/text.js';
-import { finderIn, notOfType, notThere, RESOURCES, typeName } from './elements.js';
+import { finderIn, notFound, notOfType, RESOURCES, typeName } from './elements.js';
 
 export interface Removal extends Deletion {
   /** The ids that the user named. */
@@ -17,14 +17,11 @@ const isRemovable = (element: Element): boolean =>
   RESOURCES.includes(element.name) ||
   (element.name === 'rule' && element.parent?.name === 'rsc_location');
 
-/**
- * Remove resources, constraints and rules of locations, with all that makes no sense without them. What is
- * not there, or is something else, is reported.
- */
+/** Remove resources, constraints and location rules with their dependants. Reports unknown ids and other types. */
 export function removeElements(editor: ConfigurationEditor, ids: readonly string[], reports: Reports): Removal {
   const find = finderIn(editor.cib);
   const found = [...new Set(ids)].sort(byCharacters).map((id) => ({ id, element: find(id) }));
-  for (const { id, element } of found) if (!element) reports.error(notThere(id));
+  for (const { id, element } of found) if (!element) reports.error(notFound(id));
   for (const { id, element } of found) {
     if (element && !isRemovable(element)) {
       reports.error(notOfType(id, 'constraint', 'location rule', 'primitive'));
@@ -37,29 +34,33 @@ export function removeElements(editor: ConfigurationEditor, ids: readonly string
 }
 
 /**
- * Take an id out of all that names it, as its element is gone, or goes on under another id.
- * @param say is told of constraints that go with it
+ * Remove all references to a deleted or renamed element.
+ * @param report receives a line for each removed constraint or set
  */
-export function forgetId(editor: ConfigurationEditor, id: string, say: (line: string) => void = () => {}): void {
+export function removeReferences(
+  editor: ConfigurationEditor,
+  id: string,
+  report: (line: string) => void = () => {},
+): void {
   const users = referrersIn(editor.cib).get(id) ?? [];
-  // A tag goes with the last that is in it, and so does what names the tag
+  // Removing a tag's last member also removes the tag and the references to it.
   for (const { name, parent } of users) {
-    if (name === 'obj_ref' && parent?.elements(name).length === 1) forgetId(editor, parent.id ?? '', say);
+    if (name === 'obj_ref' && parent?.elements(name).length === 1) removeReferences(editor, parent.id ?? '', report);
   }
   const constraints = users.filter(isConstraint).map((constraint) => constraint.id ?? '');
-  for (const constraint of constraints.sort(byCharacters)) say(`Removing Constraint - ${constraint}`);
+  for (const constraint of constraints.sort(byCharacters)) report(`Removing Constraint - ${constraint}`);
   for (const { name, parent: set } of users) {
     if (name !== 'resource_ref' || !set) continue;
-    say(`Removing ${id} from set ${set.id}`);
+    report(`Removing ${id} from set ${set.id}`);
     if (set.elements(name).length > 1) continue;
-    say(`Removing set ${set.id}`);
-    if (set.parent?.elements('resource_set').length === 1) say(`Removing constraint ${set.parent.id}`);
+    report(`Removing set ${set.id}`);
+    if (set.parent?.elements('resource_set').length === 1) report(`Removing constraint ${set.parent.id}`);
   }
   deleteWithDependants(editor.cib, [], [id]);
   editor.reindex();
 }
 
-/** Tell what else goes. */
+/** Report the removed dependants and references. */
 export function reportRemoval(reports: Reports, { removed, asked, holders }: Removal): void {
   const named = new Set(asked);
   const dependants = [...removed].filter(([id]) => !named.has(id)).map(([id, { name }]) => [id, name] as const);

@@ -8,11 +8,11 @@ import { type SetData, setData, setLines } from '../editing/nvset-text.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { indented, shellPairs, shellWord } from '../output/text.js';
 import { warnIfUnused } from '../resource/utilization.js';
-import { unjudged } from '../rules/data.js';
+import { skipEvaluation } from '../rules/data.js';
 import { isInteger } from '../validation/values.js';
 import { nodeIn, setAttributes, setUtilization } from './edit.js';
 
-/** A node in the form that JSON output has. */
+/** A node as in the JSON output. */
 interface NodeData {
   readonly id: string;
   readonly uname: string;
@@ -29,21 +29,25 @@ const nodeData = (node: Element): NodeData => ({
   description: node.get('description') ?? null,
   score: node.get('score') ?? null,
   type: node.get('type') ?? null,
-  instance_attributes: node.elements('instance_attributes').map((set) => setData(set, unjudged)),
-  utilization: node.elements('utilization').map((set) => setData(set, unjudged)),
+  instance_attributes: node.elements('instance_attributes').map((set) => setData(set, skipEvaluation)),
+  utilization: node.elements('utilization').map((set) => setData(set, skipEvaluation)),
 });
 
-/** What a node can have: attributes, which rules speak of, and room for resources. */
-interface Shown {
+/** Describes node attributes or node utilization. */
+interface AttributeKind {
   readonly command: 'attribute' | 'utilization';
   readonly set: 'instance_attributes' | 'utilization';
   readonly title: string;
 }
 
-const ATTRIBUTES: Shown = { command: 'attribute', set: 'instance_attributes', title: 'Attributes' };
-const UTILIZATION: Shown = { command: 'utilization', set: 'utilization', title: 'Utilization' };
+const ATTRIBUTES: AttributeKind = { command: 'attribute', set: 'instance_attributes', title: 'Attributes' };
+const UTILIZATION: AttributeKind = { command: 'utilization', set: 'utilization', title: 'Utilization' };
 
-async function show(context: PcsContext, words: readonly string[], { command, set, title }: Shown): Promise<Answer> {
+async function show(
+  context: PcsContext,
+  words: readonly string[],
+  { command, set, title }: AttributeKind,
+): Promise<Answer> {
   const only = context.value('name');
   const isText = (context.value('output-format') ?? 'text') === 'text';
   if (!isText && (words.length > 0 || only !== undefined)) {
@@ -76,8 +80,8 @@ function checkSetting({ given }: PcsContext): void {
   if (given.has('name') || given.has('output-format')) throw new CommandLineError();
 }
 
-/** Status for whom an attribute is missed that should go. */
-const ABSENT = 2;
+/** The exit status for removing an attribute that does not exist. */
+const EXIT_NO_ATTRIBUTE = 2;
 
 export const attribute: PcsCommand = {
   syntax: '[[<node>] [--name <name>] | <node> <name>=<value> ...] [--output-format text|cmd|json]',
@@ -99,7 +103,7 @@ export const attribute: PcsCommand = {
       const known = element.elements('instance_attributes').flatMap((set) => set.elements('nvpair'));
       for (const [name, value] of values) {
         if (value !== '' || context.has('force') || known.some((pair) => pair.get('name') === name)) continue;
-        throw new Refused(`attribute: '${name}' doesn't exist for node: '${node}'`, ABSENT);
+        throw new Refused(`attribute: '${name}' doesn't exist for node: '${node}'`, EXIT_NO_ATTRIBUTE);
       }
       setAttributes(editor, node, values);
       return [element.id ?? ''];

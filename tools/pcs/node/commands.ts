@@ -9,8 +9,8 @@ import { runTool } from '../system/tool.js';
 import { attribute, utilization } from './attributes.js';
 import { missingNode, setAttributes } from './edit.js';
 
-/** Nodes that a line names; this one, if it names none. */
-async function chosen(context: PcsContext, names: readonly string[], all: readonly string[]): Promise<string[]> {
+/** The selected nodes. The default is the local node. */
+async function selectedNodes(context: PcsContext, names: readonly string[], all: readonly string[]): Promise<string[]> {
   if (context.has('all')) return [...all];
   if (names.length === 0) {
     const { status, output, complaints } = await runTool(context, 'crm_node', ['-n']);
@@ -23,8 +23,8 @@ async function chosen(context: PcsContext, names: readonly string[], all: readon
   return [...names];
 }
 
-/** A command that sets or removes an attribute which the cluster heeds. */
-const switching = (name: 'standby' | 'maintenance', on: boolean, help: string): PcsCommand => ({
+/** A command that turns standby or maintenance mode on or off. */
+const modeCommand = (name: 'standby' | 'maintenance', on: boolean, help: string): PcsCommand => ({
   syntax: '[--all | <node>...] [--wait[=n]]',
   help: `${help} Defaults to the local node.`,
   options: ['f', 'wait', 'all'],
@@ -38,7 +38,7 @@ const switching = (name: 'standby' | 'maintenance', on: boolean, help: string): 
     const wait = prepareWait(context, false);
     wait.check();
     const workspace = await context.workspace();
-    const nodes = await chosen(context, words, nodeNamesIn(workspace.cib));
+    const nodes = await selectedNodes(context, words, nodeNamesIn(workspace.cib));
     const values = new Map([[name, on ? 'on' : '']]);
     workspace.edit((editor) => {
       for (const node of nodes) setAttributes(editor, node, values);
@@ -55,7 +55,7 @@ const switching = (name: 'standby' | 'maintenance', on: boolean, help: string): 
   },
 });
 
-/** As pcsd gives it to other hosts. */
+/** Prints the reply that pcsd gives to other hosts. */
 const pacemakerStatus: PcsCommand = {
   help: 'Show the Pacemaker status of the local node as JSON.',
   hidden: true,
@@ -71,13 +71,13 @@ export const NODE: Noun = {
     'pacemaker-status': pacemakerStatus,
     attribute,
     utilization,
-    standby: switching('standby', true, 'Put nodes in standby; their resources move to other nodes.'),
-    unstandby: switching('standby', false, 'Take nodes out of standby.'),
-    maintenance: switching(
+    standby: modeCommand('standby', true, 'Put nodes in standby; their resources move to other nodes.'),
+    unstandby: modeCommand('standby', false, 'Take nodes out of standby.'),
+    maintenance: modeCommand(
       'maintenance',
       true,
       'Put nodes in maintenance mode; their resources are not started, stopped or moved.',
     ),
-    unmaintenance: switching('maintenance', false, 'Take nodes out of maintenance mode.'),
+    unmaintenance: modeCommand('maintenance', false, 'Take nodes out of maintenance mode.'),
   },
 };

@@ -6,7 +6,7 @@ import { type SetName, setValues } from '../editing/nvset.js';
 
 export const missingNode = (name: string): string => `Node '${name}' does not appear to exist in configuration`;
 
-/** The element of a node. Remote nodes have none before there is something to say of them. @throws Refused */
+/** The element of a node, created if a remote node has none yet. @throws Refused */
 export function nodeIn(editor: ConfigurationEditor, name: string, problem = missingNode(name)): Element {
   const node = nodeNamed(editor.cib, name);
   if (!node) throw new Refused(problem);
@@ -19,7 +19,6 @@ type Values = ReadonlyMap<string, string>;
 export const setAttributes = (editor: ConfigurationEditor, name: string, values: Values): void =>
   setIn(editor, nodeIn(editor, name), 'instance_attributes', '', values);
 
-/** The same for what a node has room for. */
 export const setUtilization = (editor: ConfigurationEditor, node: Element, values: Values): void =>
   setIn(editor, node, 'utilization', '-utilization', values);
 

@@ -1,11 +1,8 @@
-/**
- * A value as JSON in one line, to the character as pcs writes it: a blank after commas and colons, and
- * nothing but ASCII.
- */
+/** One-line JSON exactly as pcs writes it: ASCII only, with a space after commas and colons. */
 export const jsonText = (value: unknown): string =>
   ascii(JSON.stringify(value, null, 1).replace(/,\n */g, ', ').replace(/\n */g, ''));
 
-/** The same with each element in a line of its own. */
+/** Pretty-printed, ASCII-only JSON. */
 export const jsonLines = (value: unknown): string => ascii(JSON.stringify(value, null, 2));
 
 const ascii = (text: string): string =>

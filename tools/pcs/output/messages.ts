@@ -1,6 +1,6 @@
 import { listed, plural, quoted } from './text.js';
 
-/** Sentences of pcs on names and values that many commands take. `type` says of what options: `resource`. */
+/** Common validation messages. `type` qualifies the word "option", as in "resource option". */
 
 const about = (type: string | undefined): string => (type === undefined || type === '' ? '' : `${type} `);
 
@@ -19,7 +19,7 @@ export function missingOptions(names: Iterable<string>, type?: string): string {
   return `required ${about(type)}${plural(all, 'option')} ${listed(all)} ${plural(all, 'is')} missing`;
 }
 
-/** @param allowed values, or what they are like */
+/** @param allowed the valid values, or a description of them */
 export function wrongValue(name: string, value: string, allowed?: string | readonly string[]): string {
   const hint =
     allowed === undefined || allowed.length === 0 ? '' : typeof allowed === 'string' ? allowed : listed(allowed);
@@ -43,7 +43,7 @@ export function enumerated(names: Iterable<string>, last: 'and' | 'or'): string 
   return sorted.length < 2 ? quoted(sorted) : `${quoted(sorted.slice(0, -1))} ${last} ${quoted(sorted.slice(-1))}`;
 }
 
-/** What is wrong with an id, a sentence each; none if it can be one. @param what it is the id of: `operation id` */
+/** The syntax errors in an id. @param what its label in messages, such as `operation id` */
 export function idProblems(id: string, what = 'id'): string[] {
   if (id === '') return [`${what} cannot be empty`];
   return [...id].flatMap((character, at) => {
@@ -55,6 +55,5 @@ export function idProblems(id: string, what = 'id'): string[] {
 
 export const taken = (id: string): string => `'${id}' already exists`;
 
-/** What `--wait` is answered with where it is on its way out. */
 export const WAIT_DEPRECATED =
   "Using '--wait' is deprecated. Instead, use the 'pcs status wait' command to wait for the cluster to settle into stable state. Use the 'pcs status query resource' commands to verify that the resource is in the expected state after the wait.";

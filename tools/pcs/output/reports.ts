@@ -14,47 +14,46 @@ const LABELS: Readonly<Record<Report['severity'], string>> = {
 };
 
 /**
- * What a command has to say beside its answer. All that is wrong is said at once: checks report it, and
- * `check` ends the command before anything is changed.
+ * A command's errors, warnings and notices. Validation reports every error, and `check` then aborts the command before
+ * it changes anything.
  */
 export class Reports {
   private errors = 0;
 
   /**
-   * @param forced --force was given: what it overrides is a warning
-   * @param say is told of each report as it comes
+   * @param forced whether --force was given, which turns forceable errors into warnings
+   * @param emit receives each report immediately
    */
   constructor(
     readonly forced: boolean,
-    private readonly say: (report: Report) => void,
+    private readonly emit: (report: Report) => void,
   ) {}
 
   error(text: string): void {
     this.errors++;
-    this.say({ severity: 'error', text });
+    this.emit({ severity: 'error', text });
   }
 
-  /** Something that --force overrides, or another option. */
+  /** An error that --force, or another option, turns into a warning. */
   objection(text: string, option = 'force', given = this.forced): void {
     if (given) this.warning(text);
     else this.error(`${text}, use --${option} to override`);
   }
 
   warning(text: string): void {
-    this.say({ severity: 'warning', text });
+    this.emit({ severity: 'warning', text });
   }
 
-  /** What was typed will be gone one day. */
   deprecation(text: string): void {
-    this.say({ severity: 'deprecation', text });
+    this.emit({ severity: 'deprecation', text });
   }
 
   debug(text: string): void {
-    this.say({ severity: 'debug', text });
+    this.emit({ severity: 'debug', text });
   }
 
   info(text: string): void {
-    this.say({ severity: 'info', text });
+    this.emit({ severity: 'info', text });
   }
 
   get failed(): boolean {
@@ -67,7 +66,7 @@ export class Reports {
   }
 
   /**
-   * @param last what is said then; '' if the errors say it all
+   * @param last the final error message; '' for none
    * @throws Refused if an error was reported
    */
   check(last?: string): void {

@@ -1,8 +1,8 @@
-/** How pcs puts names and numbers into sentences. */
+/** Text formatting for pcs's messages and output. */
 
 export const quoted = (names: Iterable<string>): string => [...names].map((name) => `'${name}'`).join(', ');
 
-/** In the order of their characters, as all lists in messages are. */
+/** A sorted, quoted list. */
 export const listed = (names: Iterable<string>): string => quoted([...names].sort(byCharacters));
 
 export const byCharacters = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
@@ -12,7 +12,7 @@ const IRREGULAR: Readonly<Record<string, string>> = {
   property: 'properties',
 };
 
-/** A word as it is for that many: `plural(2, 'option')`, `plural(2, 'is')`. */
+/** The singular or plural for a count: `plural(2, 'option')`, `plural(2, 'is')`. */
 export function plural(count: number | { readonly length: number }, word: string, many?: string): string {
   if ((typeof count === 'number' ? count : count.length) === 1) return word;
   if (many !== undefined) return many;
@@ -30,25 +30,25 @@ export const joinOutputs = (...texts: readonly string[]): string =>
     .filter(Boolean)
     .join('\n');
 
-/** In quotes where it has one of those characters. */
+/** Quote text that contains one of the characters. */
 export function inQuotes(text: string, characters = /[= ]/): string {
   if (!characters.test(text)) return text;
   if (!text.includes('"')) return `"${text}"`;
   return text.includes("'") ? `"${text.replaceAll('"', '\\"')}"` : `'${text}'`;
 }
 
-/** `name=value` as people read it. */
+/** `name=value`, quoted for display. */
 export const assigned = ([name, value]: readonly [string, string]): string => `${inQuotes(name)}=${inQuotes(value)}`;
 
-/** One word to a shell, and the same word. */
+/** Quote a word for a POSIX shell. */
 export const shellWord = (word: string): string =>
   /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'"'"'`)}'`;
 
-/** `name=value …` to a shell. */
+/** `name=value …`, quoted for a shell. */
 export const shellPairs = (pairs: Iterable<readonly [string, string]>): string =>
   [...pairs].map(([name, value]) => shellWord(`${name}=${value}`)).join(' ');
 
-/** By their names, then by their values. */
+/** Sort by name, then by value. */
 export const sortedPairs = <T extends readonly string[]>(pairs: Iterable<T>): T[] =>
   [...pairs].sort(
     (a, b) => byCharacters(a[0] as string, b[0] as string) || byCharacters(a[1] as string, b[1] as string),

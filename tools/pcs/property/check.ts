@@ -8,7 +8,7 @@ import { checkValue, type Form, oneOf, PORT, TIME } from '../validation/checks.j
 import { DURATION, PACEMAKER_BOOLEAN, PERCENTAGE, POSITIVE_SCORE, SCORE } from '../validation/forms.js';
 import { PROPERTIES, READ_ONLY } from './parameters.js';
 
-/** What the values of each type are like; any text will do for the others. */
+/** The value format of each option type. Other types accept any text. */
 const FORMS: Readonly<Partial<Record<OptionType, Form>>> = {
   boolean: PACEMAKER_BOOLEAN,
   duration: DURATION,
@@ -24,9 +24,9 @@ const WATCHDOG_TIMEOUTS = ['stonith-watchdog-timeout', 'fencing-watchdog-timeout
 const FENCING_SWITCHES = ['stonith-enabled', 'fencing-enabled'];
 
 /**
- * Check changes of properties; an empty value removes one.
- * @param set id of the set that they are in
- * @param configured names that it has
+ * Validate property changes; an empty value removes a property.
+ * @param set the id of the property set
+ * @param configured the names in that set
  */
 export async function checkProperties(
   context: PcsContext,
@@ -67,7 +67,7 @@ export async function checkProperties(
   }
 }
 
-/** What the cluster does not know can be forced, but for what is not ours to write. What is there can be removed. */
+/** Unknown properties can be forced or removed. Read-only ones cannot be changed. */
 function checkKnown(
   { reports }: PcsContext,
   changes: ReadonlyMap<string, string>,

@@ -14,7 +14,7 @@ import { warnOfOverrides } from '../editing/overrides.js';
 import { jsonText } from '../output/json.js';
 import type { Reports } from '../output/reports.js';
 import { assigned, byCharacters, indented, listed, plural, shellWord, sortedPairs } from '../output/text.js';
-import { unjudged } from '../rules/data.js';
+import { skipEvaluation } from '../rules/data.js';
 import { checkProperties } from './check.js';
 import { definition } from './definition.js';
 import { OPTIONS, propertySet, propertySets, setProperties } from './edit.js';
@@ -64,7 +64,7 @@ const unset: PcsCommand = {
 const defaultsOf = (parameters: readonly ParameterData[]): [string, string][] =>
   parameters.flatMap((parameter) => (parameter.default === null ? [] : [[parameter.name, parameter.default]]));
 
-/** Those that are named, or if none is, the common ones or all. */
+/** The named properties. Without names: the basic ones, or all if `advanced` is set. */
 const chosen = (names: readonly string[], advanced: boolean): readonly ParameterData[] =>
   PROPERTIES.filter((property) => (names.length > 0 ? names.includes(property.name) : advanced || !property.advanced));
 
@@ -72,7 +72,7 @@ const chosen = (names: readonly string[], advanced: boolean): readonly Parameter
 function propertyCommands(cib: Element, reports: Reports): string[] {
   const main = propertySet(cib);
   const sets = propertySets(cib).map((element) => {
-    const set = setData(element, unjudged);
+    const set = setData(element, skipEvaluation);
     if (element === main) return set;
     const others = set.nvpairs.filter(({ name }) => !PROPERTIES.some((property) => property.name === name));
     for (const { name } of others) warnOmitted(reports, `property '${name}' in set '${set.id}'`);
@@ -103,7 +103,7 @@ const config: PcsCommand = {
     }
     const { cib } = await context.workspace();
     const element = propertySet(cib);
-    const data = element && setData(element, unjudged);
+    const data = element && setData(element, skipEvaluation);
     const values = data?.nvpairs.map(({ name, value }): [string, string] => [name, value]) ?? [];
     const text = (): string[] => {
       if (words.length === 0 && !given.has('all')) return data ? setLines(data, 'Cluster Properties') : [];

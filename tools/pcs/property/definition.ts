@@ -1,6 +1,6 @@
 import { PROPERTIES } from './parameters.js';
 
-/** Names for people, of the properties that older web pages show first. */
+/** Display names of the properties that the legacy web UI shows first. */
 const BASIC: Readonly<Record<string, string>> = {
   'batch-limit': 'Batch Limit',
   'no-quorum-policy': 'No Quorum Policy',
@@ -22,7 +22,7 @@ const BASIC: Readonly<Record<string, string>> = {
 
 const HIDDEN = ['dc-version', 'cluster-infrastructure'];
 
-/** Properties by name, in the form in which `pcsd` told them to older clients. */
+/** The properties in pcsd's legacy JSON format. */
 export const definition = (): Readonly<Record<string, unknown>> =>
   Object.fromEntries(
     PROPERTIES.filter(({ name }) => !HIDDEN.includes(name)).map(({ name, enum_values, ...property }) => [

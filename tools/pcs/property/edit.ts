@@ -5,7 +5,7 @@ import { isPlainSet } from '../../../lib/editing/settings/precedence.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { setValue, shortLabel } from '../editing/nvset.js';
 
-/** The set of cluster options that counts before others. */
+/** The property set with the highest precedence. */
 export const OPTIONS = 'cib-bootstrap-options';
 
 export const propertySets = (cib: Element): Element[] =>
@@ -16,8 +16,8 @@ export const propertySet = (cib: Element): Element | undefined =>
   propertySets(cib).find(({ id }) => id === OPTIONS) ?? propertySets(cib).find(isPlainSet);
 
 /**
- * Set cluster options, also where the set has them under their other name. An empty value removes one.
- * @returns ids of what was changed
+ * Set cluster options, and their aliases if present. An empty value removes an option.
+ * @returns the id of the changed set
  */
 export function setProperties(editor: ConfigurationEditor, values: Iterable<readonly [string, string]>): string[] {
   const set = propertySet(editor.cib) ?? newSet(editor);

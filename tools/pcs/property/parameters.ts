@@ -2,7 +2,7 @@ import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import type { Option } from '../../../cib/options/option.js';
 import type { ParameterData } from '../agents/describe.js';
 
-/** Properties that the cluster, or a command of its own, writes. */
+/** Properties that only the cluster or a dedicated command writes. */
 export const READ_ONLY = ['cluster-infrastructure', 'cluster-name', 'dc-version', 'have-watchdog', 'last-lrm-refresh'];
 
 function parameterData(option: Option, replacedWith?: string): ParameterData {
@@ -25,7 +25,7 @@ function parameterData(option: Option, replacedWith?: string): ParameterData {
   };
 }
 
-/** What can be set for the whole cluster; deprecated names of an option follow it. */
+/** The cluster options, each followed by its deprecated alias. */
 export const PROPERTIES: readonly ParameterData[] = CLUSTER_OPTIONS.options.flatMap((option) => {
   const { alias, long: _, ...rest } = option;
   if (alias === undefined) return [parameterData(option)];

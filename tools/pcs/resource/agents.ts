@@ -10,7 +10,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { indented } from '../output/text.js';
 import { advisedOperations, type Operation } from './operations.js';
 
-/** What there is to make resources of. */
+/** Commands that list and describe agents. */
 
 const listing = (help: string, missing: string, find: (context: PcsContext) => Promise<string[]>): PcsCommand => ({
   help,
@@ -70,7 +70,7 @@ export const listCommand: PcsCommand = {
   },
 };
 
-/** An agent as people read it. */
+/** The output of `describe`. */
 export function agentLines(agent: Agent, full: boolean): string[] {
   const name = isStonith(agent.name) ? agent.name.type : agent.fullName;
   const shown = agent.parameters.filter(({ advanced, deprecated }) => full || !(advanced || deprecated));

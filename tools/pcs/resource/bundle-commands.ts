@@ -41,8 +41,8 @@ function groupsIn(words: readonly string[]): Groups {
 const flat = (groups: Groups, keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
 const each = (groups: Groups, keyword: string): Pairs[] => (groups.get(keyword) ?? []).map(pairs);
 
-/** A new bundle, or all there is to say of one that is made anew. */
-function wholeOf(words: readonly string[]) {
+/** Parse the arguments of `bundle create` and `bundle reset`. */
+function parseBundle(words: readonly string[]) {
   const groups = groupsIn(words);
   const container = flat(groups, 'container');
   const type = container[0] !== undefined && !container[0].includes('=') ? container.shift() : undefined;
@@ -62,28 +62,28 @@ const isStopped = (context: PcsContext, meta: Pairs): boolean =>
 
 async function create([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined) throw new CommandLineError();
-  const { type = '', ...made } = wholeOf(words);
+  const { type = '', ...definition } = parseBundle(words);
   const wait = prepareWait(context);
   wait.check();
   let workspace = await context.workspace();
   if (type === 'podman') workspace = await withSchema(workspace, '3.2', context.reports);
   const mappings = new MappingCheck(context, workspace.cib);
   mappings.id(id, 'bundle name');
-  if (checkType(context, type)) checkContainer(context, made.container);
-  checkNetwork(context, made.network);
-  mappings.ports(made.ports);
-  mappings.storage(made.storage);
-  warnUnchecked(context.reports, made.meta, 'bundle');
+  if (checkType(context, type)) checkContainer(context, definition.container);
+  checkNetwork(context, definition.network);
+  mappings.ports(definition.ports);
+  mappings.storage(definition.storage);
+  warnUnchecked(context.reports, definition.meta, 'bundle');
   context.reports.check();
   workspace.edit((editor) => {
     const bundle = editor.section('resources').append(new Element('bundle', { id }, [new Element(type)]));
-    changeBundle(editor, bundle, made);
-    newSet(editor, bundle, 'meta_attributes', made.meta);
+    changeBundle(editor, bundle, definition);
+    newSet(editor, bundle, 'meta_attributes', definition.meta);
     if (context.has('disabled')) setDisabled(editor, bundle, true);
     return [id];
   });
   await context.commit(workspace);
-  await wait.done([id], !isStopped(context, made.meta));
+  await wait.done([id], !isStopped(context, definition.meta));
 }
 
 function bundleIn(cib: Element, id: string): Element {
@@ -95,8 +95,8 @@ function bundleIn(cib: Element, id: string): Element {
 
 async function reset([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined) throw new CommandLineError();
-  const made = wholeOf(words);
-  if (made.type !== undefined) throw new CommandLineError(`missing value of '${made.type}' option`);
+  const definition = parseBundle(words);
+  if (definition.type !== undefined) throw new CommandLineError(`missing value of '${definition.type}' option`);
   const wait = prepareWait(context);
   wait.check();
   const workspace = await context.workspace();
@@ -106,26 +106,26 @@ async function reset([id, ...words]: readonly string[], context: PcsContext): Pr
     const container = containerOf(bundle);
     if (!container) reports.error(unsupported(bundle));
     reports.check();
-    empty(bundle, container as Element);
+    clearBundle(bundle, container as Element);
     const mappings = new MappingCheck(context, editor.cib);
-    checkContainer(context, made.container);
-    checkNetwork(context, made.network);
-    mappings.ports(made.ports);
-    mappings.storage(made.storage);
-    warnUnchecked(reports, made.meta, 'bundle');
+    checkContainer(context, definition.container);
+    checkNetwork(context, definition.network);
+    mappings.ports(definition.ports);
+    mappings.storage(definition.storage);
+    warnUnchecked(reports, definition.meta, 'bundle');
     reports.check();
     editor.reindex();
-    changeBundle(editor, bundle, made);
-    setValues(editor, bundle, 'meta_attributes', made.meta, 'first');
+    changeBundle(editor, bundle, definition);
+    setValues(editor, bundle, 'meta_attributes', definition.meta, 'first');
     if (context.has('disabled')) setDisabled(editor, bundle, true);
     return [id];
   });
   await context.commit(workspace);
-  await wait.done([id], !isStopped(context, made.meta));
+  await wait.done([id], !isStopped(context, definition.meta));
 }
 
-/** What is left is the least that a bundle can be. */
-function empty(bundle: Element, container: Element): void {
+/** Reduce a bundle to its image and its resource. */
+function clearBundle(bundle: Element, container: Element): void {
   const keep = new Map([
     [container, ['image']],
     ...bundle.elements('network').map((each) => [each, []] as [Element, string[]]),

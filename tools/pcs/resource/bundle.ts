@@ -2,7 +2,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement, searchProblem } from '../editing/elements.js';
-import { cleaned, freeId } from '../editing/nvset.js';
+import { freeId, sanitizeId } from '../editing/nvset.js';
 import { exclusiveOptions, idProblems, taken } from '../output/messages.js';
 import { listed } from '../output/text.js';
 import {
@@ -21,7 +21,7 @@ import { isInteger, isPort } from '../validation/values.js';
 import { CONTAINER_TYPES } from './config/data.js';
 import { unreachable } from './create.js';
 
-/** What a bundle is made of: its container, its network, and what is mapped into it. */
+/** Validates and edits a bundle's container, network, and port and storage mappings. */
 
 const CONTAINER = ['image', 'network', 'options', 'promoted-max', 'run-command', 'replicas', 'replicas-per-host'];
 const NETWORK = ['control-port', 'host-interface', 'host-netmask', 'ip-range-start'];
@@ -46,7 +46,7 @@ export function checkType({ reports }: PcsContext, type: string): boolean {
   return CONTAINER_TYPES.includes(type);
 }
 
-/** Options of the container of a new bundle, or of one that is made anew. */
+/** Validate the container options of `create` and `reset`. */
 export function checkContainer({ reports }: PcsContext, options: Options): void {
   checkNames(reports, options, CONTAINER, { type: 'container', forceable: true });
   checkRequired(reports, options, ['image'], { type: 'container' });
@@ -62,7 +62,7 @@ export function checkContainerChange({ reports }: PcsContext, bundle: Element, o
     reports.error(unsupported(bundle));
     return;
   }
-  checkNames(reports, options, [...CONTAINER, ...emptyOnes(options)], { type: 'container', forceable: true });
+  checkNames(reports, options, [...CONTAINER, ...removedNames(options)], { type: 'container', forceable: true });
   checkNotEmpty(reports, options, 'image', 'image name');
   for (const [name, form] of Object.entries(NUMBERS)) checkValue(reports, options, name, form, { removable: true });
   if (options.get('promoted-max') && container.get('masters') && options.get('masters') !== '') {
@@ -73,10 +73,10 @@ export function checkContainerChange({ reports }: PcsContext, bundle: Element, o
 export const unsupported = ({ id }: Element): string =>
   `Bundle '${id}' uses unsupported container type, therefore it is not possible to set its container options. Supported container types are: ${listed(CONTAINER_TYPES)}`;
 
-const emptyOnes = (options: Options): string[] =>
+const removedNames = (options: Options): string[] =>
   [...options].filter(([, value]) => value === '').map(([name]) => name);
 
-/** @param bundle the one that is changed, if it is there */
+/** @param bundle the existing bundle, for an update */
 export function checkNetwork({ reports }: PcsContext, options: Options, bundle?: Element): void {
   const network = bundle?.child('network');
   const removable = network !== undefined;
@@ -88,13 +88,13 @@ export function checkNetwork({ reports }: PcsContext, options: Options, bundle?:
       reports.objection(unreachable(bundle.id ?? '', member));
     }
   }
-  const known = [...NETWORK, ...(removable ? emptyOnes(options) : [])];
+  const known = [...NETWORK, ...(removable ? removedNames(options) : [])];
   checkNames(reports, options, known, { type: 'network', forceable: true });
   checkValue(reports, options, 'control-port', PORT, { removable });
   checkValue(reports, options, 'host-netmask', NETMASK, { removable, forceable: true });
 }
 
-/** Checks ids of mappings; those that are given are taken from now on. */
+/** Validates mappings, and remembers their ids to detect duplicates. */
 export class MappingCheck {
   private readonly given = new Set<string>();
 
@@ -141,7 +141,7 @@ export class MappingCheck {
     this.given.add(id);
   }
 
-  /** One of two options is needed, and no more. */
+  /** Require exactly one of two options. */
   private either(options: Options, names: readonly [string, string], type: string): void {
     const { reports } = this.context;
     const count = names.filter((name) => options.has(name)).length;
@@ -170,12 +170,12 @@ export interface BundleChange {
   readonly network: Options;
   readonly ports: readonly Options[];
   readonly storage: readonly Options[];
-  /** Ids of mappings that go. */
+  /** Ids of the mappings to remove. */
   readonly removed: readonly string[];
 }
 
 export function changeBundle(editor: ConfigurationEditor, bundle: Element, change: BundleChange): void {
-  // Ids that are made have to differ from those that are given
+  // Generated ids must not collide with explicit ones.
   for (const options of [...change.ports, ...change.storage]) editor.ids.add(options.get('id') ?? '');
   const container = containerOf(bundle);
   if (container) setOptions(container, change.container);
@@ -186,7 +186,7 @@ export function changeBundle(editor: ConfigurationEditor, bundle: Element, chang
     for (const mapping of section.elements()) {
       if (!change.removed.includes(mapping.id ?? '')) continue;
       mapping.remove();
-      // A new one may have it
+      // A new mapping may reuse the id.
       editor.ids.delete(mapping.id ?? '');
     }
   }
@@ -203,7 +203,7 @@ export function changeBundle(editor: ConfigurationEditor, bundle: Element, chang
 }
 
 function mappingOf(editor: ConfigurationEditor, name: string, id: string, options: Options): Element {
-  const mapping = new Element(name, { id: options.get('id') ?? freeId(editor, cleaned(id)) });
+  const mapping = new Element(name, { id: options.get('id') ?? freeId(editor, sanitizeId(id)) });
   setOptions(mapping, options);
   return mapping;
 }

@@ -10,7 +10,7 @@ import { prepareWait } from '../cli/wait.js';
 import { byKeyword, pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { freeId, setValues } from '../editing/nvset.js';
-import { forgetId } from '../editing/removal.js';
+import { removeReferences } from '../editing/removal.js';
 import { idProblems } from '../output/messages.js';
 import { cloneProblems } from './create.js';
 import { containerOf, isClone, primitivesIn, refuseFencing } from './find.js';
@@ -65,13 +65,13 @@ export const cloneCommand = (promotable: boolean): PcsCommand => ({
     }
     const checked = new Map([...wanted.meta].filter(([name]) => name !== 'promotable' || !promotable));
     warnUnchecked(context.reports, checked, 'clone');
-    const made: string[] = [];
+    const created: string[] = [];
     workspace.edit((editor) => {
-      made.push(cloneIt(editor, id, wanted));
-      return made;
+      created.push(wrapInClone(editor, id, wanted));
+      return created;
     });
     await context.commit(workspace);
-    await wait.done(made);
+    await wait.done(created);
   },
 });
 
@@ -94,7 +94,7 @@ function cloneable(cib: Element, id: string): Element {
   return resource;
 }
 
-/** Can all that would be cloned be so? @param which of the problems of a resource are reported */
+/** Check that the agents support the clone options. @param which problems to report for each primitive */
 export async function checkAgents(
   context: PcsContext,
   resource: Element,
@@ -124,16 +124,15 @@ export async function checkAgents(
 }
 
 /** @returns the id of the clone */
-function cloneIt(editor: ConfigurationEditor, resource: string, { id, meta }: CloneWords): string {
+function wrapInClone(editor: ConfigurationEditor, resource: string, { id, meta }: CloneWords): string {
   const element = findElement(editor.cib, resource) as Element;
   const group = element.parent?.name === 'group' ? element.parent : undefined;
   element.remove();
-  // Its last member leaves it
   if (group && !group.child('primitive')) group.remove();
   const clone = new Element('clone', { id: id ?? freeId(editor, `${resource}-clone`) }, [element]);
   editor.section('resources').append(clone);
   setValues(editor, clone, 'meta_attributes', meta);
-  // Constraints are on the whole clone from now on
+  // Redirect the resource's constraints to the clone.
   for (const constraint of editor.section('constraints').elements()) {
     for (const name of ['rsc', 'first', 'then', 'with-rsc']) {
       if (constraint.get(name) === resource) constraint.set(name, clone.id ?? '');
@@ -164,9 +163,9 @@ export const unclone: PcsCommand = {
       member = resource.id ?? id;
       resource.remove();
       editor.section('resources').append(resource);
-      // Others of the group stay cloned
+      // The group's other members stay cloned.
       if (group?.child('primitive')) return [member];
-      forgetId(editor, clone.id ?? '');
+      removeReferences(editor, clone.id ?? '');
       clone.remove();
       editor.markRemoved(clone.id ?? '');
       return [member];

@@ -2,7 +2,7 @@ import { agentAsJson } from '../agents/data.js';
 import { description } from '../cib/commands.js';
 import type { Noun, PcsCommand } from '../cli/command.js';
 import { defaultsNoun } from '../defaults/commands.js';
-import { OF_OPERATIONS, OF_RESOURCES } from '../defaults/edit.js';
+import { OPERATION_DEFAULTS, RESOURCE_DEFAULTS } from '../defaults/edit.js';
 import { resourceStatus } from '../status/resources.js';
 import { agentsCommand, describeCommand, listCommand, providersCommand, standardsCommand } from './agents.js';
 import { BUNDLE } from './bundle-commands.js';
@@ -94,8 +94,8 @@ export const RESOURCE: Noun = {
       options: ['f', 'force', 'wait'],
       run: updateMeta,
     },
-    defaults: defaultsNoun(OF_RESOURCES),
-    op: { commands: { ...OPERATIONS.commands, defaults: defaultsNoun(OF_OPERATIONS) } },
+    defaults: defaultsNoun(RESOURCE_DEFAULTS),
+    op: { commands: { ...OPERATIONS.commands, defaults: defaultsNoun(OPERATION_DEFAULTS) } },
     promotable: cloneCommand(true),
     remove: removal,
     unclone,

@@ -3,7 +3,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';
 import type { Operation } from './operations.js';
 
-/** What stands after the name and the agent of a resource that is created. */
+/** The arguments of `resource create` after the id and the agent. */
 export interface Creation {
   readonly parameters: ReadonlyMap<string, string>;
   readonly meta: ReadonlyMap<string, string>;
@@ -20,8 +20,8 @@ const CLONES = ['clone', 'promotable'] as const;
 const FUTURE = 'Specify --future to switch to the future behavior.';
 
 /**
- * Options of a primitive: `name=value… op … meta …`.
- * @param more words after `op` and `meta` that were typed elsewhere and belong to it, too
+ * Parse a primitive's arguments: `name=value… op … meta …`.
+ * @param more its `op` and `meta` arguments that followed `clone` or `bundle`
  */
 export function primitiveWords(words: readonly string[], more: readonly Groups[] = []): Creation {
   const own = byKeyword(words, ['op', 'meta']);
@@ -33,7 +33,7 @@ export function primitiveWords(words: readonly string[], more: readonly Groups[]
   };
 }
 
-/** @param groups what follows each `op`: one operation or more */
+/** @param groups the arguments after each `op`, which may hold several operations */
 export function operationWords(groups: readonly (readonly string[])[]): Operation[] {
   const found: string[][] = [];
   const incomplete = () =>
@@ -52,7 +52,7 @@ export function operationWords(groups: readonly (readonly string[])[]): Operatio
   return found.map((operation) => pairs(operation));
 }
 
-/** @throws CommandLineError if the words make no sense together */
+/** @throws CommandLineError for conflicting arguments */
 export function creationWords(words: readonly string[], context: PcsContext): Creation {
   const future = context.has('future');
   const top = byKeyword(words, [...CLONES, 'bundle', ...(future ? ['group'] : [])]);
@@ -60,7 +60,7 @@ export function creationWords(words: readonly string[], context: PcsContext): Cr
     const twice = [...top].find(([, groups]) => groups.length > 1)?.[0];
     if (twice !== undefined) throw new CommandLineError(`'${twice}' cannot be used more than once`);
   }
-  const creation = future ? inFuture(top) : asToday(top, context);
+  const creation = future ? parseFutureSyntax(top) : parseDefaultSyntax(top, context);
   const { group, clone, bundle } = creation;
   if ([group, top.get('clone'), top.get('promotable'), bundle].filter((each) => each !== undefined).length > 1) {
     throw new CommandLineError(`you can specify only one of clone, promotable, bundle or ${future ? '' : '--'}group`);
@@ -76,8 +76,8 @@ export function creationWords(words: readonly string[], context: PcsContext): Cr
   return { ...creation, clone: { ...clone, meta: new Map([...clone.meta, ['promotable', 'true']]) } };
 }
 
-/** As it will be one day (--future): each keyword has its own options. */
-function inFuture(top: Groups): Creation {
+/** The syntax of --future: each keyword has its own options. */
+function parseFutureSyntax(top: Groups): Creation {
   const primitive = primitiveWords(flat(top, ''));
   const refuse = (keyword: string, groups: Groups, kinds: readonly string[]): void => {
     for (const kind of kinds) {
@@ -120,8 +120,8 @@ function inFuture(top: Groups): Creation {
   return { ...creation, bundle: bundleId(groups) };
 }
 
-/** As guides have it: what follows `op` and `meta` belongs to the primitive, wherever it stands. */
-function asToday(top: Groups, context: PcsContext): Creation {
+/** The default syntax: `op` and `meta` always apply to the primitive. */
+function parseDefaultSyntax(top: Groups, context: PcsContext): Creation {
   const group = groupOption(context);
   const more: Groups[] = [];
   let clone: Creation['clone'];
@@ -184,7 +184,7 @@ function groupOption(context: PcsContext): Creation['group'] {
   return { id, after, before };
 }
 
-/** The first word after `clone` is its id, if it is no option. */
+/** The first word after `clone` is its id, unless it is an option. */
 function cloneId(groups: Groups): { readonly id: string | undefined; readonly options: string[] } {
   const [first, ...rest] = flat(groups, '');
   return first === undefined || first.includes('=')

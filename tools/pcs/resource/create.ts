@@ -77,7 +77,7 @@ const isOff = (meta: ReadonlyMap<string, string>): boolean => meta.get('target-r
 const isOffClone = (meta: ReadonlyMap<string, string>): boolean =>
   isOff(meta) || ['clone-max', 'clone-node-max'].some((name) => !/^0*[1-9]/.test(meta.get(name) ?? '1'));
 
-/** What a clone demands of the agent. @param place where the resource is, if it is there already */
+/** Errors for clone options that the agent does not support. @param place a suffix that names the resource */
 export function cloneProblems(
   agent: Pick<Agent, 'name' | 'fullName' | 'version' | 'actions'>,
   meta: ReadonlyMap<string, string>,

@@ -11,11 +11,11 @@ interface Failure {
   readonly operation: string;
   /** Milliseconds. */
   readonly interval: string;
-  /** Infinity: it is not tried again. */
+  /** Infinity after a fatal failure. */
   readonly count: number;
 }
 
-/** Failures as the cluster notes them, in attributes of nodes: `fail-count-a#monitor_10000`. */
+/** Read fail counts from node attributes such as `fail-count-a#monitor_10000`. */
 function failuresIn(status: Element | undefined): Failure[] {
   return (status?.elements('node_state') ?? []).flatMap((state) => {
     const sets = state.child('transient_attributes')?.elements('instance_attributes') ?? [];
@@ -27,7 +27,7 @@ function failuresIn(status: Element | undefined): Failure[] {
         const [, resource = '', operation = '', interval = ''] = found;
         const value = pair.get('value') ?? '0';
         const count = value.toUpperCase() === 'INFINITY' ? Infinity : Number.parseInt(value, 10);
-        // There are some; it is not known how many
+        // An unparsable count means at least one failure.
         return [
           { node: state.get('uname') ?? '', resource, operation, interval, count: Number.isNaN(count) ? 1 : count },
         ];
@@ -35,7 +35,7 @@ function failuresIn(status: Element | undefined): Failure[] {
   });
 }
 
-/** By a key, in its order. */
+/** Group by key, sorted by key. */
 function grouped<T>(items: readonly T[], key: (item: T) => string): [string, T[]][] {
   const groups = new Map<string, T[]>();
   for (const item of items) groups.set(key(item), [...(groups.get(key(item)) ?? []), item]);

@@ -2,13 +2,13 @@ import type { Element } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES } from '../../../lib/editing/elements.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
-import { type Finder, finderIn, notOfType, notThere } from '../editing/elements.js';
+import { type Finder, finderIn, notFound, notOfType } from '../editing/elements.js';
 
-/** Resources that commands name, by their ids or by those of tags. */
+/** Finds resources by their ids or tags. */
 
 const KINDS = [...RESOURCES];
 
-/** Resources of these ids, and those in tags of these ids; others are left out. */
+/** Resolve resource and tag ids to resources, ignoring other ids. */
 export const findResources = (cib: Element, ids: readonly string[]): Element[] => resourcesBy(finderIn(cib), ids);
 
 export function resourcesBy(find: Finder, ids: readonly string[]): Element[] {
@@ -23,31 +23,31 @@ export function resourcesBy(find: Finder, ids: readonly string[]): Element[] {
   return [...seen].filter(({ name }) => RESOURCES.has(name));
 }
 
-/** The same; those that are not there are reported. */
+/** Like `findResources`, but reports the other ids. */
 export function namedResources({ reports }: PcsContext, cib: Element, ids: readonly string[]): Element[] {
   const find = finderIn(cib);
   for (const id of ids) {
     const element = find(id);
-    if (!element) reports.error(notThere(id, ...KINDS, 'tag'));
+    if (!element) reports.error(notFound(id, ...KINDS, 'tag'));
     else if (!RESOURCES.has(element.name) && element.name !== 'tag') reports.error(notOfType(id, ...KINDS, 'tag'));
   }
   return resourcesBy(find, ids);
 }
 
-/** Primitives that a resource is made of; itself if it is one. */
+/** The primitives in a subtree, including its root. */
 export const primitivesIn = (resource: Element): Element[] =>
   [...resource.walk()].filter(({ name }) => name === 'primitive');
 
-/** The resource that one is a part of. */
+/** The parent group, clone or bundle. */
 export const containerOf = ({ parent }: Element): Element | undefined =>
   parent && CONTAINERS.has(parent.name) ? parent : undefined;
 
 export const isClone = ({ name }: Element): boolean => name === 'clone' || name === 'master';
 
 /**
- * Fence devices have commands of their own.
- * @param instead the one to use
- * @throws Refused if one is named
+ * Fence devices have commands of their own. As in pcs, one that uses a template is accepted.
+ * @param instead the command to suggest
+ * @throws Refused if an id names a fence device
  */
 export function refuseFencing(cib: Element, ids: readonly string[], instead?: string): void {
   if (!findResources(cib, ids).some((resource) => resource.get('class') === 'stonith')) return;

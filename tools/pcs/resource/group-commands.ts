@@ -3,8 +3,8 @@ import type { Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
-import { findElement, finderIn, notThere } from '../editing/elements.js';
-import { forgetId } from '../editing/removal.js';
+import { findElement, finderIn, notFound } from '../editing/elements.js';
+import { removeReferences } from '../editing/removal.js';
 import { listed, plural } from '../output/text.js';
 import { isClone } from './find.js';
 import { checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
@@ -29,12 +29,12 @@ const add: PcsCommand = {
       const find = finderIn(editor.cib);
       const resources = ids.flatMap((each) => {
         const found = find(each);
-        if (!found) reports.error(notThere(each));
+        if (!found) reports.error(notFound(each));
         return found ?? [];
       });
       checkMembers(reports, group, resources, place);
       reports.check();
-      checkLeft(context, editor.cib, new Set(resources));
+      checkEmptiedGroups(context, editor.cib, new Set(resources));
       moveIntoGroup(group, resources, place);
       return [id];
     });
@@ -43,13 +43,13 @@ const add: PcsCommand = {
   },
 };
 
-/** A group that is left without members goes; what names it would name nothing. */
-function checkLeft({ reports }: PcsContext, cib: Element, moving: ReadonlySet<Element>): void {
+/** Refuse to empty a group that constraints or tags refer to, since an empty group is removed. */
+function checkEmptiedGroups({ reports }: PcsContext, cib: Element, moving: ReadonlySet<Element>): void {
   const groups = new Set([...moving].flatMap(({ parent }) => (parent?.name === 'group' ? [parent] : [])));
   for (const group of groups) {
     const members = group.elements('primitive');
     const names = [group, ...(group.parent && isClone(group.parent) ? [group.parent] : [])].map(({ id }) => id);
-    if (members.some((member) => !moving.has(member)) || !isNamed(cib, names)) continue;
+    if (members.some((member) => !moving.has(member)) || !isReferenced(cib, names)) continue;
     const ids = members.map(({ id = '' }) => id);
     reports.error(
       `Unable to move ${plural(ids, 'resource')} ${listed(ids)} as it would leave group '${group.id}' empty. Please, use the 'pcs resource ungroup ${group.id}' command first.`,
@@ -58,7 +58,7 @@ function checkLeft({ reports }: PcsContext, cib: Element, moving: ReadonlySet<El
   reports.check();
 }
 
-const isNamed = (cib: Element, ids: readonly (string | undefined)[]): boolean =>
+const isReferenced = (cib: Element, ids: readonly (string | undefined)[]): boolean =>
   ['constraints', 'tags'].some((name) =>
     [...(cib.child('configuration')?.child(name)?.walk() ?? [])].some((element) =>
       element.attributes().some(([, value]) => ids.includes(value)),
@@ -92,7 +92,7 @@ export const ungroup: PcsCommand = {
       if (!group.child('primitive')) {
         group.remove();
         editor.markRemoved(id);
-        forgetId(editor, id, (line) => context.reports.info(line));
+        removeReferences(editor, id, (line) => context.reports.info(line));
       }
       return leaving.flatMap((resource) => resource.id ?? []);
     });

@@ -2,28 +2,28 @@ import { Element, positionOf } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES } from '../../../lib/editing/elements.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { checkContent } from '../editing/containers.js';
-import { aType, findElement, notOfType, notThere, typeName } from '../editing/elements.js';
+import { aType, findElement, notFound, notOfType, typeName } from '../editing/elements.js';
 import { idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 
-/** Where resources are put into a group: after or before another one of it, else at its end. */
+/** A position in a group: after or before a member, or by default at the end. */
 export interface GroupPlace {
   readonly id: string;
   readonly after?: string | undefined;
   readonly before?: string | undefined;
 }
 
-/** Report if the place names what is not there, or cannot be a group. */
+/** Report a missing adjacent resource or an invalid group id. */
 export function checkGroupPlace(reports: Reports, cib: Element, { id, after, before }: GroupPlace): void {
   const adjacent = after ?? before;
   if (adjacent !== undefined && !findElement(cib, adjacent)) {
-    reports.error(notThere(adjacent));
+    reports.error(notFound(adjacent));
     reports.check();
   }
   if (!findElement(cib, id)) for (const problem of idProblems(id, 'group name')) reports.error(problem);
 }
 
-/** The group, made if there is none of that name. */
+/** Find or create the group. */
 export function groupFor(editor: ConfigurationEditor, { id }: GroupPlace): Element {
   const found = findElement(editor.cib, id);
   if (found) return found;
@@ -39,7 +39,7 @@ export function checkMembers(
   { after, before }: GroupPlace,
 ): void {
   for (const resource of resources) {
-    const problem = whyNoMember(resource);
+    const problem = membershipProblem(resource);
     if (problem !== undefined) reports.error(problem);
   }
   if (group.name !== 'group') {
@@ -56,7 +56,7 @@ export function checkMembers(
   });
 }
 
-function whyNoMember(resource: Element): string | undefined {
+function membershipProblem(resource: Element): string | undefined {
   const { id = '', name, parent } = resource;
   if (!RESOURCES.has(name)) return notOfType(id, 'primitive');
   const kind = CONTAINERS.has(name) ? name : resource.get('class') === 'stonith' ? 'stonith' : undefined;
@@ -67,7 +67,7 @@ function whyNoMember(resource: Element): string | undefined {
   return `'${id}' cannot be put into a group because its parent '${parent.id}' is ${aType(parent.name)} resource`;
 }
 
-/** Put resources into a group, or to another place in it. A group that has none left is removed, with its clone. */
+/** Move resources into or within a group. A group left empty is removed, with its clone. */
 export function moveIntoGroup(group: Element, resources: readonly Element[], { after, before }: GroupPlace): void {
   let neighbour = group.elements('primitive').find(({ id }) => id === (before ?? after));
   for (const resource of resources) {

@@ -7,7 +7,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { exclusive } from '../cli/parse.js';
 import { prepareWait } from '../cli/wait.js';
 import { pairs } from '../cli/words.js';
-import { findElement, notOfType, notThere } from '../editing/elements.js';
+import { findElement, notFound, notOfType } from '../editing/elements.js';
 import { setValues, valuesIn } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import type { Reports } from '../output/reports.js';
@@ -18,20 +18,17 @@ import { roleIn } from '../validation/schema.js';
 import { isClone, refuseFencing } from './find.js';
 import { checkGuestConflicts, knownNodes } from './remote.js';
 
-/** What the attributes are of; both, where it is not known which. */
+/** The owner of the meta-attributes. Defaults apply to both kinds. */
 type Kind = 'resource' | 'stonith' | 'resource / stonith';
 
-const OF_PRIMITIVES = PRIMITIVE_META.options.map(({ name }) => name);
+const PRIMITIVE_NAMES = PRIMITIVE_META.options.map(({ name }) => name);
 const KNOWN: Readonly<Record<Kind, readonly string[]>> = {
-  resource: OF_PRIMITIVES,
-  stonith: [...OF_PRIMITIVES, 'provides'],
-  'resource / stonith': [...OF_PRIMITIVES, 'provides'],
+  resource: PRIMITIVE_NAMES,
+  stonith: [...PRIMITIVE_NAMES, 'provides'],
+  'resource / stonith': [...PRIMITIVE_NAMES, 'provides'],
 };
 
-/**
- * Any name can be a meta-attribute, but most mean nothing to the cluster.
- * @param meta an empty value removes one, which is always right
- */
+/** Warn of meta-attributes that the cluster ignores. Empty values are removals, and are not checked. */
 export function checkMeta(reports: Reports, meta: ReadonlyMap<string, string>, kind: Kind): void {
   const others = [...meta].filter(([name, value]) => value !== '' && !KNOWN[kind].includes(name)).map(([name]) => name);
   if (others.length === 0) return;
@@ -41,12 +38,12 @@ export function checkMeta(reports: Reports, meta: ReadonlyMap<string, string>, k
   );
 }
 
-/** Of other kinds of resources nothing is known of that sort. */
+/** Only primitives have a list of known meta-attributes. */
 export function warnUnchecked(reports: Reports, meta: ReadonlyMap<string, string>, kind: string): void {
   if ([...meta.values()].some((value) => value !== '')) reports.warning(`Meta attributes of ${kind} are not validated`);
 }
 
-/** A master of old schemas becomes the promotable clone that it is. */
+/** Convert a legacy `master` element to a promotable clone. */
 export function asClone(editor: ConfigurationEditor, element: Element): Element {
   if (element.name !== 'master') return element;
   element.name = 'clone';
@@ -75,7 +72,7 @@ export async function changeMeta(context: PcsContext, id: string, meta: Readonly
   const workspace = await context.workspace();
   const { cib } = workspace;
   const resource = findElement(cib, id);
-  if (!resource) throw new Refused(notThere(id, 'resource'));
+  if (!resource) throw new Refused(notFound(id, 'resource'));
   if (!RESOURCES.has(resource.name)) throw new Refused(notOfType(id, 'resource'));
   const isFencing = isFenceDevice(resource);
   const isKnown = resource.name === 'primitive' || resource.name === 'group';
@@ -100,10 +97,10 @@ async function checkCloneMeta(context: PcsContext, clone: Element, meta: Readonl
   if (inner) await checkAgents(context, inner, meta, 'all');
 }
 
-const READD =
+const GUEST_CHANGE_MESSAGE =
   "Changing connection parameters of an existing guest node is not sufficient for connecting to a different guest node, remove the existing guest node with 'pcs cluster node remove-guest' and add a new one with 'pcs cluster node add-guest'";
 
-/** Meta-attributes that make a guest node of a resource, or connect to it. */
+/** Validate changes to the meta-attributes that define a guest node. */
 async function checkGuestMeta(
   context: PcsContext,
   cib: Element,
@@ -127,8 +124,8 @@ async function checkGuestMeta(
       reports.objection(
         "this command is not sufficient for removing a guest node, use 'pcs cluster node remove-guest'",
       );
-    } else if (current.has('remote-node')) reports.objection(READD);
+    } else if (current.has('remote-node')) reports.objection(GUEST_CHANGE_MESSAGE);
   }
   // Without an address a guest is reached by its name
-  if (address && !current.has('remote-addr') && current.get('remote-node')) reports.objection(READD);
+  if (address && !current.has('remote-addr') && current.get('remote-node')) reports.objection(GUEST_CHANGE_MESSAGE);
 }

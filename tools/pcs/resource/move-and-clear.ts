@@ -20,7 +20,7 @@ import { commit } from '../../../lib/editing/workspace/commit.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
-import { reportGoals, settle, waitSeconds } from '../cli/wait.js';
+import { reportGoals, waitSeconds, waitUntilIdle } from '../cli/wait.js';
 import { listed, plural } from '../output/text.js';
 import { constraintLeft, refuseRelocation } from './move-messages.js';
 
@@ -40,7 +40,7 @@ export async function moveAndClear(context: PcsContext, id: string, node: string
   await commit(client, { base: state.cib, cib: constrained });
   reports.info(`Location constraint to move resource '${id}' has been created`);
   const nameLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
-  await withSignalCleanup(() => settle(context, seconds), nameLeftover).catch(async (error: unknown) => {
+  await withSignalCleanup(() => waitUntilIdle(context, seconds), nameLeftover).catch(async (error: unknown) => {
     await nameLeftover();
     throw error;
   });
@@ -54,7 +54,7 @@ export async function moveAndClear(context: PcsContext, id: string, node: string
     for (const constraint of removed) reports.info(`Removing constraint: ${constraint}`);
   } else throw new Refused(`${mayMoveBack(context, id)} ${constraintLeft(id, node)}`);
   reports.info(`Location constraint created to move resource '${id}' has been removed`);
-  await reportGoals(context, await settle(context, seconds), [goal]);
+  await reportGoals(context, await waitUntilIdle(context, seconds), [goal]);
 }
 
 const relocationOf = (context: PcsContext, { id, node }: MoveGoal, action: 'move' | 'clear'): Relocation => ({

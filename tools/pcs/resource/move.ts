@@ -6,7 +6,7 @@ import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
-import { findElement, notOfType, notThere, RESOURCES } from '../editing/elements.js';
+import { findElement, notFound, notOfType, RESOURCES } from '../editing/elements.js';
 import { containerOf, isClone } from './find.js';
 import { constraintLeft, refuseRelocation } from './move-messages.js';
 import { knownNodes } from './remote.js';
@@ -35,7 +35,7 @@ async function check(context: PcsContext, { id, node }: Target, action: Action):
   const { reports } = context;
   const { cib } = await context.workspace();
   const resource = findElement(cib, id);
-  if (!resource) reports.error(notThere(id, ...RESOURCES));
+  if (!resource) reports.error(notFound(id, ...RESOURCES));
   else if (!RESOURCES.includes(resource.name)) reports.error(notOfType(id, ...RESOURCES));
   else for (const problem of problemsOf(resource, action, context.has('promoted'))) reports.error(problem);
   if (node !== undefined && action !== 'clear') {
@@ -80,8 +80,12 @@ function problemsOf(resource: Element, action: Action, promoted: boolean): strin
 
 const BAN_WORDING = { creating: 'Warning: Creating location constraint', removed: 'removed' };
 
-/** @returns where the resource was @throws Refused if it cannot be done */
-async function carryOut(context: PcsContext, action: Action, { id, node, lifetime }: Target): Promise<Placement> {
+/** @returns the resource's previous placement @throws Refused on failure */
+async function applyRelocation(
+  context: PcsContext,
+  action: Action,
+  { id, node, lifetime }: Target,
+): Promise<Placement> {
   const { relocate } = await import('../../../lib/editing/locations/relocate.js');
   const relocation = {
     action,
@@ -119,7 +123,7 @@ const byConstraint = (action: Action, syntax: string, help: string): PcsCommand 
     const wait = prepareWait(context);
     wait.check();
     await check(context, target, action);
-    const before = await carryOut(context, action, target);
+    const before = await applyRelocation(context, action, target);
     const { id, node } = target;
     if (action === 'clear') return wait.done([id]);
     await wait.reached([{ kind: action, id, node, before }]).catch((error: unknown) => {
@@ -148,7 +152,7 @@ export const clear = byConstraint(
   'Clear the move and ban constraints of a resource.',
 );
 
-/** `pcs resource move`: the constraint goes when the resource is where it should be. */
+/** `pcs resource move`: removes its constraint after the move. */
 export const move: PcsCommand = {
   syntax: '<resource id> [destination node] [--promoted] [--strict] [--wait[=n]]',
   help: 'Move a resource to a node, or off its current node, without leaving a constraint. Changes nothing if a simulation shows that it would not move, or would move back. With --strict, no other resource may be affected.',

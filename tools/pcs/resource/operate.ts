@@ -8,10 +8,10 @@ import { runTool } from '../system/tool.js';
 import { secondsIn } from '../validation/values.js';
 import { containerOf, isClone, refuseFencing } from './find.js';
 
-/** What is done with resources that run, by crm_resource. */
+/** Commands that act on running resources through crm_resource. */
 
-/** @returns what it says @throws Refused with that, after a headline, if it fails */
-async function carryOut(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
+/** @returns crm_resource's output @throws Refused with `problem` and that output if it fails */
+async function runCrmResource(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
   const { status, output, complaints } = await runTool(context, 'crm_resource', args);
   const text = status === 0 ? joinOutputs(output, complaints) : joinOutputs(complaints, output);
   if (status !== 0) throw new Refused(`${problem}\n${text}`);
@@ -51,7 +51,7 @@ export const restart: PcsCommand = {
     reports.check();
     const name = resource?.id ?? id;
     const place = [...(node === undefined ? [] : ['--node', node]), ...(timeout ? ['--timeout', timeout] : [])];
-    const text = await carryOut(
+    const text = await runCrmResource(
       context,
       ['--restart', '--resource', name, ...place],
       `Unable to restart resource '${name}':`,
@@ -83,13 +83,13 @@ export const cleanup: PcsCommand = {
     const what = id === undefined ? 'resources' : `resource: ${id}`;
     const strict = context.has('strict') ? ['--force'] : [];
     context.reports.info(
-      await carryOut(context, ['--cleanup', ...args, ...strict], `Unable to forget failed operations of ${what}`),
+      await runCrmResource(context, ['--cleanup', ...args, ...strict], `Unable to forget failed operations of ${what}`),
     );
   },
 };
 
 /** More operations than this slow a cluster down. */
-const MANY = 100;
+const MAX_REFRESH_OPERATIONS = 100;
 
 export const refresh: PcsCommand = {
   syntax: '[<resource id | stonith id>] [node=<node>] [--strict]',
@@ -101,16 +101,16 @@ export const refresh: PcsCommand = {
       const { cib } = await context.workspace();
       const nodes = cib.child('configuration')?.child('nodes')?.elements('node').length ?? 0;
       const all = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
-      if (nodes * all.filter(({ name }) => name === 'primitive').length > MANY) {
+      if (nodes * all.filter(({ name }) => name === 'primitive').length > MAX_REFRESH_OPERATIONS) {
         throw new Refused(
-          `Deleting history of all resources on all nodes will execute more than ${MANY} operations in the cluster, which may negatively impact the responsiveness of the cluster. Consider specifying resource and/or node, use --force to override`,
+          `Deleting history of all resources on all nodes will execute more than ${MAX_REFRESH_OPERATIONS} operations in the cluster, which may negatively impact the responsiveness of the cluster. Consider specifying resource and/or node, use --force to override`,
         );
       }
     }
     const what = id === undefined ? 'resources' : `resource: ${id}`;
     const strict = context.has('strict') ? ['--force'] : [];
     context.reports.info(
-      await carryOut(context, ['--refresh', ...args, ...strict], `Unable to delete history of ${what}`),
+      await runCrmResource(context, ['--refresh', ...args, ...strict], `Unable to delete history of ${what}`),
     );
   },
 };

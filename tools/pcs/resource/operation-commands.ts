@@ -13,7 +13,7 @@ import { byCharacters } from '../output/text.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
 import { secondsIn } from '../validation/values.js';
 import { refuseFencing } from './find.js';
-import { checkOperation, type Operation, operationElement, uniform, usualInterval } from './operations.js';
+import { checkOperation, defaultInterval, normalizeOperation, type Operation, operationElement } from './operations.js';
 
 /** `op add` of resources and of fence devices: `<id> <operation> [<option>=<value>]...` */
 export async function addOperation([id, name, ...words]: readonly string[], context: PcsContext): Promise<void> {
@@ -35,7 +35,7 @@ export async function addOperation([id, name, ...words]: readonly string[], cont
   await context.commit(workspace);
 }
 
-/** Words without `=` are passed over. */
+/** Parse `name=value` arguments, ignoring words without `=`. */
 export const looseOptions = (words: readonly string[]): Map<string, string> =>
   new Map(
     words
@@ -49,7 +49,7 @@ export function primitiveOf(cib: Element, id: string): Element {
   return found;
 }
 
-/** Names of the operations that a resource's agent has; undefined, with a warning, if it does not say. */
+/** The action names of a resource's agent; undefined, with a warning, if its metadata is unavailable. */
 export async function operationsOf(context: PcsContext, resource: Element): Promise<string[] | undefined> {
   const agent = await readAgent(context, agentNameOf(resource));
   if (agent.problem === undefined) return agent.actions.map(({ name }) => name);
@@ -57,7 +57,7 @@ export async function operationsOf(context: PcsContext, resource: Element): Prom
   return undefined;
 }
 
-/** @throws Refused if something is wrong with it */
+/** @throws Refused if the operation is invalid */
 export function checkedOperation(
   { reports }: PcsContext,
   name: string,
@@ -73,16 +73,16 @@ export function checkedOperation(
   const operation = new Map([['name', name], ...options]);
   checkOperation(reports, operation, known);
   reports.check('');
-  const made = uniform(operation);
-  if (!made.get('interval')) made.set('interval', usualInterval(name));
-  return made;
+  const created = normalizeOperation(operation);
+  if (!created.get('interval')) created.set('interval', defaultInterval(name));
+  return created;
 }
 
 /**
  * Add an operation to a resource.
- * @param before the operation that it is put before, else the last
- * @param strict whether one of the same name stands against it
- * @throws Refused if there is one like it
+ * @param before the operation to insert it before; by default it is appended
+ * @param strict also reject the same action with another interval
+ * @throws Refused for a duplicate
  */
 export function putOperation(
   editor: ConfigurationEditor,
@@ -98,27 +98,27 @@ export function putOperation(
     editor.ids.delete(id);
   }
   const list = resource.child('operations') ?? resource.append(new Element('operations'));
-  const made = operationElement(editor, resource.id ?? '', operation);
-  nameSet(made);
-  const alike = list.elements('op').filter((op) => op.get('name') === made.get('name'));
+  const created = operationElement(editor, resource.id ?? '', operation);
+  assignSetIds(created);
+  const sameAction = list.elements('op').filter((op) => op.get('name') === created.get('name'));
   const seconds = (op: Element): string => String(secondsIn(op.get('interval') ?? '') ?? op.get('interval'));
-  const same = alike.filter((op) => seconds(op) === seconds(made));
+  const same = sameAction.filter((op) => seconds(op) === seconds(created));
   if (same.length > 0) {
     throw new Refused(
-      `operation ${made.get('name')} with interval ${seconds(made)}s already specified for ${resource.id}:\n${same.map(operationLine).join('\n')}`,
+      `operation ${created.get('name')} with interval ${seconds(created)}s already specified for ${resource.id}:\n${same.map(operationLine).join('\n')}`,
     );
   }
-  const others = alike.filter((op) => made.get('name') !== 'monitor' || monitorKey(op) === monitorKey(made));
+  const others = sameAction.filter((op) => created.get('name') !== 'monitor' || monitorKey(op) === monitorKey(created));
   if (strict && others.length > 0) {
     throw new Refused(
-      `operation ${made.get('name')} already specified for ${resource.id}, use --force to override:\n${others.map(operationLine).join('\n')}`,
+      `operation ${created.get('name')} already specified for ${resource.id}, use --force to override:\n${others.map(operationLine).join('\n')}`,
     );
   }
-  list.insert(made, before ? list.children.indexOf(before) : list.children.length);
+  list.insert(created, before ? list.children.indexOf(before) : list.children.length);
 }
 
-/** Here sets of values have other ids than where a whole resource is made. */
-function nameSet(op: Element): void {
+/** pcs generates different ids for these sets in `op add` than in `resource create`. */
+function assignSetIds(op: Element): void {
   const set = op.child('instance_attributes')?.set('id', `params-${op.id}`);
   for (const pair of set?.elements('nvpair') ?? []) {
     pair.set('id', `${op.id}-${pair.get('name')}-${pair.get('value')}`);
@@ -156,11 +156,11 @@ export async function deleteOperation([id, ...words]: readonly string[], context
     const options = looseOptions(rest);
     const all = primitiveOf(editor.cib, id).child('operations')?.elements('op') ?? [];
     const named = all.filter((op) => op.get('name') === name);
-    const isIt = (op: Element): boolean => {
+    const matches = (op: Element): boolean => {
       const own = op.attributes().filter(([option]) => option !== 'id' && option !== 'name');
       return own.length === options.size && own.every(([option, value]) => options.get(option) === value);
     };
-    const found = rest.length === 0 ? named : named.filter(isIt).slice(0, 1);
+    const found = rest.length === 0 ? named : named.filter(matches).slice(0, 1);
     if (found.length === 0) throw new Refused(`Unable to find operation matching: ${words.join(' ')}`);
     for (const op of found) op.remove();
     return [id];

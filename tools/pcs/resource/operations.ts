@@ -2,7 +2,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { type Agent, isStonith } from '../agents/agent.js';
 import { Refused } from '../cli/errors.js';
-import { cleaned, freeId, newSet } from '../editing/nvset.js';
+import { freeId, newSet, sanitizeId } from '../editing/nvset.js';
 import { exclusiveOptions, idProblems, taken } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, capitalized } from '../output/text.js';
@@ -10,10 +10,7 @@ import { checkNames, checkRequired, checkValue, oneOf, SCHEMA_BOOLEAN, TIME } fr
 import { roleIn } from '../validation/schema.js';
 import { secondsIn } from '../validation/values.js';
 
-/**
- * Operations as they are typed: options with their values, `name` among them. What is an instance attribute
- * of the operation in the CIB (OCF_CHECK_LEVEL) is an option like the others.
- */
+/** An operation's options, including `name` and OCF_CHECK_LEVEL, which the CIB stores as an instance attribute. */
 export type Operation = ReadonlyMap<string, string>;
 
 const LEVEL = 'OCF_CHECK_LEVEL';
@@ -31,15 +28,15 @@ const ROLES = ['Promoted', 'Started', 'Stopped', 'Unpromoted'];
 const ON_FAIL = ['block', 'demote', 'fence', 'ignore', 'restart', 'restart-container', 'standby', 'stop'];
 const LOWER_CASE = new Set(['on-fail', 'record-pending', 'enabled']);
 
-/** Operations that every resource has, whatever its agent says. */
-const NECESSARY = 'monitor';
-/** Operations of an agent that the cluster does not run by itself. */
-const ONCE = new Set(['meta-data', 'status', 'validate-all']);
+/** Every resource gets this operation, even if its agent does not list it. */
+const REQUIRED_ACTION = 'monitor';
+/** Agent actions that the cluster never schedules. */
+const UNSCHEDULED_ACTIONS = new Set(['meta-data', 'status', 'validate-all']);
 
-export const usualInterval = (operation: string): string => (operation === 'monitor' ? '60s' : '0s');
+export const defaultInterval = (operation: string): string => (operation === 'monitor' ? '60s' : '0s');
 
-/** The same operation with words as the CIB has them, however they were typed. */
-export const uniform = (operation: Operation): Map<string, string> =>
+/** Normalize the case of an operation's values. */
+export const normalizeOperation = (operation: Operation): Map<string, string> =>
   new Map(
     [...operation].map(([name, value]) => [
       name,
@@ -47,9 +44,9 @@ export const uniform = (operation: Operation): Map<string, string> =>
     ]),
   );
 
-/** @param known operations that the agent has; anything goes if it does not say */
+/** @param known the agent's actions; undefined accepts any name */
 export function checkOperation(reports: Reports, typed: Operation, known: readonly string[] | undefined): void {
-  const operation = uniform(typed);
+  const operation = normalizeOperation(typed);
   const type = 'resource operation';
   checkNames(reports, operation, OPTIONS, { type });
   checkRequired(reports, operation, ['name'], { type });
@@ -68,9 +65,9 @@ export function checkOperation(reports: Reports, typed: Operation, known: readon
 }
 
 /**
- * The operations of a new resource: those that were typed, and those that its agent has besides.
- * @param all false: only those that it cannot do without
- * @throws Refused if something is wrong with them
+ * The operations of a new resource: the given ones, plus the agent's defaults.
+ * @param all if false, add only the monitor
+ * @throws Refused if an operation is invalid
  */
 export function completeOperations(
   reports: Reports,
@@ -80,28 +77,28 @@ export function completeOperations(
 ): Operation[] {
   const known = agent.actions.map(({ name }) => name);
   for (const operation of typed) checkOperation(reports, operation, known);
-  const given = typed.map(uniform);
+  const given = typed.map(normalizeOperation);
   checkIntervals(reports, given);
   reports.check();
   for (const operation of given) {
-    if (!operation.has('interval')) operation.set('interval', usualInterval(operation.get('name') ?? ''));
+    if (!operation.has('interval')) operation.set('interval', defaultInterval(operation.get('name') ?? ''));
   }
   const names = new Set(given.map((operation) => operation.get('name')));
   const others = advisedOperations(agent, all).filter((operation) => !names.has(operation.get('name')));
-  return [...given, ...withOwnIntervals(reports, others)];
+  return [...given, ...withUniqueIntervals(reports, others)];
 }
 
-/** Operations that an agent advises. */
+/** The default operations from an agent's metadata. */
 export function advisedOperations(agent: Agent, all: boolean): Operation[] {
   const wanted = agent.actions.filter(({ name }) =>
-    all && !isStonith(agent.name) ? !ONCE.has(name) : name === NECESSARY,
+    all && !isStonith(agent.name) ? !UNSCHEDULED_ACTIONS.has(name) : name === REQUIRED_ACTION,
   );
-  if (!wanted.some(({ name }) => name === NECESSARY)) wanted.push({ name: NECESSARY, advice: new Map() });
+  if (!wanted.some(({ name }) => name === REQUIRED_ACTION)) wanted.push({ name: REQUIRED_ACTION, advice: new Map() });
   return wanted.map(({ name, advice }) => {
     const depth = advice.get('depth');
     const options: [string, string | undefined][] = [
       ['name', name],
-      ['interval', advice.get('interval') || usualInterval(name)],
+      ['interval', advice.get('interval') || defaultInterval(name)],
       ['start-delay', advice.get('start-delay')],
       ['timeout', advice.get('timeout')],
       ['role', advice.get('role')],
@@ -111,12 +108,12 @@ export function advisedOperations(agent: Agent, all: boolean): Operation[] {
   });
 }
 
-/** Two operations of a name need different intervals. */
+/** Operations with the same name need different intervals. */
 function checkIntervals(reports: Reports, operations: readonly Operation[]): void {
   const same = new Map<string, string[]>();
   for (const operation of operations) {
     const name = operation.get('name') ?? '';
-    const interval = operation.get('interval') ?? usualInterval(name);
+    const interval = operation.get('interval') ?? defaultInterval(name);
     const key = `${name} ${secondsIn(interval)}`;
     same.set(key, [...(same.get(key) ?? []), interval]);
   }
@@ -127,7 +124,7 @@ function checkIntervals(reports: Reports, operations: readonly Operation[]): voi
   reports.error(`multiple specification of the same operation with the same interval:\n${lines.join('\n')}`);
 }
 
-function withOwnIntervals(reports: Reports, operations: readonly Operation[]): Operation[] {
+function withUniqueIntervals(reports: Reports, operations: readonly Operation[]): Operation[] {
   const used = new Set<string>();
   return operations.map((operation) => {
     const [name = '', interval = ''] = [operation.get('name'), operation.get('interval')];
@@ -144,7 +141,7 @@ function withOwnIntervals(reports: Reports, operations: readonly Operation[]): O
   });
 }
 
-/** Append operations to a resource, by name. @throws Refused if an id is taken */
+/** Append operations to a resource, sorted by name. @throws Refused if an id is taken */
 export function appendOperations(
   editor: ConfigurationEditor,
   resource: Element,
@@ -159,7 +156,7 @@ export function appendOperations(
 export function operationElement(editor: ConfigurationEditor, owner: string, operation: Operation): Element {
   const [name, interval, given] = ['name', 'interval', 'id'].map((option) => operation.get(option));
   if (given !== undefined && editor.ids.has(given)) throw new Refused(taken(given));
-  const id = given ?? freeId(editor, cleaned(`${owner}-${name}-interval-${interval}`));
+  const id = given ?? freeId(editor, sanitizeId(`${owner}-${name}-interval-${interval}`));
   editor.ids.add(id);
   const element = new Element('op', { id });
   for (const [option, value] of operation) {

@@ -1,4 +1,4 @@
-/** pcs's part in stopping running resources before they are removed. */
+/** How pcs stops running resources before it removes them. */
 import type { Element } from '../../../cib/xml/element.js';
 import type { RemovalPolicy } from '../../../lib/editing/commit/removal.js';
 import type { PcsContext } from '../cli/context.js';

@@ -10,7 +10,7 @@ import { idProblems, taken } from '../output/messages.js';
 import { checkMeta } from './meta.js';
 import { appendOperations, completeOperations, type Operation } from './operations.js';
 
-/** A resource or fence device that is to be made. */
+/** A resource or fence device to create. */
 export interface NewPrimitive {
   readonly id: string;
   readonly agent: Agent;
@@ -20,48 +20,47 @@ export interface NewPrimitive {
 }
 
 /**
- * Check a new primitive against the configuration and what its agent says.
- * @param byAgent whether the agent itself looks at the parameters, too
- * @returns the same with all operations that it is to have
- * @throws Refused if anything is wrong, all of which was reported
+ * Validate a new primitive against the configuration and its agent's metadata.
+ * @param byAgent also run validate-all
+ * @returns the primitive with its default operations added
+ * @throws Refused after reporting the errors
  */
 export async function checkedPrimitive(
   context: PcsContext,
   cib: Element,
-  made: NewPrimitive,
+  primitive: NewPrimitive,
   byAgent = true,
 ): Promise<NewPrimitive> {
   const { reports } = context;
-  const kind = isStonith(made.agent.name) ? 'stonith' : 'resource';
-  if (findElement(cib, made.id)) throw new Refused(taken(made.id));
-  const [problem] = idProblems(made.id, `${kind} name`);
+  const kind = isStonith(primitive.agent.name) ? 'stonith' : 'resource';
+  if (findElement(cib, primitive.id)) throw new Refused(taken(primitive.id));
+  const [problem] = idProblems(primitive.id, `${kind} name`);
   if (problem !== undefined) throw new Refused(problem);
-  const operations = completeOperations(reports, made.operations, made.agent, !context.has('no-default-ops'));
+  const operations = completeOperations(reports, primitive.operations, primitive.agent, !context.has('no-default-ops'));
   const resources = cib.child('configuration')?.child('resources') ?? new Element('resources');
-  await checkNewParameters(context, made.agent, made.parameters, resources, byAgent);
-  if ([...made.meta.values()].some((value) => value !== '')) checkMeta(reports, made.meta, kind);
+  await checkNewParameters(context, primitive.agent, primitive.parameters, resources, byAgent);
+  if ([...primitive.meta.values()].some((value) => value !== '')) checkMeta(reports, primitive.meta, kind);
   reports.check();
-  return { ...made, operations };
+  return { ...primitive, operations };
 }
 
-/** @returns the element, which is still to be put into its place */
-export function primitiveElement(editor: ConfigurationEditor, made: NewPrimitive): Element {
-  const { standard, provider, type } = made.agent.name;
+/** @returns the element, not yet attached to the CIB */
+export function primitiveElement(editor: ConfigurationEditor, primitive: NewPrimitive): Element {
+  const { standard, provider, type } = primitive.agent.name;
   const element = new Element('primitive', {
-    ...{ id: made.id, class: standard, type },
+    ...{ id: primitive.id, class: standard, type },
     ...(provider === undefined ? {} : { provider }),
   });
-  editor.ids.add(made.id);
-  newSet(editor, element, 'instance_attributes', made.parameters);
-  newSet(editor, element, 'meta_attributes', made.meta);
-  appendOperations(editor, element, made.operations);
+  editor.ids.add(primitive.id);
+  newSet(editor, element, 'instance_attributes', primitive.parameters);
+  newSet(editor, element, 'meta_attributes', primitive.meta);
+  appendOperations(editor, element, primitive.operations);
   return element;
 }
 
-/** Keep a resource stopped, or no longer. */
 export const setDisabled = (editor: ConfigurationEditor, resource: Element, disabled: boolean): void =>
   setMeta(editor, resource, new Map([['target-role', disabled ? 'Stopped' : '']]));
 
-/** Set meta-attributes, in a set that comes first if there was none. */
+/** Set meta-attributes. A new set is inserted as the first child. */
 export const setMeta = (editor: ConfigurationEditor, resource: Element, values: ReadonlyMap<string, string>): void =>
   setValues(editor, resource, 'meta_attributes', values, 'first');

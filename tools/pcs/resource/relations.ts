@@ -3,30 +3,29 @@ import { agentText } from '../../../lib/agents/name.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { findElement, notOfType, notThere, RESOURCES } from '../editing/elements.js';
+import { findElement, notFound, notOfType, RESOURCES } from '../editing/elements.js';
 import { byCharacters } from '../output/text.js';
 import { containerOf } from './find.js';
 
-/** How a resource hangs together with others: by orders, and by what contains what. Shown as a tree. */
+/** Shows a resource's ordering and containment relations as a tree. */
 
-/** A resource, or a relation between resources: each has members of the other sort. */
-interface Thing {
+/** A resource, whose members are relations, or a relation, whose members are resources. */
+interface Entity {
   readonly id: string;
   readonly title: string;
-  /** What is shown behind the title with --full. */
+  /** The title's suffix with --full. */
   readonly more: string;
   readonly details: readonly string[];
-  /** Ids of what it leads to, as they are shown. */
   readonly members: readonly string[];
-  /** The relation that says the same from the other side. */
+  /** The id of the inverse relation. */
   readonly opposite?: string;
 }
 
 interface Branch {
-  readonly thing: Thing;
-  readonly above: readonly string[];
+  readonly entity: Entity;
+  readonly ancestors: readonly string[];
   readonly members: Branch[];
-  /** It was met before, where its members are shown. */
+  /** Its members are shown at an earlier occurrence. */
   isLeaf: boolean;
 }
 
@@ -38,7 +37,7 @@ export const relations: PcsCommand = {
     if (id === undefined || more.length > 0) throw new CommandLineError();
     const { cib } = await context.workspace();
     const resource = findElement(cib, id);
-    if (!resource) throw new Refused(notThere(id, 'resource'));
+    if (!resource) throw new Refused(notFound(id, 'resource'));
     if (!RESOURCES.includes(resource.name)) throw new Refused(notOfType(id, 'resource'));
     if (resource.get('class') === 'stonith') {
       context.reports.error('This command does not accept stonith resource.');
@@ -48,49 +47,50 @@ export const relations: PcsCommand = {
   },
 };
 
-/** Breadth first: whatever is met again is shown where it was met first. */
+/** Build the tree breadth first, expanding only the first occurrence of each entity. */
 function treeFrom(cib: Element, resource: Element): Branch {
-  const relationsById = new Map<string, Thing>();
-  const resourceThing = (element: Element): Thing => {
+  const relationsById = new Map<string, Entity>();
+  const resourceEntity = (element: Element): Entity => {
     const all = relationsOf(cib, element);
     for (const relation of all) relationsById.set(relation.id, relation);
     return { ...describe(element), members: all.map(({ id }) => id) };
   };
-  const find = (id: string): Thing => relationsById.get(id) ?? resourceThing(findElement(cib, id) as Element);
-  const root: Branch = { thing: resourceThing(resource), above: [], members: [], isLeaf: false };
+  const find = (id: string): Entity => relationsById.get(id) ?? resourceEntity(findElement(cib, id) as Element);
+  const root: Branch = { entity: resourceEntity(resource), ancestors: [], members: [], isLeaf: false };
   const seen = new Set<string>();
   const queue = [root];
   for (const branch of queue) {
-    const { thing, members } = branch;
-    if (seen.has(thing.id)) {
+    const { entity, members } = branch;
+    if (seen.has(entity.id)) {
       branch.isLeaf = true;
       continue;
     }
-    seen.add(thing.id);
-    const above = [...branch.above, thing.id];
-    for (const next of thing.members.map(find)) {
-      const isReturn = next.opposite !== undefined && above.includes(next.opposite) && next.members.length <= 1;
-      if (!above.includes(next.id) && !isReturn) members.push({ thing: next, above, members: [], isLeaf: false });
+    seen.add(entity.id);
+    const ancestors = [...branch.ancestors, entity.id];
+    for (const next of entity.members.map(find)) {
+      const isReturn = next.opposite !== undefined && ancestors.includes(next.opposite) && next.members.length <= 1;
+      if (!ancestors.includes(next.id) && !isReturn)
+        members.push({ entity: next, ancestors, members: [], isLeaf: false });
     }
     queue.push(...members);
   }
   return root;
 }
 
-function describe(element: Element): Omit<Thing, 'members'> {
+function describe(element: Element): Omit<Entity, 'members'> {
   const agent = agentText(agentNameOf(element));
   const kind = element.name === 'primitive' ? agent : element.name === 'master' ? 'clone' : element.name;
   return { id: element.id ?? '', title: element.id ?? '', more: ` (resource: ${kind})`, details: [] };
 }
 
-/** Relations of a resource. Ids of those that are no constraints have a colon, which no id in a CIB has. */
-function relationsOf(cib: Element, resource: Element): Thing[] {
+/** The ids of containment relations have a colon, so they cannot collide with CIB ids. */
+function relationsOf(cib: Element, resource: Element): Entity[] {
   const id = resource.id ?? '';
   const orders = cib.child('configuration')?.child('constraints')?.elements('rsc_order') ?? [];
   const plain = orders.filter((order) => !order.child('resource_set'));
   const found = [
-    ...plain.filter((order) => order.get('first') === id || order.get('then') === id).map(orderThing),
-    ...orders.filter((order) => membersIn(order).includes(id)).map(setThing),
+    ...plain.filter((order) => order.get('first') === id || order.get('then') === id).map(orderEntity),
+    ...orders.filter((order) => membersIn(order).includes(id)).map(setEntity),
   ];
   const inside = resource.elements().filter(({ name }) => RESOURCES.includes(name));
   const members = inside.map((member) => member.id ?? '');
@@ -111,7 +111,7 @@ const relation = (id: string, title: string, shown: string) => ({ id, title, mor
 const membersIn = (order: Element): string[] =>
   order.elements('resource_set').flatMap((set) => set.elements('resource_ref').map(({ id = '' }) => id));
 
-/** Options of an order or a set that are worth telling. */
+/** Format the selected attributes of an order or set. */
 const options = (element: Element, names: readonly string[]): string =>
   element
     .attributes()
@@ -120,41 +120,41 @@ const options = (element: Element, names: readonly string[]): string =>
     .map((pair) => pair.join('='))
     .join(' ');
 
-const ofOrder = (order: Element): string[] =>
+const orderDetails = (order: Element): string[] =>
   [options(order, ['symmetrical', 'kind', 'require-all', 'score'])].filter(Boolean);
 
-function orderThing(order: Element): Thing {
+function orderEntity(order: Element): Entity {
   const [first = '', then = ''] = [order.get('first'), order.get('then')];
   const actions = [order.get('first-action') ?? 'start', order.get('then-action') ?? 'start'];
   const line = `${actions[0]} ${first} then ${actions[1]} ${then}`;
   const id = order.id ?? '';
-  return { ...relation(id, 'order', id), details: [line, ...ofOrder(order)], members: [first, then] };
+  return { ...relation(id, 'order', id), details: [line, ...orderDetails(order)], members: [first, then] };
 }
 
-function setThing(order: Element): Thing {
+function setEntity(order: Element): Entity {
   const sets = order.elements('resource_set').map((set) => {
-    const said = options(set, ['sequential', 'require-all', 'ordering', 'action', 'role', 'kind', 'score']);
+    const text = options(set, ['sequential', 'require-all', 'ordering', 'action', 'role', 'kind', 'score']);
     const members = set.elements('resource_ref').map(({ id }) => id);
-    return `   set ${members.join(' ')}${said === '' ? '' : ` (${said})`}`;
+    return `   set ${members.join(' ')}${text === '' ? '' : ` (${text})`}`;
   });
   const id = order.id ?? '';
   const members = [...new Set(membersIn(order))].sort(byCharacters);
-  return { ...relation(id, 'order set', id), details: [...ofOrder(order), ...sets], members };
+  return { ...relation(id, 'order set', id), details: [...orderDetails(order), ...sets], members };
 }
 
-/** What comes first among the relations of a resource. */
+/** The display order of relation types. */
 const RANKS = ['inner resource(s)', 'outer resource', 'order', 'order set'];
 
-function lines({ thing, members, isLeaf }: Branch, full: boolean, before = '', indent = ''): string[] {
-  const title = `${before}${thing.title}${full ? thing.more : ''}${isLeaf ? ' [displayed elsewhere]' : ''}`;
+function lines({ entity, members, isLeaf }: Branch, full: boolean, before = '', indent = ''): string[] {
+  const title = `${before}${entity.title}${full ? entity.more : ''}${isLeaf ? ' [displayed elsewhere]' : ''}`;
   if (isLeaf) return [title];
   const sorted = [...members].sort(
-    (a, b) => RANKS.indexOf(a.thing.title) - RANKS.indexOf(b.thing.title) || byCharacters(a.thing.id, b.thing.id),
+    (a, b) => RANKS.indexOf(a.entity.title) - RANKS.indexOf(b.entity.title) || byCharacters(a.entity.id, b.entity.id),
   );
   const bar = members.length > 0 ? '|  ' : '   ';
   return [
     title,
-    ...thing.details.map((detail) => `${indent}${bar}${detail}`),
+    ...entity.details.map((detail) => `${indent}${bar}${detail}`),
     ...sorted.flatMap((member, at) => {
       const isLast = at === sorted.length - 1;
       return lines(member, full, `${indent}${isLast ? '`- ' : '|- '}`, `${indent}${isLast ? '   ' : '|  '}`);

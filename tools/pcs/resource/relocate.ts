@@ -4,13 +4,13 @@ import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { Noun } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { settle } from '../cli/wait.js';
+import { waitUntilIdle } from '../cli/wait.js';
 import { freeId } from '../editing/nvset.js';
 import { roleIn } from '../validation/schema.js';
 import { refuseFencing } from './find.js';
 import { simulation } from './simulation.js';
 
-/** Resources go where they would be if it did not matter where they are. */
+/** `pcs resource relocate`: moves resources to their preferred nodes, ignoring stickiness. */
 
 const PREFIX = 'pcs-relocate-';
 
@@ -39,10 +39,10 @@ async function relocate(ids: readonly string[], context: PcsContext, dry: boolea
   await context.commit(workspace);
   reports.info('\nWaiting for resources to move...\n');
   await withSignalCleanup(
-    () => settle(context),
+    () => waitUntilIdle(context),
     () => clear(context),
   ).finally(() => clear(context));
-  const cluster = await settle(context);
+  const cluster = await waitUntilIdle(context);
   for (const { id, node, isPromoted } of found.filter((place) => !isAt(cluster, place))) {
     reports.error(`resource '${id}' is not ${isPromoted ? 'promoted' : 'running'} on node '${node}'`);
   }

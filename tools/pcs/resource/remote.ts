@@ -7,8 +7,8 @@ import { findElement } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
 
 /**
- * Resources that are nodes: a connection to a remote node, and a resource that a guest node is in. Other commands
- * make them, which see to it that the node knows the cluster.
+ * Checks for resources that define remote and guest nodes. They should be created with `pcs cluster node`, which also
+ * sets up the host.
  */
 
 export const isRemoteAgent = (fullName: string): boolean => fullName === 'ocf:pacemaker:remote';
@@ -44,7 +44,7 @@ export async function knownNodes(context: PcsContext, cib: Element): Promise<Kno
   return { names, addresses };
 }
 
-/** Is a new resource one that another command should make? */
+/** Report a new resource that needs `pcs cluster node add-remote` or `add-guest`. */
 export async function checkRemote(
   context: PcsContext,
   cib: Element,
@@ -74,7 +74,7 @@ function checkAddress({ reports }: PcsContext, { addresses }: KnownNodes, addres
   reports.error(`Node address '${address}' is already used by existing nodes; please, use other address`);
 }
 
-/** A resource becomes a guest node, or is no longer one (with an empty name). */
+/** Report a change that creates a guest node or, with an empty name, removes one. */
 export function checkGuest(
   context: PcsContext,
   cib: Element,

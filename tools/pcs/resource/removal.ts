@@ -13,8 +13,8 @@ import { removalPolicy } from './ordered.js';
 import { isRemoteAgent } from './remote.js';
 
 /**
- * Remove resources or fence devices with all that only makes sense with them, and write the configuration.
- * @throws Refused if some are not there, still run, or have to go in another way
+ * Remove resources or fence devices with their dependants, and commit.
+ * @throws Refused if one is missing, still runs, or needs another command
  */
 export async function removeResources(
   context: PcsContext,
@@ -32,8 +32,8 @@ export async function removeResources(
   // The removed elements are detached from their templates.
   const find = finderIn(before);
   const resources = [...removal.removed].flatMap(([id, { name }]) => (RESOURCES.includes(name) && find(id)) || []);
-  for (const resource of resources) checkIsNoNode(context, resource);
-  checkFencingStays(context, before, resources);
+  for (const resource of resources) checkNotRemoteNode(context, resource);
+  checkFencingRemains(context, before, resources);
   const others = resources.filter((resource) => !isFenceDevice(resource));
   await checkStopped(context, others.map(({ id = '' }) => id).sort(byCharacters), stopsFirst);
   reports.check();
@@ -41,7 +41,7 @@ export async function removeResources(
   await context.commit(workspace, stopsFirst ? removalPolicy(context) : undefined);
 }
 
-function checkIsNoNode({ reports }: PcsContext, primitive: Element): void {
+function checkNotRemoteNode({ reports }: PcsContext, primitive: Element): void {
   if (primitive.name !== 'primitive') return;
   const agent = agentText(agentNameOf(primitive));
   if (valueIn(primitive, 'meta_attributes', 'remote-node') !== undefined) {
@@ -56,8 +56,8 @@ function checkIsNoNode({ reports }: PcsContext, primitive: Element): void {
   }
 }
 
-/** Fence devices that do not cut a node off by themselves. */
-const HELPERS = new Set(['fence_heuristics_ping', 'fence_kdump', 'fence_sbd', 'fence_watchdog']);
+/** Agents that cannot fence a node on their own. */
+const AUXILIARY_AGENTS = new Set(['fence_heuristics_ping', 'fence_kdump', 'fence_sbd', 'fence_watchdog']);
 
 function isDisabled(resource: Element): boolean {
   const role = definitionsOf(resource, 'meta_attributes', 'target-role')[0]?.pair.get('value');
@@ -65,20 +65,20 @@ function isDisabled(resource: Element): boolean {
   return role?.toLowerCase() === 'stopped' || (container !== undefined && isDisabled(container));
 }
 
-/** Is anything left that can fence nodes, when these no longer do? */
-export function checkFencingStays({ reports }: PcsContext, cib: Element, going: readonly Element[]): void {
+/** Report a forceable error if removing or disabling these resources leaves no means of fencing. */
+export function checkFencingRemains({ reports }: PcsContext, cib: Element, resources: readonly Element[]): void {
   const ids = new Set(
-    going
+    resources
       .flatMap(primitivesIn)
       .filter(isFenceDevice)
       .map(({ id }) => id),
   );
   if (ids.size === 0) return;
   const active = primitivesIn(cib).filter(
-    (each) => isFenceDevice(each) && !HELPERS.has(agentNameOf(each).type) && !isDisabled(each),
+    (each) => isFenceDevice(each) && !AUXILIARY_AGENTS.has(agentNameOf(each).type) && !isDisabled(each),
   );
   const options = cib.child('configuration')?.child('crm_config');
-  // The cluster notes here whether SBD runs
+  // The cluster sets have-watchdog when SBD runs.
   const hasWatchdog = options && valueIn(options, 'cluster_property_set', 'have-watchdog') === 'true';
   if (hasWatchdog || active.length === 0 || active.some(({ id }) => !ids.has(id))) return;
   reports.objection(

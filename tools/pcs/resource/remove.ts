@@ -6,7 +6,7 @@ import { listed, plural } from '../output/text.js';
 import { resourcesBy } from './find.js';
 import { removeResources } from './removal.js';
 
-/** `pcs resource remove`: they are stopped first, as nobody would stop what is no longer configured. */
+/** `pcs resource remove`: stops the resources first, so that they do not become orphans. */
 export async function remove(ids: readonly string[], context: PcsContext): Promise<void> {
   if (!context.isAboutCluster && context.has('no-stop')) {
     throw new CommandLineError("Only one of '--no-stop', '-f' can be used");

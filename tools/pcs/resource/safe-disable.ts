@@ -5,13 +5,13 @@ import { type OptionName, spelled } from '../cli/options.js';
 import { prepareWait } from '../cli/wait.js';
 import { byCharacters, listed, plural } from '../output/text.js';
 import { findResources, isImplicitIn, refuseFencing } from './find.js';
-import { checkFencingStays } from './removal.js';
+import { checkFencingRemains } from './removal.js';
 import { simulation } from './simulation.js';
 import { disable, stopInConfiguration } from './switches.js';
 
-/** Resources are disabled only if that leaves others alone. */
+/** Disables resources only if no other resource is affected. */
 
-/** @throws CommandLineError if one option was given with others that it does not go with */
+/** @throws CommandLineError if `option` is combined with any of `others` */
 function incompatible(context: PcsContext, option: OptionName, others: readonly OptionName[]): void {
   const found = others.filter((name) => context.has(name)).map(spelled);
   if (context.has(option) && found.length > 0) {
@@ -19,12 +19,12 @@ function incompatible(context: PcsContext, option: OptionName, others: readonly 
   }
 }
 
-/** `pcs resource disable`, with `--safe`, `--simulate` and their like. */
+/** `pcs resource disable` */
 export async function disableCommand(ids: readonly string[], context: PcsContext): Promise<void> {
   incompatible(context, 'simulate', ['f', 'safe', 'wait']);
   incompatible(context, 'safe', ['f', 'simulate']);
   incompatible(context, 'no-strict', ['f']);
-  if (context.has('simulate') || context.has('safe') || context.has('no-strict')) return carefully(ids, context);
+  if (context.has('simulate') || context.has('safe') || context.has('no-strict')) return disableIfSafe(ids, context);
   if (context.has('brief')) throw new CommandLineError("'--brief' cannot be used without '--simulate' or '--safe'");
   return disable(ids, context);
 }
@@ -32,21 +32,21 @@ export async function disableCommand(ids: readonly string[], context: PcsContext
 /** `pcs resource safe-disable` */
 export async function safeDisable(ids: readonly string[], context: PcsContext): Promise<void> {
   incompatible(context, 'force', ['no-strict', 'simulate']);
-  if (!context.has('force')) return carefully(ids, context);
+  if (!context.has('force')) return disableIfSafe(ids, context);
   context.reports.warning(
     "option '--force' is specified therefore checks for disabling resource safely will be skipped",
   );
   return disable(ids, context);
 }
 
-async function carefully(ids: readonly string[], context: PcsContext): Promise<void> {
+async function disableIfSafe(ids: readonly string[], context: PcsContext): Promise<void> {
   if (ids.length === 0) throw new CommandLineError('You must specify resource(s) to disable');
   const { reports, world } = context;
   const workspace = await context.workspace();
   refuseFencing(workspace.cib, ids, 'pcs stonith disable');
   const wait = prepareWait(context);
   wait.check();
-  if (!context.has('simulate')) checkFencingStays(context, workspace.cib, findResources(workspace.cib, ids));
+  if (!context.has('simulate')) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
   await stopInConfiguration(context, workspace, ids);
   const others = await affected(context, workspace, ids);
   const brief = context.has('brief');
@@ -66,7 +66,7 @@ async function carefully(ids: readonly string[], context: PcsContext): Promise<v
   await wait.done(ids, false);
 }
 
-/** Other resources that would be stopped or demoted, or with --strict, touched in any way. */
+/** The other affected resources. With --no-strict, only stops and demotions count. */
 async function affected(context: PcsContext, workspace: Workspace, ids: readonly string[]): Promise<string[]> {
   const { impactOfEdits } = await import('../../../lib/editing/impact/edits.js');
   const { effects } = await impactOfEdits(workspace, await context.cib(), context.world.now().getTime());

@@ -6,16 +6,16 @@ import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
-import { notThere } from '../editing/elements.js';
+import { notFound } from '../editing/elements.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
 import { askTool } from '../system/tool.js';
 import { isSchemaTrue } from '../validation/values.js';
 import { containerOf, findResources, isClone, namedResources, primitivesIn, refuseFencing } from './find.js';
 import { setDisabled, setMeta } from './primitive.js';
-import { checkFencingStays } from './removal.js';
+import { checkFencingRemains } from './removal.js';
 
-/** What lets the cluster run resources, or keeps it from that. */
+/** Enables, disables, manages and unmanages resources. */
 
 const KINDS = ['bundle', 'clone', 'group', 'master', 'primitive'];
 
@@ -37,33 +37,33 @@ export async function disable(ids: readonly string[], context: PcsContext): Prom
   await setEnabled(context, ids, false);
 }
 
-/** Let resources or fence devices be started, or keep them stopped. */
+/** Enable or disable resources or fence devices. */
 export async function setEnabled(context: PcsContext, ids: readonly string[], on: boolean): Promise<void> {
   const wait = prepareWait(context);
   wait.check();
   const workspace = await context.workspace();
-  if (!on) checkFencingStays(context, workspace.cib, findResources(workspace.cib, ids));
+  if (!on) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
   const named = await edit(context, workspace, ids, on);
   await context.commit(workspace);
   await wait.done(named, on);
 }
 
-/** Keep resources stopped in a configuration that is still to be written. @throws Refused if some are not there */
+/** Disable resources without committing. @throws Refused for an unknown id */
 export async function stopInConfiguration(context: PcsContext, workspace: Workspace, ids: readonly string[]) {
   await edit(context, workspace, ids, false);
 }
 
-/** @returns the resources that are meant: a tag stands for those that have it */
+/** @returns the resource ids, with tags expanded */
 async function edit(context: PcsContext, workspace: Workspace, ids: readonly string[], on: boolean): Promise<string[]> {
   const { reports } = context;
   let found: string[] = [];
   const status = instancesIn((await askTool(context, 'crm_mon', ['-1', '-r'])).elements);
   workspace.edit((editor) => {
     const named = namedResources(context, editor.cib, ids);
-    const all = on ? new Set(named.flatMap(whatKeepsStopped)) : named;
+    const all = on ? new Set(named.flatMap(elementsToEnable)) : named;
     for (const resource of all) {
       const instances = status.get(resource.id ?? '') ?? [];
-      if (instances.length === 0) reports.error(notThere(resource.id ?? '', ...KINDS));
+      if (instances.length === 0) reports.error(notFound(resource.id ?? '', ...KINDS));
       else {
         if (instances.some((each) => each.get('managed') === 'false')) reports.warning(`'${resource.id}' is unmanaged`);
         setDisabled(editor, resource, !on);
@@ -82,15 +82,15 @@ async function edit(context: PcsContext, workspace: Workspace, ids: readonly str
   return found;
 }
 
-/** What has to be enabled so that a resource can start. */
-function whatKeepsStopped(resource: Element): Element[] {
+/** The elements that must be enabled for a resource to start. */
+function elementsToEnable(resource: Element): Element[] {
   const inside = resource.elements().filter(({ name }) => name === 'primitive' || name === 'group');
   if (resource.name === 'bundle' || isClone(resource)) return [resource, ...inside];
   const container = containerOf(resource);
   return container && container.name !== 'group' ? [resource, container] : [resource];
 }
 
-/** Of the status of a cluster: what stands for each resource, by its id without an instance number. */
+/** crm_mon's elements for each resource, by its id without the instance number. */
 function instancesIn(status: readonly Element[]): Map<string, Element[]> {
   const instances = new Map<string, Element[]>();
   for (const element of status.flatMap((section) => [...section.walk()])) {
@@ -108,7 +108,7 @@ function instancesIn(status: readonly Element[]): Map<string, Element[]> {
 export async function manage(ids: readonly string[], context: PcsContext): Promise<void> {
   checkNamed(ids, 'manage');
   await changeManaged(context, ids, '', (editor, named) => {
-    for (const resource of new Set(named.flatMap(whatUnmanages))) {
+    for (const resource of new Set(named.flatMap(elementsToManage))) {
       setMeta(editor, resource, new Map([['is-managed', '']]));
       if (!context.has('monitor') || resource.name !== 'primitive') continue;
       for (const monitor of monitorsOf(resource)) monitor.unset('enabled');
@@ -127,7 +127,7 @@ export async function manage(ids: readonly string[], context: PcsContext): Promi
 export async function unmanage(ids: readonly string[], context: PcsContext): Promise<void> {
   checkNamed(ids, 'unmanage');
   await changeManaged(context, ids, 'false', (editor, named) => {
-    for (const resource of new Set(named.flatMap(whatToUnmanage))) {
+    for (const resource of new Set(named.flatMap(elementsToUnmanage))) {
       setMeta(editor, resource, new Map([['is-managed', 'false']]));
       if (!context.has('monitor')) continue;
       for (const monitor of primitivesIn(resource).flatMap(monitorsOf)) monitor.set('enabled', 'false');
@@ -150,7 +150,7 @@ async function changeManaged(
     return named.flatMap(({ id }) => id ?? []);
   });
   await context.commit(workspace);
-  const changed = findResources(workspace.cib, ids).flatMap(whatToUnmanage);
+  const changed = findResources(workspace.cib, ids).flatMap(elementsToUnmanage);
   await warnOfOverrides(
     context,
     changed.map(({ id = '' }) => workspace.findResource(id)),
@@ -164,17 +164,17 @@ const byId = (a: Element, b: Element): number => byCharacters(a.id ?? '', b.id ?
 const monitorsOf = (primitive: Element): Element[] =>
   (primitive.child('operations')?.elements('op') ?? []).filter((op) => op.get('name') === 'monitor');
 
-/** A resource is unmanaged if anything around it is; a container also if what is in it is. */
-function whatUnmanages(resource: Element): Element[] {
-  const around: Element[] = [];
-  for (let at = containerOf(resource); at; at = containerOf(at)) around.push(at);
+/** A resource with its ancestors and descendants, any of which can make it unmanaged. */
+function elementsToManage(resource: Element): Element[] {
+  const ancestors: Element[] = [];
+  for (let at = containerOf(resource); at; at = containerOf(at)) ancestors.push(at);
   const inside = [...resource.walk()].filter(({ name }) => name === 'primitive' || name === 'group');
-  return [resource, ...around, ...inside];
+  return [resource, ...ancestors, ...inside];
 }
 
 /**
- * Containers stay managed, so that what is put into them later is; but a bundle has resources of its own, that
- * are managed or not as it is.
+ * Groups and clones stay managed, so that members added later are managed too. A bundle is included, because its
+ * implicit resources inherit the setting.
  */
-const whatToUnmanage = (resource: Element): Element[] =>
+const elementsToUnmanage = (resource: Element): Element[] =>
   resource.name === 'bundle' ? [resource, ...resource.elements('primitive')] : primitivesIn(resource);

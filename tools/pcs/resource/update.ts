@@ -102,7 +102,7 @@ export async function updateResource([id, ...words]: readonly string[], context:
   await wait.done([id]);
 }
 
-/** @returns names of the operations that the agent has, if it says */
+/** @returns the agent's action names, if its metadata is available */
 async function checkParameters(
   context: PcsContext,
   cib: Element,
@@ -132,7 +132,7 @@ async function checkNode(
   context.reports.check();
 }
 
-/** An operation takes the place of the one that has its name and role. */
+/** Replace the operation with the same name and role, or add a new one. */
 function replaceOperation(editor: ConfigurationEditor, resource: Element, operation: Operation): void {
   const all = resource.child('operations')?.elements('op') ?? [];
   const roleOf = (role: string | undefined): string => currentRole(role ?? '');
@@ -146,7 +146,7 @@ function replaceOperation(editor: ConfigurationEditor, resource: Element, operat
   putOperation(editor, resource, operation, { before: at < 0 ? undefined : all[at + 1], strict: false });
 }
 
-/** What is said of a clone is about its meta-attributes. */
+/** All options of a clone are meta-attributes. */
 async function updateClone(context: PcsContext, clone: Element, wanted: UpdateWords): Promise<void> {
   const words = [
     'meta',

@@ -13,7 +13,7 @@ import { refuseFencing } from './find.js';
 
 const STRATEGIES = ['balanced', 'minimal', 'utilization'];
 
-/** Say so if the cluster does not look at utilization. */
+/** Warn if the placement strategy ignores utilization. */
 export function warnIfUnused({ reports }: PcsContext, cib: Element): void {
   const options = cib.child('configuration')?.child('crm_config');
   const name = 'placement-strategy';
@@ -27,7 +27,7 @@ export function warnIfUnused({ reports }: PcsContext, cib: Element): void {
   );
 }
 
-/** @throws Refused if a value is no number */
+/** @throws Refused if a value is not an integer */
 export function utilizationIn(words: readonly string[]): Map<string, string> {
   const values = pairs(words);
   for (const [name, value] of [...values].sort(([a], [b]) => byCharacters(a, b))) {

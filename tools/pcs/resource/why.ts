@@ -41,7 +41,7 @@ export function pcsArguments(correction: Correction): string {
   }
 }
 
-/** `pcs resource why`: what the scheduler thinks of a resource. */
+/** `pcs resource why` */
 export const why: PcsCommand = {
   syntax: '<resource id> [<node>]',
   help:

@@ -10,7 +10,7 @@ import { checkNames, checkValue, type Form, POSITIVE } from '../validation/check
 import { isInteger } from '../validation/values.js';
 import type { Assignment, Condition } from './parse.js';
 
-/** Kinds of conditions that not every rule can have. */
+/** Expression types that only some rules allow. */
 export type Allowed = 'attribute' | 'operation' | 'resource';
 
 const KEYWORDS: Readonly<Record<Allowed, string>> = {
@@ -19,7 +19,7 @@ const KEYWORDS: Readonly<Record<Allowed, string>> = {
   resource: "Keyword 'resource'",
 };
 
-/** Report what is wrong with the values in a rule, and conditions that have no meaning where it stands. */
+/** Report invalid values, and expression types that are not allowed in this rule. */
 export function checkRule(reports: Reports, rule: Condition, allowed: readonly Allowed[]): void {
   const banned = new Set<Allowed>();
   const check = (condition: Condition): void => {
@@ -51,10 +51,10 @@ function checkAttribute(reports: Reports, { value, type }: Extract<Condition, { 
   }
 }
 
-/** What follows a date is not read: it has to be one from end to end. */
+/** `parseDate` ignores trailing text, so the whole string is checked first. */
 const DATE = /^[-\d:.+TWZ ]+$/i;
 
-/** A date that the cluster will understand; one that it will not is reported. */
+/** Parse a date, or report it as invalid. */
 function checkDate(reports: Reports, text: string | undefined): DateTime | undefined {
   if (text === undefined) return undefined;
   try {
@@ -80,7 +80,7 @@ function checkRange(reports: Reports, { start, end, duration }: Extract<Conditio
   checkRepeated(reports, duration);
 }
 
-/** Parts of a date, and the numbers that they can be. */
+/** The fields of a date-spec and their ranges. */
 const DATE_PARTS: Readonly<Record<string, readonly [least: number, most: number] | undefined>> = {
   years: undefined,
   weekyears: undefined,

@@ -9,11 +9,11 @@ import { optionsOf, partsOf, ruleText } from './text.js';
 
 export type InEffect = 'IN_EFFECT' | 'NOT_YET_IN_EFFECT' | 'EXPIRED' | 'UNKNOWN';
 
-/** Tells whether a rule is in effect. */
-export type Judge = (rule: Element) => InEffect;
+/** Evaluates whether a rule is in effect. */
+export type RuleEvaluator = (rule: Element) => InEffect;
 
-/** For whom that does not matter. */
-export const unjudged: Judge = () => 'UNKNOWN';
+/** For output that does not show expiry. */
+export const skipEvaluation: RuleEvaluator = () => 'UNKNOWN';
 
 const LIFETIMES: Readonly<Record<string, InEffect>> = {
   ok: 'IN_EFFECT',
@@ -22,13 +22,13 @@ const LIFETIMES: Readonly<Record<string, InEffect>> = {
   before_range: 'NOT_YET_IN_EFFECT',
 };
 
-/** Judges rules as of now; warns if a setting says that this cannot be done. */
-export function judgeOf({ world, env, reports }: PcsContext): Judge {
+/** Evaluates rules at the current time. Warns if the settings disable crm_rule. */
+export function ruleEvaluator({ world, env, reports }: PcsContext): RuleEvaluator {
   if (setting(env, 'crm_rule_exec') === '') {
     reports.warning(
       'crm_rule is not available, therefore expired parts of configuration may not be detected. Consider upgrading pacemaker.',
     );
-    return unjudged;
+    return skipEvaluation;
   }
   const context: RuleContext = { now: localTime(world.now()) };
   return (rule) => LIFETIMES[evaluateLifetime(rule, context).code] ?? 'UNKNOWN';
@@ -39,7 +39,7 @@ interface DateData {
   readonly options: Readonly<Record<string, string>>;
 }
 
-/** A rule or a part of one, in the form that JSON output has. */
+/** A rule or expression as in the JSON output. */
 export interface RuleData {
   readonly id: string;
   readonly type: string;
@@ -54,16 +54,16 @@ export interface RuleData {
 const dateData = (element: Element | undefined): DateData | null =>
   element ? { id: element.id ?? '', options: Object.fromEntries(optionsOf(element)) } : null;
 
-export function ruleData(part: Element, judge: Judge): RuleData {
+export function ruleData(part: Element, evaluate: RuleEvaluator): RuleData {
   const isRule = part.name === 'rule';
   return {
     id: part.id ?? '',
     type: part.name.toUpperCase(),
-    in_effect: isRule ? judge(part) : 'UNKNOWN',
+    in_effect: isRule ? evaluate(part) : 'UNKNOWN',
     options: Object.fromEntries(optionsOf(part)),
     date_spec: dateData(part.child('date_spec')),
     duration: dateData(part.child('duration')),
-    expressions: isRule ? partsOf(part).map((inner) => ruleData(inner, judge)) : [],
+    expressions: isRule ? partsOf(part).map((inner) => ruleData(inner, evaluate)) : [],
     as_string: ruleText(part),
   };
 }
@@ -75,7 +75,7 @@ const LABELS: Readonly<Record<InEffect, string>> = {
   NOT_YET_IN_EFFECT: ' (not yet in effect)',
 };
 
-/** What stands in headings behind the name of what a rule decides about. */
+/** The heading suffix for a rule that is expired or not yet in effect. */
 export const effectLabel = (rule: RuleData | null | undefined): string => (rule ? LABELS[rule.in_effect] : '');
 
 /** @param ids whether ids are shown */

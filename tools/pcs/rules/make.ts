@@ -1,28 +1,28 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { cleaned, freeId } from '../editing/nvset.js';
+import { freeId, sanitizeId } from '../editing/nvset.js';
 import { hasSchema } from '../validation/schema.js';
 import type { Assignment, Combined, Condition } from './parse.js';
 
 /**
  * Append a rule to an element.
- * @param id the rule's own, made from that of the element if there is none
+ * @param id by default derived from the owner's id
  */
 export function appendRule(editor: ConfigurationEditor, owner: Element, rule: Combined, id?: string): Element {
-  const maker = new Maker(editor);
-  const made = maker.combined(owner, rule, id);
-  // The score of a rule is for the caller to say, that of those inside it has no meaning
-  made.unset('score');
-  return made;
+  const builder = new RuleBuilder(editor);
+  const created = builder.combined(owner, rule, id);
+  // The caller sets the top-level score. Nested scores have no effect.
+  created.unset('score');
+  return created;
 }
 
-class Maker {
+class RuleBuilder {
   constructor(private readonly editor: ConfigurationEditor) {}
 
   combined(owner: Element, { kind, conditions }: Combined, id?: string): Element {
     const operator = kind === 'all' ? 'and' : 'or';
     const rule = owner.append(new Element('rule', { id: id ?? this.idIn(owner, 'rule'), 'boolean-op': operator }));
-    // Older schemas want one wherever a rule is
+    // Older schemas require a score on every rule.
     if (!hasSchema(this.editor.cib, '3.9')) rule.set('score', '0');
     for (const condition of conditions) this.condition(rule, condition);
     return rule;
@@ -89,6 +89,6 @@ class Maker {
   }
 
   private idIn(owner: Element, label: string): string {
-    return freeId(this.editor, cleaned(`${owner.id ?? owner.name}-${label}`));
+    return freeId(this.editor, sanitizeId(`${owner.id ?? owner.name}-${label}`));
   }
 }

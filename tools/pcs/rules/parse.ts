@@ -1,6 +1,6 @@
 import type { Reports } from '../output/reports.js';
 
-/** A rule as it is typed: `#uname eq node1 and (date gt 2030-01-01 or hours defined)`. */
+/** The syntax tree of a rule: `#uname eq node1 and (date gt 2030-01-01 or defined rack)`. */
 export type Condition =
   | { readonly kind: 'all' | 'any'; readonly conditions: readonly Condition[] }
   | {
@@ -24,7 +24,7 @@ export type Condition =
 export type Assignment = readonly [name: string, value: string];
 export type Combined = Extract<Condition, { readonly conditions: readonly Condition[] }>;
 
-/** `and` and `or` bind alike, from the left. If the text is no rule, the place is reported where it ends to be one. */
+/** `and` and `or` have equal precedence and associate to the left. A syntax error is reported with its position. */
 export function parseRule(text: string, reports: Reports): Combined | undefined {
   const reader = new Reader(text);
   try {
@@ -34,19 +34,19 @@ export function parseRule(text: string, reports: Reports): Combined | undefined 
     return found.kind === 'all' || found.kind === 'any' ? found : { kind: 'all', conditions: [found] };
   } catch (error) {
     if (!(error instanceof Mismatch)) throw error;
-    reports.error(complaint(text, error.at));
+    reports.error(syntaxErrorText(text, error.at));
     return undefined;
   }
 }
 
-/** What was tried does not stand there. */
+/** The input does not match at this offset. */
 class Mismatch extends Error {
   constructor(readonly at: number) {
     super();
   }
 }
 
-function complaint(text: string, at: number): string {
+function syntaxErrorText(text: string, at: number): string {
   const before = text.slice(0, at).split('\n');
   const column = (before.at(-1)?.length ?? 0) + 1;
   const line = text.split('\n')[before.length - 1];
@@ -56,7 +56,7 @@ function complaint(text: string, at: number): string {
 
 type Form<T> = (reader: Reader) => T;
 
-/** Reads on from `at`; what cannot be read is a Mismatch. */
+/** A backtracking scanner. Its methods advance `at`, or throw Mismatch. */
 class Reader {
   at = 0;
 
@@ -79,19 +79,19 @@ class Reader {
     return this.match(/[^\s()]+/y);
   }
 
-  /** One of some words, in any case. */
+  /** Match one of the keywords, ignoring case. */
   keyword(...words: readonly string[]): string {
     const name = this.match(/[\w$-]*/y).toLowerCase();
     const begin = this.at - name.length;
-    const fitting = words.filter((word) => name.startsWith(word)).sort((a, b) => b.length - a.length);
-    const [longest = ''] = fitting;
+    const matches = words.filter((word) => name.startsWith(word)).sort((a, b) => b.length - a.length);
+    const [longest = ''] = matches;
     this.at = begin + longest.length;
-    // A name that only begins with the word is another one; a dash ends a name
+    // A keyword must end at a word boundary, which includes a dash.
     if (longest === '' || /[\w$]/.test(name.charAt(longest.length))) throw new Mismatch(this.at);
     return longest;
   }
 
-  /** What follows at once, without a blank. */
+  /** Match a character without skipping whitespace. */
   next(character: string): void {
     if (this.text.charAt(this.at) !== character) throw new Mismatch(this.at);
     this.at++;
@@ -108,7 +108,7 @@ class Reader {
     }
   }
 
-  /** What fits furthest, the first of those that fit alike. If nothing fits, it ends where the best one came to. */
+  /** The longest match, or the first of equal ones. Without a match, fails at the furthest offset reached. */
   longest<T>(forms: readonly Form<T>[]): T {
     const begin = this.at;
     let best: { readonly found: T; readonly end: number } | undefined;

@@ -8,18 +8,18 @@ export type Part = (typeof PARTS)[number];
 const isPart = ({ name }: Element): boolean => (PARTS as readonly string[]).includes(name);
 export const partsOf = (rule: Element): Element[] => rule.elements().filter(isPart);
 
-/** Attributes but for the id. */
+/** The attributes other than `id`. */
 export const optionsOf = (element: Element): [name: string, value: string][] =>
   element.attributes().filter(([name]) => name !== 'id');
 
 const listedOptions = (element: Element): string => sortedPairs(optionsOf(element)).map(assigned).join(' ');
 
-/** A moment without the blanks that XML allows, and a shell would not. */
-const moment = (text: string): string => text.replace(/\s*([TZ:.+-])\s*/g, '$1').replace(/\s+/, 'T');
+/** Remove the whitespace from a date, so that it is a single word. */
+const compactDate = (text: string): string => text.replace(/\s*([TZ:.+-])\s*/g, '$1').replace(/\s+/, 'T');
 
 /**
- * A rule, or a part of one, in the words that make it.
- * @param normalized rules that mean the same give the same text
+ * A rule or expression in pcs's syntax.
+ * @param normalized give equivalent rules the same text
  */
 export function ruleText(part: Element, normalized = false): string {
   return TEXTS[part.name as Part](part, normalized);
@@ -42,7 +42,9 @@ const TEXTS: Readonly<Record<Part, (part: Element, normalized: boolean) => strin
   },
   date_expression(part) {
     const operation = part.get('operation') ?? '';
-    const [start, end] = [part.get('start'), part.get('end')].map((text) => (text === undefined ? [] : [moment(text)]));
+    const [start, end] = [part.get('start'), part.get('end')].map((text) =>
+      text === undefined ? [] : [compactDate(text)],
+    );
     const spec = part.child('date_spec');
     if (operation === 'date_spec') return ['date-spec', ...(spec ? [listedOptions(spec)] : [])].join(' ');
     if (operation !== 'in_range') return ['date', operation, ...(start ?? []), ...(end ?? [])].join(' ');

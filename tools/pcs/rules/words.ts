@@ -1,6 +1,6 @@
 import type { PcsContext } from '../cli/context.js';
 
-/** Text of a rule that may have come as several words. */
+/** Join a rule that was given as several arguments. */
 export function ruleIn(words: readonly string[], context: PcsContext): string {
   if (words.length > 1) {
     context.reports.deprecation(

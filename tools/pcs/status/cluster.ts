@@ -22,7 +22,7 @@ export async function fullStatus(words: readonly string[], context: PcsContext):
   if (!isLive && !context.has('corosync_conf')) {
     throw new Refused("When '-f' is specified, '--corosync_conf' must be specified as well");
   }
-  // Other programs tell of the daemons: they do so while this one looks at the cluster.
+  // Query the service manager and the cluster concurrently.
   const [services, { text, complaints }] = await Promise.all([isLive ? daemonLines(context) : [], monitor(context)]);
   const cib = (await (await context.cib()).call({ operation: 'query' })).output as Element;
   const root = !isLive || hasConfiguration(context) ? readCorosync(context) : undefined;
@@ -77,7 +77,7 @@ async function monitor(context: PcsContext): Promise<{ text: string; complaints:
   };
 }
 
-/** What `crm_verify` says is wrong with a configuration that cannot be used. */
+/** crm_verify's errors, if the configuration is invalid. */
 export async function verification(context: PcsContext): Promise<string[]> {
   const { output } = await runTool(context, 'crm_verify', ['--live-check', '--output-as=xml']);
   const status = parseXml(output).child('status');
@@ -97,7 +97,7 @@ async function ticketLines(context: PcsContext): Promise<readonly string[]> {
   return ['WARNING: Unable to get information about tickets', ...(why === '' ? [] : indented(why.split('\n')))];
 }
 
-/** Services of the cluster on this host; some are told of only if they matter here. */
+/** The local services to list. 'if used' ones appear only when active or enabled. */
 const SERVICES: Readonly<Record<string, 'always' | 'if used'>> = {
   corosync: 'always',
   pacemaker: 'always',
@@ -117,7 +117,7 @@ async function daemonLines(context: PcsContext): Promise<string[]> {
   return (await Promise.all(lines)).flat();
 }
 
-/** `pcs status cluster`: the summary, and who can be reached. */
+/** `pcs status cluster`: the summary and each node's pcsd status. */
 export async function summary(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
   const { status, output } = await runTool(context, 'crm_mon', ['-1', '-r']);

@@ -4,7 +4,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
 import { runTool } from '../system/tool.js';
 
-/** What is shown if no resource or tag is named. */
+/** The kind of resources to list if no resource or tag is named. */
 export type Shown = 'resources' | 'stonith';
 
 const TITLES = ['Full List of Resources:', 'Active Resources:'];

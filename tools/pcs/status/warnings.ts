@@ -8,7 +8,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { blocksIn } from '../../../lib/status/blocks.js';
 import { listed } from '../output/text.js';
 
-/** What `pcs status` warns of. */
+/** The warnings of `pcs status`. */
 export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => [
   ...fencingWarnings(cib),
   ...unwatchedWarnings(cib, now.getTime()),
@@ -19,8 +19,8 @@ export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => 
   ...blocksIn(cib, now.getTime()).warnings,
 ];
 
-/** Agents for which nothing else makes sense. */
-const CYCLES = ['fence_sbd', 'fence_heuristics_ping'];
+/** Agents for which method=cycle is appropriate. */
+const CYCLE_AGENTS = ['fence_sbd', 'fence_heuristics_ping'];
 
 function fencingWarnings(cib: Element): string[] {
   const devices = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(
@@ -36,7 +36,7 @@ function fencingWarnings(cib: Element): string[] {
       )
       .map(({ id }) => id ?? '');
   const acting = having((name, value) => name === 'action' && value !== '');
-  const cycling = having((name, value, type) => name === 'method' && value === 'cycle' && !CYCLES.includes(type));
+  const cycling = having((name, value, type) => name === 'method' && value === 'cycle' && !CYCLE_AGENTS.includes(type));
   return [
     ...(acting.length > 0
       ? [
@@ -51,7 +51,7 @@ function fencingWarnings(cib: Element): string[] {
   ];
 }
 
-/** Resources that were moved by hand, and have to stay where they are until that is taken back. */
+/** Warn of move and ban constraints that have not been cleared. */
 function movedWarnings(cib: Element, now: Date): string[] {
   const constraints = cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? [];
   const moved = constraints.filter((constraint) => {

@@ -7,7 +7,7 @@ import { formerly } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
 import { distinct, pairs } from '../cli/words.js';
 import { defaultsNoun } from '../defaults/commands.js';
-import { OF_OPERATIONS, OF_RESOURCES } from '../defaults/edit.js';
+import { OPERATION_DEFAULTS, RESOURCE_DEFAULTS } from '../defaults/edit.js';
 import { indented, listed, plural } from '../output/text.js';
 import { configuredResources } from '../resource/config/config.js';
 import { failcount } from '../resource/failcount.js';
@@ -171,10 +171,10 @@ export const STONITH: Noun = {
         },
         delete: removeOperation,
         remove: removeOperation,
-        defaults: defaultsNoun(OF_OPERATIONS),
+        defaults: defaultsNoun(OPERATION_DEFAULTS),
       },
     },
-    defaults: defaultsNoun(OF_RESOURCES),
+    defaults: defaultsNoun(RESOURCE_DEFAULTS),
     level: LEVEL,
     list,
     describe,

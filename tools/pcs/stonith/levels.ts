@@ -5,7 +5,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pair, pairsOf } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
-import { cleaned, freeId } from '../editing/nvset.js';
+import { freeId, sanitizeId } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
 import { idProblems, missingOptions, taken, wrongValue } from '../output/messages.js';
 import { listed } from '../output/text.js';
@@ -103,7 +103,7 @@ const add: PcsCommand = {
     workspace.edit((editor) => {
       const label = [...target.values()][0];
       const element = new Element('fencing-level', {
-        id: id || freeId(editor, cleaned(`fl-${label}-${index}`)),
+        id: id || freeId(editor, sanitizeId(`fl-${label}-${index}`)),
         index,
         devices: devices.join(','),
         ...Object.fromEntries(target),

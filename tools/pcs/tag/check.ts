@@ -6,12 +6,12 @@ import { idProblems, taken } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
 
-/** A change to what a tag is a tag of. */
+/** A change to a tag's members. */
 export interface TagUpdate {
   readonly id: string;
   readonly add: readonly string[];
   readonly remove: readonly string[];
-  /** Beside which member the new ones are put; at the end without one. */
+  /** The member next to which new ones are inserted. By default they are appended. */
   readonly adjacent: string | undefined;
   readonly isAfter: boolean;
 }
@@ -39,7 +39,7 @@ export function checkNew(reports: Reports, cib: Element, id: string, members: re
   checkDistinct(reports, members, 'add');
 }
 
-/** A tag that constraints are about stays. */
+/** A tag cannot be removed while constraints refer to it. */
 export function checkRemoval(reports: Reports, cib: Element, ids: readonly string[]): void {
   const constraints = cib.child('configuration')?.child('constraints')?.elements().filter(isConstraint) ?? [];
   for (const id of ids) {
@@ -50,7 +50,7 @@ export function checkRemoval(reports: Reports, cib: Element, ids: readonly strin
   }
 }
 
-/** @param members what the tag has now; undefined if it is not there, which was reported */
+/** @param members the current members; undefined if the tag was reported as missing */
 export function checkUpdate(
   reports: Reports,
   cib: Element,

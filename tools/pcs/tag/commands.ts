@@ -18,7 +18,7 @@ function createTag(editor: ConfigurationEditor, id: string, members: readonly st
   return [id];
 }
 
-/** Add and remove members; those that are there are moved. A tag that is left without any goes. */
+/** Add, move and remove members. A tag left empty is removed. */
 function updateTag(editor: ConfigurationEditor, { id, add, remove, adjacent, isAfter }: TagUpdate): string[] {
   const tag = editor.section('tags').child('tag', id);
   if (!tag) return [];
@@ -34,7 +34,7 @@ function updateTag(editor: ConfigurationEditor, { id, add, remove, adjacent, isA
 
 const section = (cib: Element, name: string): Element | undefined => cib.child('configuration')?.child(name);
 
-/** Tags of these ids; those that are not there are reported. */
+/** Find tags by id, and report the missing ones. */
 function tagsNamed({ reports }: PcsContext, cib: Element, ids: readonly string[]): Element[] {
   const tags = section(cib, 'tags');
   return ids.flatMap((id) => {

@@ -3,11 +3,11 @@ import type { Reports } from '../output/reports.js';
 import { quoted } from '../output/text.js';
 import { BOOLEANS, isInteger, isPort, PORTS, secondsIn, TIMES } from './values.js';
 
-/** Checks of `name=value` options that many commands make; each reports what is wrong. */
+/** Common validation of `name=value` options. */
 
 export type Options = ReadonlyMap<string, string>;
 
-/** What a value has to be like, and how messages say that. */
+/** A value format and its description in errors. */
 export interface Form {
   fits(value: string): boolean;
   readonly hint: string | readonly string[];
@@ -21,33 +21,43 @@ export const PORT: Form = { fits: isPort, hint: PORTS };
 export const COUNT: Form = { fits: (value) => isInteger(value, 0), hint: 'a non-negative integer' };
 export const POSITIVE: Form = { fits: (value) => isInteger(value, 1), hint: 'a positive integer' };
 
-interface Manner {
-  /** How the options are called: `container`. */
+interface CheckSettings {
+  /** The option type in messages, such as `container`. */
   readonly type?: string;
-  /** `--force` makes a warning of it. */
+  /** `--force` turns the error into a warning. */
   readonly forceable?: boolean;
 }
 
-const complain = (reports: Reports, text: string, forceable = false): void =>
+const reportError = (reports: Reports, text: string, forceable = false): void =>
   forceable ? reports.objection(text) : reports.error(text);
 
-export function checkNames(reports: Reports, options: Options, allowed: Iterable<string>, manner: Manner = {}): void {
+export function checkNames(
+  reports: Reports,
+  options: Options,
+  allowed: Iterable<string>,
+  settings: CheckSettings = {},
+): void {
   const known = new Set(allowed);
   const others = [...options.keys()].filter((name) => !known.has(name));
-  if (others.length > 0) complain(reports, unknownOptions(others, known, manner.type), manner.forceable);
+  if (others.length > 0) reportError(reports, unknownOptions(others, known, settings.type), settings.forceable);
 }
 
-export function checkRequired(reports: Reports, options: Options, names: readonly string[], manner: Manner = {}): void {
+export function checkRequired(
+  reports: Reports,
+  options: Options,
+  names: readonly string[],
+  settings: CheckSettings = {},
+): void {
   const missing = names.filter((name) => !options.has(name));
-  if (missing.length > 0) complain(reports, missingOptions(missing, manner.type), manner.forceable);
+  if (missing.length > 0) reportError(reports, missingOptions(missing, settings.type), settings.forceable);
 }
 
-interface ValueManner extends Pick<Manner, 'forceable'> {
-  /** How messages name the option. */
+interface ValueCheckSettings extends Pick<CheckSettings, 'forceable'> {
+  /** The option's name in messages. */
   readonly label?: string;
-  /** An empty value removes what was there. */
+  /** Accept an empty value, which removes the option. */
   readonly removable?: boolean;
-  /** As it was typed, where that was made uniform. */
+  /** The value before normalization, for messages. */
   readonly typed?: string | undefined;
 }
 
@@ -57,11 +67,11 @@ export function checkValue(
   options: Options,
   name: string,
   form: Form,
-  manner: ValueManner = {},
+  settings: ValueCheckSettings = {},
 ): void {
   const value = options.get(name);
-  if (value === undefined || (value === '' && manner.removable) || form.fits(value)) return;
-  complain(reports, wrongValue(manner.label ?? name, manner.typed ?? value, form.hint), manner.forceable);
+  if (value === undefined || (value === '' && settings.removable) || form.fits(value)) return;
+  reportError(reports, wrongValue(settings.label ?? name, settings.typed ?? value, form.hint), settings.forceable);
 }
 
 export function checkNotEmpty(reports: Reports, options: Options, name: string, hint?: string): void {

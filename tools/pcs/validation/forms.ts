@@ -4,7 +4,7 @@ import { TimeError } from '../../../cib/time/error.js';
 import type { Form } from './checks.js';
 import { isInteger, secondsIn } from './values.js';
 
-/** Forms of values that Pacemaker reads in its own way. */
+/** Pacemaker's value formats. */
 
 const INFINITIES = ['INFINITY', '+INFINITY', '-INFINITY'];
 

@@ -5,7 +5,7 @@ import { findElement } from '../editing/elements.js';
 import { idProblems, taken } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 
-/** Report what is wrong with the id of a new element. @param what how messages call it */
+/** Report an invalid or duplicate id for a new element. @param what its label in messages */
 export function checkNewId(reports: Reports, cib: Element, id: string | undefined, what = 'constraint id'): void {
   if (id === undefined) return;
   const problems = idProblems(id, what);
@@ -13,7 +13,7 @@ export function checkNewId(reports: Reports, cib: Element, id: string | undefine
   for (const problem of problems) reports.error(problem);
 }
 
-/** The same for commands that say so in their own way. @throws Refused */
+/** The same check with the messages of pcs's older commands. @throws Refused */
 export function requireNewId(cib: Element, id: string): void {
   const [problem] = idProblems(id, 'constraint id');
   if (problem !== undefined) throw new Refused(problem);

@@ -3,7 +3,7 @@ import { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { Refused } from '../cli/errors.js';
 import type { Reports } from '../output/reports.js';
 
-/** What a command needs of the schema that a CIB is written in. */
+/** Checks and upgrades the CIB's schema version. */
 
 /** `3.9` of `pacemaker-3.9`, as a number to compare: 3009. */
 const numberOf = (version: string): number => {
@@ -18,26 +18,26 @@ export const hasSchema = (cib: Element, version: string): boolean => numberOf(ve
 const OLD_ROLES: Readonly<Record<string, string>> = { Promoted: 'Master', Unpromoted: 'Slave' };
 const NEW_ROLES: Readonly<Record<string, string>> = { Master: 'Promoted', Slave: 'Unpromoted' };
 
-/** A role by the name that it has today. */
+/** Translate Master and Slave to the current role names. */
 export const currentRole = (role: string): string => NEW_ROLES[role] ?? role;
 
-/** A role by the name that it has in this CIB: there are new ones since schema 3.7. */
+/** The role name for this CIB's schema. Promoted and Unpromoted need 3.7. */
 export const roleIn = (cib: Element, role: string): string =>
   hasSchema(cib, '3.7') ? currentRole(role) : (OLD_ROLES[role] ?? role);
 
-/** What older commands say. */
+/** The upgrade notice of pcs's older commands. */
 export const CLUSTER_UPGRADED = 'Cluster CIB has been upgraded to latest version';
 
 /**
- * The configuration in a schema that has what a command needs: `3.4`.
- * @param said what is told if it had to be upgraded
- * @throws Refused if it cannot be upgraded that far
+ * Upgrade the configuration if its schema is older than `version`, such as `3.4`.
+ * @param notice reported after an upgrade
+ * @throws Refused if the upgrade fails
  */
 export async function withSchema(
   workspace: Workspace,
   version: string,
   reports: Reports,
-  said = 'CIB has been upgraded to the latest schema version.',
+  notice = 'CIB has been upgraded to the latest schema version.',
 ): Promise<Workspace> {
   if (hasSchema(workspace.cib, version)) return workspace;
   const { upgrade } = await import('../../../cib/upgrade/upgrade.js');
@@ -49,6 +49,6 @@ export async function withSchema(
       `Unable to upgrade CIB to required schema version ${version} or higher. Current version is ${versionOf(root)}. Newer version of pacemaker is needed.`,
     );
   }
-  reports.info(said);
+  reports.info(notice);
   return Workspace.resumed(workspace.base, root, []);
 }

@@ -1,8 +1,8 @@
-/** Forms of values that pcs tells apart. */
+/** Parsers for pcs's value formats. */
 
 const UNITS: Readonly<Record<string, number>> = { '': 1, s: 1, sec: 1, m: 60, min: 60, h: 3600, hr: 3600 };
 
-/** Seconds in `10`, `10s`, `2min`; undefined if it is no such time. */
+/** Parse `10`, `10s` or `2min` as seconds; undefined if invalid. */
 export function secondsIn(time: string): number | undefined {
   const [, count, unit = ''] = /^\s*\+?(\d+)([a-z]*)\s*$/.exec(time) ?? [];
   const factor = Object.hasOwn(UNITS, unit) ? UNITS[unit] : undefined;
@@ -10,7 +10,7 @@ export function secondsIn(time: string): number | undefined {
 }
 export const TIMES = 'time interval (e.g. 1, 2s, 3m, 4h, ...)';
 
-/** Words of the schema for true and false. */
+/** The boolean values of XML Schema. */
 export const BOOLEANS = ['0', '1', 'false', 'true'];
 export const isSchemaTrue = (value: string): boolean => value === 'true' || value === '1';
 

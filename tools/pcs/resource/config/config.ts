@@ -18,7 +18,7 @@ export const configCommand = (kind: 'resource' | 'stonith', help: string): PcsCo
   run: (ids, context) => configuredResources(kind, ids, context),
 });
 
-/** Resources, or fence devices, as they are configured. @param ids of those that are shown; all if there are none */
+/** The configuration of resources or fence devices. @param ids empty for all */
 export async function configuredResources(
   kind: 'resource' | 'stonith',
   ids: readonly string[],
@@ -52,7 +52,7 @@ export async function configuredResources(
   };
 }
 
-/** What stands in the CIB in the place of a secret. */
+/** The CIB's placeholder for a secret. */
 const SECRET = 'lrm://';
 type Read = (resource: string, name: string) => string | undefined;
 

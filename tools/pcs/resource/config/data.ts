@@ -1,11 +1,11 @@
 import type { Element } from '../../../../cib/xml/element.js';
 import { agentNameOf } from '../../agents/name.js';
 import { type SetData, setData } from '../../editing/nvset-text.js';
-import { unjudged } from '../../rules/data.js';
+import { skipEvaluation } from '../../rules/data.js';
 import { currentRole } from '../../validation/schema.js';
 import { isSchemaTrue } from '../../validation/values.js';
 
-/** Resources as they are configured, in the form that JSON output has: names and order are pcs's. */
+/** The configured resources as in the JSON output, with pcs's field names and order. */
 export interface ResourcesData {
   readonly primitives: readonly PrimitiveData[];
   readonly clones: readonly CloneData[];
@@ -85,20 +85,20 @@ export interface BundleData extends ResourceData {
   }[];
 }
 
-/** Kinds of containers that bundles can be made of. */
 export const CONTAINER_TYPES = ['docker', 'podman'];
 
 const text = (element: Element, name: string): string | null => element.get(name) ?? null;
 const number = (value: string | undefined): number | null => (value === undefined ? null : Number(value));
 const flag = (value: string | undefined): boolean | null => (value === undefined ? null : isSchemaTrue(value));
-const setsOf = (owner: Element, name: string): SetData[] => owner.elements(name).map((set) => setData(set, unjudged));
+const setsOf = (owner: Element, name: string): SetData[] =>
+  owner.elements(name).map((set) => setData(set, skipEvaluation));
 
 const sets = (owner: Element): WithSets => ({
   meta_attributes: setsOf(owner, 'meta_attributes'),
   instance_attributes: setsOf(owner, 'instance_attributes'),
 });
 
-/** All resources of a configuration, fence devices among them. */
+/** All configured resources, including fence devices. */
 export function resourcesData(cib: Element): ResourcesData {
   const section = cib.child('configuration')?.child('resources');
   const all = [...(section?.walk() ?? [])];
@@ -157,7 +157,7 @@ const cloneData = (element: Element): CloneData => ({
   ...sets(element),
 });
 
-/** What old schemas call a master is a promotable clone. */
+/** Present a legacy `master` element as a promotable clone. */
 function masterData(element: Element): CloneData {
   const clone = cloneData(element);
   const promotable = { id: '', name: 'promotable', value: 'true' };

@@ -1,9 +1,9 @@
 import type { BundleData, OperationData } from './data.js';
 
-/** Options of resources as they are typed and shown: names and values in the order that pcs gives them. */
+/** Resource options as name-value pairs, in pcs's order. */
 export type Pairs = readonly (readonly [name: string, value: string])[];
 
-/** Members of data by the names that options have: `replicas_per_host` is replicas-per-host. Empty ones are left out. */
+/** Pick the non-empty fields by option name: replicas-per-host reads `replicas_per_host`. */
 function options(data: object | null, ...names: readonly string[]): Pairs {
   return names.flatMap((name) => {
     const value = (data as Readonly<Record<string, unknown>> | null)?.[name.replaceAll('-', '_')];
@@ -27,7 +27,7 @@ export const portOptions = (mapping: BundleData['port_mappings'][number]): Pairs
 export const storageOptions = (mapping: BundleData['storage_mappings'][number]): Pairs =>
   options(mapping, 'source-dir', 'source-dir-root', 'target-dir', 'options');
 
-/** @param id whether the id is one of them */
+/** @param id whether to include the id */
 export function operationOptions(operation: OperationData, id: boolean): Pairs {
   const delay = operation.start_delay ? 'start-delay' : 'interval-origin';
   const level = operation.instance_attributes

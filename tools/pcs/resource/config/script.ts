@@ -13,7 +13,7 @@ import {
 } from './options.js';
 import type { Selection } from './select.js';
 
-/** Commands that make the same resources, each in one string. Those that pcs cannot make are left out, with a warning. */
+/** Commands that recreate the resources. Unsupported ones are omitted with a warning. */
 export function resourcesScript({ data, parentOf }: Selection, reports: Reports): string[] {
   const find = (id: string | null): PrimitiveData | undefined => data.primitives.find((each) => each.id === id);
   const isFencing = (id: string | null): boolean => find(id)?.agent_name.standard === 'stonith';
@@ -81,7 +81,7 @@ export function resourcesScript({ data, parentOf }: Selection, reports: Reports)
   ];
 }
 
-/** A command, and what follows in lines of its own. */
+/** A command with continuation lines. */
 const command = (words: readonly string[], lines: readonly string[] = []): string =>
   [words.map(shellWord).join(' '), ...indented(lines)].join(' \\\n');
 

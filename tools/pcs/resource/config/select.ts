@@ -3,16 +3,14 @@ import type { Reports } from '../../output/reports.js';
 import { byCharacters } from '../../output/text.js';
 import type { ResourcesData } from './data.js';
 
-/** Resources that were asked for, with all that they are made of. */
+/** The requested resources and their descendants. */
 export interface Selection {
   readonly data: ResourcesData;
-  /** Is it shown by itself, not as a part of another one? */
+  /** Whether the resource is shown at the top level. */
   readonly shown: (resource: { readonly id: string }) => boolean;
-  /** The one that it is a part of. */
   readonly parentOf: (id: string) => string | undefined;
 }
 
-/** @param kind resources, or fence devices: these stand alone */
 export function select(
   reports: Reports,
   all: ResourcesData,

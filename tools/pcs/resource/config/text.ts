@@ -11,7 +11,6 @@ import {
 } from './options.js';
 import type { Selection } from './select.js';
 
-/** Resources as people read them. */
 export function resourcesText({ data, shown }: Selection, secrets: (resource: string) => Secrets): string[] {
   const primitive = (id: string): string[] => data.primitives.filter((each) => each.id === id).flatMap(primitiveText);
   const group = (id: string): string[] => data.groups.filter((each) => each.id === id).flatMap(groupText);
@@ -92,7 +91,7 @@ const line = (title: string, pairs: Pairs, end: readonly string[] = []): string 
 const headed = (title: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [title, ...indented(lines)];
 
-/** An operation with its options; one that is in no CIB yet has no id. */
+/** An operation with its options. The id is empty if it is not in a CIB yet. */
 export function operationText(operation: OperationData): string[] {
   const title = `${operation.name}:${operation.id === '' ? '' : ` ${operation.id}`}`;
   return headed(title, [line('', operationOptions(operation, false))]);

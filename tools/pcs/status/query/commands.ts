@@ -11,38 +11,38 @@ import {
   isOrphaned,
   type Quantifier,
   quantified,
+  type ResourceStatus,
   type ResourceType,
-  type Running,
-  runningResources,
+  resourceStatuses,
   STATES,
   TYPES,
 } from './model.js';
 
-/** Questions on one resource that scripts ask: the answer is in the exit status, too. */
+/** `pcs status query resource`: queries for scripts, which also answer by exit status. */
 
-const NO = 2;
+const EXIT_FALSE = 2;
 
-/** A resource that is asked about, and all that runs. */
-interface Asked {
+/** The queried resource, and the status of all resources. */
+interface Query {
   readonly name: string;
   readonly id: string;
   readonly instance: string | undefined;
-  /** All instances of it. */
-  readonly found: readonly Running[];
-  readonly all: readonly Running[];
+  /** Its instances. */
+  readonly found: readonly ResourceStatus[];
+  readonly all: readonly ResourceStatus[];
 }
 
-async function ask(context: PcsContext, name: string): Promise<Asked> {
+async function loadQuery(context: PcsContext, name: string): Promise<Query> {
   if (name === '') throw new CommandLineError();
   const at = name.lastIndexOf(':');
   const [id, instance] = at < 0 ? [name, undefined] : [name.slice(0, at), name.slice(at + 1)];
-  const all = await runningResources(context);
+  const all = await resourceStatuses(context);
   const found = all.filter((each) => each.id === id && (instance === undefined || each.instance === instance));
   return { name, id, instance, found: instance === undefined ? found : found.slice(0, 1), all };
 }
 
-/** @throws CommandLineError if it is not there, or is of no type that the question is for */
-function one({ name, found }: Asked, ...types: readonly ResourceType[]): Running {
+/** @throws CommandLineError if the resource is missing or has none of the types */
+function requireResource({ name, found }: Query, ...types: readonly ResourceType[]): ResourceStatus {
   const [resource] = found;
   if (!resource) throw new CommandLineError(`Resource '${name}' does not exist`);
   if (types.length === 0 || types.includes(resource.type)) return resource;
@@ -53,52 +53,52 @@ function one({ name, found }: Asked, ...types: readonly ResourceType[]): Running
 
 const answer = (context: PcsContext, yes: boolean, more: readonly string[] = []): Answer => ({
   text: () => (context.has('quiet') ? [] : [yes ? 'True' : 'False', ...more]),
-  exit: yes ? 0 : NO,
+  exit: yes ? 0 : EXIT_FALSE,
 });
 
-type Run = (asked: Asked, words: readonly string[], context: PcsContext) => Answer;
+type Run = (query: Query, words: readonly string[], context: PcsContext) => Answer;
 
-/** A question with yes or no for an answer. */
-const question = (help: string, run: Run, syntax?: string): PcsCommand => ({
+/** A boolean query. */
+const booleanQuery = (help: string, run: Run, syntax?: string): PcsCommand => ({
   ...(syntax === undefined ? {} : { syntax }),
   help,
   options: ['f', 'quiet'],
-  run: async ([name = '', ...words], context) => run(await ask(context, name), words, context),
+  run: async ([name = '', ...words], context) => run(await loadQuery(context, name), words, context),
 });
 
-/** What has no more words than the resource. */
+/** A query without further arguments. */
 const plain =
-  (run: (asked: Asked, context: PcsContext) => Answer): Run =>
-  (asked, words, context) => {
+  (run: (query: Query, context: PcsContext) => Answer): Run =>
+  (query, words, context) => {
     if (words.length > 0) throw new CommandLineError();
-    return run(asked, context);
+    return run(query, context);
   };
 
-const getter = (help: string, lines: (asked: Asked) => readonly string[]): PcsCommand => ({
+const getter = (help: string, lines: (query: Query) => readonly string[]): PcsCommand => ({
   help,
   options: ['f'],
   run: async ([name = '', ...words], context) => {
     if (words.length > 0) throw new CommandLineError();
-    const found = lines(await ask(context, name));
+    const found = lines(await loadQuery(context, name));
     if (found.length > 0) return { text: () => found };
-    // Scripts read a line, though there is nothing in it
+    // Scripts expect a line even for an empty result.
     context.world.write('\n');
     return undefined;
   },
 });
 
 /** The container of a type that a resource is in, directly or in a group. */
-function containerOf({ parent }: Running, type: ResourceType): Running | undefined {
+function containerOf({ parent }: ResourceStatus, type: ResourceType): ResourceStatus | undefined {
   for (let at = parent; at; at = at.parent) if (at.type === type) return at;
   return undefined;
 }
 
 const within = (type: ResourceType, types: readonly ResourceType[]): PcsCommand =>
-  question(
+  booleanQuery(
     `Check whether the resource is in any ${type}, or in the given one, and print the ${type} ID.`,
-    (asked, [expected, ...more], context) => {
+    (query, [expected, ...more], context) => {
       if (more.length > 0) throw new CommandLineError();
-      const id = containerOf(one(asked, ...types), type)?.id;
+      const id = containerOf(requireResource(query, ...types), type)?.id;
       return answer(
         context,
         id !== undefined && (expected === undefined || id === expected),
@@ -108,25 +108,25 @@ const within = (type: ResourceType, types: readonly ResourceType[]): PcsCommand 
     `[${type} id] [--quiet]`,
   );
 
-const canBe = { unique: ['clone', 'bundle'], promotable: ['clone'] } as const;
-const isMarked = ({ element }: Running, mark: keyof typeof canBe): boolean =>
+const TYPES_BY_FLAG = { unique: ['clone', 'bundle'], promotable: ['clone'] } as const;
+const isMarked = ({ element }: ResourceStatus, mark: keyof typeof TYPES_BY_FLAG): boolean =>
   isTrue(element.get(mark === 'unique' ? 'unique' : 'multi_state'));
 
-const isType: Run = (asked, words, context) => {
-  const groups = byKeyword(words, Object.keys(canBe));
+const isType: Run = (query, words, context) => {
+  const groups = byKeyword(words, Object.keys(TYPES_BY_FLAG));
   unique(groups);
   const [type, ...more] = groups.get('')?.flat() ?? [];
   if (type === undefined || more.length > 0) throw new CommandLineError();
   const expected = TYPES.find((each) => each === type.toLowerCase());
   if (!expected) throw new CommandLineError(wrongValue('resource type', type, TYPES));
-  const marks = (Object.keys(canBe) as (keyof typeof canBe)[]).filter((mark) => groups.has(mark));
+  const marks = (Object.keys(TYPES_BY_FLAG) as (keyof typeof TYPES_BY_FLAG)[]).filter((mark) => groups.has(mark));
   for (const mark of marks) {
     if (groups.get(mark)?.flat().length) throw new CommandLineError();
-    if (!(canBe[mark] as readonly string[]).includes(expected)) {
+    if (!(TYPES_BY_FLAG[mark] as readonly string[]).includes(expected)) {
       throw new CommandLineError(`type '${expected}' cannot be ${mark}`);
     }
   }
-  const resource = one(asked);
+  const resource = requireResource(query);
   return answer(context, resource.type === expected && marks.every((mark) => isMarked(resource, mark)));
 };
 
@@ -148,7 +148,7 @@ function quantifierIn(groups: ReadonlyMap<string, readonly string[][]>, keyword:
   return found;
 }
 
-const isState: Run = (asked, words, context) => {
+const isState: Run = (query, words, context) => {
   const groups = byKeyword(words, ['on-node', 'members', 'instances']);
   unique(groups);
   const [typed, value, ...more] = groups.get('')?.flat() ?? [];
@@ -160,17 +160,17 @@ const isState: Run = (asked, words, context) => {
   const nodes = groups.get('on-node')?.flat();
   if (nodes && nodes.length !== 1) throw new CommandLineError();
   const [members, instances] = [quantifierIn(groups, 'members'), quantifierIn(groups, 'instances')];
-  const resource = one(asked);
+  const resource = requireResource(query);
   const clone = resource.type === 'clone' ? resource : containerOf(resource, 'clone');
-  if (clone && asked.all.some(({ type }) => type === 'bundle')) {
+  if (clone && query.all.some(({ type }) => type === 'bundle')) {
     throw new CommandLineError(
       'Queries on clone state when bundle resources are present in the cluster are unsupported',
     );
   }
-  checkQuantifiers(asked, resource, members, instances);
-  const all = asked.found.filter((each) => !clone || resource === clone || !isOrphaned(each));
-  if (all.length === 0) throw new CommandLineError(`Resource '${asked.name}' does not exist`);
-  const isIt = state.some(([attribute, holds]) => {
+  checkQuantifiers(query, resource, members, instances);
+  const all = query.found.filter((each) => !clone || resource === clone || !isOrphaned(each));
+  if (all.length === 0) throw new CommandLineError(`Resource '${query.name}' does not exist`);
+  const matches = state.some(([attribute, holds]) => {
     const exact = value === undefined ? holds : (found: string | undefined) => found === value;
     const wanted = { attribute, holds: exact, node: nodes?.[0], members, instances };
     const isWhole = resource.type === 'clone' || resource.type === 'bundle';
@@ -178,12 +178,12 @@ const isState: Run = (asked, words, context) => {
       ? isInState(resource, wanted)
       : quantified(all, instances ?? 'any', (each) => isInState(each, wanted));
   });
-  return answer(context, isIt);
+  return answer(context, matches);
 };
 
 function checkQuantifiers(
-  { instance }: Asked,
-  resource: Running,
+  { instance }: Query,
+  resource: ResourceStatus,
   members: Quantifier | undefined,
   instances: Quantifier | undefined,
 ): void {
@@ -193,47 +193,47 @@ function checkQuantifiers(
       "'members' quantifier can be used only on group resources or group instances of cloned groups",
     );
   }
-  const isMany =
+  const isMultiInstance =
     ['clone', 'bundle'].includes(resource.type) || containerOf(resource, 'clone') || containerOf(resource, 'bundle');
-  if (instances === undefined || (isMany && instance === undefined)) return;
+  if (instances === undefined || (isMultiInstance && instance === undefined)) return;
   throw new CommandLineError(
     "'instances' quantifier can be used only on clone resources and their instances, or on bundle resources and their replicas",
   );
 }
 
 /** Nodes where a resource runs: once for each instance, but once for a group. */
-function nodesOf(resource: Running): readonly string[] {
+function nodesOf(resource: ResourceStatus): readonly string[] {
   if (resource.type === 'primitive') return resource.nodes;
   const nodes = instancesOf(resource).flatMap(nodesOf);
   return resource.type === 'group' ? [...new Set(nodes)] : nodes;
 }
 
-const QUESTIONS: Readonly<Record<string, PcsCommand>> = {
-  exists: question(
+const QUERIES: Readonly<Record<string, PcsCommand>> = {
+  exists: booleanQuery(
     'Check whether the resource exists.',
     plain(({ found }, context) => answer(context, found.length > 0)),
     '[--quiet]',
   ),
-  'is-stonith': question(
+  'is-stonith': booleanQuery(
     'Check whether the resource is a fence device.',
-    plain((asked, context) =>
-      answer(context, one(asked).element.get('resource_agent')?.startsWith('stonith:') === true),
+    plain((query, context) =>
+      answer(context, requireResource(query).element.get('resource_agent')?.startsWith('stonith:') === true),
     ),
     '[--quiet]',
   ),
-  'is-type': question(
+  'is-type': booleanQuery(
     'Check the resource type and, optionally, whether it is unique or promotable.',
     isType,
     '(bundle [unique] | clone [promotable] [unique] | group | primitive) [--quiet]',
   ),
-  'get-type': getter('Show the resource type.', (asked) => {
-    const resource = one(asked);
-    const marks = (Object.keys(canBe) as (keyof typeof canBe)[]).filter(
-      (mark) => (canBe[mark] as readonly string[]).includes(resource.type) && isMarked(resource, mark),
+  'get-type': getter('Show the resource type.', (query) => {
+    const resource = requireResource(query);
+    const marks = (Object.keys(TYPES_BY_FLAG) as (keyof typeof TYPES_BY_FLAG)[]).filter(
+      (mark) => (TYPES_BY_FLAG[mark] as readonly string[]).includes(resource.type) && isMarked(resource, mark),
     );
     return [[resource.type, ...marks].join(' ')];
   }),
-  'is-state': question(
+  'is-state': booleanQuery(
     `Check whether the resource is in a state: ${Object.keys(STATES).join(', ')}.`,
     isState,
     '<state> [<expected-value>] [on-node <node-id>] [members all|any|none] [instances all|any|none] [--quiet]',
@@ -245,15 +245,15 @@ const QUESTIONS: Readonly<Record<string, PcsCommand>> = {
     if (found.length === 0) throw new CommandLineError(`Resource '${name}' does not exist`);
     return found.flatMap(nodesOf).sort(byCharacters);
   }),
-  'get-members': getter('List the members of a group, clone or bundle.', (asked) => {
-    const resource = one(asked, 'group', 'clone', 'bundle');
+  'get-members': getter('List the members of a group, clone or bundle.', (query) => {
+    const resource = requireResource(query, 'group', 'clone', 'bundle');
     return [...new Set(instancesOf(resource).map(({ id }) => id))];
   }),
-  'get-index-in-group': getter('Show the position of the resource in its group, starting at 0.', (asked) => {
-    const resource = one(asked, 'primitive');
-    if (resource.parent?.type !== 'group') throw new CommandLineError(`Resource '${asked.name}' is not in a group`);
+  'get-index-in-group': getter('Show the position of the resource in its group, starting at 0.', (query) => {
+    const resource = requireResource(query, 'primitive');
+    if (resource.parent?.type !== 'group') throw new CommandLineError(`Resource '${query.name}' is not in a group`);
     return [String(resource.parent.members.findIndex(({ id }) => id === resource.id))];
   }),
 };
 
-export const QUERY: Noun = { commands: { resource: { commands: { '<resource-id>': { commands: QUESTIONS } } } } };
+export const QUERY: Noun = { commands: { resource: { commands: { '<resource-id>': { commands: QUERIES } } } } };

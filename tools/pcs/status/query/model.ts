@@ -8,39 +8,39 @@ import { statusSection } from '../section.js';
 export const TYPES = ['primitive', 'group', 'clone', 'bundle'] as const;
 export type ResourceType = (typeof TYPES)[number];
 
-/** A resource as the cluster runs it: one instance of it, if there are many. */
-export interface Running {
+/** The status of a resource, or of one of its instances. */
+export interface ResourceStatus {
   readonly type: ResourceType;
   readonly id: string;
-  /** Which of the instances of a unique clone, or of a cloned group. */
+  /** The instance number in a unique clone or cloned group. */
   readonly instance: string | undefined;
-  /** As the status has it. */
+  /** crm_mon's element. */
   readonly element: Element;
-  /** Where it runs; of containers, their members know. */
+  /** The nodes that a primitive runs on; empty for other types. */
   readonly nodes: readonly string[];
-  /** Members of a group, instances of a clone; what runs in the replicas of a bundle, or their containers. */
-  readonly members: readonly Running[];
-  readonly parent: Running | undefined;
+  /** A group's members, a clone's instances, or each bundle replica's primitive (its container if it has none). */
+  readonly members: readonly ResourceStatus[];
+  readonly parent: ResourceStatus | undefined;
 }
 
-/** All resources of the cluster, each before what it is made of. */
-export async function runningResources(context: PcsContext): Promise<readonly Running[]> {
+/** All resources, with parents before their members. */
+export async function resourceStatuses(context: PcsContext): Promise<readonly ResourceStatus[]> {
   const top = (await statusSection(context, 'resources')).elements();
-  const flat = (each: Running): Running[] => [each, ...each.members.filter(isConfigured).flatMap(flat)];
+  const flat = (each: ResourceStatus): ResourceStatus[] => [each, ...each.members.filter(isConfigured).flatMap(flat)];
   return top.map((element) => read(element, undefined, false)).flatMap(flat);
 }
 
-/** Containers of bundles are made by the cluster. */
-const isConfigured = ({ parent, element }: Running): boolean =>
+/** A bundle's containers are implicit resources. */
+const isConfigured = ({ parent, element }: ResourceStatus): boolean =>
   parent?.type !== 'bundle' || element.get('resource_agent') !== `ocf:heartbeat:${parent.element.get('type')}`;
 
 /** @param numbered whether ids of primitives end in the number of their instance */
-function read(element: Element, parent: Running | undefined, numbered: boolean): Running {
+function read(element: Element, parent: ResourceStatus | undefined, numbered: boolean): ResourceStatus {
   const [id = '', instance] = numbered || element.name === 'group' ? idOf(element) : [element.id];
   const type = element.name === 'resource' ? 'primitive' : (element.name as ResourceType);
-  const members: Running[] = [];
+  const members: ResourceStatus[] = [];
   const nodes = element.elements('node').map((node) => node.get('name') ?? '');
-  const running: Running = { type, id, instance, element, nodes, members, parent };
+  const running: ResourceStatus = { type, id, instance, element, nodes, members, parent };
   const isUnique = type === 'group' ? numbered : isTrue(element.get('unique'));
   if (type === 'bundle')
     members.push(...element.elements('replica').map((replica) => inReplica(replica, running, isUnique)));
@@ -56,25 +56,25 @@ function idOf({ id = '' }: Element): [id: string, instance: string | undefined] 
   return at < 0 ? [id, undefined] : [id.slice(0, at), id.slice(at + 1)];
 }
 
-/** What runs in a replica is where its container is: for Pacemaker it is on a node of its own. */
-function inReplica(replica: Element, bundle: Running, isUnique: boolean): Running {
+/** Report a replica's primitive on its container's host, rather than on the bundle's guest node. */
+function inReplica(replica: Element, bundle: ResourceStatus, isUnique: boolean): ResourceStatus {
   const all = replica.elements('resource').map((resource) => read(resource, bundle, isUnique));
   const container = all.find(({ id }) => id === `${bundle.id}-${bundle.element.get('type')}-${replica.id}`);
   const member = all.find((each) => !isImplicitIn(bundle.id, each.id));
-  const found = member ?? container ?? (all[0] as Running);
+  const found = member ?? container ?? (all[0] as ResourceStatus);
   return { ...found, nodes: container?.nodes ?? found.nodes };
 }
 
-export const isOrphaned = ({ type, element, members }: Running): boolean =>
+export const isOrphaned = ({ type, element, members }: ResourceStatus): boolean =>
   type === 'primitive' ? isTrue(element.get('orphaned')) : members.every(isOrphaned);
 
-/** Instances of a clone that belong to it. */
-export const instancesOf = ({ type, members }: Running): readonly Running[] =>
+/** The members, without a clone's orphaned instances. */
+export const instancesOf = ({ type, members }: ResourceStatus): readonly ResourceStatus[] =>
   type === 'clone' ? members.filter((member) => !isOrphaned(member)) : members;
 
 const PENDING = ['Starting', 'Stopping', 'Migrating', 'Promoting', 'Demoting'];
 
-/** States by their names: what in the status tells of them, and which values mean that. */
+/** For each state: the crm_mon attributes that indicate it, with a predicate on the value. */
 export const STATES: Readonly<
   Record<string, readonly (readonly [attribute: string, (value: string | undefined) => boolean])[]>
 > = {
@@ -102,8 +102,8 @@ export const STATES: Readonly<
   locked_to: [['locked_to', (value) => value !== undefined]],
 };
 
-/** What the status says of containers themselves; all else is their members'. */
-const OF_CONTAINERS: Readonly<Record<string, readonly string[]>> = {
+/** Attributes that crm_mon reports for collective resources. Other states derive from their members. */
+const COLLECTIVE_ATTRIBUTES: Readonly<Record<string, readonly string[]>> = {
   group: ['maintenance', 'managed', 'disabled'],
   clone: ['maintenance', 'managed', 'disabled', 'failed', 'failure_ignored'],
   bundle: ['maintenance', 'managed', 'failed'],
@@ -124,7 +124,7 @@ export interface StateQuestion {
   readonly instances: Quantifier | undefined;
 }
 
-export function isInState(resource: Running, question: StateQuestion): boolean {
+export function isInState(resource: ResourceStatus, question: StateQuestion): boolean {
   const { attribute, holds, node } = question;
   const { type, element } = resource;
   if (type === 'primitive') {
@@ -133,7 +133,7 @@ export function isInState(resource: Running, question: StateQuestion): boolean {
     return holds(value) && (node === undefined || resource.nodes.includes(node));
   }
   const quantifier = type === 'group' ? question.members : question.instances;
-  if (quantifier === undefined && node === undefined && OF_CONTAINERS[type]?.includes(attribute)) {
+  if (quantifier === undefined && node === undefined && COLLECTIVE_ATTRIBUTES[type]?.includes(attribute)) {
     return holds(element.get(attribute));
   }
   const inside = instancesOf(resource);
