@@ -93,6 +93,7 @@ const UNUSUAL: Trials = {
     ['! pcs resource meta a priority=7 --wait=x', XML, butNot(/resources/, /priority/)],
     [`${PCS} resource update a port 1 meta priority`, /Ignoring '1', 'port', 'priority'/],
     ['! pcs -f $HOME/broken.xml status query resource a exists', /^Error: /],
+    ['! pcs -f $HOME/new.xml status query resource a exists', /^False/],
   ],
 };
 

@@ -72,8 +72,6 @@ export async function updateResource([id, ...words]: readonly string[], context:
     return wait.done([id]);
   }
   if (resource?.name !== 'primitive') throw new Refused(`Unable to find resource: ${id}`);
-  const ignored = [...wanted.parameters, ...wanted.meta].filter((word) => !isPair(word));
-  if (ignored.length > 0) reports.warning(`Ignoring ${listed(ignored)}: expected <option>=<value>`);
   const parameters = looseOptions(wanted.parameters);
   const known = await checkParameters(context, cib, resource, parameters);
   const meta = pairs(wanted.meta.filter(isPair));
@@ -97,6 +95,8 @@ export async function updateResource([id, ...words]: readonly string[], context:
     return [id];
   });
   await context.commit(workspace);
+  const ignored = [...wanted.parameters, ...wanted.meta].filter((word) => !isPair(word));
+  if (ignored.length > 0) reports.warning(`Ignoring ${listed(ignored)}: expected <option>=<value>`);
   await warnOfOverrides(context, [workspace.findResource(id)], 'instance_attributes', parameters);
   await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
   await wait.done([id]);

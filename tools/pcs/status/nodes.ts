@@ -12,18 +12,15 @@ export async function nodeStatus(words: readonly string[], context: PcsContext):
   const [what] = words;
   if (what === 'config') return configured(context);
   const corosync = what === 'corosync' || what === 'both' ? await corosyncLines(context) : [];
-  const pacemaker = what === 'corosync' ? [] : pacemakerLines(await nodesOf(context));
+  const pacemaker = what === 'corosync' ? [] : pacemakerLines(await statusSection(context, 'nodes'));
   return { text: () => [...corosync, ...pacemaker] };
 }
-
-const nodesOf = async (context: PcsContext): Promise<Element[]> =>
-  (await statusSection(context, 'nodes')).elements('node');
 
 const listedAfter = (title: string, names: readonly string[]): string => [` ${title}:`, ...names].join(' ');
 
 async function configured(context: PcsContext): Promise<Answer> {
   const members = localNodeNames(context);
-  const nodes = (await nodesOf(context))
+  const nodes = (await statusSection(context, 'nodes'))
     .filter((node) => node.get('type') !== 'remote')
     .map((node) => node.get('name'));
   const line = (names: readonly unknown[]): string[] => (names.length > 0 ? [` ${names.join(' ')}`] : []);

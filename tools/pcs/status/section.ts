@@ -3,10 +3,9 @@ import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { askTool } from '../system/tool.js';
 
-/** A section of crm_mon's XML. @throws Refused if the status cannot be read */
-export async function statusSection(context: PcsContext, name: 'nodes' | 'resources'): Promise<Element> {
+/** The entries in a section of crm_mon's XML. @throws Refused if the status cannot be read */
+export async function statusSection(context: PcsContext, name: 'nodes' | 'resources'): Promise<Element[]> {
   const { status, elements } = await askTool(context, 'crm_mon', ['--one-shot', '--inactive']);
-  const section = elements.find((element) => element.name === name);
-  if (status !== 0 || !section) throw new Refused('error running crm_mon, is pacemaker running?');
-  return section;
+  if (status !== 0 || elements.length === 0) throw new Refused('error running crm_mon, is pacemaker running?');
+  return elements.find((element) => element.name === name)?.elements() ?? [];
 }

@@ -25,7 +25,7 @@ export interface ResourceStatus {
 
 /** All resources, with parents before their members. */
 export async function resourceStatuses(context: PcsContext): Promise<readonly ResourceStatus[]> {
-  const top = (await statusSection(context, 'resources')).elements();
+  const top = await statusSection(context, 'resources');
   const flat = (each: ResourceStatus): ResourceStatus[] => [each, ...each.members.filter(isConfigured).flatMap(flat)];
   return top.map((element) => read(element, undefined, false)).flatMap(flat);
 }
