@@ -82,7 +82,7 @@ function warnOfDeprecated({ reports }: PcsContext, agent: Agent, given: Options)
 
 function checkFencingAction({ reports }: PcsContext, agent: Agent, given: Options): void {
   if (!isStonith(agent.name) || !given.get('action')) return;
-  reports.objection(deprecatedOption('action', ['pcmk_off_action', 'pcmk_reboot_action'], 'stonith'));
+  reports.forceableError(deprecatedOption('action', ['pcmk_off_action', 'pcmk_reboot_action'], 'stonith'));
 }
 
 /**
@@ -106,10 +106,10 @@ function checkRequiredParameters(
     else {
       const all = [`'${name}'`, ...older.sort().map((each) => `'${each}' (deprecated)`)];
       const names = `${all.slice(0, -1).join(', ')} or ${all.at(-1)}`;
-      reports.objection(`${typeOf(agent)} option ${names} has to be specified`);
+      reports.forceableError(`${typeOf(agent)} option ${names} has to be specified`);
     }
   }
-  if (missing.length > 0) reports.objection(missingOptions(missing, typeOf(agent)));
+  if (missing.length > 0) reports.forceableError(missingOptions(missing, typeOf(agent)));
 }
 
 /** Names of all parameters that one replaces, directly or not. */
@@ -142,7 +142,7 @@ function checkUnique(
     );
     if (others.length === 0) continue;
     const ids = listed(others.map(({ id = '' }) => id));
-    reports.objection(
+    reports.forceableError(
       names.length === 1
         ? `Value '${values[0]}' of option '${names[0]}' is not unique across '${agent.fullName}' resources. Following resources are configured with the same value of the instance attribute: ${ids}`
         : `Value ${quoted(values)} of ${plural(names, 'option')} ${quoted(names)} (group '${group}') is not unique across '${agent.fullName}' resources. Following resources are configured with the same values of the instance attributes: ${ids}`,

@@ -136,7 +136,7 @@ const removeCommand = (name: 'alert' | 'recipient', syntax: string, help: string
 /** Recipient values must be unique within an alert. */
 function checkValue({ reports }: PcsContext, alert: Element, value: string, id: string): void {
   const others = alert.elements('recipient').filter((each) => each.get('value') === value && each.id !== id);
-  if (others.length > 0) reports.objection(`Recipient '${value}' in alert '${alert.id}' already exists`);
+  if (others.length > 0) reports.forceableError(`Recipient '${value}' in alert '${alert.id}' already exists`);
 }
 
 const addRecipient: PcsCommand = {

@@ -32,7 +32,7 @@ export function requireBoothResources(context: PcsContext, cib: Element): readon
   const files = boothFiles(context);
   const found = boothResources(cib, files);
   if (found.length === 0) context.reports.error(`booth instance '${files.name}' not found in cib`);
-  if (found.length > 1) context.reports.objection(`found more than one booth instance '${files.name}' in cib`);
+  if (found.length > 1) context.reports.forceableError(`found more than one booth instance '${files.name}' in cib`);
   context.reports.check();
   return found;
 }
@@ -132,7 +132,7 @@ function keyOf(context: PcsContext, files: BoothFiles): string | undefined {
     return key === undefined || basename(key) === '' ? undefined : key;
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
-    context.reports.objection(error.message);
+    context.reports.forceableError(error.message);
     context.reports.check();
     return undefined;
   }

@@ -63,12 +63,12 @@ function checkTicketOptions({ reports }: PcsContext, options: ReadonlyMap<string
   const about = (names: readonly string[]): string => unknownOptions(names, TICKET_OPTIONS, 'booth ticket');
   // booth reads a global option as global even after a ticket, so this error is not forceable.
   const [global, unknown] = [others.filter(isGlobal), others.filter((name) => !isGlobal(name))];
-  if (unknown.length > 0) reports.objection(about(unknown));
+  if (unknown.length > 0) reports.forceableError(about(unknown));
   if (global.length > 0) reports.error(about(global));
   for (const [name, value] of options) if (name !== 'mode' && value.trim() === '') reports.error(emptyValue(name));
   const mode = options.get('mode');
   if (mode !== undefined && !['auto', 'manual'].includes(mode.toLowerCase())) {
-    reports.objection(wrongValue('mode', mode, ['auto', 'manual']));
+    reports.forceableError(wrongValue('mode', mode, ['auto', 'manual']));
   }
 }
 

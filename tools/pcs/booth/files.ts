@@ -83,7 +83,7 @@ export function createBooth(context: PcsContext, files: BoothFiles, lines: reado
       throw new Refused(`Configuration directory for booth '${directory}' is missing. Is booth installed?`);
     }
     for (const [role, path] of [['Booth key', key] as const, ['Booth configuration', config] as const]) {
-      if (existsSync(path)) context.reports.objection(`${role} file '${path}' already exists`);
+      if (existsSync(path)) context.reports.forceableError(`${role} file '${path}' already exists`);
     }
     context.reports.check();
   }

@@ -6,6 +6,6 @@ export function requireYes(context: PcsContext, warning: string): void {
     context.reports.deprecation(
       'Using --force to confirm this action is deprecated and might be removed in a future release, use --yes instead',
     );
-  context.reports.objection(warning, 'yes', context.has('yes') || context.has('force'));
+  context.reports.forceableError(warning, 'yes', context.has('yes') || context.has('force'));
   context.reports.check('');
 }

@@ -40,7 +40,7 @@ const MAX_NAME_LENGTH = 256;
 
 export function checkClusterName({ reports }: PcsContext, name: string): void {
   if (!/^[a-zA-Z0-9_-]{0,32}$/.test(name)) {
-    reports.objection(
+    reports.forceableError(
       `Chosen cluster name '${name}' will prevent mounting GFS2 volumes in the cluster, use at most 32 of a-z A-Z 0-9 _- characters; you may safely override this if you do not intend to use GFS2`,
     );
   }
@@ -101,7 +101,7 @@ export async function checkNodes(
   }
   const all = nodes.flatMap(({ addresses }) => addresses);
   const unknown = new Set(all.filter((_, at) => types.flat()[at] === 'unresolvable'));
-  if (unknown.size > 0) reports.objection(`Unable to resolve addresses: ${listed(unknown)}`);
+  if (unknown.size > 0) reports.forceableError(`Unable to resolve addresses: ${listed(unknown)}`);
   await warnOfLoopback(
     reports,
     all.filter((address) => !unknown.has(address)),

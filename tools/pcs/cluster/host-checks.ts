@@ -35,12 +35,12 @@ export async function checkHosts(
     );
     if (running.length > 0) {
       const [those, are] = [plural(running, 'service'), plural(running, 'is')];
-      reports.objection(
+      reports.forceableError(
         `${name}: The host seems to be in a cluster already as the following ${those} ${are} found to be running: ${listed(running)}. If the host is not part of a cluster, stop the ${those} and retry`,
       );
     }
     if (isConfigured) {
-      reports.objection(
+      reports.forceableError(
         `${name}: The host seems to be in a cluster already as cluster configuration files have been found on the host`,
       );
     }

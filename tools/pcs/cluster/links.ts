@@ -156,7 +156,7 @@ async function addressesInCib(context: PcsContext): Promise<ReadonlySet<string>>
     return (await knownNodes(context, (await context.workspace()).cib)).addresses;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    context.reports.objection(
+    context.reports.forceableError(
       'Unable to load CIB to get guest and remote nodes from it, those nodes cannot be considered in configuration validation',
     );
     return new Set();
@@ -189,7 +189,7 @@ async function checkAddresses(
     reports.error(wrongFamily(address, link, wanted));
   }
   const unresolvable = new Set(added.filter((_, at) => types[at] === 'unresolvable'));
-  if (unresolvable.size > 0) reports.objection(`Unable to resolve addresses: ${listed(unresolvable)}`);
+  if (unresolvable.size > 0) reports.forceableError(`Unable to resolve addresses: ${listed(unresolvable)}`);
   const staying = members.flatMap(({ name = '', addresses: own }) =>
     [...own].filter(([number]) => number !== link || !addresses.has(name)),
   );

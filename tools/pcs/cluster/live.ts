@@ -89,7 +89,7 @@ export async function changeKey([path, ...others]: readonly string[], context: P
   const names = nodeNames(readCorosync(context));
   const data = path === undefined ? randomBytes(KEY_BYTES) : readBytes(path);
   if (data.length !== KEY_BYTES) {
-    reports.objection(
+    reports.forceableError(
       `${KEY_BYTES} bytes key must be provided for a corosync authkey, ${data.length} ${plural(data.length, 'byte')} key provided`,
     );
   }
@@ -106,7 +106,8 @@ export async function changeKey([path, ...others]: readonly string[], context: P
     refuseLoss(engine, loss);
     const members = [...views.values()].flatMap((view) => view.members);
     const skipped = members.find(({ name }) => names.includes(name) && !online.includes(name));
-    if (skipped) reports.objection(`'${skipped.name}' is still a Corosync member, and would be fenced: start its pcsd`);
+    if (skipped)
+      reports.forceableError(`'${skipped.name}' is still a Corosync member, and would be fenced: start its pcsd`);
     reports.check();
     // One step, so that Ctrl-C does not leave a key that is stored but not loaded.
     const run = async (): Promise<void> => {

@@ -197,7 +197,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
       configuration: layout(root),
       onUnreachable(node, error) {
         const isSkipped = context.has('skip-offline') || (names.includes(node) && context.has('force'));
-        reports.objection(reasonOn(node, error), 'skip-offline', isSkipped);
+        reports.forceableError(reasonOn(node, error), 'skip-offline', isSkipped);
         reports.check();
         skipped.push(node);
       },

@@ -95,7 +95,7 @@ async function services(context: PcsContext, names: readonly string[], commands:
     const { actions: done = {} } = JSON.parse(body) as { actions?: Record<string, { code: string; message: string }> };
     for (const [action, { code, message }] of Object.entries(done)) {
       if (code === 'success') reports.info(`${name}: successful run of '${action}'`);
-      else reports.objection(`${name}: service command failed: ${action}: ${message || 'Operation failed.'}`);
+      else reports.forceableError(`${name}: service command failed: ${action}: ${message || 'Operation failed.'}`);
     }
   }
   reports.check();

@@ -104,7 +104,9 @@ const primitives = (cib: Element): Element[] =>
 function checkFound({ reports }: PcsContext, found: readonly Element[], type: string, identifier: string): void {
   if (found.length === 0) reports.error(`${type} node '${identifier}' does not appear to exist in configuration`);
   if (found.length > 1) {
-    reports.objection(`more than one resource for '${identifier}' found: ${listed(found.map(({ id }) => id ?? ''))}`);
+    reports.forceableError(
+      `more than one resource for '${identifier}' found: ${listed(found.map(({ id }) => id ?? ''))}`,
+    );
   }
   reports.check();
 }
@@ -114,7 +116,7 @@ async function checkResourcesStop(context: PcsContext, names: readonly string[])
   const { currentState } = await import('../../../lib/editing/state.js');
   const { cluster } = await currentState(await context.cib(), context.world.now());
   const found = resourcesLeftRunning(cluster, names);
-  if (found) context.reports.objection(`${found.problem}: ${found.remedy}`);
+  if (found) context.reports.forceableError(`${found.problem}: ${found.remedy}`);
 }
 
 /** `pcs cluster node remove-remote` */
@@ -202,7 +204,7 @@ export async function clearNode(words: readonly string[], context: PcsContext): 
   if (words.length !== 1) throw new CommandLineError();
   const nodes = await knownNodes(context, (await context.workspace()).cib);
   if (nodes.names.has(name) || nodes.addresses.has(name)) {
-    context.reports.objection(
+    context.reports.forceableError(
       `Node '${name}' seems to be still in the cluster; this command should be used only with nodes that have been removed from the cluster`,
     );
   }

@@ -107,10 +107,10 @@ export async function renameInCib(words: readonly string[], context: PcsContext)
   if (context.isAboutCluster) {
     const names = membersOf(readCorosync(context)).map(({ name }) => name);
     if (!names.includes(after)) {
-      reports.objection(`Node '${after}' is not known to corosync, the node name may be incorrect`);
+      reports.forceableError(`Node '${after}' is not known to corosync, the node name may be incorrect`);
     }
     if (names.includes(before)) {
-      reports.objection(
+      reports.forceableError(
         `Node '${before}' is still known to corosync, the node may not have been renamed in corosync.conf yet`,
       );
     }

@@ -97,7 +97,7 @@ export async function generateUuid(words: readonly string[], context: PcsContext
   await change(context, async (root) => {
     if (hasUuid(root) && !context.has('force') && (await isAnyNodeBehind(context, root, (other) => !hasUuid(other))))
       return undefined;
-    if (hasUuid(root)) context.reports.objection('Cluster UUID has already been set');
+    if (hasUuid(root)) context.reports.forceableError('Cluster UUID has already been set');
     context.reports.check();
     setUuid(root);
     return undefined;

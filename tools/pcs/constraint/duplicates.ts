@@ -11,5 +11,5 @@ export function reportDuplicates({ reports }: PcsContext, cib: Element, ids: rea
   const lines = linesById(constraintsIn(cib, skipEvaluation));
   const shown = [...lines].filter(([id]) => ids.includes(id)).flatMap(([, text]) => indented(text));
   reports.info(['Duplicate constraints:', ...shown].join('\n'));
-  reports.objection(`Duplicate ${plural(ids, 'constraint')} already ${plural(ids, 'exists', 'exist')}`);
+  reports.forceableError(`Duplicate ${plural(ids, 'constraint')} already ${plural(ids, 'exists', 'exist')}`);
 }

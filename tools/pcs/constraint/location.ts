@@ -30,7 +30,7 @@ async function setPreferences(context: PcsContext, target: Target, preferences: 
   } else {
     const nodes = new Set(nodeNamesIn(workspace.cib));
     for (const { node } of preferences) {
-      if (!nodes.has(node)) reports.objection(missingNode(node));
+      if (!nodes.has(node)) reports.forceableError(missingNode(node));
     }
     reports.check('');
   }

@@ -26,7 +26,7 @@ export function findConstrainable(reports: Reports, find: Finder, id: string): E
     if (outer) {
       const kind = typeName(outer.name);
       const advice = `you should use the ${kind} id: ${outer.id} when adding constraints`;
-      reports.objection(`${id} is a ${kind} resource, ${advice}`);
+      reports.forceableError(`${id} is a ${kind} resource, ${advice}`);
     }
   }
   return element;

@@ -159,7 +159,7 @@ export function checkGroup(reports: Reports, options: Options, group: Group, pol
   if (others.length > 0) {
     const matching = patterns ? ` and options matching patterns: ${listed(patterns)}` : '';
     const text = `${unknownOptions(others, Object.keys(forms), type)}${matching}`;
-    if (forceable) reports.objection(text);
+    if (forceable) reports.forceableError(text);
     else reports.error(text);
   }
   if (!lenient) checkCharacters(reports, options, type);

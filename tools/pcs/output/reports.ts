@@ -35,7 +35,7 @@ export class Reports {
   }
 
   /** An error that --force, or another option, turns into a warning. */
-  objection(text: string, option = 'force', given = this.forced): void {
+  forceableError(text: string, option = 'force', given = this.forced): void {
     if (given) this.warning(text);
     else this.error(`${text}, use --${option} to override`);
   }

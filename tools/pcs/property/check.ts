@@ -42,7 +42,9 @@ export async function checkProperties(
   const absent = [...changes.keys()].filter((name) => !wanted.has(name) && !configured.includes(name));
   if (absent.length > 0) {
     const [those, they, are] = ['property', 'it', 'is'].map((word) => plural(absent, word));
-    reports.objection(`Cannot remove ${those} ${listed(absent)}, ${they} ${are} not present in property set '${set}'`);
+    reports.forceableError(
+      `Cannot remove ${those} ${listed(absent)}, ${they} ${are} not present in property set '${set}'`,
+    );
   }
   checkKnown(context, changes, wanted);
   for (const { name, type, enum_values } of PROPERTIES) {
@@ -75,7 +77,7 @@ function checkKnown(
 ): void {
   const allowed = PROPERTIES.map(({ name }) => name).filter((name) => !READ_ONLY.includes(name));
   const unknown = [...wanted.keys()].filter((name) => !allowed.includes(name) && !READ_ONLY.includes(name));
-  if (unknown.length > 0) reports.objection(unknownOptions(unknown, allowed, 'cluster property'));
+  if (unknown.length > 0) reports.forceableError(unknownOptions(unknown, allowed, 'cluster property'));
   const banned = READ_ONLY.filter((name) => changes.has(name));
   if (banned.length > 0) reports.error(unknownOptions(banned, allowed, 'cluster property'));
 }

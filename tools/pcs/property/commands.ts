@@ -34,7 +34,8 @@ async function change(context: PcsContext, changes: ReadonlyMap<string, string>)
   const now = context.world.now().getTime();
   const known = watchdogProblems(workspace.cib, now);
   workspace.edit((editor) => setProperties(editor, changes));
-  for (const text of watchdogProblems(workspace.cib, now)) if (!known.includes(text)) context.reports.objection(text);
+  for (const text of watchdogProblems(workspace.cib, now))
+    if (!known.includes(text)) context.reports.forceableError(text);
   context.reports.check();
   await context.commit(workspace);
   await warnOfOverrides(context, [{ element: propertySet(workspace.cib)?.parent }], 'cluster_property_set', changes);

@@ -44,7 +44,7 @@ async function checkUnused(context: PcsContext): Promise<void> {
   const clusters = [...((await queryServer(context, ['-l'])) ?? '').matchAll(/^Cluster "([^"]+)":$/gm)];
   if (clusters.length === 0) return;
   const names = clusters.map(([, name = '']) => name);
-  context.reports.objection(`Quorum device is currently being used by cluster(s): ${listed(names)}`);
+  context.reports.forceableError(`Quorum device is currently being used by cluster(s): ${listed(names)}`);
   context.reports.check();
 }
 

@@ -56,7 +56,7 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
     removeDevice(root);
   }
   if (model !== 'net') {
-    context.reports.objection(wrongValue('model', model, ['net']));
+    context.reports.forceableError(wrongValue('model', model, ['net']));
     checkText(context.reports, 'model', model);
   }
   checkDevice(context, root, model, options, false);

@@ -32,14 +32,14 @@ export async function checkSkipped(engine: PcsdEngine, reachable: readonly strin
     hasQuorum(votes, skipped) &&
     hasQuorum({ ...afterAllJoined(votesIn(planned)), device: 0 }, reachable);
   if (member)
-    reports.objection(`'${member.name}' is still a Corosync member, and would keep the old votes: start its pcsd`);
+    reports.forceableError(`'${member.name}' is still a Corosync member, and would keep the old votes: start its pcsd`);
   else if ((mayHaveQuorum && !hasSoleQuorum) || allowsTwoQuorums)
-    reports.objection(`Unless powered off, ${listed(skipped)} may have quorum and may still run resources`);
+    reports.forceableError(`Unless powered off, ${listed(skipped)} may have quorum and may still run resources`);
   const waitsLonger = planned && deviceSyncSeconds(planned) > deviceSyncSeconds(readCorosync(engine.pcs));
   const isDiskless = async (node: string): Promise<boolean> =>
     (await engine.hosts.readSbd(node)).configured?.disks.length === 0;
   if (waitsLonger && (await nodesWhere(reached, isDiskless)).length > 0)
-    reports.objection(
+    reports.forceableError(
       `Cannot check that SBD_WATCHDOG_TIMEOUT on ${listed(skipped)} exceeds the qdevice's sync_timeout`,
     );
   reports.check();

@@ -85,7 +85,7 @@ export function checkNetwork({ reports }: PcsContext, options: Options, bundle?:
     const reachedBy = (name: string): boolean => Boolean(options.get(name) ?? network.get(name));
     const ways = ['control-port', 'ip-range-start'];
     if (ways.some((name) => network.get(name)) && !ways.some(reachedBy)) {
-      reports.objection(unreachable(bundle.id ?? '', member));
+      reports.forceableError(unreachable(bundle.id ?? '', member));
     }
   }
   const known = [...NETWORK, ...(removable ? removedNames(options) : [])];

@@ -107,7 +107,7 @@ export async function checkAgents(
     const place = ` of resource '${primitive.id}'${resource.name === 'group' ? ` in group '${resource.id}'` : ''}`;
     const isOcf = name.standard === 'ocf';
     const agent = isOcf ? await readAgent(context, name) : undefined;
-    if (agent?.problem !== undefined) reports.objection(agent.problem);
+    if (agent?.problem !== undefined) reports.forceableError(agent.problem);
     const known = agent ?? {
       name,
       fullName: agentText(name),
@@ -116,7 +116,7 @@ export async function checkAgents(
     };
     const problems = cloneProblems(known, meta, place);
     for (const problem of which === 'all' ? problems : problems.slice(0, 1)) {
-      if (isOcf) reports.objection(problem);
+      if (isOcf) reports.forceableError(problem);
       else reports.error(problem);
     }
   }

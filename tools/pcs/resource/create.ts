@@ -32,7 +32,7 @@ export async function create([id, type, ...words]: readonly string[], context: P
     reports.check();
   }
   const agent = await readAgent(context, name);
-  if (agent.problem !== undefined) reports.objection(agent.problem);
+  if (agent.problem !== undefined) reports.forceableError(agent.problem);
   reports.check();
   if (creation.clone) checkCloneable(context, agent, creation.clone.meta);
   wait.check();
@@ -93,7 +93,7 @@ export function cloneProblems(
 
 function checkCloneable({ reports }: PcsContext, agent: Agent, meta: ReadonlyMap<string, string>): void {
   for (const problem of cloneProblems(agent, meta)) {
-    if (agent.name.standard === 'ocf') reports.objection(problem);
+    if (agent.name.standard === 'ocf') reports.forceableError(problem);
     else reports.error(problem);
   }
   reports.check();
@@ -119,7 +119,8 @@ function putIntoBundle({ reports }: PcsContext, resources: Element, id: string, 
   const cib = resources.parent?.parent as Element;
   if (!bundle) throw new Refused(searchProblem(cib, id, resources, 'bundle'));
   const network = bundle.child('network');
-  if (!network?.get('control-port') && !network?.get('ip-range-start')) reports.objection(unreachable(id, element));
+  if (!network?.get('control-port') && !network?.get('ip-range-start'))
+    reports.forceableError(unreachable(id, element));
   reports.check();
   const inside = bundle.child('primitive')?.id;
   if (inside !== undefined) {

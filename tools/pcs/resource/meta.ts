@@ -115,17 +115,20 @@ async function checkGuestMeta(
     checkGuestConflicts(context, cib, await knownNodes(context, cib), name ?? '', address);
   }
   if (name !== undefined && !current.has('remote-node')) {
-    reports.objection("this command is not sufficient for creating a guest node, use 'pcs cluster node add-guest'");
+    reports.forceableError(
+      "this command is not sufficient for creating a guest node, use 'pcs cluster node add-guest'",
+    );
     return;
   }
   const changed = ['remote-node', 'remote-addr'].filter((each) => changes.has(each) && current.has(each));
   if (changed.some((each) => changes.get(each) !== current.get(each))) {
     if (changed.some((each) => changes.get(each) === '')) {
-      reports.objection(
+      reports.forceableError(
         "this command is not sufficient for removing a guest node, use 'pcs cluster node remove-guest'",
       );
-    } else if (current.has('remote-node')) reports.objection(GUEST_CHANGE_MESSAGE);
+    } else if (current.has('remote-node')) reports.forceableError(GUEST_CHANGE_MESSAGE);
   }
   // Without an address a guest is reached by its name
-  if (address && !current.has('remote-addr') && current.get('remote-node')) reports.objection(GUEST_CHANGE_MESSAGE);
+  if (address && !current.has('remote-addr') && current.get('remote-node'))
+    reports.forceableError(GUEST_CHANGE_MESSAGE);
 }

@@ -60,7 +60,7 @@ export async function checkRemote(
   const { reports } = context;
   const nodes = await knownNodes(context, cib);
   if (isRemote) {
-    reports.objection(
+    reports.forceableError(
       "this command is not sufficient for creating a remote connection, use 'pcs cluster node add-remote'",
     );
     checkAddress(context, nodes, parameters.get('server') ?? id);
@@ -84,7 +84,7 @@ export function checkGuest(
 ): void {
   const name = meta.get('remote-node') ?? '';
   const address = meta.get('remote-addr');
-  context.reports.objection(
+  context.reports.forceableError(
     changing && name === ''
       ? "this command is not sufficient for removing a guest node, use 'pcs cluster node remove-guest'"
       : "this command is not sufficient for creating a guest node, use 'pcs cluster node add-guest'",

@@ -81,7 +81,7 @@ export function checkFencingRemains({ reports }: PcsContext, cib: Element, resou
   // The cluster sets have-watchdog when SBD runs.
   const hasWatchdog = options && valueIn(options, 'cluster_property_set', 'have-watchdog') === 'true';
   if (hasWatchdog || active.length === 0 || active.some(({ id }) => !ids.has(id))) return;
-  reports.objection(
+  reports.forceableError(
     'Requested action leaves the cluster with no enabled means to fence nodes, resulting in the cluster not being able to recover from certain failure conditions',
   );
 }
@@ -102,7 +102,7 @@ export async function checkStopped(context: PcsContext, ids: readonly string[], 
   for (const id of stopsFirst ? running : [])
     reports.warning(`'${id}' is ${active.get(id)?.isBlocked ? 'blocked' : 'unmanaged'}`);
   if (running.length === 0) return;
-  reports.objection(
+  reports.forceableError(
     `${plural(running, 'Resource')} ${listed(running)} ${plural(running, 'is')} not stopped, removing unstopped resources can lead to orphaned resources being present in the cluster.`,
   );
 }

@@ -110,7 +110,7 @@ async function checkParameters(
   parameters: ReadonlyMap<string, string>,
 ): Promise<string[] | undefined> {
   const agent = await readAgent(context, agentNameOf(resource));
-  if (agent.problem !== undefined) context.reports.objection(agent.problem);
+  if (agent.problem !== undefined) context.reports.forceableError(agent.problem);
   else {
     const resources = cib.child('configuration')?.child('resources') as Element;
     await checkChangedParameters(context, agent, parameters, resource, resources);

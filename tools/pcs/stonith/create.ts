@@ -18,7 +18,7 @@ export async function create([id, type, ...words]: readonly string[], context: P
     reports.check();
   }
   const agent = await readAgent(context, { standard: 'stonith', type });
-  if (agent.problem !== undefined) reports.objection(agent.problem);
+  if (agent.problem !== undefined) reports.forceableError(agent.problem);
   reports.check();
   wait.check();
   const isTrue = (value: string | undefined): boolean => value === '1';

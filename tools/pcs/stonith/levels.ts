@@ -65,7 +65,7 @@ function checkDevices({ reports }: PcsContext, cib: Element, devices: readonly s
   });
   if (unknown.length === 0) return;
   const text = `Stonith resource(s) ${listed(unknown)} do not exist`;
-  if (forceable) reports.objection(text);
+  if (forceable) reports.forceableError(text);
   else reports.error(text);
 }
 
@@ -91,7 +91,7 @@ const add: PcsCommand = {
     if (id !== undefined) for (const problem of idProblems(id, 'fencing level id')) reports.error(problem);
     if (!isInteger(index, 1, 9)) reports.error(wrongValue('level', index, '1..9'));
     const node = target.get('target');
-    if (node !== undefined && !nodeNamesIn(cib).includes(node)) reports.objection(missingNode(node));
+    if (node !== undefined && !nodeNamesIn(cib).includes(node)) reports.forceableError(missingNode(node));
     checkDevices(context, cib, devices);
     reports.check();
     if (levelsIn(cib).some(matches({ index, target, devices }))) {

@@ -193,7 +193,7 @@ async function peerCibStep(engine: PcsdEngine, nodes: readonly string[]): Promis
   const [peer] = live;
   if (peer === undefined || (await liveCib(pcs))) return undefined;
   if ((await nodesRunning(engine, live, 'sbd')).length > 0)
-    pcs.reports.objection(`Cannot check or update SBD fencing from a stopped node: run this command on ${peer}`);
+    pcs.reports.forceableError(`Cannot check or update SBD fencing from a stopped node: run this command on ${peer}`);
   pcs.reports.check();
   return {
     name: 'sbd',

@@ -26,14 +26,17 @@ export async function checkWatchdogTimeout(context: PcsContext, value: string): 
   }
   const settings = await readSettings(runner, undefined);
   if (devicesOf(settings).length > 0) {
-    if (seconds > 0) reports.objection(`${TIMEOUTS} can only be unset or set to 0 while SBD is enabled with devices`);
+    if (seconds > 0)
+      reports.forceableError(`${TIMEOUTS} can only be unset or set to 0 while SBD is enabled with devices`);
     return;
   }
   const sbdTimeout = watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? DEFAULTS.watchdog;
   const verdict = judgeWatchdogTimeout(seconds, sbdTimeout);
   if (seconds === 0) {
-    reports.objection(`${TIMEOUTS} cannot be unset or set to 0 while SBD is enabled without devices`);
+    reports.forceableError(`${TIMEOUTS} cannot be unset or set to 0 while SBD is enabled without devices`);
   } else if (verdict === 'too-short' || verdict === 'no-margin') {
-    reports.objection(`The ${TIMEOUTS} must be greater than SBD watchdog timeout '${sbdTimeout}', entered '${value}'`);
+    reports.forceableError(
+      `The ${TIMEOUTS} must be greater than SBD watchdog timeout '${sbdTimeout}', entered '${value}'`,
+    );
   }
 }

@@ -29,7 +29,7 @@ interface CheckSettings {
 }
 
 const reportError = (reports: Reports, text: string, forceable = false): void =>
-  forceable ? reports.objection(text) : reports.error(text);
+  forceable ? reports.forceableError(text) : reports.error(text);
 
 export function checkNames(
   reports: Reports,
