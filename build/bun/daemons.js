@@ -3,7 +3,7 @@
  * which delays the next wake-up and took a quarter of the CPU time of a cluster change. Every 2 s is enough.
  */
 import { basename } from 'node:path';
-import { linkOf, restartWith, consumeSettings } from './restart.js';
+import { consumeSettings, linkOf, restartWith } from './restart.js';
 import { trimMemoryWhenIdle } from './trim-memory.js';
 
 const DAEMONS = /^(?:corosync|pacemakerd|pacemaker-(?:attrd|based|controld|execd|fenced|remoted|schedulerd)|pcsd)$/;

@@ -4,7 +4,7 @@
  */
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { restartWith, consumeSettings } from './restart.js';
+import { consumeSettings, restartWith } from './restart.js';
 
 const COMMANDS = new Set(['crm_simulate', 'crm_mon', 'crm_verify', 'crm_resource']);
 /** The break-even size: a restart takes 4 ms. */

@@ -88,7 +88,8 @@ t.test('other nodes get a copy', async (t) => {
     ...done,
     stdout: `Node down is down - you'll need to update it with \`cibsecret sync\` later\nSyncing ${file} to up ...\n`,
   });
-  for (const path of [file, `${file}.sign`]) t.match(readFileSync(log, 'utf8'), `mv -f ${path}.part$$ ${path}'`);
+  for (const path of [file, `${file}.sign`])
+    t.match(readFileSync(log, 'utf8'), new RegExp(`'file=${path} .* mv -fT "\\$part" "\\$file"'`));
   t.notMatch(readFileSync(log, 'utf8'), /StrictHostKeyChecking=no|\bs5\b/);
   writeFileSync(log, '');
   t.match(await run('sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
