@@ -61,7 +61,7 @@ export async function writePending(
 
 /**
  * The change that awaited confirmation when the daemon stopped or crashed.
- * @param sequence the end of the journal; a trial beyond it was never stored
+ * @param sequence the end of the journal; a trial beyond it was never stored, and is deleted
  */
 export async function readPending(
   files: Files,
@@ -75,11 +75,15 @@ export async function readPending(
   } catch {
     return undefined;
   }
-  if (pending.sequence > sequence) return undefined;
+  if (pending.sequence > sequence) {
+    // Another change will get its sequence number. The daemon must start on an unwritable disk too.
+    await writePending(files, directory, undefined).catch(() => {});
+    return undefined;
+  }
   const since = Object.values(pending.version).join('.');
   const later = await readHistory(files, directory, { since }, sequence);
   // Any client can call itself `rollback`, so match the user and the command instead.
   const { user, command } = rollbackOrigin(pending);
-  const isTakenBack = later.some((entry) => entry.user === user && entry.command?.startsWith(command));
-  return isTakenBack ? undefined : pending;
+  const isRolledBack = later.some((entry) => entry.user === user && entry.command?.startsWith(command));
+  return isRolledBack ? undefined : pending;
 }

@@ -116,6 +116,23 @@ t.test('a change that was never stored needs no confirmation', async (t) => {
   t.equal(await ask(life, { operation: 'confirm' }), 'ENXIO');
 });
 
+t.test('a trial that a crash kept out of the journal does not return at a later start', async (t) => {
+  const clock = { now: 1_700_000_000_000 };
+  const disk = freshDisk();
+  const first = await start(disk, clock);
+  const crashed = disk.cut(() => 0);
+  await ask(first, option('a', '1', MINUTE));
+  crashed.put(`${DIRECTORY}/unconfirmed`, String(disk.get(`${DIRECTORY}/unconfirmed`)));
+  const second = await start(crashed, clock);
+  await ask(second, option('a', '2'));
+  second.scheduler.stop();
+  clock.now += MINUTE;
+  const saved = crashed.cut(() => 0);
+  const third = await start(saved, clock);
+  await tick(third);
+  t.match(await documentOf(third), 'name="a" value="2"');
+});
+
 t.test('a user can neither block a trial by root nor pose as the rollback', async (t) => {
   const clock = { now: 1_700_000_000_000 };
   const disk = freshDisk();
@@ -138,7 +155,7 @@ t.test('a user can neither block a trial by root nor pose as the rollback', asyn
     clock,
   );
   await tick(second);
-  t.notMatch(await documentOf(second), 'name="b"', 'it is taken back all the same');
+  t.notMatch(await documentOf(second), 'name="b"', 'it is still rolled back');
 });
 
 const primitive = (id: string): string => `<primitive id="${id}" class="ocf" provider="metronome" type="Dummy"/>`;
