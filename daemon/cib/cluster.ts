@@ -24,7 +24,7 @@ import { CIB_PROTOCOL, TIMEOUTS_GROUP, type Update } from './wire.js';
 /**
  * Orders changes in a cluster: each is multicast to the process group, and performed when it is delivered.
  * @param pid of this process, as the group knows it
- * @param lost is called if the group cannot be joined: no change would ever be performed
+ * @param onJoinFailed is called if the group cannot be joined: no change would ever be performed
  */
 export const clusterOrdering =
   (

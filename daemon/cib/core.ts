@@ -460,7 +460,7 @@ export class Core {
     const { checkpointBytes, checkpointDelay } = this.settings;
     if (this.unsavedBytes >= checkpointBytes) return true;
     if (this.unsavedSince === undefined) return false;
-    // A clock that has been set back says nothing: it is time then, too.
+    // If the clock was set back, the elapsed time is unknown, so checkpoint now.
     return now - this.unsavedSince >= checkpointDelay || now < this.unsavedSince;
   }
 

@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 /** Each failed attempt means that another writer succeeded, so a slow commit has to outlast a script's whole burst. */
 const MAX_ATTEMPTS = 1000;
 
-/** Not a refusal to retry: a write that contains a retried one would multiply the attempts. */
+/** Never retried, because nested retry loops would multiply the attempts. */
 class AttemptsExhausted extends CibError {
   constructor() {
     super('old_data', `the CIB changed during each of ${MAX_ATTEMPTS} attempts; nothing was changed`);
