@@ -68,5 +68,6 @@ export const runController = (args: readonly string[]): Promise<number> =>
     const driver = await starting;
     lose = (what, origin) => driver.lose(what, origin);
     const path = `${runDirectory}/controller`;
-    return serve(guarded(driver, equivalentRequests, env, NAME), { path, mode: 0o666, accounts: systemAccounts, log });
+    const service = guarded(driver, (body) => equivalentRequests(body, membership.self.name), env, NAME);
+    return serve(service, { path, mode: 0o666, accounts: systemAccounts, log });
   });

@@ -1,8 +1,7 @@
-import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
-import { isBound, writingState } from '../../lib/clients/cib/guard.js';
+import { isBound, readAllNodes, resolveNode, writingState } from '../../lib/clients/cib/guard.js';
 import type { Impact } from '../../lib/editing/impact/impact.js';
 import { predict } from '../../lib/editing/impact/predict.js';
 import { clearFailures, setMeta } from '../../lib/scheduler/explain/edit.js';
@@ -73,17 +72,12 @@ export async function checkOperation(
 ): Promise<void> {
   const nodes = cib.child('configuration')?.child('nodes')?.elements('node') ?? [];
   // Nodes may be hidden from the user, or be remote ones.
-  const names = [...nodes.map((node) => node.get('uname') ?? ''), name === 'fence' ? subject : 'any'];
-  const ids = new Map(
-    cib
-      .child('status')
-      ?.elements('node_state')
-      .map((state) => [state.get('uname'), state.id]),
-  );
-  // A denial hides the node's state, and with it the id that the denial may depend on.
-  if (name === 'fence' && !ids.has(subject) && client.backend === 'live' && (await isBound(client)))
-    throw new CibError('EACCES');
-  for (const request of names.map((node) => writingState(node, ids.get(node)))) {
+  const names = name === 'fence' ? [subject] : [...nodes.map((node) => node.get('uname') ?? ''), 'any'];
+  const known =
+    client.backend === 'live' && (await isBound(client))
+      ? await readAllNodes(client, 'pcsd')
+      : [...nodes, ...(cib.child('status')?.elements('node_state') ?? [])];
+  for (const request of names.flatMap((node) => resolveNode(writingState(node), known))) {
     await client.call({ ...request, options: { ...request.options, dryRun: true } });
   }
 }

@@ -23,10 +23,10 @@ const REQUESTS: Readonly<Record<ControllerRequest['kind'], Check>> = {
  * The CIB requests by which a request is checked against the ACLs: a read or write of the node states concerned.
  * @throws CibError `EPROTO`; `EACCES` for a request that needs root, whatever the ACLs allow
  */
-export function equivalentRequests(body: unknown): readonly Request[] {
+export function equivalentRequests(body: unknown, localNode: string): readonly Request[] {
   const request = checkRequest<ControllerRequest>(body, REQUESTS);
   if (request.kind === 'purge') return [writingState(request.removed)];
-  const { kind, node = 'any' } = request;
+  const { kind, node = localNode } = request;
   if (kind === 'shutdown') throw new CibError('EACCES');
   return [request.kind === 'forget' || request.kind === 'fail' ? writingState(request.remote ?? node) : READING_STATES];
 }

@@ -1,8 +1,8 @@
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import type { Caller, Service } from '../../ipc/service.js';
+import { isSameName } from '../membership/registry.js';
 import type { ClientEnvironment, LiveClient } from './client.js';
 import { findElements } from './find.js';
 import { openLive } from './live.js';
@@ -31,8 +31,9 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
     const requests = equivalent(body);
     const client = await openLive({ ...env, CIB_user: user }, program, { command: program });
     try {
-      if (await isBound(client))
-        for (const request of requests) await dryRun(client, await withNodeId(request, env, program));
+      if (!(await isBound(client))) return;
+      const nodes = requests.some(nodeNameOf) ? await readAllNodes(client, program) : [];
+      for (const request of requests.flatMap((each) => resolveNode(each, nodes))) await dryRun(client, request);
     } finally {
       await client.close();
     }
@@ -87,24 +88,37 @@ export const WRITING_STATUS: Request = {
   input: new Element('status', { 'may-this-be-changed': 'true' }),
 };
 
-const placeholderId = (node: string): string => `state-${node}`;
-
-/** The permission to fence a node or change its history. Without an id, `guarded` looks it up. */
-export function writingState(node: string, id = placeholderId(node)): Request {
+/**
+ * The permission to fence a node or change its history.
+ * @param id by default one that no node has, which `resolveNode` replaces if the node is known
+ */
+export function writingState(node: string, id = `state-${node}`): Request {
   const state = new Element('node_state', { id, uname: node, 'may-this-be-changed': 'true' });
   const input = new Element('status', {}, [state]);
   return { operation: 'modify', section: 'status', input, options: { canCreate: true } };
 }
 
-/** Permissions can select a node by id. It is looked up with the daemon's rights, because a denial hides it. */
-async function withNodeId(request: Request, env: ClientEnvironment, program: string): Promise<Request> {
-  const state = request.input?.child('node_state');
-  const node = state?.get('uname');
-  if (node === undefined || state?.id !== placeholderId(node)) return request;
-  const client = await openLive({ ...env, CIB_user: undefined }, program, { command: program });
+const nodeNameOf = ({ input }: Request): string | undefined => input?.child('node_state')?.get('uname');
+
+/**
+ * Give a `writingState` request the id and spelling by which permissions select its node, since the daemons ignore case.
+ * @param nodes `node` and `node_state` elements
+ * @returns one request per node of that name, because a user can give the name to a writable entry
+ */
+export function resolveNode(request: Request, nodes: readonly Element[]): Request[] {
+  const name = nodeNameOf(request);
+  if (name === undefined) return [request];
+  const matches = nodes.filter((node) => isSameName(node.get('uname') ?? '', name));
+  const namesById = new Map(matches.map((node) => [node.id, node.get('uname') ?? name]));
+  return matches.length === 0 ? [request] : [...namesById].map(([id, uname]) => writingState(uname, id));
+}
+
+/** The `node` and `node_state` elements of a client's CIB, read with this process's rights because a denial hides them. */
+export async function readAllNodes({ location }: LiveClient, program: string): Promise<Element[]> {
+  const client = await openLive({ PCMK_cib_socket: location }, program, { command: program });
   try {
-    const [found] = await findElements(client, `/cib/status/node_state[@uname=${xpathLiteral(node)}]`, true);
-    return writingState(node, found?.id);
+    const paths = ['/cib/configuration/nodes/node', '/cib/status/node_state'];
+    return (await Promise.all(paths.map((path) => findElements(client, path, true)))).flat();
   } finally {
     await client.close();
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../../../cib/xml/parse.js';
 import { equivalentRequests as attributes } from '../../../../../daemon/attributes/permission.js';
-import { equivalentRequests as controller } from '../../../../../daemon/controller/clients/permission.js';
+import { equivalentRequests as controllerOn } from '../../../../../daemon/controller/clients/permission.js';
 import { equivalentRequests as fencer } from '../../../../../daemon/fencer/permission.js';
 import { type Equivalent, guarded } from '../../../../../lib/clients/cib/guard.js';
 import { openLive } from '../../../../../lib/clients/cib/live.js';
@@ -26,6 +26,7 @@ const CIB = cibWith({
     grant('admin', 'write', '/cib'),
     grant('only-2', 'write', "//node_state[@id='2']"),
     grant('not-2', 'deny', "//*[@id='2']").replace('<role ', '<role id="admin-role"/><role '),
+    grant('not-3', 'deny', "//*[@id='3']").replace('<role ', '<role id="admin-role"/><role '),
   ].join(''),
   status:
     '<node_state id="1" uname="node1"><transient_attributes id="1"><instance_attributes id="status-1">' +
@@ -42,10 +43,13 @@ const ATTRIBUTES: Equivalent = (body) =>
     (name) => (name === 'load' ? ['node1', 'node2'] : ['node1']),
     (name) => (name === 'ping' ? { type: 'instance_attributes' } : undefined),
   );
+const controller: Equivalent = (body) => controllerOn(body, 'node2');
 const update = (name: string, node?: string) => ({ kind: 'update', wait: 'no', updates: [{ name, value: '1', node }] });
 const fence = (target: string) => ({ kind: 'fence', request: { target, action: 'off', timeout: 1000 } });
+const renaming = (node: string, name: string) =>
+  ({ operation: 'modify', input: parseXml(`<node_state id="${node.slice(-1)}" uname="${name}"/>`) }) as const;
 
-/** Who may ask what, where ACLs are on; root and `admin` may ask anything but the last. */
+/** The users besides root and `admin` who may send each request when ACLs are enabled. */
 const TABLE: readonly (readonly [service: Equivalent, body: object, others: readonly string[]])[] = [
   [ATTRIBUTES, { kind: 'query', name: 'ping' }, ['reader', 'node1-admin']],
   [ATTRIBUTES, update('ping'), ['node1-admin']],
@@ -97,13 +101,26 @@ t.test('other daemons enforce the ACLs', { timeout: 60_000 }, async (t) => {
     t.ok(await may(fencer, fence(allowed), user), `${user}: a permission can select a node by id`);
     t.notOk(await may(fencer, fence(denied), user));
     const client = await openLive({ ...env, CIB_user: user }, 'test');
-    const { output } = await client.call({ operation: 'query' });
-    const fenceInWebUi = (subject: string) =>
-      checkOperation(client, output!, { kind: 'operation', name: 'fence', subject });
+    const fenceInWebUi = async (subject: string) =>
+      checkOperation(client, (await client.call({ operation: 'query' })).output!, {
+        kind: 'operation',
+        name: 'fence',
+        subject,
+      });
     await t.resolves(fenceInWebUi(allowed));
     await t.rejects(fenceInWebUi(denied), { code: 'EACCES' });
+    t.ok(await may(fencer, fence(allowed.toUpperCase()), user), 'node names ignore case');
+    t.notOk(await may(fencer, fence(denied.toUpperCase()), user));
+    await t.rejects(fenceInWebUi(denied.toUpperCase()), { code: 'EACCES' });
+    await client.call(renaming(allowed, denied));
+    t.notOk(await may(fencer, fence(denied), user), 'renaming a writable node state grants nothing');
+    await t.rejects(fenceInWebUi(denied), { code: 'EACCES' });
+    await client.call(renaming(allowed, allowed));
     await client.close();
   }
+  await cib.call({ operation: 'create', section: 'nodes', input: parseXml('<node id="3" uname="node3"/>') });
+  t.notOk(await may(fencer, fence('node3'), 'not-3'), 'a node without a state has its configured id');
+  t.notOk(await may(controller, { kind: 'forget', resource: 'db' }, 'not-2'), 'the default is the local node');
   const utilization = (name: string) => ({
     ...update(name),
     updates: [{ name, value: '1', set: { type: 'utilization' } }],
@@ -117,7 +134,7 @@ t.test('other daemons enforce the ACLs', { timeout: 60_000 }, async (t) => {
   const service = guarded({ request: () => 'done' }, fencer, env, 'test');
   const history = async (user: string) => service.request({ kind: 'history' }, { user } as Caller);
   const flood = Promise.allSettled(Array.from({ length: 257 }, () => history('nobody-in-particular')));
-  t.equal(await history('reader'), 'done', 'who asks for much waits alone');
+  t.equal(await history('reader'), 'done', "one user's flood does not block another user");
   t.match((await flood).at(-1), { reason: { code: 'EBUSY' } });
   const input = parseXml('<nvpair id="acl" name="enable-acl" value="false"/>');
   await cib.call({ operation: 'modify', section: 'crm_config', input });
