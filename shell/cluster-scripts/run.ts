@@ -29,6 +29,9 @@ export interface ScriptHost {
 export async function runScript(script: Script, given: Given, progress: Progress, world: ScriptHost): Promise<boolean> {
   const resolved = resolve(script, given);
   const { common } = resolved;
+  if (!isYesValue(common.dry_run) && !/^(?:no?|false|off|0|)$/i.test(common.dry_run ?? '')) {
+    throw new CibError('EINVAL', `invalid dry_run=${common.dry_run}: expected yes or no`);
+  }
   const actions = actionsOf(script, resolved);
   const nodes = common.nodes ? common.nodes.split(/[\s,]+/).filter(Boolean) : await world.nodes();
   if (nodes.length === 0) throw new CibError('EINVAL', 'No hosts');

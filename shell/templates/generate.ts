@@ -12,7 +12,7 @@ type State = 'start' | 'prefix' | 'data' | 'generate';
 /** Make crm syntax of a configuration that was made of templates and filled in. */
 export function generate(configuration: string): Generated {
   const problems: Generated['problems'][number][] = [];
-  const values = new Map<string, string>();
+  const values = new Map<string, string | undefined>();
   const pieces: string[][][] = [[]];
   let state = 'start' as State;
   let [prefix, required] = ['', false];
@@ -41,6 +41,7 @@ export function generate(configuration: string): Generated {
       else if (words.length > 3) problem('error', `${line}: syntax error`);
       else if (value !== undefined) values.set(`${prefix}:${name}`, value);
       else if (required) problem('error', `required parameter ${name} not set`);
+      else values.set(`${prefix}:${name}`, undefined);
     } else if (state === 'generate') pieces.at(-1)?.push(words);
     else if (!['%name', '%depends_on', '%suggests'].includes(first)) problem('error', `<${line}> unexpected`);
   }
@@ -53,7 +54,8 @@ export function generate(configuration: string): Generated {
 }
 
 /** A line with values in place of parameters; one that begins with `opt` is left out if it has none. */
-function filled(words: readonly string[], values: ReadonlyMap<string, string>): string[] {
+function filled(words: readonly string[], values: ReadonlyMap<string, string | undefined>): string[] {
+  const names = [...values.keys()];
   let changed = false;
   const replaced = words.map((word) => {
     let text = word;
@@ -61,8 +63,10 @@ function filled(words: readonly string[], values: ReadonlyMap<string, string>): 
       const at = text.indexOf(`%${name}`);
       // Part of a longer name is another parameter.
       if (at < 0 || /[A-Za-z0-9]/.test(text[at + name.length + 1] ?? '')) continue;
+      if (value === undefined || names.some((other) => other.length > name.length && text.startsWith(other, at + 1)))
+        continue;
       const quoted = value.includes(' ') || text[at - 1] === '=' ? `"${value}"` : value;
-      text = text.replaceAll(`%${name}`, quoted);
+      text = text.replaceAll(`%${name}`, () => quoted);
       changed = true;
     }
     return text;

@@ -34,10 +34,13 @@ export function instantiate(
 ): string {
   const parts: Parts = { head: [], body: [], prefixes: [] };
   for (const template of templates) pull(template, parts, load, told);
-  const filled = Object.entries({ id: name, ...parameters }).reduce(
-    (lines, [parameter, value]) => lines.map((line) => line.replaceAll(`%% ${parameter}`, `%% ${parameter}  ${value}`)),
-    parts.head,
-  );
+  const values = new Map(Object.entries({ id: name, ...parameters }));
+  const filled = parts.head.map((line) => {
+    const [marker, parameter = ''] = line.trim().split(/\s+/);
+    const value = marker === '%%' ? values.get(parameter) : undefined;
+    if (value === undefined) return line;
+    return `%% ${parameter}  ${/^[^"']*\s[^"']*$/.test(value) ? `"${value}"` : value}`;
+  });
   const prefix = new RegExp(`%(${parts.prefixes.join('|')})([^:]|$)`, 'g');
   const body = chosen(parts.body.map((line) => line.replace(prefix, '$1$2')));
   return [

@@ -68,7 +68,9 @@ function addPacemakerLogs(files: Files, nodes: readonly string[]): void {
 function destinationOf({ destination, directory, overwrite, compressor: program }: ReportOptions): string {
   const parent = dirname(destination);
   if (!existsSync(parent)) throw new CibError('ENOENT', `Directory ${parent} does not exist`);
-  if (!/^[\w.+-]+$/.test(basename(destination))) {
+  // Overwriting `.` or `..` would delete the working directory.
+  const isDotDirectory = directory && ['.', '..'].includes(basename(destination));
+  if (isDotDirectory || !/^[\w.+-]+$/.test(basename(destination))) {
     throw new CibError('EINVAL', `${basename(destination)} is invalid file name`);
   }
   if (directory && existsSync(destination) && !overwrite) {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { CibError } from '../../../cib/result/error.js';
@@ -55,7 +55,7 @@ export function openReport(source: string, name = source): Report {
   const isSos = existsSync(join(top, SOS_REPORT));
   const directory = isSos ? join(top, SOS_REPORT) : top;
   const description = DESCRIPTIONS.map((name) => join(directory, name)).find((file) => existsSync(file));
-  if (!description) throw new CibError('EINVAL', `${source}: Invalid report: No description found`);
+  if (!description) throw invalidReport(source);
   const about = readFileSync(description, 'utf8');
   const field = (name: string) => new RegExp(`^${name}: (.*)$`, 'm').exec(about)?.[1]?.trimEnd();
   const written = statSync(description).mtime;
@@ -88,13 +88,29 @@ function unpacked(archive: string): string {
   if (!ARCHIVE.test(archive)) throw new CibError('EINVAL', `${archive}: this doesn't look like a report tarball`);
   const directory = archive.replace(ARCHIVE, '');
   const old = statUnlessPlanted(directory);
-  if (old && statSync(archive).mtimeMs - old.mtimeMs < 60_000) return directory;
-  rmSync(directory, { recursive: true, force: true });
-  mkdirSync(directory, { mode: 0o700 });
-  const { status, stderr } = spawnSync('tar', ['-C', directory, ...UNTRUSTED, '-xf', archive], { encoding: 'utf8' });
-  if (status !== 0) throw new CibError('EIO', `${archive}: ${stderr?.trim() || 'cannot be unpacked'}`);
+  if (old && isReport(directory)) {
+    if (statSync(archive).mtimeMs <= old.mtimeMs) return directory;
+  } else if (old && !(old.isDirectory() && readdirSync(directory).length === 0)) {
+    throw new CibError('EEXIST', `cannot unpack ${archive}: ${directory} exists and is not a report; move one of them`);
+  }
+  const temporary = mkdtempSync(`${directory}.`);
+  try {
+    const { status, stderr } = spawnSync('tar', ['-C', temporary, ...UNTRUSTED, '-xf', archive], { encoding: 'utf8' });
+    if (status !== 0) throw new CibError('EIO', `${archive}: ${stderr?.trim() || 'cannot be unpacked'}`);
+    if (!isReport(temporary)) throw invalidReport(archive);
+    rmSync(directory, { recursive: true, force: true });
+    renameSync(temporary, directory);
+  } finally {
+    rmSync(temporary, { recursive: true, force: true });
+  }
   return directory;
 }
+
+const isReport = (directory: string): boolean =>
+  [...DESCRIPTIONS, SOS_REPORT].some((name) => existsSync(join(directory, name)));
+
+const invalidReport = (source: string): CibError =>
+  new CibError('EINVAL', `${source}: Invalid report: No description found`);
 
 function logOf(directory: string): string | undefined {
   const files = LOGS.flatMap((name) => [name, `${name}.gz`]).map((name) => join(directory, name));

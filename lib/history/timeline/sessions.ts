@@ -1,9 +1,10 @@
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { readValues, type Values, writeValues } from '../../command/ini-file.js';
 import { parseMoment } from '../moment.js';
 import { Explorer } from './explorer.js';
+import { LIVE } from './report.js';
 import { clockText, dateText } from './time.js';
 
 /** Saved sessions of history: what was looked at, under a name. */
@@ -37,6 +38,7 @@ export function saveSession(cache: string, explorer: Explorer, name: string, ove
   const { report, from, to, detail, excluded } = explorer;
   const values: Values = new Map([
     ['report.dir', report.source],
+    ['report.path', explorer.live ? LIVE : resolve(report.source)],
     ['report.from_time', stamp(from)],
     ['report.to_time', stamp(to)],
     ['report.detail', String(detail)],
@@ -51,18 +53,25 @@ const secondsOf = (text: string | undefined): number | undefined =>
   text ? parseMoment(text, new Date(0)) / 1000 : undefined;
 
 /** @throws CibError `ENOENT` if there is no such session, and those of opening its report */
-export function loadSession(cache: string, name: string): Explorer {
+export async function loadSession(
+  cache: string,
+  name: string,
+  openLive: (fromMs: number | undefined) => Promise<Explorer>,
+): Promise<Explorer> {
   const directory = existing(cache, name);
   const values = readValues(join(directory, FILE));
   const source = values.get('report.dir') ?? '';
-  if (!existsSync(source)) {
+  const path = values.get('report.path') ?? source;
+  if (path !== LIVE && !existsSync(path)) {
     throw new CibError(
       'ENOENT',
-      `session state file ${join(directory, FILE)} points to a non-existing directory: ${source}`,
+      `session state file ${join(directory, FILE)} points to a non-existing directory: ${path}`,
     );
   }
-  const explorer = Explorer.open(source);
-  explorer.from = secondsOf(values.get('report.from_time'));
+  const from = secondsOf(values.get('report.from_time'));
+  const explorer =
+    path === LIVE ? await openLive(from && from * 1000) : Explorer.open(resolve(source) === path ? source : path);
+  explorer.from = from;
   explorer.to = secondsOf(values.get('report.to_time'));
   explorer.detail = Number(values.get('report.detail') ?? 0);
   explorer.excluded = [...values].flatMap(([key, value]) => (key.startsWith('log.exclude_') ? [value] : []));

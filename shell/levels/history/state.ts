@@ -76,7 +76,9 @@ export async function renew(session: Session, request: Partial<LiveReportOptions
   const stale = session.now().getTime() - old.live.made >= MINUTE;
   const short = request.from !== undefined && request.from < old.live.from;
   if (!stale && !short && !request.anew) return old;
-  const explorer = await openLive(session, { ...request, anew: true });
+  const from = Math.min(request.from ?? old.live.from, old.live.from);
+  const explorer = await openLive(session, { ...request, from, anew: true });
+  explorer.session = old.session;
   explorer.detail = old.detail;
   explorer.excluded = old.excluded;
   [explorer.from, explorer.to] = [old.from, old.to];
@@ -99,8 +101,11 @@ async function saved(session: Session, name: string): Promise<Explorer> {
     if (error instanceof CibError) throw new CibError('ENOENT', `source ${name} doesn't exist`);
     throw error;
   }
-  return loadSession(await historyCache(session), name);
+  return restoreSession(session, name);
 }
+
+export const restoreSession = async (session: Session, name: string): Promise<Explorer> =>
+  loadSession(await historyCache(session), name, (from) => openLive(session, { from }));
 
 /** There is a report to look at. */
 export const isChosen = (session: Session): boolean => explorers.has(session) || session.options.history !== undefined;

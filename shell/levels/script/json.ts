@@ -93,7 +93,7 @@ export const JSON_COMMAND = command({
     try {
       const parts = parsed(request);
       const [name] = parts;
-      const found = REQUESTS[String(name)];
+      const found = Object.hasOwn(REQUESTS, String(name)) && REQUESTS[String(name)];
       if (!found) throw new CibError('EINVAL', `Unknown command: ${name}`);
       if (parts.length < found.length) {
         throw new CibError('EINVAL', `Incorrect number of arguments: ${parts.length} (expected ${found.length})`);

@@ -84,7 +84,7 @@ const NEW = command({
 });
 
 function parameterOf(text: string): [string, string] {
-  const [, name, value] = /^([^=]+)=([^=]*)$/.exec(text) ?? [];
+  const [, name, value] = /^([^=]+)=(.*)$/.exec(text) ?? [];
   if (name === undefined || value === undefined) throw new CibError('EINVAL', `Expected <name>=<value>, got '${text}'`);
   return [name, value];
 }

@@ -1,0 +1,138 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import t, { type Test } from 'tap';
+import { savedInput } from '../../harness/bzip2.js';
+import { MAIN } from '../../harness/crm.js';
+import { bench, SMALL } from '../../shell/harness.js';
+
+const LOG = ['09:00:00Z alpha early', '10:30:00Z alpha within', '12:00:00Z alpha late']
+  .map((line) => `2020-01-02T${line}\n`)
+  .join('');
+const REPORT = { 'description.txt': 'By: first\n', alpha: { 'ha-log.txt': LOG } };
+
+function shell(t: Test, files: Parameters<Test['testdir']>[0]) {
+  const directory = t.testdir(files);
+  const settings: [string, string][] = [
+    ['path.cache', directory],
+    ['path.sharedir', directory],
+    ['report.single_node', 'yes'],
+  ];
+  const { run, output } = bench(directory, { now: Date.UTC(2020, 0, 5), options: { settings } });
+  const crm = async (line: string): Promise<string> => {
+    await run(line);
+    return output();
+  };
+  return { directory, crm };
+}
+
+t.test('an archive replaces only an older report', async (t) => {
+  const { directory, crm } = shell(t, { report: REPORT, case: { notes: '' } });
+  const pack = () => execFileSync('tar', ['-czf', 'case.tar.gz', 'report'], { cwd: directory });
+  const open = () => crm(`history source ${directory}/case.tar.gz`);
+  pack();
+  utimesSync(`${directory}/case`, 0, 0);
+  t.match(await open(), 'exists and is not a report');
+  t.same(readdirSync(`${directory}/case`), ['notes']);
+  rmSync(`${directory}/case`, { recursive: true });
+  writeFileSync(`${directory}/case.tar.gz`, 'damaged');
+  t.match(await open(), 'ERROR');
+  t.notOk(existsSync(`${directory}/case`));
+  pack();
+  t.equal(await open(), '');
+  writeFileSync(`${directory}/report/description.txt`, 'By: second\n');
+  pack();
+  utimesSync(`${directory}/case`, 100, 100);
+  utimesSync(`${directory}/case.tar.gz`, 101, 101);
+  await open();
+  t.match(await crm('history info'), 'By: second');
+});
+
+t.test('a report does not overwrite a parent directory', async (t) => {
+  const { directory, crm } = shell(t, { parent: { notes: '', child: {} } });
+  t.match(await crm(`report -Q -M -d -Z ${directory}/parent/child/..`), 'invalid file name');
+  t.ok(existsSync(`${directory}/parent/notes`));
+});
+
+t.test('a refresh and a saved session keep the time range of the live cluster', async (t) => {
+  const { crm } = shell(t, { 'pacemaker.log': LOG });
+  await crm('history limit 5d');
+  t.match(await crm('history refresh --force'), 'Retrieving information');
+  t.equal(await crm('history log'), LOG);
+  await crm('history session save days');
+  t.equal(await crm('history session load days'), '');
+  t.equal(await crm('history log'), LOG);
+});
+
+t.test('a saved session loads from another directory', async (t) => {
+  const { directory, crm } = shell(t, { report: REPORT });
+  const cwd = process.cwd();
+  process.chdir(directory);
+  await crm('history source report');
+  await crm('history session save relative');
+  process.chdir(cwd);
+  t.equal(await crm('history session load relative'), '');
+});
+
+t.test('transition actions reruns the scheduler', async (t) => {
+  const log =
+    'Jan 02 10:00:00 alpha pacemaker-schedulerd[3]: Calculated transition 1, saving inputs in /pe/pe-input-7.bz2\n';
+  const pengine = { 'pe-input-7.bz2': Buffer.from(await savedInput(SMALL, 'pe-input-7.bz2')) };
+  const { directory, crm } = shell(t, { report: { ...REPORT, alpha: { 'ha-log.txt': log, pengine } } });
+  await crm(`history source ${directory}/report`);
+  t.match(await crm('history transition 7 actions'), 'Transition Summary');
+});
+
+t.test('template parameters are matched by their whole names', async (t) => {
+  const template =
+    '%name t\n%required\n%% ip\n%optional\n%% ip_x\n%generate\nprimitive p Dummy a=%_:ip\nopt b=%_:ip_x\n';
+  const { crm } = shell(t, { templates: { t: template } });
+  await crm('configure template new one t params "ip=a=b c"');
+  t.equal(await crm('configure template show one'), 'primitive p Dummy a="a=b c"\n');
+  await crm('configure template new two t params ip=1 ip_x=2');
+  t.match(await crm('configure template show two'), /a="1" \\\n\tb="2"\n/);
+});
+
+t.test('invalid script requests are refused', async (t) => {
+  const { crm } = shell(t, { scripts: { 'empty.yml': 'version: 2.2\n' } });
+  t.match(await crm('script run empty dry_run=ye'), 'invalid dry_run=ye');
+  t.match(await crm(`script json '["constructor"]'`), 'Unknown command');
+});
+
+t.test('options of crm report and crm_report', async (t) => {
+  const cwd = t.testdir({ 'cib.xml': SMALL, 'own.log': LOG, 'pacemaker.log': LOG, bin: {} });
+  writeFileSync(`${cwd}/bin/ssh`, '#!/bin/sh\necho "$*" >&2; exit 1\n', { mode: 0o755 });
+  const env = {
+    ...process.env,
+    HOME: cwd,
+    PATH: `${cwd}/bin:${process.env['PATH']}`,
+    METRONOME_DIR: cwd,
+    METRONOME_NODE: 'alpha',
+    CIB_file: `${cwd}/cib.xml`,
+    PCMK_logfile: `${cwd}/pacemaker.log`,
+  };
+  const run = (line: string, ...more: string[]): string => {
+    const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...line.split(' '), ...more], {
+      cwd,
+      env,
+      encoding: 'utf8',
+    });
+    t.equal(status, 0, line, { stderr });
+    return stdout + stderr;
+  };
+  const read = (file: string): string => readFileSync(`${cwd}/${file}`, 'utf8');
+  const output = run(
+    'crm_report -M -d --dest one --from 2020-01-02T10:00Z --to 2020-01-02T11:00Z --nodes alpha --nodes beta ' +
+      '--logfile own.log --mask ip --lines within --user me --corosync --cluster corosync --max-depth 2 --sanitize --rsh',
+    'ssh -p 2222',
+  );
+  t.match(output, /-p 2222 .*me@beta/);
+  t.match(read('one/alpha/own.log'), /^.* within\n$/);
+  t.match(read('one/analysis.txt'), 'alpha within');
+  t.match(read('one/alpha/cib.xml'), 'name="ip" value="****');
+  rmSync(`${cwd}/pacemaker.log`);
+  t.match(
+    run('crm report -Q -M -d -D -v -f 2020-01-01 -l own.log -n alpha -n beta -u me -X -4 two'),
+    /Collecting from alpha.* -4 .*me@beta/s,
+  );
+  t.equal(read('two/alpha/ha-log.txt'), LOG);
+});
