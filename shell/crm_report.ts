@@ -27,11 +27,11 @@ type Given = Args<keyof typeof OPTIONS>;
 
 const ARCHIVE = /\.(?:tar(?:\.\w+)?|tgz|tbz2?|txz)$/;
 
-/** The words of `crm report` that do what Pacemaker's options of a report ask for. @throws UsageError */
+/** Translates the options of `crm_report` to arguments of `crm report`. @throws UsageError */
 export function reportWords(args: Given, isVerbose: boolean): string[] {
   const named = args.value('dest') ?? args.positional[0];
   const from = args.value('from');
-  // `-f report.tar.bz2` is typed by who takes it for the file, as tar does; no time looks like that.
+  // Users mistake `-f` for tar's option. An archive name is never a valid time, so accept it.
   const isFile = named === undefined && from !== undefined && ARCHIVE.test(from);
   const destination = isFile ? from : named;
   const each = (option: string, values: readonly string[]): string[] => values.flatMap((text) => [option, text]);

@@ -1,18 +1,18 @@
 import type { Element } from '../../cib/xml/element.js';
 import type { SetupContext } from '../hosts/context.js';
 
-/** What collecting and reading reports needs of whoever asks for one. */
+/** The dependencies of report collection. */
 export interface ReportContext extends SetupContext {
-  /** Tell of what went wrong, or is done, on the way. */
+  /** Reports progress and warnings. */
   say(level: 'warning' | 'info', text: string): void;
-  /** Where the CIB is kept while the cluster is down. */
+  /** The directory of the stored CIB, which is read if the cluster is down. */
   readonly cibDirectory: string;
-  /** Where saved inputs of transitions are. */
+  /** The directory of the saved scheduler inputs. */
   readonly inputDirectory: string;
-  /** Who has to be able to write there. */
+  /** The user who needs write access to both directories. */
   readonly daemonUser: string;
-  /** Other nodes must not be asked. */
+  /** SSH to other nodes is disabled. */
   readonly alone: boolean;
-  /** The configuration in a CIB as people read it. */
+  /** Formats a CIB's configuration in crm syntax. */
   show(cib: Element): string;
 }

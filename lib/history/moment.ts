@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 
-/** Times as people type them: for reports, for what history looks at. */
+/** Parses the time arguments of `crm report` and `crm history`. */
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
@@ -11,9 +11,9 @@ const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', '
 const WEEKDAY = /\b(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\b[.,]?/gi;
 
 /**
- * A time as people write it: so long ago (`12H`, `-2d`), a time of day (`2pm`, `18:00`, `10h30m`), a
- * date (`2026-08-23`, `Aug 23`, `23-aug-26`), or both in any order; in local time unless there is an
- * offset. Without a date it is today; without a year it is the last time that there was such a day.
+ * Parses an age (`12H`, `-2d`), a time of day (`2pm`, `18:00`, `10h30m`), a date (`2026-08-23`, `Aug 23`,
+ * `23-aug-26`), or a date and time in either order. Times are local unless they have an offset. The date defaults to
+ * today, and a date without a year is its latest occurrence.
  * @returns milliseconds since 1970
  * @throws CibError `EINVAL`
  */
@@ -44,7 +44,7 @@ const LETTERS = /(?<!\d)(\d{1,2})\s*h(?:\s*(\d{1,2})\s*m?(?:\s*(\d{1,2})\s*s?)?)
 const COMPACT = /(?<=^\d{8}[T ]?)(\d\d)(\d\d)(\d\d)?(?=$|Z|[+-])/;
 const OFFSET = /^\s*(?:(Z|UTC|GMT)|([+-])(\d\d):?(\d\d)?)(?=\s|$)/i;
 
-/** The time of day in a text, and what stands around it. */
+/** Splits a text into the time of day and the rest. */
 function takeClock(text: string): { clock?: Clock; offset?: number; rest: string } {
   const found = [COLONS, HALVES, LETTERS, COMPACT].map((form) => form.exec(text)).find((match) => match !== null);
   if (!found) return { rest: text };

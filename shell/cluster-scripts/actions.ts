@@ -15,7 +15,7 @@ import { joinedLines, prose, spacedCib, tidyCib, withoutEmptyLines } from './pro
 import { isYesValue } from './source.js';
 import { fill, hasTags, textOf } from './template.js';
 
-/** Kinds of action, and what they are called where the script does not say. In the order in which they are looked for. */
+/** Action kinds with their default descriptions, in order of precedence. */
 export const ACTIONS = {
   apply: 'Apply changes to nodes',
   apply_local: 'Apply changes to cluster',
@@ -33,28 +33,28 @@ export const ACTIONS = {
 
 export type ActionKind = Exclude<keyof typeof ACTIONS, 'include'>;
 
-/** One thing to do, with all values filled in. */
+/** An action with its templates expanded. */
 export interface Action {
   readonly kind: ActionKind;
-  /** A command, crm syntax, a file. */
+  /** A command, crm syntax or a file name. */
   readonly value: string;
-  /** Packages, or services with the state each is to have, in place of the value. */
+  /** `install` and `service` use these lists instead of `value`. */
   readonly packages: readonly string[];
   readonly services: readonly (readonly [name: string, state: string])[];
-  /** What a person is shown of it. */
+  /** The text that `verify` shows. */
   readonly text: string;
   readonly shortdesc: string;
   readonly longdesc: string;
-  /** `all`, `local`, or names; '' for what is usual. */
+  /** `all`, `local`, node names, or '' for the default. */
   readonly nodes: string;
   readonly sudo: unknown;
   readonly force: boolean;
-  /** Where a file goes, and whether it is filled in on the way. */
+  /** The destination of a `copy`. */
   readonly to: string;
   readonly isTemplate: boolean;
 }
 
-/** Values as plain data, for programs that belong to a script. */
+/** The parameter values as plain data, for a script's helper programs. */
 export function plainSettings(script: Script, { settings, common }: Resolved): Record<string, unknown> {
   const run = new Run();
   run.actions({ ...script, actions: [] }, settings);
@@ -68,14 +68,14 @@ export function plainSettings(script: Script, { settings, common }: Resolved): R
   return { ...plain(settings), ...common };
 }
 
-/** Fill in a text of the script's. */
+/** Expands a template with the script's parameter values. */
 export function filledIn(script: Script, { settings }: Resolved, template: string): string {
   const run = new Run();
   run.actions({ ...script, actions: [] }, settings);
   return run.filled(template, script);
 }
 
-/** What is to be done for certain values. @throws CibError `EINVAL` */
+/** Expands a script's actions. @throws CibError `EINVAL` */
 export function actionsOf(script: Script, { settings, common }: Resolved): Action[] {
   const run = new Run();
   return run.actions(
@@ -89,7 +89,7 @@ export function actionsOf(script: Script, { settings, common }: Resolved): Actio
 
 const MERGED: readonly string[] = ['cib', 'crm', 'install', 'service'];
 
-/** Values by script, since templates speak of those of the script they come from. */
+/** Expands actions. Values are kept per script, since a template refers to those of the script that defines it. */
 class Run {
   private readonly values = new Map<object, Values>();
 
@@ -124,11 +124,11 @@ class Run {
     }
   }
 
-  /** Let the names of templates stand for values. */
+  /** Binds template variables to their values. */
   private enter(into: Values, script: Script, steps: readonly Step[], settings: Settings, made: Made): void {
     for (const [name, value] of settings) if (!(value instanceof Map)) into.set(name, value);
     for (const step of steps) {
-      // What is not given is known all the same.
+      // Omitted parameters and steps are defined as null.
       for (const name of [step.name, ...(step.name === undefined ? step.parameters : []).map((one) => one.name)]) {
         if (name !== undefined && !into.has(name)) into.set(name, null);
       }
@@ -175,7 +175,7 @@ class Run {
     ];
   }
 
-  /** A name alone, or an expression. */
+  /** Evaluates a `when` condition: a parameter name or an expression. */
   private holds(condition: unknown, values: Values): boolean {
     if (typeof condition === 'boolean') return condition;
     const text = this.text(condition, values).trim();
@@ -244,7 +244,7 @@ function shown(
   }
 }
 
-/** Neighbours of a kind, on the same nodes, are done as one. */
+/** Appends an action, merging it into the previous one if the kind and nodes match. */
 function add(actions: Action[], action: Action): void {
   const last = actions.at(-1);
   if (!last || last.kind !== action.kind || last.nodes !== action.nodes || !MERGED.includes(action.kind)) {
@@ -265,5 +265,5 @@ function add(actions: Action[], action: Action): void {
   };
 }
 
-/** Crm syntax of an action, a command a line. */
+/** An action's crm syntax, one command per line. */
 export const commandsOf = ({ value }: Action): string => joinedLines(value);

@@ -1,6 +1,6 @@
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import type { Making, Parts } from './assemble.js';
+import type { Draft, Parts } from './assemble.js';
 import type { Parameter, Step } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
 import { override } from './steps.js';
@@ -8,11 +8,11 @@ import { override } from './steps.js';
 /**
  * Include a resource agent: a step with the agent's parameters, and the primitive that they make.
  */
-export async function includeAgent(making: Making, include: Source, parts: Parts): Promise<void> {
+export async function includeAgent(draft: Draft, include: Source, parts: Parts): Promise<void> {
   const agent = textIn(include, 'agent');
   const metadata = parseXml((await parts.agent(agent)).replace(/<!DOCTYPE[^>[]*(\[[^\]]*\])?[^>]*>/, ''));
   const name = textIn(include, 'name') || metadata.get('name') || (agent.split(':').at(-1) as string);
-  const step = stepNamed(making.steps, name);
+  const step = stepNamed(draft.steps, name);
   step.longdesc = textIn(include, 'longdesc') || textOf(metadata, 'longdesc');
   step.shortdesc = (textIn(include, 'shortdesc') || textOf(metadata, 'shortdesc')).trim();
   step.required = isYesValue(include['required'] ?? true);
@@ -21,10 +21,10 @@ export async function includeAgent(making: Making, include: Source, parts: Parts
   for (const wanted of records(include['parameters'])) {
     const parameter = parameterNamed(step, textIn(wanted, 'name'));
     parameter.advanced = false;
-    override(parameter, wanted, making.scope);
+    override(parameter, wanted, draft.scope);
   }
-  hoistOrScope(making, step, agent, textIn(include, 'ops'));
-  making.actions = making.actions.map((action) => {
+  hoistOrScope(draft, step, agent, textIn(include, 'ops'));
+  draft.actions = draft.actions.map((action) => {
     const { include: included, ...rest } = action;
     return included === name ? { ...rest, cib: step.made } : action;
   });
@@ -57,7 +57,7 @@ const blank = (name: string, given: Partial<Parameter>): Parameter => ({
   ...given,
 });
 
-/** What the agent says of one of its parameters; those it can do without are for the advanced. */
+/** Adds a parameter from the agent's metadata. Optional parameters are marked as advanced. */
 function describe(step: Step, element: Element): void {
   const parameter = parameterNamed(step, element.get('name') ?? '');
   parameter.required = isYesValue(element.get('required') ?? false);
@@ -74,14 +74,14 @@ function describe(step: Step, element: Element): void {
 const textOf = (element: Element, name: string): string => element.child(name)?.text ?? '';
 
 /**
- * The step of a script's own name becomes the step without a name, so that its parameters can be
- * given without one: unless there is such a step, and they have a name in common.
+ * A step named after its script becomes the unnamed step, so that its parameters need no prefix, unless they conflict
+ * with those of an existing unnamed step.
  */
-function hoistOrScope(making: Making, step: Step, agent: string, operations: string): void {
-  const base = making.steps.find(({ name }) => name === undefined);
+function hoistOrScope(draft: Draft, step: Step, agent: string, operations: string): void {
+  const base = draft.steps.find(({ name }) => name === undefined);
   const taken = new Set(base?.parameters.map(({ name }) => name));
   const hoisted =
-    step.name === making.name &&
+    step.name === draft.name &&
     (!base || (taken.size > 0 && !step.parameters.some((parameter) => taken.has(parameter.name))));
   const prefix = hoisted ? '' : `${step.name}:`;
   const lines = operations.split('\n').flatMap((line) => line.trim() || []);
@@ -92,10 +92,10 @@ function hoistOrScope(making: Making, step: Step, agent: string, operations: str
       return `{{#${path}}}${name}="{{${path}}}"{{/${path}}}`;
     });
   const head = `primitive {{${prefix}id}} ${agent}`;
-  step.made = { template: [head, ...parameters, ...lines].join('\n\t'), scope: making.scope, isCib: true };
+  step.made = { template: [head, ...parameters, ...lines].join('\n\t'), scope: draft.scope, isCib: true };
   if (!hoisted) return;
   delete step.name;
   if (!base) return;
   step.parameters = [...base.parameters, ...step.parameters];
-  making.steps = making.steps.filter((one) => one !== base);
+  draft.steps = draft.steps.filter((one) => one !== base);
 }

@@ -5,23 +5,23 @@ import { FORMAT, records, type Source, textIn } from './source.js';
 import { stepsOf } from './steps.js';
 import { includeScript } from './subscript.js';
 
-/** What a script needs of the world to be put together. */
+/** Loaders for a script's includes. */
 export interface Parts {
-  /** The XML in which an agent describes itself. @throws CibError if there is none */
+  /** An agent's metadata XML. @throws CibError if there is none */
   agent(name: string): Promise<string>;
   /** Another script. @throws CibError if there is none */
   script(name: string): Promise<Script>;
 }
 
-/** A script in the making: its includes are not all done. */
-export interface Making {
+/** A script whose includes are still being resolved. */
+export interface Draft {
   readonly name: string;
   readonly scope: Scope;
   steps: Step[];
   actions: RawAction[];
 }
 
-/** Put a script together with what it includes. @throws CibError `EINVAL` */
+/** Builds a script and resolves its includes. @throws CibError `EINVAL` */
 export async function assemble(
   name: string,
   source: Source,
@@ -34,20 +34,20 @@ export async function assemble(
   }
   const includes = records(source['include']).map(nameOf);
   const scope: Scope = { name };
-  const making: Making = {
+  const draft: Draft = {
     name,
     scope,
     steps: stepsOf(source, scope),
-    // Without actions, everything that is included is meant.
+    // By default, each include is an action.
     actions: 'actions' in source ? records(source['actions']) : includes.map((include) => ({ include })),
   };
   for (const [at, include] of records(source['include']).entries()) {
-    if ('agent' in include) await includeAgent(making, include, parts);
-    else if ('script' in include) await includeScript(making, include, parts);
+    if ('agent' in include) await includeAgent(draft, include, parts);
+    else if ('script' in include) await includeScript(draft, include, parts);
     else throw new CibError('EINVAL', `Unknown include type: ${Object.keys(include).join(', ')}`);
-    includes[at] ||= making.steps.at(-1)?.name ?? '';
+    includes[at] ||= draft.steps.at(-1)?.name ?? '';
   }
-  for (const { include } of making.actions) {
+  for (const { include } of draft.actions) {
     if (include === undefined || includes.includes(String(include))) continue;
     throw new CibError('EINVAL', `Script references '${include}', but only includes: ${includes.join(', ')}`);
   }
@@ -56,16 +56,16 @@ export async function assemble(
     scope,
     directory,
     category: textIn(source, 'category') || 'Custom',
-    shortdesc: described(source, making.steps, 'shortdesc'),
-    longdesc: described(source, making.steps, 'longdesc'),
-    steps: making.steps,
-    actions: making.actions,
+    shortdesc: described(source, draft.steps, 'shortdesc'),
+    longdesc: described(source, draft.steps, 'longdesc'),
+    steps: draft.steps,
+    actions: draft.actions,
   };
 }
 
 const nameOf = (include: Source): string => textIn(include, 'name') || textIn(include, 'script');
 
-/** A script that does not describe itself is described by its first step. */
+/** A script without a description takes that of its first step. */
 function described(source: Source, steps: readonly Step[], key: 'shortdesc' | 'longdesc'): string {
   const own = textIn(source, key);
   const [first] = steps;

@@ -5,15 +5,15 @@ import { assemble, type Parts } from './assemble.js';
 import type { Script } from './model.js';
 import { readYaml, type Source } from './source.js';
 
-/** Scripts that there are: those of directories, and those that come with us. */
+/** The installed and built-in scripts. */
 export class Catalog {
   private readonly files = new Map<string, string>();
   private readonly loaded = new Map<string, Promise<Script>>();
 
   /**
-   * @param directories the first that has a script of a name counts
-   * @param own scripts that come with us, where no directory has one of the name
-   * @param agent gives the XML in which an agent describes itself
+   * @param directories the search path; the first match wins
+   * @param own the built-in scripts, which the directories override
+   * @param agent loads an agent's metadata XML
    */
   constructor(
     directories: readonly string[],
@@ -30,14 +30,14 @@ export class Catalog {
     return [...new Set([...this.files.keys(), ...this.own.keys()])].sort();
   }
 
-  /** @throws CibError if there is no such script, or something is wrong with it */
+  /** @throws CibError if the script is missing or invalid */
   load(name: string, within: readonly string[] = []): Promise<Script> {
     let script = this.loaded.get(name);
     if (!script) this.loaded.set(name, (script = this.read(name, [...within, name])));
     return script;
   }
 
-  /** @param path scripts that are being loaded, each because the one before includes it */
+  /** @param path the chain of includes that is being loaded */
   private async read(name: string, path: readonly string[]): Promise<Script> {
     const file = this.files.get(name);
     const own = this.own.get(name);
@@ -48,7 +48,7 @@ export class Catalog {
       return await assemble(name, source, directory, {
         agent: this.agent,
         script: async (other) => {
-          // It would be waited for without end.
+          // A circular include would deadlock.
           if (path.includes(other)) throw new CibError('EINVAL', `${other} includes itself`);
           return this.load(other, path);
         },

@@ -2,7 +2,7 @@ import { isIPv4, isIPv6 } from 'node:net';
 import type { Parameter } from './model.js';
 import { isYesValue } from './source.js';
 
-/** What a parameter is given as, as it is used. Problems are added to `errors`. */
+/** Validates and normalizes a parameter value. Problems are added to `errors`. */
 export function checked(parameter: Parameter, given: unknown, errors: string[]): string {
   const value = given == null ? '' : String(given);
   const wrong = (problem: string) => void errors.push(`${parameter.name}=${value} ${problem}`);

@@ -24,7 +24,7 @@ export function evaluate(expression: string, named: (name: string) => Result | u
   return result;
 }
 
-/** What counts as yes: also the word `false` is none, which is how a parameter says it. */
+/** The string `false` is falsy too, because boolean parameters are strings. */
 export const isTruthy = (result: Result): boolean => !['', 'false', 0, false, null].includes(result);
 
 interface State {

@@ -1,4 +1,4 @@
-/** JSON in one line, as programs that talk to crmsh know it: names sorted, ASCII only. */
+/** Serializes JSON as crmsh does: one line, sorted keys, ASCII only. */
 export function json(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(json).join(', ')}]`;
   if (typeof value === 'object' && value !== null) {

@@ -3,25 +3,25 @@
  * format is crmsh's (`main.yml`, version 2.2).
  */
 
-/** Whose values a template speaks of: one for each script that is loaded. */
+/** The namespace of template variables. Each loaded script has one. */
 export interface Scope {
   readonly name: string;
 }
 
-/** Text with `{{…}}` in it, filled in when it is needed. */
+/** Text with `{{…}}` tags, expanded lazily. */
 export interface Template {
   readonly template: string;
   readonly scope: Scope;
-  /** It is crm syntax, to be laid out. */
+  /** The result is formatted as crm syntax. */
   readonly isCib?: boolean;
 }
 
 export type Scalar = string | number | boolean;
 
-/** What a name stands for in a template. */
+/** The value of a template variable. */
 export type Item = Scalar | Template | Part | readonly Item[] | null;
 
-/** Values of a step; as text, it is what the step makes. */
+/** A step's values, and the text that the step expands to. */
 export interface Part {
   readonly values: Values;
   text: Template | string;
@@ -35,13 +35,13 @@ export interface Parameter {
   longdesc: string;
   required: boolean;
   unique: boolean;
-  /** Only a few need it; absent where nobody says. */
+  /** Hidden by default; absent if unspecified. */
   advanced?: boolean;
   type: string;
-  /** What it is if it is not given. */
+  /** The default value. */
   value?: Scalar | Template;
   example?: Scalar;
-  /** Values it may have, for the type `enum`. */
+  /** The allowed values of an `enum`. */
   values?: unknown;
 }
 
@@ -52,11 +52,11 @@ export interface Step {
   required: boolean;
   parameters: Parameter[];
   steps: Step[];
-  /** The script that it stands for. */
+  /** The included script. */
   script?: Script;
-  /** Crm syntax that it stands for. */
+  /** The crm syntax of an included agent's primitive. */
   made?: Template;
-  /** Keys that the source had, where that makes a difference to who reads JSON. */
+  /** The keys present in the source, which the JSON output mirrors. */
   readonly has: ReadonlySet<'parameters' | 'steps'>;
 }
 
@@ -69,13 +69,13 @@ export interface Script {
   readonly category: string;
   readonly shortdesc: string;
   readonly longdesc: string;
-  /** Where its files are, if it has any. */
+  /** The directory of its files, if any. */
   readonly directory?: string | undefined;
   readonly steps: readonly Step[];
   readonly actions: readonly RawAction[];
 }
 
-/** A parameter that is given, with those of the steps below it. */
+/** The user's parameter values, nested by step. */
 export type Given = { readonly [name: string]: unknown };
 
 export const isTemplate = (item: unknown): item is Template =>

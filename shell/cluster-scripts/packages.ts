@@ -1,4 +1,4 @@
-/** The package managers that there are, and how each installs without asking. The first that is found is used. */
+/** Package managers and their noninteractive install commands, in order of preference. */
 const MANAGERS: readonly (readonly [program: string, install: string])[] = [
   ['zypper', 'zypper --non-interactive install'],
   ['dnf', 'dnf -y install'],
@@ -8,7 +8,7 @@ const MANAGERS: readonly (readonly [program: string, install: string])[] = [
   ['apk', 'apk add'],
 ];
 
-/** A command that installs packages by whatever a node has. */
+/** A command that installs packages with the node's package manager. */
 export function installing(packages: readonly string[]): readonly string[] {
   const branches = MANAGERS.map(
     ([program, install]) => `command -v ${program} >/dev/null 2>&1 && exec ${install} "$@"`,

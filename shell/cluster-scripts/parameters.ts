@@ -16,7 +16,7 @@ export const COMMON = {
 
 export type CommonName = keyof typeof COMMON;
 
-/** Values of a step's parameters by name; those of a step below it by the step's name. */
+/** Parameter values by name, nested by step. */
 export type Settings = Map<string, Scalar | Template | Settings>;
 
 export interface Resolved {
@@ -41,8 +41,8 @@ export function givenBy(pairs: readonly string[]): Given {
 }
 
 /**
- * Check what is given against the parameters of a script, and complete it.
- * @throws CibError `EINVAL` that names what is unknown, wrong or missing
+ * Validates the user's parameters and adds the defaults.
+ * @throws CibError `EINVAL` for unknown, invalid or missing parameters
  */
 export function resolve(script: Script, given: Given): Resolved {
   const own: Record<string, unknown> = {};
@@ -72,14 +72,14 @@ interface Holder {
 function settingsOf(holder: Holder, given: Given, path: readonly string[], errors: string[]): Settings {
   const settings: Settings = new Map();
   for (const [name, value] of Object.entries(given)) {
-    const direct = settle(holder, name, value, path, errors);
+    const direct = settingFor(holder, name, value, path, errors);
     if (direct !== undefined) {
       settings.set(name, direct);
       continue;
     }
-    // What belongs to the first step may be given without its name.
+    // Parameters of the first step need no prefix.
     const [first] = holder.steps;
-    const inFirst = first && settle(first, name, value, [...path, first.name ?? ''], errors);
+    const inFirst = first && settingFor(first, name, value, [...path, first.name ?? ''], errors);
     if (!first || inFirst === undefined) {
       errors.push(`Unknown parameter ${[...path, name].filter(Boolean).join(':')}`);
       continue;
@@ -93,7 +93,7 @@ function settingsOf(holder: Holder, given: Given, path: readonly string[], error
   return settings;
 }
 
-function settle(
+function settingFor(
   holder: Holder,
   name: string,
   value: unknown,
@@ -109,7 +109,7 @@ function settle(
   return new Map();
 }
 
-/** Fill in what is not given, and note what is needed all the same. A step that is begun has to be completed. */
+/** Adds defaults and lists missing parameters. An optional step becomes required once it has a value. */
 function complete(
   settings: Settings,
   holder: Holder & { readonly required?: boolean },

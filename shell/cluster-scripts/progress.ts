@@ -3,17 +3,16 @@ import type { Action } from './actions.js';
 import { json } from './json.js';
 import type { Script } from './model.js';
 
-/** Who is told how a script comes along. */
+/** Receives the progress of a script run. */
 export interface Progress {
   started(script: Script, nodes: readonly string[]): void;
-  /** Something went wrong on a node. */
   error(node: string, message: string): void;
   finished(action: Action, ok: boolean, output: string): void;
-  /** What would be done, were this not a rehearsal. */
+  /** Reports a command that a dry run skips. */
   command(nodes: string, text: string): void;
 }
 
-export function toPerson(session: Session): Progress {
+export function textProgress(session: Session): Progress {
   return {
     started({ shortdesc }, nodes) {
       if (shortdesc !== '') session.say('info', shortdesc);
@@ -35,12 +34,12 @@ export interface ScriptRun {
   readonly script?: string;
   readonly nodes?: readonly string[];
   readonly actions: readonly { readonly action: string; readonly ok: boolean; readonly output: string }[];
-  /** What would be done, of a rehearsal. */
+  /** The commands that a dry run skipped. */
   readonly commands: readonly { readonly nodes: string; readonly command: string }[];
 }
 
-/** Kept until all is done; what goes wrong is said as it does. */
-export function toRecord(session: Session): Progress & { readonly run: ScriptRun } {
+/** Records the run for structured output. Errors are reported immediately. */
+export function recordedProgress(session: Session): Progress & { readonly run: ScriptRun } {
   let about: Pick<ScriptRun, 'script' | 'nodes'> = {};
   const actions: ScriptRun['actions'][number][] = [];
   const commands: ScriptRun['commands'][number][] = [];
@@ -61,8 +60,8 @@ export function toRecord(session: Session): Progress & { readonly run: ScriptRun
   };
 }
 
-/** A line of JSON for each action; what went wrong on nodes comes at the end, if something failed. */
-export function toProgram(write: (line: string) => void): Progress & { end(ok: boolean): void } {
+/** Writes one JSON line per action, followed by the node errors if the run failed. */
+export function jsonProgress(write: (line: string) => void): Progress & { end(ok: boolean): void } {
   const errors: { host: string; error: string }[] = [];
   return {
     started() {},

@@ -8,7 +8,7 @@ export const prose = (text: string): string =>
     .map(wrapped)
     .join('\n\n');
 
-/** Blanks stay as they are but at the ends of lines; the first line may begin with some. */
+/** Preserves spaces, except at line breaks. */
 function wrapped(paragraph: string): string {
   const chunks = paragraph
     .replaceAll('\t', '        ')
@@ -20,7 +20,7 @@ function wrapped(paragraph: string): string {
   let line = '';
   for (let chunk of chunks) {
     const isBlank = chunk.trim() === '';
-    // What is longer than a line is broken where this one ends.
+    // Split words that are longer than a line.
     for (; chunk.length > WIDTH && !isBlank; line = '') {
       const room = WIDTH - line.length;
       lines.push(`${line}${chunk.slice(0, room)}`);
@@ -34,7 +34,7 @@ function wrapped(paragraph: string): string {
   return [...lines, line.trimEnd()].filter((one) => one !== '').join('\n');
 }
 
-/** Crm syntax of a script: single blanks, and lines that go on begin with a tab. */
+/** Collapses spaces in crm syntax, and indents continuation lines with a tab. */
 export function tidyCib(text: string): string {
   let tidy = text.replace(/ +/g, ' ').replace(/\n[ \t\f\v]+/g, '\n\t');
   while (tidy.includes('\n\t\n')) tidy = tidy.replace('\n\t\n', '\n');
@@ -50,7 +50,7 @@ export const withoutEmptyLines = (text: string): string =>
     .filter((line) => line.trim() !== '')
     .join('\n');
 
-/** Each command in a line of its own. */
+/** Joins continuation lines. */
 export function joinedLines(text: string): string {
   const lines: string[] = [];
   for (const line of text.split('\n')) {

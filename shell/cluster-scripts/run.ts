@@ -7,16 +7,16 @@ import type { Progress } from './progress.js';
 import { isYesValue } from './source.js';
 import { Stage } from './stage.js';
 
-/** What running a script needs of the world. */
+/** The dependencies of a script run. */
 export interface ScriptHost {
   readonly runner: Runner;
   /** Name of this node. */
   readonly self: string;
   /** Nodes of the cluster. */
   nodes(): Promise<readonly string[]>;
-  /** Carry out commands of ours, or load crm syntax. The output has both streams. */
+  /** Runs a file of crm commands, or loads one as configuration. The output includes stderr. */
   crm(how: 'run' | 'load', file: string, force: boolean): Promise<{ readonly ok: boolean; readonly output: string }>;
-  /** Where cluster scripts have always found modules that help them. */
+  /** The directory of crmsh's Python helper modules. */
   readonly helpers: string;
   readonly isRoot: boolean;
 }
@@ -26,18 +26,18 @@ export interface ScriptHost {
  * @returns whether all went well
  * @throws CibError `EINVAL` if it cannot be run with these parameters
  */
-export async function runScript(script: Script, given: Given, progress: Progress, world: ScriptHost): Promise<boolean> {
+export async function runScript(script: Script, given: Given, progress: Progress, host: ScriptHost): Promise<boolean> {
   const resolved = resolve(script, given);
   const { common } = resolved;
   if (!isYesValue(common.dry_run) && !/^(?:no?|false|off|0|)$/i.test(common.dry_run ?? '')) {
     throw new CibError('EINVAL', `invalid dry_run=${common.dry_run}: expected yes or no`);
   }
   const actions = actionsOf(script, resolved);
-  const nodes = common.nodes ? common.nodes.split(/[\s,]+/).filter(Boolean) : await world.nodes();
+  const nodes = common.nodes ? common.nodes.split(/[\s,]+/).filter(Boolean) : await host.nodes();
   if (nodes.length === 0) throw new CibError('EINVAL', 'No hosts');
   const chosen = chosenFrom(actions, common.action, common.statefile);
   progress.started(script, nodes);
-  const stage = new Stage(script, resolved, nodes, isYesValue(common.dry_run), progress, world);
+  const stage = new Stage(script, resolved, nodes, isYesValue(common.dry_run), progress, host);
   try {
     await stage.prepare(chosen);
     if (common.statefile && common.action !== '1') stage.restore(common.statefile);

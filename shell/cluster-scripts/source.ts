@@ -2,10 +2,10 @@ import { CibError } from '../../cib/result/error.js';
 import { isYes } from '../../lib/editing/boolean.js';
 import { isRecord } from './model.js';
 
-/** The format that is understood, and written. */
+/** The supported version of the script format. */
 export const FORMAT = 2.2;
 
-/** A script as it is written. Nothing but its being a record has been checked. */
+/** A parsed script, not yet validated. */
 export type Source = Readonly<Record<string, unknown>>;
 
 /** @throws CibError `EINVAL` */
@@ -13,7 +13,7 @@ export async function readYaml(text: string): Promise<Source> {
   const { parse } = await import('yaml');
   let read: unknown;
   try {
-    // Yes and no are values of truth, as in the YAML that scripts have always been written in.
+    // crmsh uses YAML 1.1, in which yes and no are booleans.
     read = parse(text, { version: '1.1', logLevel: 'error' });
   } catch (error) {
     throw new CibError('EINVAL', `Failed to parse script main: ${(error as Error).message.split('\n')[0]}`);
@@ -54,7 +54,7 @@ const renamed = (record: Source, names: Readonly<Record<string, string>>): Sourc
 /** A list of records; anything else counts as none. */
 export const records = (value: unknown): Source[] => (Array.isArray(value) ? value.filter(isRecord) : []);
 
-/** Whether a value of YAML says yes, be it a word or not. */
+/** Interprets a YAML value as a boolean. */
 export const isYesValue = (value: unknown): boolean =>
   typeof value === 'string' ? isYes(value) : !(value === 0 || value === false || value == null);
 

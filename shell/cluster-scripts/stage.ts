@@ -18,58 +18,55 @@ export interface Done {
 
 /** Actions that are done on this node only, whatever nodes they name. */
 const LOCAL: readonly ActionKind[] = ['validate', 'apply_local', 'report', 'cib', 'crm'];
-/** Actions that need what belongs to the script on all nodes. */
+/** Actions that need the script's files on all nodes. */
 const SPREAD: readonly ActionKind[] = ['collect', 'apply', 'copy'];
 const INPUT = 'script.input';
 
-/**
- * Where the actions of one run are carried out: a directory on each node with the files of the
- * script, and in it what the actions have found so far.
- */
+/** Executes a run's actions. Each node gets a working directory with the script's files and the results so far. */
 export class Stage {
   private directory = join(tmpdir(), 'crm-tmp-script');
   private spread: readonly string[] = [];
-  /** The values, and then what each action that gives JSON has given, by node. */
+  /** The parameter values, followed by each action's JSON results by node. */
   private data: unknown[];
 
   constructor(
     private readonly script: Script,
     private readonly resolved: Resolved,
     private readonly nodes: readonly string[],
-    private readonly rehearsed: boolean,
+    private readonly isDryRun: boolean,
     private readonly progress: Progress,
-    private readonly world: ScriptHost,
+    private readonly host: ScriptHost,
   ) {
     this.data = [plainSettings(script, resolved)];
   }
 
   async prepare(actions: readonly Action[]): Promise<void> {
-    if (this.rehearsed) return;
+    if (this.isDryRun) return;
     const { directory: source } = this.script;
     this.directory = mkdtempSync(join(tmpdir(), 'crm-tmp-'));
     const wantsFiles = actions.some(({ kind }) => !['cib', 'crm', 'install', 'service'].includes(kind));
     if (!wantsFiles) return;
     if (source?.endsWith(`/${this.script.name}`)) cpSync(source, this.directory, { recursive: true });
-    for (const name of existsSync(this.world.helpers) ? readdirSync(this.world.helpers) : []) {
-      if (name.endsWith('.py')) cpSync(join(this.world.helpers, name), join(this.directory, name));
+    for (const name of existsSync(this.host.helpers) ? readdirSync(this.host.helpers) : []) {
+      if (name.endsWith('.py')) cpSync(join(this.host.helpers, name), join(this.directory, name));
     }
     this.keep(join(this.directory, INPUT));
     if (!actions.some(({ kind, nodes }) => SPREAD.includes(kind) || nodes === 'all')) return;
-    for (const node of this.nodes.filter((name) => name !== this.world.self)) {
+    for (const node of this.nodes.filter((name) => name !== this.host.self)) {
       await this.open(node);
       for (const file of filesIn(this.directory)) await this.send(node, file);
     }
   }
 
   /**
-   * Make the directory on another node. Its name can be seen here: whoever took it there first would
-   * have its own files run in their place.
+   * Creates the working directory on another node. It must be new: its name is visible locally, so another user could
+   * create it first and have their files executed.
    * @throws CibError `EEXIST`
    */
   private async open(node: string): Promise<void> {
-    if (node === this.world.self || this.spread.includes(node)) return;
+    if (node === this.host.self || this.spread.includes(node)) return;
     const command = ['mkdir', '-m', '700', this.directory];
-    const { status, stderr } = await this.world.runner.run(this.addressOf(node), command);
+    const { status, stderr } = await this.host.runner.run(this.addressOf(node), command);
     if (status !== 0) throw new CibError('EEXIST', `${node}: cannot create ${this.directory}: ${stderr.trim()}`);
     this.spread = [...this.spread, node];
   }
@@ -79,12 +76,12 @@ export class Stage {
       return await this.dispatch(action);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.progress.error(this.world.self, error.message);
+      this.progress.error(this.host.self, error.message);
       return { ok: false, output: '' };
     }
   }
 
-  /** Keep what was found, for the next single action or for the scripts. */
+  /** Saves the results for the next single action or for helper programs. */
   keep(file: string): void {
     try {
       writeDurably(file, JSON.stringify(this.data));
@@ -103,10 +100,10 @@ export class Stage {
   }
 
   async clear(): Promise<void> {
-    if (this.rehearsed) return;
+    if (this.isDryRun) return;
     rmSync(this.directory, { recursive: true, force: true });
     for (const node of this.spread) {
-      await this.world.runner.run(this.addressOf(node), ['rm', '-rf', this.directory]).catch(() => undefined);
+      await this.host.runner.run(this.addressOf(node), ['rm', '-rf', this.directory]).catch(() => undefined);
     }
   }
 
@@ -133,20 +130,20 @@ export class Stage {
     }
   }
 
-  /** A command that needs the script's files says that it is for all; on other nodes the directory is empty. */
+  /** A command that needs the script's files on other nodes must specify `nodes: all`. */
   private async call(action: Action): Promise<Done> {
-    if (!this.rehearsed) for (const node of this.targets(action)) await this.open(node);
+    if (!this.isDryRun) for (const node of this.targets(action)) await this.open(node);
     const command = `cd '${this.directory}' || exit; ${action.value}`;
     return this.everywhere(action, [['/bin/sh', '-c', command]], action.value);
   }
 
-  /** The program is in the script itself. */
+  /** Runs an inline program. */
   private async callProgram(action: Action): Promise<Done> {
     const file = join(this.directory, 'call');
-    const targets = this.rehearsed ? [] : this.targets(action);
+    const targets = this.isDryRun ? [] : this.targets(action);
     for (const node of targets) {
       await this.open(node);
-      await this.world.runner.write(this.hostOf(node), file, `${action.value}\n`, 0o755);
+      await this.host.runner.write(this.hostOf(node), file, `${action.value}\n`, 0o755);
     }
     return this.everywhere(action, [[file]], action.value);
   }
@@ -154,7 +151,7 @@ export class Stage {
   private async crm(action: Action, how: 'run' | 'load'): Promise<Done> {
     const file = join(this.directory, 'commands');
     const commands = commandsOf(action);
-    if (this.rehearsed) {
+    if (this.isDryRun) {
       const force = action.force ? ' --force' : '';
       const verb = how === 'load' ? 'configure load update' : '-f';
       this.progress.command('localhost', `temporary file <<END\n${commands}\nEND\n`);
@@ -162,19 +159,19 @@ export class Stage {
       return { ok: true, output: '' };
     }
     writeFileSync(file, commands, { mode: 0o600 });
-    const { ok, output } = await this.world.crm(how, file, action.force);
-    if (!ok && output !== '') this.progress.error(this.world.self, output);
+    const { ok, output } = await this.host.crm(how, file, action.force);
+    if (!ok && output !== '') this.progress.error(this.host.self, output);
     return { ok, output: ok && how === 'run' ? output : '' };
   }
 
   private async copy(action: Action): Promise<Done> {
-    if (this.rehearsed) {
+    if (this.isDryRun) {
       this.progress.command(this.namesOf(action), `copy ${action.value} to ${action.to}`);
       return { ok: true, output: '' };
     }
     const from = pathOf(this.directory, action.value);
     if (!existsSync(from)) throw new CibError('ENOENT', `File not found: ${action.value}`);
-    const { runner } = this.world;
+    const { runner } = this.host;
     for (const node of this.targets(action)) {
       for (const file of statSync(from).isDirectory() ? filesIn(from) : [from]) {
         const to = file === from ? action.to : join(action.to, relative(from, file));
@@ -187,14 +184,14 @@ export class Stage {
     return { ok: true, output: '' };
   }
 
-  /** A program that came with the script; what it prints is JSON, but for a report. */
+  /** Runs one of the script's helper programs. Its output is JSON, except for a `report`. */
   private async ownProgram(action: Action): Promise<Done> {
     const isReport = action.kind === 'report';
     const targets = this.targets(action);
-    if (!this.rehearsed) await this.tell(targets);
+    if (!this.isDryRun) await this.sendResults(targets);
     const command = inDirectory(this.directory, `./${action.value}`);
     const found = await this.runOn(action, targets, ['/bin/sh', '-c', command], `./${action.value}`);
-    if (!found || this.rehearsed) return { ok: found !== undefined, output: '' };
+    if (!found || this.isDryRun) return { ok: found !== undefined, output: '' };
     if (isReport) return { ok: true, output: [...found.values()].join('').trimEnd() };
     const results = Object.fromEntries([...found].map(([node, text]) => [node, parsed(text)]));
     const local = LOCAL.includes(action.kind) ? Object.values(results)[0] : results;
@@ -203,37 +200,37 @@ export class Stage {
     return { ok: true, output: '' };
   }
 
-  /** Let the nodes have what was found so far. */
-  private async tell(targets: readonly string[]): Promise<void> {
+  /** Sends the results so far to the nodes. */
+  private async sendResults(targets: readonly string[]): Promise<void> {
     const file = join(this.directory, INPUT);
     this.keep(file);
     for (const node of targets) {
-      if (node !== this.world.self) await this.send(node, file);
+      if (node !== this.host.self) await this.send(node, file);
     }
   }
 
   /** Copy a file to the same place on another node. */
   private send(node: string, file: string): Promise<void> {
-    return this.world.runner.write(this.addressOf(node), file, readFileSync(file), statSync(file).mode & 0o7777);
+    return this.host.runner.write(this.addressOf(node), file, readFileSync(file), statSync(file).mode & 0o7777);
   }
 
   private async everywhere(action: Action, commands: readonly (readonly string[])[], shown: string): Promise<Done> {
     for (const command of commands) {
       const last = command === commands.at(-1);
-      if (this.rehearsed && !last) continue;
+      if (this.isDryRun && !last) continue;
       if (!(await this.runOn(action, this.targets(action), command, shown))) return { ok: false, output: '' };
     }
     return { ok: true, output: '' };
   }
 
-  /** @returns what was printed by node; undefined if it failed on one, which has been told */
+  /** @returns stdout by node, or undefined after reporting a failure */
   private async runOn(
     action: Action,
     targets: readonly string[],
     command: readonly string[],
     shown: string,
   ): Promise<ReadonlyMap<string, string> | undefined> {
-    if (this.rehearsed) {
+    if (this.isDryRun) {
       this.progress.command(this.namesOf(action), shown);
       return new Map();
     }
@@ -242,7 +239,7 @@ export class Stage {
     const argv = this.needsSudo(action) ? ['sudo', ...command] : command;
     const limited = ['timeout', `${Number(this.resolved.common.timeout) || 600}`, ...argv];
     for (const node of targets) {
-      const { status, stdout, stderr } = await this.world.runner.run(this.hostOf(node), limited);
+      const { status, stdout, stderr } = await this.host.runner.run(this.hostOf(node), limited);
       found.set(node, stdout);
       if (status === 0) continue;
       this.progress.error(node, `Error (${status}): ${stderr.trim() || stdout.trim()}`);
@@ -252,14 +249,14 @@ export class Stage {
   }
 
   private needsSudo({ kind, sudo, nodes }: Action): boolean {
-    if (this.world.isRoot || !isYesValue(this.resolved.common.sudo)) return false;
+    if (this.host.isRoot || !isYesValue(this.resolved.common.sudo)) return false;
     return kind === 'call'
       ? isYesValue(sudo) || nodes !== 'local'
       : ['apply', 'apply_local', 'install', 'service'].includes(kind);
   }
 
   private targets({ kind, nodes }: Action): readonly string[] {
-    if (nodes === 'local' || LOCAL.includes(kind)) return [this.world.self];
+    if (nodes === 'local' || LOCAL.includes(kind)) return [this.host.self];
     return nodes === '' || nodes === 'all' ? this.nodes : nodes.split(/[\s,]+/);
   }
 
@@ -268,9 +265,9 @@ export class Stage {
     return action.nodes || 'all';
   }
 
-  private hostOf = (node: string): string | undefined => (node === this.world.self ? undefined : this.addressOf(node));
+  private hostOf = (node: string): string | undefined => (node === this.host.self ? undefined : this.addressOf(node));
 
-  /** As ssh takes it. */
+  /** The SSH destination. */
   private addressOf(node: string): string {
     const { user, port } = this.resolved.common;
     const name = user ? `${user}@${node}` : node;

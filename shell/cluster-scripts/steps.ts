@@ -1,9 +1,9 @@
-/** Steps and parameters of a script, from what its source says of them. */
+/** Parses a script's steps and parameters. */
 import { CibError } from '../../cib/result/error.js';
 import type { Parameter, Scalar, Scope, Step, Template } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
 
-/** The steps that a script describes, or the one that its parameters make. */
+/** Top-level parameters form a single step. */
 export function stepsOf(source: Source, scope: Scope): Step[] {
   const written = 'parameters' in source ? [{ parameters: source['parameters'] }] : records(source['steps']);
   return written
@@ -47,7 +47,7 @@ function parameterOf(written: Source, scope: Scope): Parameter {
 const defaultValue = (value: unknown, scope: Scope): Scalar | Template =>
   typeof value === 'string' ? { template: value, scope } : (value as Scalar);
 
-/** Change a parameter as an include asks for. */
+/** Applies an include's overrides to a parameter. */
 export function override(parameter: Parameter, wanted: Source, scope: Scope): void {
   for (const [key, value] of Object.entries(wanted)) {
     if (key === 'value') parameter.value = defaultValue(value, scope);

@@ -1,11 +1,11 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Making, Parts } from './assemble.js';
+import type { Draft, Parts } from './assemble.js';
 import type { Step } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
 import { override } from './steps.js';
 
 /** Include another script: a step that holds its steps. Its actions are done where the script includes it. */
-export async function includeScript(making: Making, include: Source, parts: Parts): Promise<void> {
+export async function includeScript(draft: Draft, include: Source, parts: Parts): Promise<void> {
   const script = await parts.script(textIn(include, 'script'));
   const name = textIn(include, 'name') || script.name;
   const step: Step = {
@@ -21,13 +21,13 @@ export async function includeScript(making: Making, include: Source, parts: Part
   for (const wanted of records(include['parameters'])) {
     if ('step' in wanted && !('name' in wanted)) {
       const inner = stepNamed(name, step.steps, textIn(wanted, 'step'));
-      for (const parameter of records(wanted['parameters'])) change(inner, parameter, name, making);
-    } else change(stepNamed(name, step.steps, ''), wanted, name, making);
+      for (const parameter of records(wanted['parameters'])) change(inner, parameter, name, draft);
+    } else change(stepNamed(name, step.steps, ''), wanted, name, draft);
   }
-  making.steps.push(step);
+  draft.steps.push(step);
 }
 
-/** The included script stays as it is, for others that include it. */
+/** Overrides apply to a copy, because other scripts may include the same one. */
 const copy = (step: Step): Step => ({
   ...step,
   parameters: step.parameters.map((parameter) => ({ ...parameter })),
@@ -43,7 +43,7 @@ function stepNamed(script: string, steps: readonly Step[], name: string): Step {
   throw new CibError('EINVAL', problem);
 }
 
-function change(step: Step, wanted: Source, script: string, { scope }: Making): void {
+function change(step: Step, wanted: Source, script: string, { scope }: Draft): void {
   const name = textIn(wanted, 'name');
   const parameter = step.parameters.find((one) => one.name === name);
   if (!parameter) throw new CibError('EINVAL', `Referenced parameter '${name}' not found in '${script}'`);

@@ -3,7 +3,7 @@ import { type Item, isPart, isTemplate, type Template, type Values } from './mod
 
 const TAG = /\{\{([#^])?([A-Za-z0-9#$:_-]+)\}\}/;
 
-/** Gives the text of a template in the scope that it belongs to. */
+/** Expands a template in its own scope. */
 export type Resolve = (template: Template) => string;
 
 /**
@@ -42,7 +42,7 @@ function filled(template: string, context: readonly Values[], resolve: Resolve):
   }
 }
 
-/** What a block is filled in with, as often as it appears. */
+/** One context for each repetition of a block. */
 function contexts(inverted: boolean, item: Item, path: readonly string[], context: readonly Values[]): Values[][] {
   if (inverted) return isEmpty(item) ? [[nested(path, ''), ...context]] : [];
   if (item === null || item === false) return [];
@@ -66,7 +66,6 @@ function lookUp(path: readonly string[], context: readonly Values[]): Item {
   return null;
 }
 
-/** A value as it stands in text. */
 export function textOf(item: Item, resolve: Resolve): string {
   if (item === null) return '';
   if (isTemplate(item)) return resolve(item);

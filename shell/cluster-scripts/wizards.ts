@@ -6,7 +6,7 @@ const needed = (name: string, rest: Source = {}): Source => ({ name, required: t
 const operations = (start: string, stop: string, interval: string, timeout: string): string =>
   `op start timeout=${start}\nop stop timeout=${stop}\nop monitor interval=${interval} timeout=${timeout}`;
 
-/** An address that belongs to a service, named after it. */
+/** A service's virtual IP address, named after the service. */
 const ADDRESS: Source = {
   script: 'virtual-ip',
   parameters: [parameter('id', { value: '{{id}}-ip' })],
@@ -17,7 +17,7 @@ const FILES: Source = {
   required: false,
 };
 
-/** A group in the order in which its members start; those that were not asked for are left out. */
+/** A group with its members in start order, without the omitted optional ones. */
 const grouped = (...members: string[]): Source => ({
   cib: `group {{id}}-group\n${members.map((member) => `  {{${member}}}`).join('\n')}`,
 });
@@ -85,7 +85,7 @@ const MAILTO: Source = {
   actions: [{ include: 'mailto' }],
 };
 
-/** A web server: its data and its address come before it. */
+/** A web server that starts after its file system and address. */
 const webServer = (name: string, shortdesc: string, agent: string, packageName: string): Source => ({
   version: FORMAT,
   category: 'Server',
@@ -203,7 +203,7 @@ const HEALTH: Source = {
   actions: [{ crm: 'cluster health', shortdesc: 'Check the nodes and the configuration' }],
 };
 
-/** The scripts that come with the shell, by name. A directory may have another of the name. */
+/** The built-in scripts by name. Installed scripts override them. */
 export const WIZARDS: ReadonlyMap<string, Source> = new Map([
   ['virtual-ip', VIRTUAL_IP],
   ['filesystem', FILESYSTEM],

@@ -5,9 +5,9 @@ import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { FORMAT, type Source } from './source.js';
 
-/** Wizards of hawk: a workflow in XML, made of templates that lie beside it. */
+/** Reads Hawk's wizards: XML workflows and their templates. */
 
-/** @param file where it lies @throws CibError if it is no workflow */
+/** @throws CibError if the text is not a workflow */
 export function readWorkflow(text: string, file: string): Source {
   const workflow = parsed(text);
   if (workflow.name !== 'workflow') throw new CibError('EINVAL', `Not a hawk workflow: ${file}`);
@@ -74,13 +74,13 @@ const parametersOf = (element: Element): Source[] =>
     };
   });
 
-/** Where a template is used, some of its parameters may be given. */
+/** Applies a workflow's override to a template parameter. */
 function overridden(parameter: Source, use: Element): Source {
   const override = [...use.elements('override')].find((one) => one.get('name') === parameter['name']);
   return override ? { ...parameter, value: override.get('value') ?? '', required: false } : parameter;
 }
 
-/** Elements for insertions and conditions, as tags. */
+/** Converts `insert` and `if` elements to template tags. */
 function handles(scope: string, script: Element | undefined): string {
   if (!script) throw new CibError('EINVAL', 'the workflow has no crm_script');
   const tag = (sign: string, name: string, within = scope) => `{{${sign}${within ? `${within}:` : ''}${name}}}`;

@@ -1,15 +1,14 @@
 import { splitWords } from '../grammar/words.js';
 
-/** What a filled-in configuration says, and what is wrong with it. */
 export interface Generated {
-  /** Crm syntax; empty if something is wrong. */
+  /** Crm syntax; empty if there are errors. */
   readonly text: string;
   readonly problems: readonly { readonly level: 'error' | 'warning'; readonly line: number; readonly text: string }[];
 }
 
 type State = 'start' | 'prefix' | 'data' | 'generate';
 
-/** Make crm syntax of a configuration that was made of templates and filled in. */
+/** Generates crm syntax from a completed template configuration. */
 export function generate(configuration: string): Generated {
   const problems: Generated['problems'][number][] = [];
   const values = new Map<string, string | undefined>();
@@ -53,7 +52,7 @@ export function generate(configuration: string): Generated {
   return { text: objects.join('\n'), problems };
 }
 
-/** A line with values in place of parameters; one that begins with `opt` is left out if it has none. */
+/** Substitutes parameter values in a line. An `opt` line is dropped if none of its parameters is set. */
 function filled(words: readonly string[], values: ReadonlyMap<string, string | undefined>): string[] {
   const names = [...values.keys()];
   let changed = false;

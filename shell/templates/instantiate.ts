@@ -23,17 +23,17 @@ interface Parts {
 /**
  * The text of a configuration made of templates, and of those that they depend on.
  * @param parameters values to fill in by name
- * @param told is called with the name of each template that is used
+ * @param onInclude is called with the name of each template that is used
  */
 export function instantiate(
   name: string,
   templates: readonly string[],
   parameters: Readonly<Record<string, string>>,
   load: LoadTemplate,
-  told: (template: string) => void,
+  onInclude: (template: string) => void,
 ): string {
   const parts: Parts = { head: [], body: [], prefixes: [] };
-  for (const template of templates) pull(template, parts, load, told);
+  for (const template of templates) pull(template, parts, load, onInclude);
   const values = new Map(Object.entries({ id: name, ...parameters }));
   const filled = parts.head.map((line) => {
     const [marker, parameter = ''] = line.trim().split(/\s+/);
@@ -57,18 +57,18 @@ export function instantiate(
   ].join('\n');
 }
 
-/** Add a template and those it depends on. @returns the prefix its parameters go by */
-function pull(template: string, parts: Parts, load: LoadTemplate, told: (template: string) => void): string {
+/** Adds a template and its dependencies. @returns the prefix of its parameters */
+function pull(template: string, parts: Parts, load: LoadTemplate, onInclude: (template: string) => void): string {
   const lines = load(template).split('\n');
   const at = lines.indexOf('%generate');
   const head = at < 0 ? lines : lines.slice(0, at);
   check(template, at, head);
-  told(template);
+  onInclude(template);
   let body = lines.slice(at + 1);
   for (const line of head) {
     const [word, needed] = line.split(/\s+/);
     if (word !== '%depends_on' || needed === undefined) continue;
-    const prefix = pull(needed, parts, load, told);
+    const prefix = pull(needed, parts, load, onInclude);
     body = body.map((text) => text.replaceAll(`%${needed}`, `%${prefix}`));
   }
   const own = head.find((line) => line.startsWith('%name '))?.split(/\s+/)[1] as string;
@@ -97,7 +97,7 @@ function unique(name: string, taken: readonly string[]): string {
   return prefix;
 }
 
-/** Lines between `%if VALUE` and `%else` or `%fi`, where the value has been filled in; the others elsewhere. */
+/** Evaluates `%if VALUE`, `%else` and `%fi`. A condition is true if its value has been substituted. */
 function chosen(lines: readonly string[]): string[] {
   const kept: string[] = [];
   let keep: boolean | undefined;

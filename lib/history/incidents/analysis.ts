@@ -39,7 +39,7 @@ function maskedFact(fact: Fact, secrets: RegExp | undefined): Fact {
   return fact;
 }
 
-/** An outage in the light of the configuration at its time. */
+/** An outage classified by the configuration at its time. */
 interface Finding {
   readonly outage: Outage;
   readonly isPartial: boolean;
@@ -210,7 +210,7 @@ export class Analysis {
     );
   }
 
-  /** What went wrong during the recovery. */
+  /** The failures during the recovery. */
   private async setbacks(outage: Outage): Promise<string[]> {
     const failures = (await this.operationsOf(outage)).filter(({ failed, action }) => failed && action !== 'monitor');
     const fencing = this.fencingOf(outage).flatMap(({ node, text, failed }) => {

@@ -27,7 +27,7 @@ const endsService = (fact: Fact): boolean => fact.kind === 'action' && ['stop', 
 class Members {
   private readonly states = new Map<string, 'starting' | 'member' | 'stopping' | 'left' | 'lost'>();
 
-  /** @returns the fact, unless it is no news or is a lost node's view */
+  /** @returns the fact, unless it changes nothing or is a lost node's view */
   follow(fact: Fact): Fact | undefined {
     const { states } = this;
     if (fact.kind === 'started') states.set(fact.node, 'starting');

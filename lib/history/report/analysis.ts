@@ -3,14 +3,14 @@ import { EVENTS, expressions } from '../timeline/patterns.js';
 import type { Files } from './files.js';
 import { lineTime, MAIN_LOG } from './logs.js';
 
-/** What is worth saying of a report as a whole. */
+/** Builds a report's `analysis.txt` and `events.txt`. */
 
-const SAME = ['corosync.conf', 'cib.xml', 'sbd'];
+const COMPARED_FILES = ['corosync.conf', 'cib.xml', 'sbd'];
 const LOGS = [MAIN_LOG, 'journal.log', 'corosync.log'];
-/** These should be empty, or not be there. */
+/** Any content in these files indicates a problem. */
 const PROBLEMS = ['crm_verify.txt'];
 
-/** Lines that people look for first. */
+/** The default patterns of log lines to include in the analysis. */
 export const CRITICAL = ['CRIT:', 'ERROR:', 'WARNING:', 'crit:', 'error:', 'warning:'];
 
 const contentOf = (files: Files, node: string, name: string): string | undefined =>
@@ -19,7 +19,7 @@ const contentOf = (files: Files, node: string, name: string): string | undefined
 /** @param patterns regular expressions of lines to show */
 export function analyse(files: Files, nodes: readonly string[], patterns: readonly string[]): string {
   const lines: string[] = [];
-  for (const name of SAME) {
+  for (const name of COMPARED_FILES) {
     const sums = nodes.map((node) => {
       const text = contentOf(files, node, name);
       return text === undefined ? undefined : createHash('sha1').update(withoutStatus(name, text)).digest('hex');
@@ -50,7 +50,7 @@ export function analyse(files: Files, nodes: readonly string[], patterns: readon
   return `${lines.join('\n')}\n`;
 }
 
-/** The status part of a CIB is in flux. */
+/** The status section changes during collection, so it is not compared. */
 const withoutStatus = (name: string, text: string): string =>
   name === 'cib.xml' ? text.replace(/<status>.*<\/status>/s, '').replace(/<cib [^>]*>/, '') : text;
 

@@ -21,16 +21,16 @@ import { MAIN_LOG, partsOf, readExtraFile, readLog } from './logs.js';
 import type { GatherOptions } from './request.js';
 import { DEFAULT_TRACE_DIRECTORY, traceDirectoriesIn, tracesIn } from './traces.js';
 
-/** What is collected on a node, part by part. That a part is not to be had is no hindrance for the others. */
+/** The state shared by a node's collectors. A failed collector does not stop the others. */
 interface Gathering {
   readonly context: ReportContext;
   readonly runner: Runner;
   readonly request: GatherOptions;
   readonly files: Files;
-  remark(text: string): void;
+  warn(text: string): void;
 }
 
-const PARTS: readonly ((gathering: Gathering) => Promise<void>)[] = [
+const COLLECTORS: readonly ((gathering: Gathering) => Promise<void>)[] = [
   cluster,
   logs,
   events,
@@ -43,25 +43,25 @@ const PARTS: readonly ((gathering: Gathering) => Promise<void>)[] = [
   systemInfo,
   systemState,
 ];
-/** What a host has as such: it is not about the nodes of a lab on it. */
-const OF_HOST: ReadonlySet<(typeof PARTS)[number]> = new Set([journal, sbd, permissions]);
+/** Host-wide collectors, which are skipped for lab nodes. */
+const HOST_COLLECTORS: ReadonlySet<(typeof COLLECTORS)[number]> = new Set([journal, sbd, permissions]);
 
-/** Everything about this node. @param remark takes what could not be had */
+/** Collects the local node's files. @param warn receives the errors of collectors */
 export async function gather(
   context: ReportContext,
   request: GatherOptions,
-  remark: (text: string) => void,
+  warn: (text: string) => void,
 ): Promise<Files> {
   const files: Files = new Map();
   const runner = await context.runner();
-  for (const part of PARTS) {
-    if (isLab(context.env) && OF_HOST.has(part)) continue;
+  for (const part of COLLECTORS) {
+    if (isLab(context.env) && HOST_COLLECTORS.has(part)) continue;
     try {
-      await part({ context, runner, request, files, remark });
+      await part({ context, runner, request, files, warn });
     } catch (error) {
       const system = (error as NodeJS.ErrnoException).code !== undefined;
       if (!(error instanceof CibError) && !system) throw error;
-      remark((error as Error).message);
+      warn((error as Error).message);
     }
   }
   const left = request.without.map((name) => new RegExp(`^${name.split('*').map(literal).join('.*')}$`));
@@ -83,7 +83,7 @@ const VIEWS: readonly [options: readonly string[], title: string][] = [
   [['-1', '--output-as=xml'], 'XML format'],
 ];
 
-/** The CIB and what can be told of it; if the cluster is down, what is left of the CIB. */
+/** Collects the CIB and the status, or the stored CIB if the cluster is down. */
 async function cluster(gathering: Gathering): Promise<void> {
   const { context } = gathering;
   try {
@@ -112,7 +112,7 @@ async function cluster(gathering: Gathering): Promise<void> {
 }
 
 const OLD_LOG = '/var/log/pacemaker.log';
-/** Of the nodes of a lab: what their daemons print. */
+/** The output of a lab node's daemons. */
 const LAB_OUTPUT = 'output.log';
 
 async function mainLog({ context: { env }, runner, request }: Gathering): Promise<string | undefined> {
@@ -121,7 +121,7 @@ async function mainLog({ context: { env }, runner, request }: Gathering): Promis
   return named ?? [logFile(env), OLD_LOG].find((file) => existsSync(file));
 }
 
-/** The log of the cluster first, by the name by which history looks for it before all others. */
+/** Collects logs and extra files. The cluster log is stored as `MAIN_LOG`, which history prefers. */
 async function logs(gathering: Gathering): Promise<void> {
   const { context, runner, request } = gathering;
   const { env } = context;
@@ -132,24 +132,24 @@ async function logs(gathering: Gathering): Promise<void> {
   const printed = isLab(env) ? [join(nodeDirectories(env).logs, LAB_OUTPUT)] : [];
   for (const file of [main, ...membership, ...printed, systemFile(env), userFile(env), ...extra]) {
     if (file === undefined || taken.has(file)) continue;
-    // Configuration files are taken whole. Of a log, rotation may have left only older parts.
+    // Configuration files are collected whole. A log may exist only as rotated files.
     const isLog = !/\.(conf|ya?ml|xml|cfg)$/.test(file);
     if (existsSync(file) ? !statSync(file).isFile() : !isLog || partsOf(file, request).length === 0) continue;
     taken.add(file);
     const name = file === main ? MAIN_LOG : basename(file);
     const read = extra.includes(file) ? readExtraFile : readLog;
-    const text = isLog ? await read(runner, file, request, context.now(), gathering.remark) : readFileSync(file);
+    const text = isLog ? await read(runner, file, request, context.now(), gathering.warn) : readFileSync(file);
     // Corosync creates its log file even with `to_logfile: no`.
     if (text.length === 0 && membership.includes(file)) continue;
     put(gathering, gathering.files.has(name) ? file.slice(1) : name, text);
   }
 }
 
-/** What the daemons wrote for programs, beside their log. */
+/** Collects the structured event log. */
 async function events(gathering: Gathering): Promise<void> {
   const { context, runner, request } = gathering;
-  const folder = dirname((await mainLog(gathering)) ?? logFile(context.env));
-  const text = await readLog(runner, join(folder, EVENTS_FILE), request, context.now(), gathering.remark);
+  const directory = dirname((await mainLog(gathering)) ?? logFile(context.env));
+  const text = await readLog(runner, join(directory, EVENTS_FILE), request, context.now(), gathering.warn);
   if (text !== '') put(gathering, EVENTS_FILE, text);
 }
 
@@ -172,7 +172,7 @@ async function journal(gathering: Gathering): Promise<void> {
     const line = ['journalctl', ...which, '-o', 'short-iso-precise', ...span, '--no-pager', '-q'];
     const { status, stdout } = await runner.run(undefined, line);
     if (status !== 0) return;
-    // Journals say where they begin, which is no line of a log.
+    // Remove journalctl's own markers.
     const text = stdout.replace(/^-- .* --\n/gm, '');
     if (text !== '') put(gathering, unit === undefined ? 'journal.log' : `journal_${unit}.log`, text);
   }
@@ -190,7 +190,7 @@ async function configurations(gathering: Gathering): Promise<void> {
   put(
     gathering,
     'corosync_status.txt',
-    await told(runner, [
+    await commandOutput(runner, [
       ['corosync-cfgtool', '-s'],
       ['corosync-quorumtool', '-s'],
       ['corosync-cpgtool', '-e'],
@@ -199,8 +199,8 @@ async function configurations(gathering: Gathering): Promise<void> {
   );
 }
 
-/** So many inputs are drawn. */
-const MOST_DRAWN = 20;
+/** With more inputs than this, no graphs are generated. */
+const MAX_GRAPHS = 20;
 
 /** The saved inputs of the time range, and the last one before it, with which the first is compared. */
 async function inputs(gathering: Gathering): Promise<void> {
@@ -223,7 +223,7 @@ async function inputs(gathering: Gathering): Promise<void> {
   for (const name of found) {
     const path = join(directory, name);
     put(gathering, `pengine/${name}`, readFileSync(path));
-    if (request.quick || found.length > MOST_DRAWN) continue;
+    if (request.quick || found.length > MAX_GRAPHS) continue;
     const drawing = await transitionGraph(context, path);
     if (drawing !== undefined) put(gathering, `pengine/${name.replace(/\.(bz2|xml)$/, '')}.dot`, drawing);
   }
@@ -248,7 +248,7 @@ async function sbd(gathering: Gathering): Promise<void> {
     ['sbd', '-d', device, 'dump'],
     ['sbd', '-d', device, 'list'],
   ]);
-  if (lines.length > 0) put(gathering, 'sbd.txt', await told(runner, lines));
+  if (lines.length > 0) put(gathering, 'sbd.txt', await commandOutput(runner, lines));
 }
 
 /** Directories that the daemons have to be able to write to. */
@@ -258,12 +258,12 @@ async function permissions(gathering: Gathering): Promise<void> {
   const directories = [context.inputDirectory, context.cibDirectory];
   const lines = directories.map((directory) => {
     const stat = statSync(directory, { throwIfNoEntry: false });
-    const judge = !stat?.isDirectory()
+    const verdict = !stat?.isDirectory()
       ? `${directory} is not a directory or does not exist`
       : stat.uid === id && (stat.mode & 0o7777) === 0o750
         ? 'OK'
         : `Permissions or ownership for ${directory} are incorrect`;
-    return `##### Check perms for ${directory}: ${judge}\n`;
+    return `##### Check perms for ${directory}: ${verdict}\n`;
   });
   put(gathering, 'permissions.txt', lines.join(''));
 }
@@ -283,7 +283,7 @@ const PACKAGES = [
 async function systemInfo(gathering: Gathering): Promise<void> {
   const { runner } = gathering;
   const { PACEMAKER_VERSION } = await import('../../../cib/document/product.js');
-  const packages = await told(runner, [
+  const packages = await commandOutput(runner, [
     ['rpm', '-q', ...PACKAGES],
     ['dpkg-query', '-W', ...PACKAGES],
   ]);
@@ -323,11 +323,11 @@ const STATE: readonly (readonly string[])[] = [
 async function systemState(gathering: Gathering): Promise<void> {
   const { runner, request } = gathering;
   const lines = request.quick ? STATE.filter(([name]) => name !== 'top' && name !== 'lspci') : STATE;
-  put(gathering, 'sysstats.txt', await told(runner, lines));
+  put(gathering, 'sysstats.txt', await commandOutput(runner, lines));
 }
 
-/** What programs print; those that are not there are left out. */
-async function told(runner: Runner, lines: readonly (readonly string[])[]): Promise<string> {
+/** Runs commands and joins their output, skipping those that are not installed. */
+async function commandOutput(runner: Runner, lines: readonly (readonly string[])[]): Promise<string> {
   let text = '';
   for (const line of lines) {
     const { status, stdout, stderr } = await runner.run(undefined, line);

@@ -5,28 +5,28 @@ import type { Runner } from '../../hosts/runner.js';
 import { stampOf } from '../timeline/time.js';
 import type { Span } from './request.js';
 
-/** What the log of the cluster is called in a report. */
+/** The file name of the cluster log in a report. */
 export const MAIN_LOG = 'ha-log.txt';
 
-/** Programs that print what a file holds. */
+/** Decompressors by file extension. */
 const UNPACK: Readonly<Record<string, string>> = { '.bz2': 'bzip2', '.xz': 'xz', '.zst': 'zstd' };
 
-/** What rotation appends to a name: a number or date, the ending of a compressor, or both. */
+/** The suffix of a rotated log: a number or date, a compression extension, or both. */
 const ROTATED = /^(?:[-._]\d+)*(?:\.(?:gz|bz2|xz|zst))?$/;
 
-/** Milliseconds since 1970 of a line; undefined if it has no stamp. @param now to tell the year, where stamps have none */
+/** A line's timestamp in milliseconds since 1970, if it has one. @param now supplies a missing year */
 export function lineTime(line: string, now: Date): number | undefined {
   // Events are lines of JSON that begin with their time
   const exact = /^(?:\{"time":")?(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d))/.exec(line)?.[1];
   if (exact !== undefined) return Date.parse(exact.replace(/([+-]\d\d)(\d\d)$/, '$1:$2'));
   const time = stampOf(line, now.getFullYear())?.time;
   if (time === undefined) return undefined;
-  // Nothing was logged after now: that was last year.
+  // A timestamp in the future belongs to the previous year.
   const far = time * 1000 > now.getTime() + 24 * 3600 * 1000;
   return (far ? (stampOf(line, now.getFullYear() - 1)?.time ?? time) : time) * 1000;
 }
 
-/** The lines of a span; one without a stamp belongs to the one before it. */
+/** The lines in a time range. A line without a timestamp continues the previous one. */
 export function linesWithin(text: string, { from, to }: Span, now: Date): string {
   let inside = false;
   const lines = text.split('\n').filter((line) => {
@@ -37,7 +37,7 @@ export function linesWithin(text: string, { from, to }: Span, now: Date): string
   return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
 }
 
-/** A log and its older parts, that rotation has put beside it, oldest first; those that ended before the span are left out. */
+/** A log and its rotated files, oldest first, except those last modified before the time range. */
 export function partsOf(log: string, { from }: Span): string[] {
   const directory = dirname(log);
   if (!existsSync(directory)) return [];
@@ -57,9 +57,9 @@ interface Part {
 }
 
 /**
- * What a log says of a span, its older parts included.
- * @param warn receives each part that cannot be read whole
- * @param newest the file `log` itself, if the caller has read it
+ * Reads a time range from a log and its rotated files.
+ * @param warn is called for each file that cannot be read whole
+ * @param newest the content of `log` itself, if the caller has read it
  */
 export async function readLog(
   runner: Runner,

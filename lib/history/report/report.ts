@@ -18,22 +18,21 @@ import { DEFAULT_RULES, maskedTrace, maskFor } from './mask.js';
 import type { GatherOptions, ReportOptions } from './request.js';
 import { isTrace } from './traces.js';
 
-/** A report that was made. */
 export interface Collected {
   readonly path: string;
-  /** Nodes that it tells of. */
+  /** The nodes whose collection succeeded. */
   readonly nodes: readonly string[];
   /** Milliseconds since 1970. */
   readonly from: number;
   readonly to: number;
 }
 
-/** Endings of archives, by the program that compresses them. */
-const ENDINGS: Readonly<Record<string, string>> = { gzip: '.gz', bzip2: '.bz2', xz: '.xz' };
+/** File extensions by compressor. */
+const EXTENSIONS: Readonly<Record<string, string>> = { gzip: '.gz', bzip2: '.bz2', xz: '.xz' };
 
 /**
- * Collect logs, state and configuration of the nodes into a directory or an archive.
- * @throws CibError `EEXIST` if there is such a directory already; `ENXIO` if no node can be told of
+ * Collects the nodes' logs, state and configuration into a directory or an archive.
+ * @throws CibError `EEXIST` if the directory exists; `ENXIO` if collection fails on every node
  */
 export async function collectReport(context: ReportContext, options: ReportOptions): Promise<Collected> {
   const path = destinationOf(options);
@@ -45,13 +44,13 @@ export async function collectReport(context: ReportContext, options: ReportOptio
     if (!result.ok) context.say('warning', nodeError(result.node, result.error));
     else for (const [name, content] of result.value) files.set(`${result.node}/${name}`, content);
   }
-  const told = results.filter(({ ok }) => ok).map(({ node }) => node);
-  if (told.length === 0) throw new CibError('ENXIO', 'could not collect data from any node');
+  const collected = results.filter(({ ok }) => ok).map(({ node }) => node);
+  if (collected.length === 0) throw new CibError('ENXIO', 'could not collect data from any node');
   await hideSecrets(context, files, options);
-  describe(context, files, told, options);
-  addPacemakerLogs(files, told);
+  describe(context, files, collected, options);
+  addPacemakerLogs(files, collected);
   await write(files, path, options, context.now().getTime(), await compressor(runner, options));
-  return { path, nodes: told, from: options.from, to: options.to };
+  return { path, nodes: collected, from: options.from, to: options.to };
 }
 
 /**
@@ -76,7 +75,7 @@ function destinationOf({ destination, directory, overwrite, compressor: program 
   if (directory && existsSync(destination) && !overwrite) {
     throw new CibError('EEXIST', `Destination directory ${destination} exists, please cleanup or use -Z option`);
   }
-  return directory ? destination : `${destination}.tar${ENDINGS[program] ?? '.gz'}`;
+  return directory ? destination : `${destination}.tar${EXTENSIONS[program] ?? '.gz'}`;
 }
 
 async function nodesFor(context: ReportContext, { nodes, single }: ReportOptions): Promise<readonly string[]> {
@@ -87,17 +86,17 @@ async function nodesFor(context: ReportContext, { nodes, single }: ReportOptions
   return [context.host];
 }
 
-/** What a node is asked for, in a word that no shell makes anything else of. */
+/** Encodes the options as one shell-safe argument. */
 export const encodeOptions = (options: GatherOptions): string =>
   Buffer.from(JSON.stringify(options)).toString('base64url');
 
-/** @throws SyntaxError if it is no such word */
+/** @throws SyntaxError if the encoding is invalid */
 export const decodeOptions = (word: string): GatherOptions =>
   JSON.parse(Buffer.from(word, 'base64url').toString('utf8'));
 
-/** What another node prints in front of its files. */
+/** Prefixes the archive in a remote collector's output. */
 const MARK = 'REPORT:';
-/** Tells its warnings from ssh's own output, such as a banner. */
+/** Distinguishes a remote collector's warnings from ssh's own output, such as a banner. */
 const WARNING_MARK = 'REPORT WARNING: ';
 
 async function filesOf(context: ReportContext, runner: Runner, node: string, options: ReportOptions): Promise<Files> {
@@ -120,13 +119,13 @@ async function filesOf(context: ReportContext, runner: Runner, node: string, opt
   return untar(gunzipSync(Buffer.from(line.slice(MARK.length), 'base64')));
 }
 
-/** What this node has, for the one that asked: a line of text. */
+/** Collects the local files for a requesting node, encoded as one line. */
 export async function gatherForOther(
   context: ReportContext,
   options: GatherOptions,
-  remark: (text: string) => void,
+  warn: (text: string) => void,
 ): Promise<string> {
-  const files = await gather(context, options, (text) => remark(`${WARNING_MARK}${text}`));
+  const files = await gather(context, options, (text) => warn(`${WARNING_MARK}${text}`));
   return `${MARK}${gzipSync(await tar(files, context.now().getTime())).toString('base64')}\n`;
 }
 
@@ -162,7 +161,7 @@ async function hideSecrets(context: ReportContext, files: Files, { hidden }: Rep
   }
 }
 
-/** Saved inputs are compressed. @throws CibError `EIO` if one cannot be read: it must not go out as it is */
+/** Masks a compressed scheduler input. @throws CibError `EIO` if it is unreadable, and so must be omitted */
 async function maskedInput(path: string, content: Buffer, hide: (text: string) => Promise<string>) {
   const { compress, decompress } = await import('../../os/fs/compression.js');
   const text = Buffer.from(decompress('bzip2', content, path)).toString('utf8');
@@ -204,10 +203,10 @@ type Compress = (bytes: Buffer, path: string) => Buffer;
 
 async function compressor(runner: Runner, { directory, compressor: program }: ReportOptions): Promise<Compress> {
   if (directory || program === 'gzip') return (bytes) => gzipSync(bytes);
-  if (!(program in ENDINGS))
+  if (!(program in EXTENSIONS))
     throw new CibError(
       'EINVAL',
-      `invalid compression program ${program}: expected one of ${Object.keys(ENDINGS).join(', ')}`,
+      `invalid compression program ${program}: expected one of ${Object.keys(EXTENSIONS).join(', ')}`,
     );
   if ((await runner.run(undefined, [program, '--version'])).status === 127) {
     throw new CibError('ENOENT', `${program} is not installed`);

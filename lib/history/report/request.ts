@@ -1,42 +1,40 @@
 import type { Login } from '../../hosts/runner.js';
 
-/** From when to when a report tells, in milliseconds since 1970. */
+/** A time range, in milliseconds since 1970. */
 export interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/** What a node is asked to collect: plain data, since it goes over the network. */
+/** A collection request. It is sent to other nodes as JSON. */
 export interface GatherOptions extends Span {
-  /** Further files: logs, or whatever else. */
+  /** Additional files to collect. */
   readonly extra: readonly string[];
-  /** Names of files that are to be left out; `*` stands for anything. */
+  /** File names to exclude; `*` is a wildcard. */
   readonly without: readonly string[];
-  /** The log of the cluster, if it is not where it is looked for. */
+  /** Overrides the path of the cluster log. */
   readonly log?: string;
-  /** Leave out what takes long. */
+  /** Skip the slow steps. */
   readonly quick: boolean;
 }
 
 export interface ReportOptions extends GatherOptions {
-  /** All of the cluster if empty. */
+  /** Empty for all nodes. */
   readonly nodes: readonly string[];
   /** This node only. */
   readonly single: boolean;
-  /** Path without the ending of an archive. */
+  /** The path, without an archive extension. */
   readonly destination: string;
-  /** A directory, no archive. */
+  /** Write a directory instead of an archive. */
   readonly directory: boolean;
   readonly overwrite: boolean;
   readonly compressor: string;
-  /** Whose values are hidden; undefined to hide none, and say so if there are any. */
+  /** Patterns of secret names to mask. If undefined, secrets only cause a warning. */
   readonly hidden: readonly string[] | undefined;
   /** Regular expressions of lines that the analysis shows. */
   readonly patterns: readonly string[];
-  /** How it was called. */
+  /** The command-line arguments, for the description. */
   readonly call: string;
-  /** To reach other nodes. */
   readonly login: Login;
-  /** Say what is done. */
   readonly verbose: boolean;
 }

@@ -7,15 +7,15 @@ export interface LoggedEvent {
   readonly event: EventRecord;
 }
 
-/** By how much a node's clock is ahead of another's, at least and at most. */
+/** The bounds of one node's clock offset from another's. */
 interface Bounds {
   least: number;
   most: number;
 }
 
 /**
- * How far each node's clock is ahead of the others', in milliseconds, as far as it shows: an action begins after the
- * transition that asked for it, and ends before that is complete. Clocks that do not contradict that count as right.
+ * Estimates how far each node's clock is ahead, in milliseconds. An action must begin after its transition begins, and
+ * end before it completes. Clocks that satisfy this are assumed to be correct.
  */
 export function clockErrors(events: readonly LoggedEvent[]): ReadonlyMap<string, number> {
   const nodes = new Map<string, Map<string, Bounds>>();
@@ -45,7 +45,7 @@ function limit(nodes: Map<string, Map<string, Bounds>>, from: string, to: string
   others.set(to, known ? { least: Math.max(known.least, least), most: Math.min(known.most, most) } : { least, most });
 }
 
-/** From node to node, as far as they have to do with each other; most of them are taken to be right. */
+/** Propagates pairwise offsets through each connected group of nodes, relative to its median clock. */
 function spread(nodes: ReadonlyMap<string, ReadonlyMap<string, Bounds>>): Map<string, number> {
   const errors = new Map<string, number>();
   const roots = [...nodes].sort(([a, one], [b, other]) => other.size - one.size || (a < b ? -1 : 1));
@@ -60,12 +60,12 @@ function spread(nodes: ReadonlyMap<string, ReadonlyMap<string, Bounds>>): Map<st
         found.push(other);
       }
     }
-    const usual = found.map((node) => errors.get(node) ?? 0).sort((a, b) => a - b)[found.length >> 1] ?? 0;
-    for (const node of found) errors.set(node, (errors.get(node) ?? 0) - usual);
+    const median = found.map((node) => errors.get(node) ?? 0).sort((a, b) => a - b)[found.length >> 1] ?? 0;
+    for (const node of found) errors.set(node, (errors.get(node) ?? 0) - median);
   }
   return errors;
 }
 
-/** A clock that was set meanwhile contradicts itself: half way is as good as anything. */
+/** A stepped clock gives contradictory bounds, so their midpoint is used. */
 const leastCorrection = (least: number, most: number): number =>
   least > most ? (least + most) / 2 : Math.min(Math.max(0, least), most);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SetupContext } from '../../hosts/context.js';
 
-/** What was decided on a saved input, in the language of dot(1); undefined if that cannot be told. */
+/** The transition graph of a scheduler input in dot(1) format; undefined if the simulation fails. */
 export async function transitionGraph(
   context: Pick<SetupContext, 'runTool'>,
   input: string,

@@ -2,37 +2,37 @@ import { CibError } from '../../../cib/result/error.js';
 import { EVENTS, type EventKind, expressions } from './patterns.js';
 import { openReport, type Report } from './report.js';
 import { type Scan, scan, shortName, type Transition } from './scan.js';
-import { type Story, type ToldEvent, tellStory } from './story.js';
+import { type DescribedEvent, type Story, tellStory } from './story.js';
 import { clockText, stampOf } from './time.js';
 
-/** Seconds: names of saved inputs are used again after a while. */
-const SAME_INPUT = 10;
-/** From the beginning of a second to its end, as exactly as logs tell it. */
+/** Input file names are reused, so the times must also match within this tolerance. */
+const SAME_INPUT_SECONDS = 10;
+/** The largest fraction of a second in a log timestamp. */
 const WITHIN_SECOND = 0.999999;
 
-/** What is looked at: a report, a span of time, lines that are left out. */
+/** A view of a report, filtered by a time range and exclusion patterns. */
 export class Explorer {
   detail = 0;
   excluded: string[] = [];
   /** Seconds, as `Stamp.time`. */
   from: number | undefined;
   to: number | undefined;
-  /** Name of the saved session this is. */
+  /** The name of the saved session, if any. */
   session: string | undefined;
-  /** Of a report made of the cluster as it is: where it begins, and when it was made, in milliseconds; of which cluster, in what state. */
+  /** For a live report: its start and collection times in milliseconds, and its cache key. */
   live: { readonly from: number; readonly made: number; readonly of: string } | undefined;
   private scanned: Promise<Scan> | undefined;
 
   private constructor(readonly report: Report) {}
 
-  /** @throws CibError if it is no report */
+  /** @throws CibError if the source is not a report */
   static open(source: string, name?: string): Explorer {
     return new Explorer(openReport(source, name));
   }
 
-  /** What the logs tell; found anew if asked for. */
-  scan(anew = false): Promise<Scan> {
-    if (anew) this.scanned = undefined;
+  /** Scans the logs, or returns the cached result. */
+  scan(force = false): Promise<Scan> {
+    if (force) this.scanned = undefined;
     this.scanned ??= scan(this.report, this.detail);
     return this.scanned;
   }
@@ -59,13 +59,13 @@ export class Explorer {
     );
   }
 
-  /** Groups and clones by what is in them. */
+  /** Expands groups and clones to their primitives. */
   private membersOf(ids: readonly string[]): readonly string[] {
     const { groups, clones } = this.report;
     return ids.flatMap((id) => groups.get(id) ?? clones.get(id) ?? [id]);
   }
 
-  /** Lines of resources; a group or clone stands for what is in it. */
+  /** The event lines of resources, including the members of groups and clones. */
   resourceEvents(ids: readonly string[]): Promise<string[]> {
     const cloned = new Set([...this.report.clones.values()].flat());
     return this.events(
@@ -75,8 +75,8 @@ export class Explorer {
   }
 
   /**
-   * What happened, as one story: from the logs of events, and of times and nodes that have none, the lines of the
-   * others. Undefined where no node has such a log.
+   * The timeline from the event logs, with text log lines for the nodes and times that they do not cover. Undefined if
+   * no node has an event log.
    * @param names of nodes or resources, or regular expressions
    */
   async story(kind?: 'node' | 'resource', names: readonly string[] = [], secrets?: RegExp): Promise<Story | undefined> {
@@ -95,14 +95,14 @@ export class Explorer {
     return { ...story, events: story.events.filter(({ text }) => this.isShown(text)) };
   }
 
-  /** From its beginning to its end; undefined where its coordinator has not written that down. */
-  async storyOf({ node, file, start }: Transition, secrets?: RegExp): Promise<readonly ToldEvent[] | undefined> {
+  /** The timeline of one transition; undefined if the DC's event log lacks it. */
+  async storyOf({ node, file, start }: Transition, secrets?: RegExp): Promise<readonly DescribedEvent[] | undefined> {
     const events = (await this.story(undefined, [], secrets))?.events ?? [];
-    const isIt = ({ nodes, kind, time, event }: ToldEvent) =>
+    const isIt = ({ nodes, kind, time, event }: DescribedEvent) =>
       kind === 'transition' &&
       nodes[0] === node &&
       event?.['input'] === file &&
-      Math.abs(Date.parse(time) / 1000 - start) < SAME_INPUT;
+      Math.abs(Date.parse(time) / 1000 - start) < SAME_INPUT_SECONDS;
     const begin = events.findIndex(isIt);
     if (begin < 0) return undefined;
     const end = events.findIndex(
@@ -129,7 +129,7 @@ export class Explorer {
     }
   }
 
-  /** A line without a stamp belongs to the one before it. */
+  /** A line without a timestamp inherits that of the previous line. */
   private timesOf(lines: readonly string[]): number[] {
     let last = 0;
     return lines.map((line) => {
@@ -150,10 +150,10 @@ export class Explorer {
     return which === 'from' ? Math.min(...times) : Math.max(...times);
   }
 
-  /** Look at the time of a transition only, for a while. */
+  /** Runs a query with the time range limited to a transition. */
   async during<T>({ start, end }: Transition, look: () => T | Promise<T>): Promise<T> {
     const { from, to } = this;
-    // Both are whole seconds. In reports crmsh leaves out what came in the last one, unless that would be all.
+    // Both are whole seconds. In reports, crmsh omits the last second unless it is the only one.
     const isWhole = end !== undefined && (this.live !== undefined || end === start);
     [this.from, this.to] = [start, isWhole ? end + WITHIN_SECOND : end];
     try {
@@ -164,20 +164,20 @@ export class Explorer {
   }
 
   /**
-   * The transition that a word means: a number of its input, a place from the end (0, -1 …), part of its path, or
-   * its node and name (`alpha:pe-input-7`).
-   * @throws CibError `ENXIO` if none is meant, or several
+   * Finds a transition by input number, offset from the latest (0, -1 …), path substring, or node and name (`alpha:pe-
+   * input-7`).
+   * @throws CibError `ENXIO` unless exactly one matches
    */
   async find(word = '0'): Promise<Transition> {
     const all = await this.transitions();
     if (word.includes('pe-')) {
       const exact = all.filter((each) => [shortName(each.file), fullName(each)].includes(word));
-      return theOne(exact.length > 0 ? exact : all.filter(({ path }) => path.includes(word)), `${word}: path`);
+      return onlyMatch(exact.length > 0 ? exact : all.filter(({ path }) => path.includes(word)), `${word}: path`);
     }
     const number = Number(word);
     if (!Number.isInteger(number)) throw new CibError('ENXIO', `transition ${word} not found`);
     if (number > 0) {
-      return theOne(
+      return onlyMatch(
         all.filter(({ file }) => numberOf(file) === number),
         `PE file ${word}`,
       );
@@ -199,19 +199,19 @@ export class Explorer {
   }
 }
 
-/** So many are named where several could be meant: the youngest. */
-const MOST_NAMED = 5;
+/** An ambiguity error lists this many of the latest matches. */
+const MAX_LISTED_MATCHES = 5;
 
-function theOne(found: readonly Transition[], what: string): Transition {
+function onlyMatch(found: readonly Transition[], what: string): Transition {
   const [first, ...others] = found;
   if (!first) throw new CibError('ENXIO', `${what} not found`);
   if (others.length === 0) return first;
-  const named = found.slice(-MOST_NAMED).map((each) => `${fullName(each)} (${clockText(each.start)})`);
+  const named = found.slice(-MAX_LISTED_MATCHES).map((each) => `${fullName(each)} (${clockText(each.start)})`);
   const omitted = found.length > named.length ? '… ' : '';
   throw new CibError('ENXIO', `${what} ambiguous: specify one of ${omitted}${named.join(', ')}`);
 }
 
-/** Each coordinator numbers its inputs by itself. */
+/** Each DC numbers its inputs independently. */
 const fullName = ({ node, file }: Transition): string => `${node}:${shortName(file)}`;
 
 /** Number in the name of a saved input. */

@@ -8,49 +8,55 @@ import type { ReportOptions } from '../report/request.js';
 import { Explorer } from './explorer.js';
 import { LIVE } from './report.js';
 
-/** A report of the cluster as it is, kept for a while: to make one takes its time. */
+/** Reports of the live cluster, cached because collection is slow. */
 
 const HOUR = 3_600_000;
-/** So long it is taken as it is, unless something else is asked for. */
-const RECENT = 6 * HOUR;
+const CACHE_LIFETIME_MS = 6 * HOUR;
 
 export interface LiveReportOptions {
-  /** Milliseconds since 1970; from where the user's options say if absent. */
+  /** Milliseconds since 1970; defaults to the user's preference. */
   readonly from?: number | undefined;
-  /** All of the cluster if absent. */
+  /** Defaults to all nodes. */
   readonly nodes?: readonly string[] | undefined;
-  /** However new the last one is. */
-  readonly anew: boolean;
-  /** What reports are like, if nothing else is said. */
-  usual(): Promise<ReportOptions>;
+  /** Bypass the cache. */
+  readonly force: boolean;
+  /** The default report options. */
+  defaults(): Promise<ReportOptions>;
 }
 
 /**
- * Look at the cluster itself: its logs, transitions and configuration, of all nodes that can be reached.
- * @param cache where what was collected is kept for a while
- * @throws CibError if there is nothing to be told of
+ * Opens a report of all reachable nodes, collecting it if necessary.
+ * @param cache the cache directory
+ * @throws CibError if collection fails on every node
  */
 export async function openLive(context: ReportContext, cache: string, request: LiveReportOptions): Promise<Explorer> {
   const directory = join(cache, LIVE);
-  const subject = await subjectOf(context);
-  const kept = request.anew ? undefined : keptSince(directory, context.now().getTime(), subject);
+  const cacheKey = await cacheKeyOf(context);
+  const kept = request.force ? undefined : cachedReport(directory, context.now().getTime(), cacheKey);
   const usable = kept && !(request.from !== undefined && request.from < kept.from) && request.nodes === undefined;
-  const live = usable ? kept : await make(context, directory, request, subject);
+  const live = usable ? kept : await make(context, directory, request, cacheKey);
   const explorer = Explorer.open(directory, LIVE);
   explorer.live = live;
   return explorer;
 }
 
-/** Whether nothing has happened in the cluster since, and the same one is looked at. */
+/** Whether the report still matches the selected cluster and its CIB version. */
 export const isCurrent = async ({ live }: Explorer, context: ReportContext): Promise<boolean> =>
-  live?.of === (await subjectOf(context));
+  live?.of === (await cacheKeyOf(context));
 
-/** What decides which cluster is looked at. */
-const LEADS_TO = ['METRONOME_LAB', 'METRONOME_DIR', 'METRONOME_NODE', 'CIB_file', 'CIB_shadow', 'PCMK_cib_socket'];
+/** The environment variables that select the cluster. */
+const CLUSTER_VARIABLES = [
+  'METRONOME_LAB',
+  'METRONOME_DIR',
+  'METRONOME_NODE',
+  'CIB_file',
+  'CIB_shadow',
+  'PCMK_cib_socket',
+];
 
-/** The cluster that is looked at, and its state: what was collected of another, or before something happened, will not do. */
-async function subjectOf(context: ReportContext): Promise<string> {
-  const place = LEADS_TO.flatMap((name) => (context.env[name] ? [`${name}=${context.env[name]}`] : []));
+/** Identifies the cluster and its CIB version. A change of either invalidates the cache. */
+async function cacheKeyOf(context: ReportContext): Promise<string> {
+  const place = CLUSTER_VARIABLES.flatMap((name) => (context.env[name] ? [`${name}=${context.env[name]}`] : []));
   let version = '';
   try {
     const reply = await (await context.cib()).call({ operation: 'query', section: 'crm_config' });
@@ -63,10 +69,10 @@ async function subjectOf(context: ReportContext): Promise<string> {
 
 const stampFile = (directory: string): string => `${directory}.json`;
 
-function keptSince(directory: string, now: number, subject: string): Explorer['live'] {
+function cachedReport(directory: string, now: number, cacheKey: string): Explorer['live'] {
   try {
     const { from, made, of } = JSON.parse(readFileSync(stampFile(directory), 'utf8'));
-    const there = of === subject && statSync(directory).isDirectory() && made <= now && now - made < RECENT;
+    const there = of === cacheKey && statSync(directory).isDirectory() && made <= now && now - made < CACHE_LIFETIME_MS;
     return there ? { from, made, of } : undefined;
   } catch {
     return undefined;
@@ -76,8 +82,8 @@ function keptSince(directory: string, now: number, subject: string): Explorer['l
 async function make(
   context: ReportContext,
   directory: string,
-  { from, nodes, usual }: LiveReportOptions,
-  subject: string,
+  { from, nodes, defaults }: LiveReportOptions,
+  cacheKey: string,
 ): Promise<NonNullable<Explorer['live']>> {
   context.say('info', 'Retrieving information from cluster nodes, please wait...');
   try {
@@ -85,31 +91,31 @@ async function make(
   } catch (error) {
     throw fromSystemError(error, `${(error as Error).message} (set path.cache to use another directory)`);
   }
-  const asked = await usual();
+  const options = await defaults();
   const made = context.now().getTime();
   const request = {
-    ...asked,
+    ...options,
     ...(from === undefined ? {} : { from }),
-    nodes: nodes ?? (asked.nodes.length > 0 ? asked.nodes : await nodesOr(context, [context.host])),
+    nodes: nodes ?? (options.nodes.length > 0 ? options.nodes : await nodesOr(context, [context.host])),
     destination: directory,
     directory: true,
     overwrite: true,
     quick: true,
-    // It stays here, for this user alone.
+    // The cache is private to this user, so nothing is masked.
     hidden: [],
   };
   try {
     await collectReport(context, request);
   } catch (error) {
     if (!(error instanceof CibError) || request.nodes.includes(context.host) || nodes) throw error;
-    // None of them can be reached: what this node has is better than nothing.
+    // No node is reachable, so fall back to the local logs.
     await collectReport(context, { ...request, nodes: [context.host] });
   }
-  writeFileSync(stampFile(directory), JSON.stringify({ from: request.from, made, of: subject }));
-  return { from: request.from, made, of: subject };
+  writeFileSync(stampFile(directory), JSON.stringify({ from: request.from, made, of: cacheKey }));
+  return { from: request.from, made, of: cacheKey };
 }
 
-/** This node has logs to look at even if nobody says what cluster it is of. */
+/** The local logs are useful even if the cluster's nodes are unknown. */
 async function nodesOr(context: ReportContext, otherwise: string[]): Promise<string[]> {
   try {
     return await clusterNodes(context);

@@ -1,9 +1,12 @@
-/** Lines of Pacemaker's logs that are worth a look, by what they are about. */
+/** Patterns of significant lines in Pacemaker's logs, by subject. */
 
 export const EVENTS = ['node', 'resource', 'quorum', 'events'] as const;
 export type EventKind = (typeof EVENTS)[number];
 
-/** NAME stands for nodes or resources, ANY for the same or, if none are named, for all; what a pattern captures tags the transition it happened in. */
+/**
+ * NAME is replaced by the node or resource names. ANY is too, but matches everything if there are none. Captured text
+ * becomes a tag of the current transition.
+ */
 type Patterns = readonly [few: readonly string[], more: readonly string[]];
 
 const RUN = '(?:start|stop|promote|demote|migrate)';
@@ -16,10 +19,10 @@ const RESOURCE: Patterns = [
     `execd.*finished - rsc:NAME action:${RUN}`,
     'execd.*operation_finished: NAME_',
     'controld.*Result of .* operation for ANY on .*: (?:Timed Out|.*confirmed=true)',
-    // An operation that is repeated is worth a word only if it fails.
+    // A recurring operation is shown only if it fails.
     'controld.*Result of monitor operation for ANY on \\S+: (?!ok\\b|0 )',
     'schedulerd.*Unexpected result .* was recorded for \\w+ of ANY on ',
-    // What an agent itself logs.
+    // An agent's own messages.
     '[(]NAME[)]\\[',
   ],
   [
@@ -91,7 +94,7 @@ const PATTERNS: Readonly<Record<EventKind, Patterns>> = {
   events: OTHER,
 };
 
-/** A name may be a regular expression; what is none is meant as it stands. */
+/** Treats a name as a regular expression, or as a literal if it is not a valid one. */
 function nameOf(text: string): string {
   try {
     return new RegExp(text).source;
@@ -106,7 +109,7 @@ function nameOf(text: string): string {
  */
 export function expressions(kind: EventKind, names: readonly string[], detail: number): RegExp[] {
   const [few, more] = PATTERNS[kind];
-  // It is not the end of a longer name.
+  // Do not match the suffix of a longer name.
   const name = names.length === 0 ? '' : `(?<![\\w.-])(${names.map(nameOf).join('|')})`;
   return [...few, ...(detail > 0 ? more : [])].map(
     (source) => new RegExp(source.replaceAll('NAME', name).replaceAll('ANY', name || '.*')),

@@ -8,21 +8,21 @@ import { statUnlessPlanted } from '../../os/fs/link.js';
 import { EVENTS_FILE, type EventRecord } from '../../os/logging/events.js';
 import { readEvents } from './timeline.js';
 
-/** Name of the report that is made of the cluster itself. */
+/** The source name of the live cluster. */
 export const LIVE = 'live';
 
 /** A report: a directory with logs and saved transitions of each node. */
 export interface Report {
-  /** What the user named. */
+  /** The source as the user specified it. */
   readonly source: string;
   readonly directory: string;
   readonly nodes: readonly string[];
   readonly logs: readonly Log[];
-  /** What daemons wrote for programs, by node; those of Pacemaker have no such log. */
+  /** Structured event logs by node. Pacemaker writes none. */
   readonly events: ReadonlyMap<string, readonly EventRecord[]>;
   readonly created: string;
   readonly creator: string;
-  /** Year of stamps that have none. */
+  /** The year of timestamps that lack one. */
   readonly year: number;
   readonly primitives: readonly string[];
   readonly groups: ReadonlyMap<string, readonly string[]>;
@@ -49,7 +49,10 @@ const SOS_LOG_DIRECTORIES = ['var/log/pacemaker', 'var/log'];
 const ARCHIVE = /\.tar\.(bz2|gz|xz)$/;
 const DESCRIPTIONS = ['description.txt', 'report.summary'];
 
-/** @param name by which the user calls it @throws CibError if it is neither a report nor an archive of one */
+/**
+ * @param name the display name
+ * @throws CibError if the source is not a report directory or archive
+ */
 export function openReport(source: string, name = source): Report {
   const top = statSync(source).isDirectory() ? source : unpacked(source);
   const isSos = existsSync(join(top, SOS_REPORT));
@@ -78,12 +81,12 @@ export function openReport(source: string, name = source): Report {
 }
 
 /**
- * What anybody may have packed is ours, without its permissions, and in a directory that only we can enter:
- * root would make devices and programs that run as root for everybody otherwise.
+ * Archives are untrusted, so they are extracted into a private directory without their owners and permissions.
+ * Otherwise root could create device files and setuid programs for other users.
  */
 const UNTRUSTED = ['--no-same-owner', '--no-same-permissions', '--no-overwrite-dir', '--strip-components=1'];
 
-/** Unpack an archive beside itself, unless that was done since it was made. @returns the directory */
+/** Extracts an archive next to itself, unless an up-to-date copy is there. @returns the directory */
 function unpacked(archive: string): string {
   if (!ARCHIVE.test(archive)) throw new CibError('EINVAL', `${archive}: this doesn't look like a report tarball`);
   const directory = archive.replace(ARCHIVE, '');

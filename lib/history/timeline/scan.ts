@@ -5,7 +5,7 @@ import { EVENTS, type EventKind, expressions } from './patterns.js';
 import type { Report } from './report.js';
 import { stampOf } from './time.js';
 
-/** A decision of the scheduler and what came of it. */
+/** A logged transition and its outcome. */
 export interface Transition {
   readonly node: string;
   /** Seconds, as `Stamp.time`. */
@@ -14,25 +14,25 @@ export interface Transition {
   /** Name of its saved input: `pe-input-19.bz2`. */
   readonly file: string;
   readonly path: string;
-  /** How many actions there were, by what became of them. */
+  /** Action counts by outcome. */
   actions: ReadonlyMap<string, number> | undefined;
   readonly tags: Set<string>;
 }
 
-/** A line that is worth a look. */
+/** The position of a significant log line. */
 export interface Event {
   readonly log: number;
   readonly line: number;
   /** Whole seconds. */
   readonly time: number;
-  /** Bytes before it in its file. */
+  /** The byte offset in its file. */
   readonly offset: number;
 }
 
 export interface Scan {
   readonly transitions: readonly Transition[];
   readonly events: ReadonlyMap<EventKind, readonly Event[]>;
-  /** Inputs that the logs speak of and the report lacks. */
+  /** The number of logged inputs that the report lacks. */
   readonly missing: number;
 }
 
@@ -72,7 +72,7 @@ export async function scan(report: Report, detail: number): Promise<Scan> {
       if (ended) current = undefined;
     }
   }
-  // Within a second, by how far into its file each stands: as crmsh.
+  // Like crmsh, order the events of one second by file offset.
   for (const list of events.values()) list.sort((a, b) => a.time - b.time || a.offset - b.offset);
   const all = [...transitions.values()].sort((a, b) => a.start - b.start);
   const missing = all.filter(({ path }) => !existsSync(path)).length;
@@ -122,7 +122,7 @@ function finish({ year }: Report, known: Map<string, Transition>, source: string
 export const actionCount = ({ actions }: Transition): number =>
   actions ? [...actions.values()].reduce((sum, count) => sum + count, 0) : -1;
 
-/** Leave out those that did nothing, on a configuration that had not changed. */
+/** Drops the transitions that have no actions and no configuration change. */
 async function withoutIdle(all: readonly Transition[]): Promise<Transition[]> {
   const kept: Transition[] = [];
   for (const [at, transition] of all.entries()) {

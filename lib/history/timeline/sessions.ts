@@ -7,14 +7,13 @@ import { Explorer } from './explorer.js';
 import { LIVE } from './report.js';
 import { clockText, dateText } from './time.js';
 
-/** Saved sessions of history: what was looked at, under a name. */
+/** Saved history sessions: a source and its filters, stored under a name. */
 
 const FILE = 'history_state.cfg';
 
-/** @param cache where reports and what was looked at are kept */
 const sessionsIn = (cache: string): string => join(cache, 'session');
 
-/** Where a session is kept. @throws CibError if it cannot be called that */
+/** @throws CibError if the name is invalid */
 export function directoryOf(cache: string, name: string): string {
   if (!/^[\w.-]+$/.test(name) || name.startsWith('.')) throw new CibError('EINVAL', `${name}: bad filename`);
   return join(sessionsIn(cache), name);
@@ -30,7 +29,7 @@ export function sessionNames(cache: string): string[] {
 
 const stamp = (time: number | undefined): string => (time === undefined ? '' : `${dateText(time)} ${clockText(time)}`);
 
-/** @throws CibError `EEXIST` if there is one of that name and it is not to be overwritten */
+/** @throws CibError `EEXIST` if the session exists and `overwrite` is false */
 export function saveSession(cache: string, explorer: Explorer, name: string, overwrite: boolean): void {
   const directory = directoryOf(cache, name);
   if (!overwrite && existsSync(directory)) throw new CibError('EEXIST', `history session ${name} exists`);
@@ -48,11 +47,11 @@ export function saveSession(cache: string, explorer: Explorer, name: string, ove
   explorer.session = name;
 }
 
-/** What `stamp` wrote. */
+/** The inverse of `stamp`. */
 const secondsOf = (text: string | undefined): number | undefined =>
   text ? parseMoment(text, new Date(0)) / 1000 : undefined;
 
-/** @throws CibError `ENOENT` if there is no such session, and those of opening its report */
+/** @throws CibError if the session does not exist or its report cannot be opened */
 export async function loadSession(
   cache: string,
   name: string,

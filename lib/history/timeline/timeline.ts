@@ -1,9 +1,9 @@
 import type { ClusterEvent, EventRecord } from '../../os/logging/events.js';
 import { clockErrors, type LoggedEvent } from './clocks.js';
 
-/** An event of the cluster, once, however many nodes have seen it. */
+/** A cluster event, deduplicated across nodes. */
 export interface TimelineEntry {
-  /** In whose logs it stands, the first of them first. */
+  /** The nodes that logged it, earliest first. */
   readonly nodes: readonly string[];
   /** Milliseconds since 1970, by the clock of the first node. */
   readonly at: number;
@@ -12,22 +12,22 @@ export interface TimelineEntry {
 
 export interface Timeline {
   readonly entries: readonly TimelineEntry[];
-  /** How far clocks are ahead of the others', in milliseconds; those that are right are left out. */
+  /** The nonzero clock offsets by node, in milliseconds. */
   readonly clocks: ReadonlyMap<string, number>;
 }
 
-/** Events that every node sees alike, or tells again and again. */
+/** Events that are logged by every node, or repeatedly. */
 const SHARED: ReadonlySet<ClusterEvent['kind']> = new Set(['member', 'lost', 'left', 'quorum', 'fenced', 'problem']);
-/** Milliseconds within which they are the same. */
-const TOGETHER = 10_000;
-/** Of what happens at the same time, causes come first. */
+/** Equal events within this time are merged. */
+const MERGE_WINDOW_MS = 10_000;
+/** The order of simultaneous events: causes come first. */
 const ORDER: readonly ClusterEvent['kind'][] = [
   ...(['started', 'stopping', 'daemon', 'lost', 'left', 'member', 'quorum', 'coordinator', 'configuration'] as const),
   ...(['transition', 'fencing', 'fenced', 'refusal', 'ignored', 'action', 'problem', 'attribute'] as const),
   ...(['transition-end', 'stopped'] as const),
 ];
 
-/** The events of all nodes in one order: by time, with the errors of clocks made up for. */
+/** Merges the events of all nodes by time, corrected for clock offsets. */
 export function timelineOf(logs: ReadonlyMap<string, readonly EventRecord[]>): Timeline {
   const events = [...logs].flatMap(([node, records]) =>
     records.map((event): LoggedEvent => ({ node, at: Date.parse(event.time), event })),
@@ -41,10 +41,10 @@ export function timelineOf(logs: ReadonlyMap<string, readonly EventRecord[]>): T
   const shared = new Map<string, { entry: (typeof entries)[number]; since: number }>();
   for (const logged of ordered) {
     const { node, at, event } = logged;
-    const key = SHARED.has(event.kind) ? sameness(event) : undefined;
+    const key = SHARED.has(event.kind) ? mergeKey(event) : undefined;
     const known = key === undefined ? undefined : shared.get(key);
     const isRepeated = event.kind === 'problem' || !known?.entry.nodes.includes(node);
-    if (known && isRepeated && timeOf(logged) - known.since <= TOGETHER) {
+    if (known && isRepeated && timeOf(logged) - known.since <= MERGE_WINDOW_MS) {
       if (!known.entry.nodes.includes(node)) known.entry.nodes.push(node);
       continue;
     }
@@ -56,7 +56,7 @@ export function timelineOf(logs: ReadonlyMap<string, readonly EventRecord[]>): T
   return { entries, clocks: new Map([...errors].filter(([, error]) => error !== 0)) };
 }
 
-/** Who starts finds the others there, and quorum, which is no news to anybody else. */
+/** A starting node logs the existing members and quorum, so only changes of state are kept. */
 function changes(state: Map<string, boolean>, event: EventRecord): boolean {
   if (!['member', 'lost', 'left', 'quorum'].includes(event.kind)) return true;
   const what = 'target' in event ? event.target : '';
@@ -67,10 +67,10 @@ function changes(state: Map<string, boolean>, event: EventRecord): boolean {
 }
 
 /** Only the delegate knows how long fencing took. */
-const sameness = (event: EventRecord): string =>
+const mergeKey = (event: EventRecord): string =>
   JSON.stringify({ ...event, time: undefined, node: undefined, program: undefined, took: undefined });
 
-/** Lines of a node's log; those that were cut short, by a crash or a full disk, are left out. */
+/** Parses an event log, skipping lines that a crash or a full disk truncated. */
 export function readEvents(text: string): EventRecord[] {
   return text.split('\n').flatMap((line): EventRecord[] => {
     try {

@@ -1,11 +1,10 @@
 import { describeRefusal } from '../../../cib/document/blocks.js';
 import { type ClusterEvent, describeIgnored } from '../../os/logging/events.js';
 
-/** What an event is to people who look for what went wrong. */
+/** Descriptions and classification of events. */
 
 const because = (reason: string | undefined): string => (reason ? `: ${reason}` : '');
 
-/** Milliseconds as people say them. */
 const duration = (time: number): string => (time < 1000 ? `${time} ms` : `${(time / 1000).toFixed(1)} s`);
 
 export function eventText(event: ClusterEvent): string {
@@ -68,18 +67,17 @@ function actionText(event: Extract<ClusterEvent, { kind: 'action' }>): string {
   const { resource, action, interval, target, result, failed, reason, output, took } = event;
   const what = `${action === 'monitor' && interval === 0 ? 'probe' : action} of ${resource} on ${target}`;
   const last = output?.split('\n').at(-1);
-  const said = reason ?? last;
-  return `${what} ${failed ? 'FAILED' : 'ended'} after ${duration(took)}: ${result}${failed && said ? ` (${said})` : ''}`;
+  const detail = reason ?? last;
+  return `${what} ${failed ? 'FAILED' : 'ended'} after ${duration(took)}: ${result}${failed && detail ? ` (${detail})` : ''}`;
 }
 
-/** Attributes that change all the time, or follow from what is told anyway. */
+/** Attributes that change often, or duplicate other events. */
 const MINOR = /^(?:last-failure-|master-|shutdown$|probe_complete$|#)/;
 
-/** Whether it is worth a line if only the noteworthy is asked for. */
+/** Whether an event is shown at detail level 0. */
 export function isNoteworthy(event: ClusterEvent): boolean {
   switch (event.kind) {
     case 'action':
-      // What is looked for and found as expected is no news
       return event.failed || !['monitor', 'notify'].includes(event.action);
     case 'attribute':
       return !MINOR.test(event.name);
@@ -93,12 +91,12 @@ export function isNoteworthy(event: ClusterEvent): boolean {
   }
 }
 
-/** What has no other subject than the node that tells of it. */
+/** Events whose subject is the node that logged them. */
 const OF_ITS_NODE: ReadonlySet<ClusterEvent['kind']> = new Set([
   ...(['started', 'stopping', 'stopped', 'daemon', 'problem'] as const),
 ]);
 
-/** What it is about: a node, a resource, or neither. */
+/** The node or resource that an event concerns, if any. */
 export function subjectsOf(event: ClusterEvent, node: string): { readonly node?: string; readonly resource?: string } {
   if (event.kind === 'action' || event.kind === 'ignored' || event.kind === 'refusal')
     return { resource: event.resource };

@@ -5,7 +5,6 @@ import { ownName } from '../../../lib/os/accounts.js';
 import { nodeDirectories } from '../../../lib/os/fs/directories.js';
 import type { Session } from '../../session.js';
 
-/** What reports need to know of this session. */
 export async function reportContext(session: Session): Promise<ReportContext> {
   const [preferences, { showAll }] = await Promise.all([session.preferences(), import('../../syntax/printer.js')]);
   return {
@@ -26,7 +25,7 @@ export async function reportContext(session: Session): Promise<ReportContext> {
   };
 }
 
-/** Where reports of the cluster itself, and what was looked at, are kept for this user. */
+/** The user's directory for live reports and saved sessions. */
 export async function historyCache(session: Session): Promise<string> {
   const { XDG_CACHE_HOME: own, HOME: home = '/' } = session.env;
   const shared = (await session.preferences()).get('path.cache');

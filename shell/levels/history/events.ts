@@ -1,4 +1,4 @@
-import { storyLine, type ToldEvent } from '../../../lib/history/timeline/story.js';
+import { type DescribedEvent, storyLine } from '../../../lib/history/timeline/story.js';
 import { anything, byName, either, LINES, list, maybe, object, text } from '../../answer/shape.js';
 import { many, nothing, word } from '../../grammar/argument.js';
 import { type CommandResult, command, type Message } from '../../level.js';
@@ -7,38 +7,39 @@ import { NODE, RESOURCE } from '../arguments.js';
 import { secretNames } from '../secrets.js';
 import { currentExplorer } from './state.js';
 
-/** Commands that tell what happened: as one story where daemons have written it down, else as lines of logs. */
+/** Commands that show events: from the event logs if there are any, otherwise from the text logs. */
 
-/** Milliseconds that a clock may be wrong without a word about it. */
-const TOLERABLE = 1000;
+/** Smaller clock offsets cause no warning. */
+const CLOCK_TOLERANCE_MS = 1000;
 
-/** Lines of logs are text, events are data. */
-type Told = readonly (string | ToldEvent)[];
+/** Text log lines or structured events. */
+type Entries = readonly (string | DescribedEvent)[];
 
-async function tell(session: Session, kind?: 'node' | 'resource', names: readonly string[] = []) {
+async function showEvents(session: Session, kind?: 'node' | 'resource', names: readonly string[] = []) {
   const explorer = await currentExplorer(session);
   const story = await explorer.story(kind, names, await secretNames(session));
   if (!story) {
     const lines = await (kind === 'resource' ? explorer.resourceEvents(names) : explorer.events(kind, names));
-    return { value: lines, messages: silence(lines, names) };
+    return { value: lines, messages: emptyNotice(lines, names) };
   }
-  return { value: story.events, messages: [...clockWarnings(story.clocks), ...silence(story.events, names)] };
+  return { value: story.events, messages: [...clockWarnings(story.clocks), ...emptyNotice(story.events, names)] };
 }
 
 export const clockWarnings = (clocks: ReadonlyMap<string, number>): Message[] =>
   [...clocks].flatMap(([node, error]): Message[] => {
-    if (Math.abs(error) < TOLERABLE) return [];
+    if (Math.abs(error) < CLOCK_TOLERANCE_MS) return [];
     const text = `the clock of ${node} is ${(Math.abs(error) / 1000).toFixed(1)} s ${error > 0 ? 'ahead' : 'behind'}`;
     return [{ level: 'warning', text }];
   });
 
-/** That there is nothing of what was asked for is worth a word: its name may be wrong. */
-const silence = (found: Told, names: readonly string[]): Message[] =>
+/** An empty result is reported, because a name may be misspelled. */
+const emptyNotice = (found: Entries, names: readonly string[]): Message[] =>
   found.length > 0 || names.length === 0 ? [] : [{ level: 'info', text: `no events found for ${names.join(', ')}` }];
 
-export const lineOf = (told: string | ToldEvent): string => (typeof told === 'string' ? told : storyLine(told));
+export const lineOf = (entry: string | DescribedEvent): string =>
+  typeof entry === 'string' ? entry : storyLine(entry);
 
-const asStory = {
+const asTimeline = {
   output: either(
     list(
       'event',
@@ -52,7 +53,7 @@ const asStory = {
     ),
     { ...LINES, about: 'Log lines, if no structured events are available' },
   ),
-  render: { text: (told: Told) => told.map((one) => `${lineOf(one)}\n`).join('') },
+  render: { text: (entries: Entries) => entries.map((one) => `${lineOf(one)}\n`).join('') },
 };
 
 export const EVENTS = command({
@@ -61,8 +62,8 @@ export const EVENTS = command({
   help: 'Merges the events of all nodes: membership changes, transitions and their causes, action results, fencing and configuration changes. `detail 1` shows more.',
   grammar: nothing,
   skill: 'administrator',
-  run: async (_, session): Promise<CommandResult<Told>> => tell(session),
-  ...asStory,
+  run: async (_, session): Promise<CommandResult<Entries>> => showEvents(session),
+  ...asTimeline,
 });
 
 export const NODE_EVENTS = command({
@@ -71,8 +72,8 @@ export const NODE_EVENTS = command({
   help: 'Names may be regular expressions.',
   grammar: many(word(NODE), 1),
   skill: 'administrator',
-  run: async (names, session): Promise<CommandResult<Told>> => tell(session, 'node', names),
-  ...asStory,
+  run: async (names, session): Promise<CommandResult<Entries>> => showEvents(session, 'node', names),
+  ...asTimeline,
 });
 
 export const RESOURCE_EVENTS = command({
@@ -81,6 +82,6 @@ export const RESOURCE_EVENTS = command({
   help: 'A group or clone includes its members.',
   grammar: many(word(RESOURCE), 1),
   skill: 'administrator',
-  run: async (ids, session): Promise<CommandResult<Told>> => tell(session, 'resource', ids),
-  ...asStory,
+  run: async (ids, session): Promise<CommandResult<Entries>> => showEvents(session, 'resource', ids),
+  ...asTimeline,
 });

@@ -19,9 +19,9 @@ import { secretNames } from '../secrets.js';
 import { explorerOf } from './state.js';
 import { PE } from './transitions.js';
 
-/** Commands on what the saved inputs of transitions hold. */
+/** Commands that show and compare scheduler inputs. */
 
-/** The saved input of a transition, or the CIB at hand, as text. */
+/** The XML of a scheduler input or of the current CIB. */
 async function inputOf(session: Session, which: string): Promise<string> {
   if (which === LIVE) return (await session.cib()).queryText({ operation: 'query' });
   const { path } = await (await explorerOf(session)).find(which);
@@ -42,7 +42,7 @@ async function rendered(session: Session, which: string, status: boolean, secret
   });
 }
 
-/** The same for programs. */
+/** As `rendered`, for structured output. */
 async function describedInput(session: Session, which: string, status: boolean): Promise<Described | Elements> {
   const input = await inputOf(session, which);
   if (!status) {
@@ -57,7 +57,7 @@ async function describedInput(session: Session, which: string, status: boolean):
   );
 }
 
-/** Do something to a CIB that is in no file. */
+/** Runs a function on a temporary CIB file. */
 async function onCib<T>(
   session: Session,
   text: string,

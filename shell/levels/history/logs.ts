@@ -11,7 +11,7 @@ import { NODE } from '../arguments.js';
 import { choose, explorerOf, isChosen, renew, setNodes, sourceOf } from './state.js';
 import { logOf } from './transitions.js';
 
-/** Commands that choose what is looked at, and show lines of logs. */
+/** Commands that select and filter the history source, and show its logs. */
 
 const shown = (lines: readonly string[]) => ({ value: lines });
 const linesText = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
@@ -98,7 +98,7 @@ export const INFO = command({
   render: { text: infoText },
 });
 
-/** What is looked at. */
+/** A summary of the history source. */
 interface Info {
   readonly source: string;
   readonly created: string;
@@ -112,12 +112,13 @@ interface Info {
   readonly transitions: readonly { readonly number: number; readonly eventful: boolean }[];
 }
 
-/** So many of the last transitions are told. */
-const MOST = 20;
+const MAX_LISTED_TRANSITIONS = 20;
 
 function infoText(info: Info): string {
-  const numbers = info.transitions.slice(-MOST).map(({ number, eventful }) => `${number}${eventful ? '*' : ''}`);
-  const ellipsis = info.transitions.length > MOST ? '... ' : '';
+  const numbers = info.transitions
+    .slice(-MAX_LISTED_TRANSITIONS)
+    .map(({ number, eventful }) => `${number}${eventful ? '*' : ''}`);
+  const ellipsis = info.transitions.length > MAX_LISTED_TRANSITIONS ? '... ' : '';
   return linesText([
     `Source: ${info.source}`,
     `Created on: ${info.created}`,
@@ -187,7 +188,7 @@ export const REFRESH = command({
   grammar: flags('force', '--force'),
   skill: 'administrator',
   async run(given, session) {
-    const { transitions, events, missing } = await (await renew(session, { anew: given.size > 0 })).scan(true);
+    const { transitions, events, missing } = await (await renew(session, { force: given.size > 0 })).scan(true);
     const count = [...events.values()].reduce((sum, list) => sum + list.length, 0);
     return { value: { transitions: transitions.length, events: count, missing } };
   },
@@ -215,8 +216,8 @@ export const SETNODES = command({
       await setNodes(session, names);
       return undefined;
     }
-    const told = 'setting nodes not necessary for existing reports, proceeding anyway';
-    return { messages: [{ level: 'info', text: told }] };
+    const notice = 'setting nodes not necessary for existing reports, proceeding anyway';
+    return { messages: [{ level: 'info', text: notice }] };
   },
 });
 
@@ -231,7 +232,7 @@ export const LATEST = command({
       return { messages: [{ level: 'warning', text: "can't find DC" }], failed: true };
     }
     await choose(session, LIVE);
-    const explorer = await renew(session, { anew: true });
+    const explorer = await renew(session, { force: true });
     return logOf(explorer, await explorer.find('0'));
   },
   ...asLines,

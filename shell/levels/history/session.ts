@@ -23,7 +23,7 @@ export const SESSION = command({
     name: optional(word(found('<name>', async ({ session }) => sessionNames(await historyCache(session))))),
   }),
   skill: 'administrator',
-  async run({ action, name }, session): Promise<CommandResult<Told> | undefined> {
+  async run({ action, name }, session): Promise<CommandResult<SessionResult> | undefined> {
     const cache = await historyCache(session);
     if (action === 'list') return { value: { sessions: sessionNames(cache) } };
     if (action === 'load' || action === 'delete') {
@@ -48,16 +48,16 @@ export const SESSION = command({
     sessions: maybe(list('session', text())),
     archive: maybe(text('Path of the session archive')),
   }),
-  render: { text: toldText },
+  render: { text: resultText },
 });
 
-interface Told {
+interface SessionResult {
   readonly session?: string;
   readonly sessions?: readonly string[];
   readonly archive?: string;
 }
 
-function toldText({ session, sessions, archive }: Told): string {
+function resultText({ session, sessions, archive }: SessionResult): string {
   if (sessions) return sessions.map((each) => `${each}\n`).join('');
   return archive === undefined ? `current session: ${session ?? 'None'}\n` : `Report saved in '${archive}'\n`;
 }

@@ -14,9 +14,8 @@ import { historyCache, reportContext } from './context.js';
 const explorers = new WeakMap<Session, Explorer>();
 
 /**
- * What the session looks at: what was chosen last, else what -H names.
- * Otherwise the cluster itself.
- * @throws CibError if there is nothing to look at
+ * The selected source, which defaults to that of -H and then to the live cluster.
+ * @throws CibError if it cannot be opened
  */
 export async function explorerOf(session: Session): Promise<Explorer> {
   const chosen = explorers.get(session);
@@ -24,7 +23,7 @@ export async function explorerOf(session: Session): Promise<Explorer> {
   return choose(session, session.options.history ?? LIVE);
 }
 
-/** Look at a report, an archive of one, or what a saved session looked at. @throws CibError if there is none */
+/** Selects the live cluster, a report or a saved session. @throws CibError if it does not exist */
 export async function choose(session: Session, source: string): Promise<Explorer> {
   const explorer = source === LIVE ? await openLive(session) : await opened(session, source);
   keep(session, explorer);
@@ -40,12 +39,12 @@ async function openLive(session: Session, request: Partial<LiveReportOptions> = 
     reportContext(session),
     historyCache(session),
   ]);
-  const usual = () => usualReport(session);
-  return live.openLive(context, cache, { anew: false, nodes: nodes.get(session), usual, ...request });
+  const defaults = () => defaultReportOptions(session);
+  return live.openLive(context, cache, { force: false, nodes: nodes.get(session), defaults, ...request });
 }
 
-/** A report as the user's options want it. */
-async function usualReport(session: Session): Promise<ReportOptions> {
+/** The report options from the user's preferences. */
+async function defaultReportOptions(session: Session): Promise<ReportOptions> {
   const words = (await session.preferences()).get('core.report_tool_options').split(/\s+/).filter(Boolean);
   const reader = new Reader(plainWords(['report', ...words]));
   reader.any({ title: 'report' });
@@ -55,16 +54,13 @@ async function usualReport(session: Session): Promise<ReportOptions> {
 const MINUTE = 60_000;
 const nodes = new WeakMap<Session, readonly string[]>();
 
-/** Whose logs are collected from now on. */
+/** Selects the nodes whose logs are collected. */
 export async function setNodes(session: Session, names: readonly string[]): Promise<void> {
   nodes.set(session, names);
-  if (explorers.get(session)?.live) await renew(session, { anew: true });
+  if (explorers.get(session)?.live) await renew(session, { force: true });
 }
 
-/**
- * Collect anew from the cluster, if that is what is looked at, and it is a minute ago or does not
- * reach back far enough. What was chosen (span, detail, what is left out) stays.
- */
+/** Collects a live report again if it is a minute old or begins too late. The filters are preserved. */
 export async function renew(session: Session, request: Partial<LiveReportOptions> = {}): Promise<Explorer> {
   if (!isChosen(session)) {
     const first = await openLive(session, request);
@@ -75,9 +71,9 @@ export async function renew(session: Session, request: Partial<LiveReportOptions
   if (!old.live) return old;
   const stale = session.now().getTime() - old.live.made >= MINUTE;
   const short = request.from !== undefined && request.from < old.live.from;
-  if (!stale && !short && !request.anew) return old;
+  if (!stale && !short && !request.force) return old;
   const from = Math.min(request.from ?? old.live.from, old.live.from);
-  const explorer = await openLive(session, { ...request, from, anew: true });
+  const explorer = await openLive(session, { ...request, from, force: true });
   explorer.session = old.session;
   explorer.detail = old.detail;
   explorer.excluded = old.excluded;
@@ -86,12 +82,12 @@ export async function renew(session: Session, request: Partial<LiveReportOptions
   return explorer;
 }
 
-/** The same as it is now, if the cluster itself is looked at and something has happened there since. */
+/** As `explorerOf`, but refreshes a live report if the CIB has changed. */
 export async function currentExplorer(session: Session): Promise<Explorer> {
   const explorer = await explorerOf(session);
   if (!explorer.live) return explorer;
   const { isCurrent } = await import('../../../lib/history/timeline/live.js');
-  return (await isCurrent(explorer, await reportContext(session))) ? explorer : renew(session, { anew: true });
+  return (await isCurrent(explorer, await reportContext(session))) ? explorer : renew(session, { force: true });
 }
 
 async function saved(session: Session, name: string): Promise<Explorer> {
@@ -107,7 +103,7 @@ async function saved(session: Session, name: string): Promise<Explorer> {
 export const restoreSession = async (session: Session, name: string): Promise<Explorer> =>
   loadSession(await historyCache(session), name, (from) => openLive(session, { from }));
 
-/** There is a report to look at. */
+/** Whether a source has been selected. */
 export const isChosen = (session: Session): boolean => explorers.has(session) || session.options.history !== undefined;
 export const keep = (session: Session, explorer: Explorer): void => void explorers.set(session, explorer);
 export const forget = (session: Session): void => void explorers.delete(session);

@@ -23,8 +23,8 @@ import { explorerOf, isChosen } from './state.js';
 const linesText = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 const tagsOf = ({ tags }: Transition): string => [...tags].sort().join(' ');
 
-/** A transition as it is told of; times are those of the logs, `2019-03-22 15:07:37`. */
-interface Told {
+/** A transition in command output. Times come from the logs: `2019-03-22 15:07:37`. */
+interface Summary {
   readonly name: string;
   readonly node: string;
   /** Its saved input. */
@@ -36,7 +36,7 @@ interface Told {
 
 const stampText = (time: number): string => `${dateText(time)} ${clockText(time)}`;
 
-const told = ({ file, node, path, start, end, tags }: Transition): Told => ({
+const summaryOf = ({ file, node, path, start, end, tags }: Transition): Summary => ({
   name: shortName(file),
   node,
   path,
@@ -45,7 +45,7 @@ const told = ({ file, node, path, start, end, tags }: Transition): Told => ({
   tags: [...tags].sort(),
 });
 
-const TOLD = {
+const SUMMARY_FIELDS = {
   name: text('Name of the scheduler input'),
   node: text('DC'),
   path: text('Scheduler input file'),
@@ -83,14 +83,14 @@ export const PEINPUTS = command({
         ? all
         : ranges.flatMap(([from, to]) => all.filter(({ file }) => numberOf(file) >= from && numberOf(file) <= to));
     if (chosen.length === 0) throw new CibError('ENXIO', 'no such transitions found in the source');
-    return { value: words.includes('v') ? await Promise.all(chosen.map(detailed)) : chosen.map(told) };
+    return { value: words.includes('v') ? await Promise.all(chosen.map(detailed)) : chosen.map(summaryOf) };
   },
-  output: list('transition', object({ ...TOLD, by: maybe(AUTHOR) })),
+  output: list('transition', object({ ...SUMMARY_FIELDS, by: maybe(AUTHOR) })),
   render: { text: inputsText },
 });
 
-/** Whose change led to it, as far as its input says. */
-interface Authored extends Told {
+/** Adds the author of the last change, as recorded in the input. */
+interface Authored extends Summary {
   readonly by?: { readonly client?: string; readonly user?: string; readonly origin?: string };
 }
 
@@ -109,19 +109,19 @@ function rangeOf(text: string): [number, number] {
   return [Number(from), Number(to)];
 }
 
-const WHO = ['client', 'user', 'origin'] as const;
+const AUTHOR_FIELDS = ['client', 'user', 'origin'] as const;
 
 async function detailed(transition: Transition): Promise<Authored> {
   const head = await attributesOf(transition.path);
-  const known = WHO.flatMap((what) => {
+  const known = AUTHOR_FIELDS.flatMap((what) => {
     const value = head?.get(`update-${what}`);
     return value === undefined ? [] : [[what, value]];
   });
-  return { ...told(transition), by: Object.fromEntries(known) };
+  return { ...summaryOf(transition), by: Object.fromEntries(known) };
 }
 
 function detailsText({ name, start, end, tags, by = {} }: Authored): string {
-  const who = WHO.map((what) => (by[what] ?? `no-${what}`).padEnd(10));
+  const who = AUTHOR_FIELDS.map((what) => (by[what] ?? `no-${what}`).padEnd(10));
   return `${start} ${clockOf(end)}  ${name.padEnd(13)} ${who.join(' ')}   ${tags.join(' ')}`;
 }
 
@@ -130,12 +130,12 @@ export const TRANSITIONS = command({
   summary: 'List the transitions with their times',
   grammar: nothing,
   async run(_, session) {
-    return { value: (await (await explorerOf(session)).transitions()).map(told) };
+    return { value: (await (await explorerOf(session)).transitions()).map(summaryOf) };
   },
-  output: list('transition', object(TOLD)),
+  output: list('transition', object(SUMMARY_FIELDS)),
   render: {
-    text(transitions: readonly Told[]) {
-      const row = ({ name, node, start, end, tags }: Told) =>
+    text(transitions: readonly Summary[]) {
+      const row = ({ name, node, start, end, tags }: Summary) =>
         `${start} - ${clockOf(end)}: ${name.padEnd(15)} ${node.padEnd(15)} ${tags.join(' ')}`;
       const title = `${'Time'.padEnd(30)}  ${'Name'.padEnd(15)} ${'Node'.padEnd(15)} Tags`;
       return linesText([title, ...transitions.map(row)]);
@@ -175,7 +175,7 @@ export const TRANSITION = command({
       case 'log':
         return logOf(explorer, transition);
       case 'tags':
-        return { value: session.answer ? told(transition).tags : [tagsOf(transition) || 'No tags.'] };
+        return { value: session.answer ? summaryOf(transition).tags : [tagsOf(transition) || 'No tags.'] };
       case 'save':
         return save(session, transition, rest[1]);
       default:
@@ -184,7 +184,7 @@ export const TRANSITION = command({
   },
   output: either(
     object({
-      ...TOLD,
+      ...SUMMARY_FIELDS,
       actions: byName(number(), 'Number of actions, by outcome'),
       events: list('line', text()),
       simulation: maybe(SIMULATION_OUTPUT),
@@ -196,17 +196,17 @@ export const TRANSITION = command({
   },
 });
 
-/** What the logs have of the time of a transition. */
+/** The log lines written during a transition. */
 export async function logOf(explorer: Explorer, transition: Transition): Promise<CommandResult<readonly string[]>> {
   const lines = await explorer.during(transition, () => explorer.log());
   if (lines.length > 0) return { value: lines };
-  const { name, node, start, end } = told(transition);
+  const { name, node, start, end } = summaryOf(transition);
   const text = `no log lines found for ${node}:${name} (${start} - ${clockOf(end)})`;
   return { value: lines, messages: [{ level: 'info', text }] };
 }
 
-/** What was decided, and what happened. */
-interface ShownTransition extends Told {
+/** A transition with its actions and events. */
+interface ShownTransition extends Summary {
   readonly actions: Readonly<Record<string, number>>;
   readonly events: readonly string[];
   readonly simulation?: Elements;
@@ -234,7 +234,7 @@ async function show(session: Session, explorer: Explorer, transition: Transition
   if (simulates && !session.answer) await showTool(session, 'crm_simulate', args);
   const simulation = simulates && session.answer && (await askTool(session, 'crm_simulate', args)).elements;
   const value: ShownTransition = {
-    ...told(transition),
+    ...summaryOf(transition),
     actions: Object.fromEntries(actions ?? []),
     events:
       (await explorer.storyOf(transition, await secretNames(session)))?.map(storyLine) ??
@@ -244,7 +244,7 @@ async function show(session: Session, explorer: Explorer, transition: Transition
   return { value };
 }
 
-/** Show what was decided as a graph, in a window. */
+/** Opens the transition graph in a viewer. */
 async function showDot(session: Session, { path }: Transition): Promise<undefined> {
   const [{ transitionGraph }, { deliverGraph }] = await Promise.all([
     import('../../../lib/history/timeline/drawing.js'),

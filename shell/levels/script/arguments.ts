@@ -9,7 +9,7 @@ export const SCRIPT_NAME: Expectation = {
   find: async ({ session }) => (await catalogOf(session)).names.map((text) => ({ text })),
 };
 
-/** Parameters of a script, those of steps below with the names of these. */
+/** Completions for a script's parameters, prefixed with their step names. */
 const parametersOf = (
   steps: readonly Step[],
   path: readonly string[] = [],
@@ -33,7 +33,7 @@ const parameter = (script: string): Expectation => ({
   },
 });
 
-/** A script, and what its parameters are to be. */
+/** A script name and parameter values. */
 export const SCRIPT_ARGUMENTS: Grammar<{ name: string; parameters: string[] }> = {
   usage: '<script> [<param>=<value> ...]',
   read(reader, session) {

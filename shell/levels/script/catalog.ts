@@ -7,10 +7,9 @@ import { WIZARDS } from '../../cluster-scripts/wizards.js';
 import type { Preferences } from '../../preferences/preferences.js';
 import type { Session } from '../../session.js';
 
-/** Catalogs are kept while a session lasts: agents need to be asked once only. */
+/** Cached per session, so that agent metadata is read only once. */
 const opened = new WeakMap<Session, Catalog>();
 
-/** The scripts that a session knows. */
 export async function catalogOf(session: Session): Promise<Catalog> {
   let catalog = opened.get(session);
   if (!catalog) {
@@ -22,7 +21,7 @@ export async function catalogOf(session: Session): Promise<Catalog> {
   return catalog;
 }
 
-/** Those of the command line first, then the user's, then the system's. */
+/** The search path: the command line's directories, then the user's, then the system's. */
 function directories({ env, options }: Session, preferences: Preferences): string[] {
   const config = env['XDG_CONFIG_HOME'] || join(env['HOME'] ?? '/', '.config');
   return [

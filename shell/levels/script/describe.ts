@@ -3,7 +3,7 @@ import { isTemplate, type Parameter, type Script, type Step } from '../../cluste
 import { COMMON } from '../../cluster-scripts/parameters.js';
 import { prose } from '../../cluster-scripts/prose.js';
 
-/** What is told of a script: the members are those of crmsh's JSON. */
+/** Script descriptions have the fields of crmsh's JSON. */
 export interface DescribedParameter {
   readonly name: string;
   readonly shortdesc: string;
@@ -63,7 +63,7 @@ const TITLES: Readonly<Record<string, string>> = { wizard: 'Legacy Wizards', sap
 export const prettyCategory = (category: string): string =>
   TITLES[category.toLowerCase()] ?? category.slice(0, 1).toUpperCase() + category.slice(1).toLowerCase();
 
-/** @param all with parameters for the advanced, and those that every script has */
+/** @param all include advanced and common parameters */
 export function descriptionText(script: Description, all: boolean): string {
   const steps = script.steps.map((step, at) => stepText(step, [at + 1], [], all)).join('\n');
   const text = `${script.name} (${prettyCategory(script.category)})\n${script.shortdesc}\n\n${script.longdesc}\n\n${steps}\n`;

@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { anything, list } from '../../answer/shape.js';
 import { json } from '../../cluster-scripts/json.js';
 import { type Given, isRecord } from '../../cluster-scripts/model.js';
-import { toProgram } from '../../cluster-scripts/progress.js';
+import { jsonProgress } from '../../cluster-scripts/progress.js';
 import { runScript } from '../../cluster-scripts/run.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -10,10 +10,10 @@ import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { catalogOf } from './catalog.js';
 import { describe } from './describe.js';
-import { worldOf } from './run.js';
+import { scriptHostOf } from './run.js';
 import { verified } from './verify.js';
 
-/** Does what a request asks for, gives lines of JSON. @returns whether it went well */
+/** Handles a request and writes JSON lines. @returns whether it succeeded */
 type Request = (parts: readonly unknown[], session: Session, write: (line: string) => void) => Promise<boolean>;
 
 const REQUESTS: Readonly<Record<string, { readonly length: number; readonly answer: Request }>> = {
@@ -54,8 +54,8 @@ const REQUESTS: Readonly<Record<string, { readonly length: number; readonly answ
     length: 3,
     async answer([, name, given], session, write) {
       const script = await (await catalogOf(session)).load(String(name));
-      const progress = toProgram(write);
-      const ok = await runScript(script, tree(given), progress, await worldOf(session));
+      const progress = jsonProgress(write);
+      const ok = await runScript(script, tree(given), progress, await scriptHostOf(session));
       progress.end(ok);
       return ok;
     },
@@ -110,7 +110,7 @@ export const JSON_COMMAND = command({
   render: { text: (lines: readonly unknown[]) => lines.map((line) => `${line}\n`).join('') },
 });
 
-/** As lines for whoever asked for just that; inside a document, as what they say. */
+/** Structured output embeds the parsed values instead of the lines. */
 const shown = (lines: readonly string[], { answer }: Session): readonly unknown[] =>
   answer ? lines.map((line) => JSON.parse(line)) : lines;
 
@@ -119,7 +119,7 @@ function parsed(request: string): readonly unknown[] {
     const parts: unknown = JSON.parse(request);
     if (Array.isArray(parts) && parts.length > 0) return parts;
   } catch {
-    // Told like anything else that is no request.
+    // Reported below, like any other invalid request.
   }
   throw new CibError('EINVAL', 'Failed to decode valid JSON command');
 }

@@ -5,7 +5,7 @@ import { command, type Message } from '../../level.js';
 import { catalogOf } from './catalog.js';
 import { prettyCategory } from './describe.js';
 
-/** Scripts that others include, and that nobody wants for themselves. */
+/** The category of scripts that exist only to be included. */
 const INTERNAL = 'script';
 
 interface Entry {

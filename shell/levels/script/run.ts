@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { givenBy } from '../../cluster-scripts/parameters.js';
-import { type ScriptRun, toPerson, toRecord } from '../../cluster-scripts/progress.js';
+import { recordedProgress, type ScriptRun, textProgress } from '../../cluster-scripts/progress.js';
 import { runScript, type ScriptHost } from '../../cluster-scripts/run.js';
 import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
@@ -19,9 +19,9 @@ export const RUN = command({
   grammar: SCRIPT_ARGUMENTS,
   async run({ name, parameters }, session): Promise<CommandResult<ScriptRun> | undefined> {
     const script = await (await catalogOf(session)).load(name);
-    const sources = await worldOf(session);
-    if (!session.answer) return succeeded(await runScript(script, givenBy(parameters), toPerson(session), sources));
-    const record = toRecord(session);
+    const sources = await scriptHostOf(session);
+    if (!session.answer) return succeeded(await runScript(script, givenBy(parameters), textProgress(session), sources));
+    const record = recordedProgress(session);
     const ok = await runScript(script, givenBy(parameters), record, sources);
     return { value: record.run, failed: !ok };
   },
@@ -33,8 +33,7 @@ export const RUN = command({
   }),
 });
 
-/** This session's cluster, for scripts. */
-export async function worldOf(session: Session): Promise<ScriptHost> {
+export async function scriptHostOf(session: Session): Promise<ScriptHost> {
   const preferences = await session.preferences();
   return {
     runner: await session.runner(),
@@ -46,7 +45,7 @@ export async function worldOf(session: Session): Promise<ScriptHost> {
   };
 }
 
-/** Scripts commit what they configure, whatever is being edited here. */
+/** A script commits in a separate session, independently of any staged edits. */
 async function inOtherSession(session: Session, how: 'run' | 'load', file: string, force: boolean) {
   const [{ runLine }, { runScript: runCommands }, { ROOT }] = await Promise.all([
     import('../../run.js'),

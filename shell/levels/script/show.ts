@@ -5,11 +5,11 @@ import { catalogOf } from './catalog.js';
 import { DESCRIPTION, type Description, describe, descriptionText } from './describe.js';
 
 interface Shown extends Description {
-  /** Everything is to be told. */
+  /** Include advanced and common parameters. */
   readonly [ALL]?: boolean;
 }
 
-/** Nothing that a program would want to know. */
+/** A symbol, so that structured output omits it. */
 const ALL = Symbol('all');
 
 export const SHOW = command({

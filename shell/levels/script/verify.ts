@@ -56,15 +56,15 @@ function written({ shortdesc, longdesc, text: shown }: Planned, number: number):
   return `${number}. ${shortdesc}\n\n${indented(longdesc)}${indented(shown)}`;
 }
 
-/** What a script would do. @throws CibError if its parameters, or what it would configure, are wrong */
+/** The planned actions. @throws CibError if the parameters or the resulting configuration are invalid */
 export async function verified(session: Session, script: Script, given: Given): Promise<Action[]> {
   const actions = actionsOf(script, resolve(script, given));
-  if (actions.length > 0 && actions.every(({ kind }) => kind === 'cib')) await tryOut(session, actions);
+  if (actions.length > 0 && actions.every(({ kind }) => kind === 'cib')) await verifyConfiguration(session, actions);
   return actions;
 }
 
-/** Configure it, and leave it uncommitted. */
-async function tryOut(session: Session, actions: readonly Action[]): Promise<void> {
+/** Verifies the resulting configuration without committing it. */
+async function verifyConfiguration(session: Session, actions: readonly Action[]): Promise<void> {
   const [{ Workspace }, { readText }, { create }, { verifyChange }] = await Promise.all([
     import('../../../lib/editing/workspace/workspace.js'),
     import('../../syntax/read.js'),

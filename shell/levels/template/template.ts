@@ -36,7 +36,7 @@ const pathOf = (session: Session, name: string): string => {
   return join(directoryOf(session), name);
 };
 
-/** The configuration meant. @throws CibError if there is none */
+/** The named configuration, or else the loaded one. @throws CibError if there is none */
 function current(session: Session, name: string | undefined): string {
   const wanted = name ?? loaded.get(session);
   if (wanted === undefined) throw new CibError('EINVAL', 'please load a config first');
@@ -159,7 +159,7 @@ const LIST = command({
   },
 });
 
-/** The crm syntax of a configuration; what is wrong with it has been told. */
+/** Generates a configuration's crm syntax, and reports any problems. */
 function generated(session: Session, name: string): string {
   const { text, problems } = generate(readFileSync(pathOf(session, name), 'utf8'));
   for (const problem of problems) session.say(problem.level, `${name}:${problem.line}: ${problem.text}`);

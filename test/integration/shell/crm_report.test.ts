@@ -27,7 +27,7 @@ for (const [args, expected] of CALLS) {
   });
 }
 
-t.test('another way to other nodes than ssh', async (t) => {
+t.test('a remote shell other than ssh is refused', async (t) => {
   t.throws(() => words('-e', 'rsh -x'), UsageError);
 });
 

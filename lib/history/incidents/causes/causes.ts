@@ -44,11 +44,11 @@ export interface Context {
   readonly replays: Replays;
   readonly outages: readonly Outage[];
   readonly restarts: readonly Restart[];
-  /** Whether the value of an attribute must not be shown. */
+  /** An attribute's value, with secrets masked. */
   masked(name: string, value: string): string;
 }
 
-/** Of the cluster's own actions that follow from each other. */
+/** The longest chain of the cluster's own actions that is traced. */
 const MAX_DEPTH = 20;
 /** The error that may remain between the clocks of two nodes. */
 const CLOCK_ERROR_MS = 1000;
@@ -288,7 +288,7 @@ export class Causes {
         return isSame && this.context.transitions.named(each) === this.context.transitions.of(operation);
       });
     const isIt = (each: Operation): boolean => isNamed(each, resource) && isRecorded(each);
-    // A probe that finds nothing says least.
+    // A probe that finds nothing is the weakest evidence.
     const operation =
       this.earlierOperation(turn, (each) => isIt(each) && !foundStopped(each)) ?? this.earlierOperation(turn, isIt);
     if (!operation)

@@ -55,7 +55,7 @@ async function report(directory: string): Promise<string> {
   return root;
 }
 
-t.test('what a report tells', async (t) => {
+t.test('the summary, events and logs of a report', async (t) => {
   const directory = t.testdir();
   const source = await report(directory);
   const { run, output } = clusterBench(directory, { options: { settings: [['path.cache', directory]] } });

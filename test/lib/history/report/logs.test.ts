@@ -35,7 +35,7 @@ t.test('lines of a span', (t) => {
   t.end();
 });
 
-t.test('older parts of a log count, as far as they reach', async (t) => {
+t.test('rotated logs in the time range are included', async (t) => {
   const directory = t.testdir();
   const log = join(directory, 'pacemaker.log');
   const part = (name: string, content: string | Buffer, time: number) => {

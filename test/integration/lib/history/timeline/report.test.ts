@@ -4,7 +4,7 @@ import t from 'tap';
 import { openReport } from '../../../../../lib/history/timeline/report.js';
 import { cibWith } from '../../../../harness/cib.js';
 
-t.test('an archive of somebody else brings no rights with it', async (t) => {
+t.test('an archive is extracted without its permissions', async (t) => {
   const folder = t.testdir({
     packed: {
       report: {
