@@ -1,7 +1,7 @@
 /** Places that name a resource or node in free text, where no schema checks that it exists. */
 import type { Element } from '../../cib/xml/element.js';
 
-/** What a location with `rsc-pattern` mentions. No id looks like this. */
+/** The index key of locations with `rsc-pattern`. It is not a valid id. */
 export const ANY_RESOURCE = '*';
 
 const NONE: readonly string[] = [];
@@ -12,7 +12,10 @@ export const idsInXpath = (xpath: string): string[] =>
 /** The attribute whose whole value is the name of a node. */
 export function nodeAttributeOf(element: Element): string | undefined {
   const { name } = element;
-  if (name === 'expression') return element.get('attribute') === '#uname' ? 'value' : undefined;
+  if (name === 'expression') {
+    const isLiteral = (element.get('value-source') ?? 'literal') === 'literal';
+    return isLiteral && element.get('attribute') === '#uname' ? 'value' : undefined;
+  }
   return name === 'rsc_location' ? 'node' : name === 'fencing-level' ? 'target' : undefined;
 }
 

@@ -1,6 +1,7 @@
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
+import { nodeAttributeOf } from '../mentions.js';
 import type { ConfiguredObject } from '../objects.js';
 import { isConstraint, resourcesOf } from '../workspace/constraints.js';
 import { withTemplate } from '../workspace/template.js';
@@ -46,7 +47,7 @@ function checkLocation(workspace: Workspace, id: string, location: Element): Che
   }
   for (const rule of location.elements('rule')) {
     for (const expression of rule.elements('expression')) {
-      if (expression.get('attribute') === '#uname') mention(expression.get('value'));
+      if (nodeAttributeOf(expression)) mention(expression.get('value'));
     }
   }
   return findings;

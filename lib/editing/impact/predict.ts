@@ -150,7 +150,8 @@ function effectsOf(cluster: Cluster): Effect[] {
 export function effectOf(change: TransitionChange): Effect {
   const reason = change.reason === undefined ? {} : { reason: change.reason };
   if (change.kind === 'node') {
-    return { what: change.task, subject: change.node ?? '', ...reason, blocked: false, interrupts: true };
+    const interrupts = change.task !== 'Fence (on)';
+    return { what: change.task, subject: change.node ?? '', ...reason, blocked: false, interrupts };
   }
   const { resource, origin, destination, blocked } = change;
   return {

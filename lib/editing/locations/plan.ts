@@ -6,9 +6,17 @@ import { isClone } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { Element } from '../../../cib/xml/element.js';
 import { activityOf, promotedOf } from './active.js';
-import { banRequests, clearRequests, locationsIn, type Preference, preferRequests } from './constrain.js';
+import {
+  banIds,
+  banRequests,
+  change,
+  clearRequests,
+  locationsIn,
+  type Preference,
+  preferRequests,
+} from './constrain.js';
 import { expiryRequests } from './expiry.js';
 import { endOf } from './lifetime.js';
 
@@ -73,10 +81,8 @@ export function planMove(state: State, target: Target, now: Date): RelocationPla
   if (current === node && !force) throw new CibError('already');
   const preference = { resource: id, node: node.name, until: endOf(lifetime, now), promoted };
   const requests = [
-    ...namesOf(state, id).flatMap((name) => [
-      ...clearRequests(name, nodeNames(state, id), { force, keepBans: true }),
-      ...clearRequests(name, [node.name], { force }),
-    ]),
+    ...clearOwn(state, id, nodeNames(state, id), { force, keepBans: true }),
+    ...clearOwn(state, id, [node.name], { force }),
     ...preferRequests(state.cib, preference),
   ];
   if (!force || current === node) return { requests, preference };
@@ -96,25 +102,22 @@ export function planClear(
     return { requests: expiryRequests(state.cluster.cib, { resource: id, node: node?.name, promoted }, now) };
   }
   const nodes = node ? [node.name] : nodeNames(state, id);
-  return { requests: namesOf(state, id).flatMap((name) => clearRequests(name, nodes, { force })) };
+  return { requests: clearOwn(state, id, nodes, { force }) };
 }
 
-/** The names in the ids of a resource's moves and bans. One that a group took over from a member has the member's. */
-function namesOf(state: State, id: string): string[] {
-  const suffixes = nodeNames(state, id).map((node) => `-on-${node}`);
-  const names = locationsIn(state.cib)
-    .filter((location) => location.get('rsc') === id)
-    .flatMap(({ id: own = '' }) => {
-      const suffix = suffixes.find((each) => own.endsWith(each));
-      if (own.startsWith('cli-ban-') && suffix) return own.slice('cli-ban-'.length, -suffix.length);
-      return own.startsWith('cli-prefer-') ? own.slice('cli-prefer-'.length) : [];
-    });
-  const isOnlyItsOwn = (name: string): boolean =>
-    locationsIn(state.cib).every(
-      (other) =>
-        other.get('rsc') === id || !(other.id === `cli-prefer-${name}` || other.id?.startsWith(`cli-ban-${name}-on-`)),
-    );
-  return [...new Set([id, ...names.filter(isOnlyItsOwn)])];
+const ownLocationIds = ({ cib }: State, id: string): string[] =>
+  locationsIn(cib).flatMap((location) => (location.get('rsc') === id && location.id) || []);
+
+/** As `clearRequests`, including the moves and bans that a group took over: their ids have the member's name. */
+function clearOwn(state: State, id: string, nodes: readonly string[], { force = false, keepBans = false }): Request[] {
+  const inherited = ownLocationIds(state, id).flatMap((own) => {
+    const moved = /^cli-prefer-(.+)/.exec(own)?.[1];
+    if (moved !== undefined) return moved === id ? [] : clearRequests(moved, nodes, { force, keepBans: true });
+    const node = own.startsWith('cli-ban-') && nodes.find((each) => own.endsWith(`-on-${each}`));
+    if (keepBans || !node || own === banIds(id, node).constraint) return [];
+    return change('delete', new Element('rsc_location', { id: own }));
+  });
+  return [...clearRequests(id, nodes, { force, keepBans }), ...inherited];
 }
 
 /** The cluster's nodes, and any deleted ones that a move or ban of the resource still names. */

@@ -1,11 +1,12 @@
 /** Statements that add to an existing option set or node instead of replacing it. */
+
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
-
 import { otherNameOf } from '../checks/aliases.js';
 import { makeId, withIds } from '../identity.js';
 import { type ConfiguredObject, commentsOf, normalized } from '../objects.js';
+import { isPlainSet, nameOfPair } from '../settings/precedence.js';
 import type { ConfigurationEditor } from './configuration.js';
 import type { Remark } from './remove.js';
 
@@ -64,6 +65,12 @@ function setPair(editor: ConfigurationEditor, set: Element, given: Element, done
     done.add(same);
     return;
   }
+  // An earlier reference to a pair of this name would override the new value.
+  if (value !== undefined && (first || editor.pairIn(set, ''))) {
+    for (const pair of set.elements('nvpair')) {
+      if (pair.has('id-ref') && !done.has(pair) && nameOfPair(pair) === name) editor.detach(pair);
+    }
+  }
   const copy = given.clone();
   if (!copy.has('id') && !copy.has('id-ref')) copy.flat.unshift('id', makeId(copy, set.id ?? '', editor.ids));
   done.add(editor.insert(set, copy));
@@ -99,18 +106,17 @@ function conditionOf(set: Element): Element {
 
 /** A node stays in standby or maintenance mode unless its new version has that attribute. */
 export function keepNodeState(editor: ConfigurationEditor, old: Element, node: Element, remark: Remark): void {
-  const isPlain = (set: Element): boolean => !set.child('rule') && !set.has('id-ref');
   const pairsOf = (owner: Element): Element[] =>
     owner
       .elements('instance_attributes')
-      .filter(isPlain)
+      .filter(isPlainSet)
       .flatMap((set) => set.elements('nvpair'));
   for (const name of ['standby', 'maintenance']) {
     const pair = pairsOf(old).findLast((each) => nameOf(each) === name);
     if (!pair || !isTrue(pair.get('value')) || pairsOf(node).some((each) => nameOf(each) === name)) continue;
     const uname = node.get('uname') ?? '';
     const set =
-      node.elements('instance_attributes').find(isPlain) ??
+      node.elements('instance_attributes').find(isPlainSet) ??
       editor.insert(node, withIds(editor, new Element('instance_attributes'), uname));
     editor.insert(
       set,

@@ -65,7 +65,7 @@ export function renameIn(editor: ConfigurationEditor, { element, resource, refer
 /** Replace a container in a constraint by its members: in sets if possible, otherwise by one copy for each member. */
 export function replaceByMembers(editor: ConfigurationEditor, mention: Mention, members: readonly string[]): void {
   const { element, resource } = mention;
-  if (element.child('resource_set') ? wouldSeparate(mention) : needsPlainForm(element)) {
+  if (needsCopies(mention)) {
     copyForEach(editor, mention, members);
     return;
   }
@@ -79,6 +79,10 @@ export function replaceByMembers(editor: ConfigurationEditor, mention: Mention, 
     dropReference(editor, reference);
   }
 }
+
+/** Whether a constraint on a container can pass to the members only as one copy for each. */
+export const needsCopies = (mention: Mention): boolean =>
+  mention.element.child('resource_set') ? wouldSeparate(mention) : needsPlainForm(mention.element);
 
 const isSequential = (set: Element | null): boolean => isYes(set?.get('sequential') ?? 'true');
 

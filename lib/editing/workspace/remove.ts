@@ -48,7 +48,12 @@ export function removeObjects(
   const ordered = inDisplayOrder(found).reverse();
   for (const object of ordered) {
     const survivors = idsOf(membersOf(object.element).filter((member) => !toRemove.has(member)));
-    if (survivors.length > 0) remarkOnInherited(editor, object, survivors, remark);
+    if (survivors.length > 0) {
+      const clone = isOnlyMember(object.element) && objectAt(object.element.parent as Element);
+      if (clone) remarkOnInherited(editor, clone, remark);
+      remarkOnInherited(editor, object, remark);
+    }
+    for (const member of survivors) remarkOnPatterns(editor, topmost(object.element).id ?? object.id, member, remark);
     removeWithEmptyParents(editor, object, remark);
   }
 }
@@ -64,12 +69,7 @@ const PLACEMENT_META = [
 ];
 
 /** Report what the members of a deleted container lose with it. */
-function remarkOnInherited(
-  editor: ConfigurationEditor,
-  container: ConfiguredObject,
-  members: readonly string[],
-  remark: Remark,
-): void {
+function remarkOnInherited(editor: ConfigurationEditor, container: ConfiguredObject, remark: Remark): void {
   const { element, id } = container;
   const pairsIn = (name: string): Element[] => element.elements(name).flatMap((set) => set.elements('nvpair'));
   const lost = [
@@ -84,7 +84,6 @@ function remarkOnInherited(
       .map((permission) => `the ${permission.get('kind')} permission of role ${permission.parent?.id}`),
   ];
   if (lost.length > 0) remark(`the members of ${describe(container)} no longer inherit ${lost.join(', ')}`);
-  for (const member of members) remarkOnPatterns(editor, topmost(element).id ?? id, member, remark);
 }
 
 export const describe = ({ kind, id }: Pick<ConfiguredObject, 'kind' | 'id'>): string => `${kind.name}:${id}`;

@@ -42,19 +42,24 @@ export function rename(
   for (const { constraint } of constraints) {
     renameIn(editor, constraint, to);
     remark(`modified ${describe(constraint)} from ${from} to ${to}`);
-    changed.push(renameRelocation(editor, constraint, from, to));
+    changed.push(...renameRelocation(editor, constraint, from, to));
   }
-  for (const referrer of referableIds(object.element).includes(from) ? editor.referrersOf(from) : []) {
-    const wanted = referrer.cloneShallow();
-    retarget(wanted, from, to);
-    for (const [name, value] of wanted.attributes()) editor.set(referrer, name, value);
-    changed.push(enclosingObject(referrer)?.id ?? to);
-  }
+  if (referableIds(object.element).includes(from)) for (const id of retargetAll(editor, from, to)) changed.push(id);
   if (RESOURCES.has(object.element.name)) for (const id of renameMentions(editor, object, to, remark)) changed.push(id);
   editor.set(object.element, 'id', to);
   editor.markRemoved(from);
   editor.renamed.push([from, to]);
   return changed;
+}
+
+/** Point all references to an id at another id. @returns the ids of the changed objects */
+function retargetAll(editor: ConfigurationEditor, from: string, to: string): string[] {
+  return editor.referrersOf(from).map((referrer) => {
+    const wanted = referrer.cloneShallow();
+    retarget(wanted, from, to);
+    for (const [name, value] of wanted.attributes()) editor.set(referrer, name, value);
+    return enclosingObject(referrer)?.id ?? to;
+  });
 }
 
 /** Update or report the uses of a resource's id in free text. @returns the ids of the changed objects */
@@ -107,14 +112,14 @@ function renameBanOn(editor: ConfigurationEditor, { id, element }: ConfiguredObj
 
 /**
  * The ids of a move or ban contain the resource's, and later moves, `clear` and the expiry find them by that.
- * @returns the constraint's id afterwards
+ * @returns the ids of the constraint afterwards, and of the objects that refer to it
  */
 function renameRelocation(
   editor: ConfigurationEditor,
   { element, id }: ConfiguredObject,
   from: string,
   to: string,
-): string {
+): string[] {
   const renamed = (own = ''): string | undefined => {
     const ban = `cli-ban-${from}-on-`;
     if (own.startsWith(ban)) return `cli-ban-${to}-on-${own.slice(ban.length)}`;
@@ -122,14 +127,17 @@ function renameRelocation(
     return prefix && prefix + to;
   };
   const newId = renamed(id);
-  if (newId === undefined || editor.ids.has(newId)) return id;
+  if (newId === undefined || editor.ids.has(newId)) return [id];
+  const changed = [newId];
   for (const part of [...element.walk()]) {
     const wanted = renamed(part.id);
-    if (wanted !== undefined && !editor.ids.has(wanted)) editor.set(part, 'id', wanted);
+    if (wanted === undefined || editor.ids.has(wanted)) continue;
+    changed.push(...retargetAll(editor, part.id as string, wanted));
+    editor.set(part, 'id', wanted);
   }
   editor.markRemoved(id);
   editor.renamed.push([id, newId]);
-  return newId;
+  return changed;
 }
 
 const MOVE_PREFIXES = ['cli-prefer-', 'cli-prefer-rule-', 'cli-prefer-expr-', 'cli-prefer-lifetime-end-'];

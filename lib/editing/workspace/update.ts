@@ -9,7 +9,7 @@ import { type ConfiguredObject, type DraftObject, idOf, objectsOf, type PlacedDr
 import { areCompeting, isOptions, OPTION_KINDS } from '../precedence.js';
 import { keepNodeState } from './add.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { isConstraint } from './constraints.js';
+import { constraintsOn, isConstraint, needsCopies, removeFrom } from './constraints.js';
 import { draftsByKey, existingOf, keyOf } from './drafts.js';
 import { restoreSecrets } from './hidden.js';
 import { hasFormerParts, numberParts } from './location-parts.js';
@@ -141,6 +141,7 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
   const unlessRestored: Remark = (text, about) => {
     if (!about || !stated.has(keyOf(about))) remark(text);
   };
+  preventCopies(editor, update);
   removeObjects(editor, gone.filter(isRemovedFirst), unlessRestored, gone);
   for (const object of retyped.filter((each) => !isSameKind(each, stated.get(keyOf(each)) as DraftObject))) {
     releaseMembers(editor, object.element, new Set());
@@ -173,6 +174,17 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
     remark,
   );
   return changed;
+}
+
+/** A constraint that the text redefines must not leave copies of its old version on a deleted container's members. */
+function preventCopies(editor: ConfigurationEditor, { stated, gone }: Update): void {
+  for (const { id } of gone.filter(({ element }) => CONTAINERS.has(element.name))) {
+    for (const constraint of constraintsOn(editor, id)) {
+      if (!stated.has(keyOf(constraint)) || !needsCopies(constraint)) continue;
+      removeFrom(editor, constraint);
+      editor.changed.add(constraint.id);
+    }
+  }
 }
 
 const isSameKind = (a: DraftObject, b: DraftObject): boolean =>

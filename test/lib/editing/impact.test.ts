@@ -75,3 +75,14 @@ t.test('a plan includes the actions that a change unblocks', async (t) => {
   const { effects } = await predict(before, after, NOW);
   t.match(effects, [{ what: 'Start', subject: 'new', blocked: false, cause: /no-quorum-policy/ }]);
 });
+
+t.test('unfencing interrupts nothing', async (t) => {
+  const before = serialize(cib(false))
+    .replace('name="stonith-enabled" value="false"', 'name="stonith-enabled" value="true"')
+    .replace(/<master .*<\/master>|<lrm .*<\/lrm>/gs, '');
+  const resources = `<primitive id="disk" class="stonith" type="fence_scsi">
+    <meta_attributes id="meta"><nvpair id="provides" name="provides" value="unfencing"/></meta_attributes>
+  </primitive><primitive id="new" class="lsb" type="new"/></resources>`;
+  const impact = await predict(parseXml(before), parseXml(before.replace('</resources>', resources)), NOW);
+  t.match(impact, { effects: [{ what: 'Fence (on)' }], interrupts: false });
+});

@@ -65,6 +65,36 @@ const CASES: Readonly<Record<string, Case>> = {
     commands: 'group g a b; role r deny ref:g write cib; delete g',
     prints: /no longer inherit the deny permission of role r/,
   },
+  'deleting a cloned group reports what its members inherited from the clone': {
+    commands: 'group g a b; clone k g meta target-role=Stopped; role r deny ref:k write cib; delete g',
+    prints: /clone:k no longer inherit target-role=Stopped, the deny permission of role r/,
+  },
+  'an edit that deletes a group adds no copy of a constraint that it rewrites': {
+    commands: 'group g a b; colocation o -inf: g c d; filter "sed -f FILE"; show type:colocation',
+    file: '/^group g/d\ns/ g c d/ c d/',
+    prints: /colocation o -inf: c d/,
+    omits: /o-b/,
+  },
+  'an ACL follows a ban that is renamed with its resource': {
+    commands: 'location cli-ban-a-on-n1 a -inf: n1; role r deny ref:cli-ban-a-on-n1; rename a z; show r',
+    prints: /deny ref:cli-ban-z-on-n1/,
+  },
+  'clear removes the ban that a group took over, and keeps that of its member': {
+    commands:
+      'group g a b; location cli-ban-a-on-n1 g -inf: n1; location cli-ban-a-on-n2 a -inf: n2; commit; up; resource clear g; configure show',
+    prints: /location cli-ban-a-on-n2/,
+    omits: /location cli-ban-a-on-n1/,
+  },
+  'a new value replaces a reference to the same option': {
+    commands: 'rsc_defaults x: $p:priority=1; rsc_defaults y: @p; rsc_defaults y: priority=5; show x y',
+    prints: /priority=1 rsc_defaults y: priority=5/,
+  },
+  'a parameter in a rule is not a node name': {
+    commands:
+      'up; options check-frequency always; configure; location l a rule -inf: #uname eq param{fake}; verify; show l',
+    prints: /param\{fake\}/,
+    omits: /referenced node/,
+  },
   'deleting a lifetime keeps its constraint': {
     schema: '3.9',
     commands:
