@@ -2,9 +2,9 @@ import type { CallOptions } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
-import { findElements } from '../clients/cib/find.js';
+import { findElements, findReadable } from '../clients/cib/find.js';
 import { setForModify, withoutScheduled } from '../editing/settings/assign.js';
-import { findReadable, overridesIn, overridesOf } from '../editing/settings/overrides.js';
+import { overridesIn, overridesOf } from '../editing/settings/overrides.js';
 import { definitionsOf } from '../editing/settings/precedence.js';
 import {
   type AttributeLocation,

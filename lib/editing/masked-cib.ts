@@ -89,7 +89,7 @@ function replaceDigests(state: Element, clusters: readonly Cluster[]): void {
   }
 }
 
-/** Gives objects from a file the masks that a snapshot has, so that their real passwords are no change. */
+/** Apply a snapshot's masks to objects from a file, so that their real passwords do not count as changes. */
 export function keepMasks(snapshot: Element, objects: readonly Element[]): void {
   const keysOf = (holds: (name: string, value: string) => boolean) => new Set(fieldsOf(snapshot, holds).map(keyOf));
   const [whole, partial] = [keysOf((_, value) => value === HIDDEN), keysOf(hasMaskedPart)];

@@ -17,3 +17,13 @@ export async function findElements(
     throw error;
   }
 }
+
+/** The matching elements, or none if ACLs deny access. */
+export async function findReadable(client: CibClient, xpath: string): Promise<Element[]> {
+  try {
+    return await findElements(client, xpath);
+  } catch (error) {
+    if (error instanceof CibError && error.code === 'EACCES') return [];
+    throw error;
+  }
+}

@@ -12,7 +12,7 @@ import type { CheckFinding } from './finding.js';
 
 const OPTION = 'fencing-watchdog-timeout (stonith-watchdog-timeout)';
 
-/** What a running cluster knows of sbd. */
+/** The state of sbd in a running cluster. */
 export interface RunningSbd {
   /** The DC, if sbd does not run there. */
   readonly missingOn?: string | undefined;

@@ -1,4 +1,4 @@
-/** The one path of a reviewed change: merge, verify, impact, question, write. */
+/** Commits a reviewed change: merge, verify, calculate the impact, ask for confirmation, write. */
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Version } from '../../../cib/operations/request.js';

@@ -153,7 +153,7 @@ function ownerName({ element, path }: Conflict): string {
   return object ? objectName(object) : path;
 }
 
-/** What the resolution of conflicts discards, a warning each. */
+/** One warning for each change that conflict resolution discards. */
 export const discardWarnings = ({ discarded }: Merged): string[] => [
   ...discarded.mine.map(({ text }) => `discarding your change: ${text}`),
   ...discarded.theirs.map(({ text }) => `discarding a change in the cluster: ${text}`),

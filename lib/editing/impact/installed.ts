@@ -12,7 +12,7 @@ import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
 const PROMOTED = ['Promoted', 'Master'];
 
 /**
- * The transition summary of the installed scheduler. Of the roles, it tells only whether they are `Promoted`.
+ * The transition summary of the installed scheduler. Every role other than `Promoted` is reported as started.
  * @param cib in the schema that the cluster has
  * @throws CibError if its `crm_simulate` fails
  */

@@ -14,19 +14,9 @@ import {
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { findElements } from '../../clients/cib/find.js';
+import { findReadable } from '../../clients/cib/find.js';
 
-/** The matching elements, or none if ACLs deny access. */
-export async function visibleElements(client: CibClient, xpath: string): Promise<Element[]> {
-  try {
-    return await findElements(client, xpath);
-  } catch (error) {
-    if (error instanceof CibError && error.code === 'EACCES') return [];
-    throw error;
-  }
-}
-
-const notices = (client: CibClient, name: string): Promise<Element[]> => visibleElements(client, `/cib/status/${name}`);
+const notices = (client: CibClient, name: string): Promise<Element[]> => findReadable(client, `/cib/status/${name}`);
 
 /** Changes that merges have dropped and that are neither redone nor dismissed. */
 export const droppedChanges = async (client: CibClient): Promise<DroppedChange[]> =>

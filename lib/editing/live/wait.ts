@@ -21,7 +21,7 @@ const REACTION_MS = 2000;
 /** Polling is frequent at first, and then slows down. */
 const POLL_MS = { least: 50, most: 1000 };
 
-/** What a front end supplies for a wait. The context of a tool is one. */
+/** The front end's clock, connection and callbacks for a wait. A tool's `Context` implements it. */
 export interface Waiter {
   now(): Date;
   readonly sleep?: Sleep | undefined;

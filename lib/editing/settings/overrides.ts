@@ -3,11 +3,10 @@
 import { canonicalValue, restoresDefault } from '../../../cib/merge/equivalence.js';
 import { isHoldingBan, TARGET_ROLE } from '../../../cib/merge/holds.js';
 import { isTrue } from '../../../cib/options/boolean.js';
-import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { findElements } from '../../clients/cib/find.js';
+import { findReadable } from '../../clients/cib/find.js';
 import { RESOURCES } from '../elements.js';
 import { topmost } from '../objects.js';
 import { ancestorNamed, type Definition, hasRule, rankedSets, reachableDefinitions } from './precedence.js';
@@ -96,13 +95,6 @@ async function transientOverrides(client: CibClient, setting: Setting): Promise<
     .map((pair) => `${name} of ${node} is overridden by the transient attribute ${pairText(pair)} (${remedy})`);
 }
 
-/** Nothing if ACLs hide it: a check must not fail a change that they allow. */
-export const findReadable = (client: CibClient, xpath: string): Promise<Element[]> =>
-  findElements(client, xpath).catch((error: unknown) => {
-    if (error instanceof CibError && error.code === 'EACCES') return [];
-    throw error;
-  });
-
 function agrees({ owner, kind, name, value }: Setting, pair: Element): boolean {
   // The type of a value depends on its set and owner.
   const typed = (text = ''): Element =>
@@ -113,7 +105,7 @@ function agrees({ owner, kind, name, value }: Setting, pair: Element): boolean {
     : canonicalValue(found, 'value') === canonicalValue(typed(value), 'value');
 }
 
-/** Those of a resource, its containers and the defaults, up to the first without a rule. */
+/** The definitions in a resource, its containers and the defaults, up to the first without a rule. */
 function inheritedDefinitions(resource: Element | null | undefined, name: string): Definition[] {
   if (!resource) return [];
   const own = reachableDefinitions(resource, META, name);

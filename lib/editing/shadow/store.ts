@@ -53,7 +53,7 @@ export class ShadowStore {
     this.stagedBase = beside('.next-base');
   }
 
-  /** The copy that a file is, if it has the name of one. */
+  /** The store of a file named `shadow.NAME`; undefined for any other file. */
   static at(file: string): ShadowStore | undefined {
     const name = /^shadow\.(.+)$/.exec(basename(file))?.[1];
     return name === undefined ? undefined : new ShadowStore(name, { CIB_shadow_dir: dirname(file) });

@@ -7,10 +7,9 @@ import { diff } from '../../../cib/patch/diff.js';
 import { canBeGuarded, guardedPatch } from '../../../cib/patch/guarded.js';
 import { type Patchset, writePatchset } from '../../../cib/patch/patchset.js';
 import { BOOKKEEPING, isBookkeeping, rebase } from '../../../cib/patch/rebase.js';
-import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
+import { mayBeOutdated, rejectAsOutdated, retrying } from '../../clients/cib/retry.js';
 import { type Current, readCurrent } from './current.js';
 import { type Edits, mergeConfigurations, theirsFor } from './merge.js';
 import { Conflicting } from './merge-conflict.js';
@@ -96,11 +95,8 @@ async function patchAt(
   } catch (error) {
     if (!mayBeOutdated(error) || !canBeGuarded(changes)) throw error;
   }
-  try {
-    return (await client.call({ ...guardedPatch(adminEpoch, epoch, changes), ...terms })).version;
-  } catch (error) {
-    throw error instanceof CibError && error.code === 'ENXIO' ? new CibError('old_data') : error;
-  }
+  const guarded = { ...guardedPatch(adminEpoch, epoch, changes), ...terms };
+  return (await client.call(guarded).catch(rejectAsOutdated)).version;
 }
 
 /**

@@ -84,7 +84,7 @@ function merged(first: PlacedDraft, later: readonly Element[]): PlacedDraft {
   };
 }
 
-/** `show` has the member of an XML container twice. Its own statement counts, unless only the XML is known to be edited. */
+/** `show` prints an XML container's member twice. Its own statement wins, unless only the XML was edited. */
 function separateMembers(source: Source, { element, line }: PlacedDraft, drafts: Map<string, PlacedDraft>): void {
   const { configuration, isFresh, remark } = source;
   if (!CONTAINERS.has(element.name)) return;

@@ -124,14 +124,14 @@ export class Workspace extends Configuration {
   }
 
   /**
-   * Continue on a later base. This is no step for `undo`: undoing an earlier step returns to the base of that step.
+   * Continue on a later base. This adds no undo step: undoing an earlier step returns to the base of that step.
    * @param cib the edits as they apply to that base, or the base itself; the workspace owns it from now on
    */
   rebase(base: Element, cib: Element, renames: Renames): void {
     const back = { base: this.current, cib: this.cib };
     const [lastDone, lastUndone] = [this.checkpoints.at(-1), this.undone.at(-1)];
     for (const reversals of this.pending.length > 0 ? [this.pending] : [lastDone?.reversals, lastUndone?.reversals]) {
-      // Of several rebases in a row, the first leads back past all.
+      // Consecutive rebases need only the undo data of the first.
       if (!isRebase(reversals?.at(-1))) reversals?.push(back);
     }
     this.moveTo({ base, cib });

@@ -7,9 +7,10 @@ import { secondsLeft } from '../../../cib/time/left.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { readCompatibility } from '../../../lib/clients/cib/compatibility.js';
+import { findReadable } from '../../../lib/clients/cib/find.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import { heuristicsWarnings, mayFenceNothing } from '../../../lib/editing/checks/heuristics.js';
-import { droppedChanges, failedRollbacks, visibleElements } from '../../../lib/editing/journal/dropped.js';
+import { droppedChanges, failedRollbacks } from '../../../lib/editing/journal/dropped.js';
 import { queryBlocks } from '../../../lib/status/blocks.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
@@ -57,8 +58,8 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
     pendingTrial(client),
     failedRollbacks(client),
     queryBlocks(client, session.now().getTime()),
-    visibleElements(client, `/cib/status/${STORAGE_FAILURE}`).then(readStorageFailures),
-    visibleElements(client, UNWATCHED_PATH),
+    findReadable(client, `/cib/status/${STORAGE_FAILURE}`).then(readStorageFailures),
+    findReadable(client, UNWATCHED_PATH),
   ]);
   const now = session.now().getTime();
   const { answer } = session;
@@ -87,7 +88,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
 }
 
 async function warnOfHeuristics(session: Session, client: CibClient): Promise<void> {
-  const devices = await visibleElements(client, "/cib/configuration/resources//*[@class='stonith']");
+  const devices = await findReadable(client, "/cib/configuration/resources//*[@class='stonith']");
   if (!devices.some((device) => device.some(mayFenceNothing))) return;
   const { output } = await client.call({ operation: 'query' });
   for (const text of output ? await heuristicsWarnings(output, session.now().getTime()) : [])
