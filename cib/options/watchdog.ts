@@ -87,3 +87,6 @@ const hostLists = (owner: Element): string[] =>
 /** @param nodes of `watchdogNodes` */
 export const selfFences = (nodes: readonly string[], node: string): boolean =>
   nodes.length === 0 || nodes.includes(node.toLowerCase());
+
+/** Whether a value of `no-quorum-policy` makes a node with sbd self-fence when it loses quorum. */
+export const isFencingPolicy = (policy: string): boolean => /^(?:fence|suicide)$/i.test(policy);

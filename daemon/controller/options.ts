@@ -1,7 +1,7 @@
 import { int } from '../../cib/number/int.js';
 import { parseScore } from '../../cib/number/score.js';
 import { isTrue } from '../../cib/options/boolean.js';
-import { fencingWatchdogSeconds, judgeWatchdogTimeout } from '../../cib/options/watchdog.js';
+import { fencingWatchdogSeconds, isFencingPolicy, judgeWatchdogTimeout } from '../../cib/options/watchdog.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Member } from '../../lib/clients/membership/membership.js';
@@ -147,7 +147,7 @@ export class ControllerOptions {
 
   /** A node that loses quorum must be fenced, if necessary by its own watchdog. */
   get fencesWithoutQuorum(): boolean {
-    return /^(?:fence|suicide)$/i.test(this.get('no-quorum-policy') ?? '');
+    return isFencingPolicy(this.get('no-quorum-policy') ?? '');
   }
 
   /** Why this node must not join: its peers would rely on a watchdog that does not reset it in time. */

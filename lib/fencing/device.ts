@@ -230,3 +230,7 @@ export const limited = ({ base, max }: { base: number; max: number }): { base: n
   const limit = max === 0 ? base : max;
   return { base: Math.min(base, limit), max: limit };
 };
+
+/** Without running the agent, only a static host list can rule a target out. */
+export const mayTarget = (device: Device, target: string): boolean =>
+  hostCheck(device) !== 'static-list' || listsStatically(device, target);

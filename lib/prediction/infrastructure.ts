@@ -1,11 +1,12 @@
 /** Answers a prediction's questions about fencing from the description of the cluster's protection. */
+
 import { UNFENCING_AGENTS } from '../../cib/cluster/agent-caveats.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
-import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
+import { isFencingPolicy, WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import type { Configuration } from '../fencing/configuration.js';
-import { hostCheck, listsStatically, makeDevice, UNKNOWN_AGENT, unfences } from '../fencing/device.js';
+import { hostCheck, makeDevice, mayTarget, UNKNOWN_AGENT, unfences } from '../fencing/device.js';
 import {
   canFence,
   type FencingPlan,
@@ -44,8 +45,7 @@ export function infrastructureOf(
   return {
     votes,
     reconfigured: (changed) => infrastructureOf(cluster, votes, observed, changed),
-    panics:
-      cluster.options.haveWatchdog && /^(?:fence|suicide)$/i.test(cluster.options.text.get('no-quorum-policy') ?? ''),
+    panics: cluster.options.haveWatchdog && isFencingPolicy(cluster.options.text.get('no-quorum-policy') ?? ''),
     isDiskless(works) {
       const running = [...sbd.values()].flatMap((each) => each.running ?? []);
       if (running.length === 0 && !cluster.options.haveWatchdog) return false;
@@ -63,7 +63,7 @@ export function infrastructureOf(
         )
         .filter(({ id }) => id !== WATCHDOG_ID)
         .map((device) => makeDevice(device, UNKNOWN_AGENT))
-        .filter((device) => hostCheck(device) !== 'static-list' || listsStatically(device, target));
+        .filter((device) => mayTarget(device, target));
       // Without `provides`, the agents' metadata decides, so any device may be required.
       return (devices.some(unfences) ? devices.filter(unfences) : devices).map(({ id }) => id);
     },

@@ -4,11 +4,10 @@ import type { FencingDevice } from '../clients/fencer/fencer.js';
 import {
   type Device,
   delaysOf,
-  hostCheck,
   includesName,
   limited,
-  listsStatically,
   makeDevice,
+  mayTarget,
   UNKNOWN_AGENT,
 } from '../fencing/device.js';
 import { Topology } from '../fencing/topology.js';
@@ -102,9 +101,7 @@ function usableSteps(
       const result = rehearsal
         ?.find((each) => each.device === device.id)
         ?.targets.find((each) => each.target === target);
-      const works = rehearsal
-        ? result !== undefined && result.answer !== 'failed'
-        : hostCheck(device) !== 'static-list' || listsStatically(device, target);
+      const works = rehearsal ? result !== undefined && result.answer !== 'failed' : mayTarget(device, target);
       if (!works) continue;
       const known = steps.get(device.id);
       steps.set(device.id, {

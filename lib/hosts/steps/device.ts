@@ -1,6 +1,7 @@
 /** Steps that add, replace or remove the quorum device. */
 
 import { configuredOptions } from '../../../cib/options/read.js';
+import { isFencingPolicy } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, parseLeniently } from '../../corosync/document.js';
 import { hasDevice, QDEVICE } from '../../corosync/stack.js';
@@ -72,7 +73,7 @@ async function checkQuorumPolicy(engine: HostEngine, node: string, configuration
   const { cib, isLive } = await currentCib(engine, [node]);
   if (!cib || !isLive) return;
   const policy = configuredOptions(cib, engine.context.now().getTime()).get('no-quorum-policy') ?? '';
-  const loss = /^(?:fence|suicide)$/i.test(policy) && (await lossByDeviceChange(engine, [node], configuration));
+  const loss = isFencingPolicy(policy) && (await lossByDeviceChange(engine, [node], configuration));
   if (loss)
     refuseUnlessForced(engine, `${loss}, and no-quorum-policy=${policy} would reset it`, 'change the policy first');
 }
