@@ -70,7 +70,7 @@ export interface Outside {
   readonly sleep?: Sleep;
   readonly daemons?: Daemons;
   /** The name of the DC. */
-  coordinator?(): Promise<string | undefined>;
+  currentDc?(): Promise<string | undefined>;
 }
 
 export type Environment = Record<string, string | undefined>;
@@ -231,8 +231,8 @@ export class Session implements SetupContext {
   }
 
   /** The name of the DC; undefined without a DC or a cluster. */
-  async coordinator(): Promise<string | undefined> {
-    if (this.outside.coordinator) return this.outside.coordinator();
+  async currentDc(): Promise<string | undefined> {
+    if (this.outside.currentDc) return this.outside.currentDc();
     return (await import('../lib/hosts/controller.js')).lookUpDc(this);
   }
 

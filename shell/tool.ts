@@ -11,7 +11,7 @@ export interface ToolResult {
   /** The children of `<pacemaker-result>` in its XML output. */
   readonly elements: readonly Element[];
   /** Its error output, by line. */
-  readonly complaints: readonly string[];
+  readonly errorOutput: readonly string[];
 }
 
 export interface ToolInput {
@@ -48,9 +48,9 @@ export async function askTool(
 ): Promise<ToolResult> {
   const { askEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
-  const { status, elements, complaints, errors } = await askEmbedded(embedder(session, name, given), name, args);
-  const lines = [complaints, ...errors].flatMap((text) => text.split('\n'));
-  return { status, elements, complaints: lines.filter(Boolean) };
+  const { status, elements, errorOutput, errors } = await askEmbedded(embedder(session, name, given), name, args);
+  const lines = [errorOutput, ...errors].flatMap((text) => text.split('\n'));
+  return { status, elements, errorOutput: lines.filter(Boolean) };
 }
 
 const embedder = (session: Session, name: string, { input, cib = () => session.cib() }: ToolInput): Embedder => ({
@@ -76,17 +76,17 @@ export async function showTool(
 ): Promise<boolean> {
   const { answer } = session;
   if (!answer) {
-    const { status, output, complaints } = await runTool(session, name, args);
+    const { status, output, errorOutput } = await runTool(session, name, args);
     const reason = reasons[status];
     if (reason !== undefined) session.say('error', reason);
-    else if (complaints !== '') session.console.err(complaints);
-    if (status !== 0) session.errors.push(complaints);
+    else if (errorOutput !== '') session.console.err(errorOutput);
+    if (status !== 0) session.errors.push(errorOutput);
     if (output !== '') session.console.out(output);
     return status === 0;
   }
-  const { status, elements, complaints } = await askTool(session, name, args);
+  const { status, elements, errorOutput } = await askTool(session, name, args);
   const reason = reasons[status];
-  for (const line of reason === undefined ? complaints : [reason]) {
+  for (const line of reason === undefined ? errorOutput : [reason]) {
     session.say(status === 0 ? 'warning' : 'error', line);
   }
   answer.elements = [...answer.elements, ...elements];

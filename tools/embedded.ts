@@ -29,12 +29,12 @@ export async function capture(
   embedder: Embedder,
   run: (make: MakeContext, streams: Streams) => Promise<number>,
 ): Promise<ToolRun> {
-  let [output, complaints] = ['', ''];
+  let [output, errorOutput] = ['', ''];
   const write = (text: string): void => {
     output += text;
   };
   const warn = (text: string): void => {
-    complaints += text;
+    errorOutput += text;
   };
   const make: MakeContext = (invocation) => ({
     ...embedder,
@@ -48,7 +48,7 @@ export async function capture(
     cib: async () => withoutClose(await embedder.cib()),
   });
   const status = await run(make, { stdout: write, stderr: warn, redirect: () => {} });
-  return { status, output, complaints };
+  return { status, output, errorOutput };
 }
 
 /** A tool closes its connection when it is done, but the caller still needs it. */

@@ -7,7 +7,7 @@ export interface ToolRun {
   readonly status: number;
   readonly output: string;
   /** Standard error. */
-  readonly complaints: string;
+  readonly errorOutput: string;
 }
 
 /** The local node and its access to the cluster, supplied by the front end. */
@@ -23,5 +23,5 @@ export interface SetupContext {
   /** Runs one of our tools on the current CIB. @throws CibError `ENOTSUP` if there is no such tool */
   runTool(name: string, args: readonly string[]): Promise<ToolRun>;
   /** The DC's name; undefined if there is no DC or no cluster. */
-  coordinator(): Promise<string | undefined>;
+  currentDc(): Promise<string | undefined>;
 }

@@ -34,9 +34,9 @@ export async function purgeNodeFromCaches(
   node: string,
   force: boolean,
 ): Promise<readonly string[]> {
-  const { status, complaints } = await context.runTool('crm_node', ['--force', '-R', node]);
+  const { status, errorOutput } = await context.runTool('crm_node', ['--force', '-R', node]);
   if (status === 0) return [];
-  const problem = `the controller could not remove the node: ${complaints.trim()}`;
+  const problem = `the controller could not remove the node: ${errorOutput.trim()}`;
   if (!force) throw new CibError('ENOTCONN', problem);
   return [problem, `proceeding with node ${node} removal`];
 }

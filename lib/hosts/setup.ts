@@ -51,8 +51,8 @@ export async function mustRunTool(
   name: string,
   args: readonly string[],
 ): Promise<void> {
-  const { status, complaints } = await context.runTool(name, args);
-  if (status !== 0) throw new CibError('EIO', complaints.trim());
+  const { status, errorOutput } = await context.runTool(name, args);
+  if (status !== 0) throw new CibError('EIO', errorOutput.trim());
 }
 
 /** Whether a program is in the host's PATH. */

@@ -74,8 +74,8 @@ export async function attributeFrom(
   args: readonly string[],
   name?: string,
 ): Promise<CommandResult> {
-  const { status, elements, complaints } = await askTool(session, tool, args);
-  for (const line of complaints) session.say(status === 0 ? 'warning' : 'error', line);
+  const { status, elements, errorOutput } = await askTool(session, tool, args);
+  for (const line of errorOutput) session.say(status === 0 ? 'warning' : 'error', line);
   const value = status === 0 ? valueIn(elements) : undefined;
   const known = name ?? elements[0]?.get('name');
   return { failed: status !== 0, ...(value === undefined ? {} : { value: { name: known, value } }) };

@@ -114,16 +114,16 @@ export class SteppedCluster {
         env: { CIB_file: '' },
         options: { wait: args[0] === '-w' },
         clock: () => this.time,
-        outside: { sleep, daemons, coordinator: async () => 'n1' },
+        outside: { sleep, daemons, currentDc: async () => 'n1' },
       });
       session.openCib = async () => client;
       return { status: (await run(args.filter((word) => word !== '-w').join(' '))) ? 0 : 1, output: output() };
     }
     const embedder = { ...daemons, env: {}, now: () => new Date(this.time), sleep, cib: async () => client };
-    const { status, output, complaints } = await (program === 'pcs'
+    const { status, output, errorOutput } = await (program === 'pcs'
       ? capture(embedder, (make, streams) => runLine(NOUNS, args, make, streams))
       : runEmbedded(embedder, program, args));
-    return { status, output: output + complaints };
+    return { status, output: output + errorOutput };
   }
 
   async call(request: Request): Promise<Reply> {

@@ -86,8 +86,8 @@ const STAGES: Record<string, Stage> = {
   async 'the next upgrade leaves nothing behind'(t, hosts) {
     await upgrade(t, hosts, '', []);
     t.same(await hosts.each((host) => hosts.run(host, SYSTEM_FILES)), original);
-    const complaints = "grep -E 'invalid or unknown message|CIB differs' /var/log/pacemaker/pacemaker.log || true";
-    t.same(await hosts.each((host) => hosts.run(host, complaints)), ['', '', '']);
+    const findErrors = "grep -E 'invalid or unknown message|CIB differs' /var/log/pacemaker/pacemaker.log || true";
+    t.same(await hosts.each((host) => hosts.run(host, findErrors)), ['', '', '']);
   },
 };
 

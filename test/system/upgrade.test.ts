@@ -165,8 +165,8 @@ const STAGES: Record<string, Stage> = {
       t.match(await followManual(hosts, PAGE, 'Go back'), 'node1, then node2, then node3');
     });
     t.match(await status(hosts), new RegExp(`(installed: \\S+next.*){3}protocol version ${VERSION}`, 's'));
-    const complaints = "grep -E 'invalid or unknown message|CIB differs' /var/log/pacemaker/pacemaker.log || true";
-    t.same(await hosts.each((host) => hosts.run(host, complaints)), ['', '', '']);
+    const findErrors = "grep -E 'invalid or unknown message|CIB differs' /var/log/pacemaker/pacemaker.log || true";
+    t.same(await hosts.each((host) => hosts.run(host, findErrors)), ['', '', '']);
   },
 
   async 'a node that still runs the release is kept out'(t, hosts) {

@@ -30,9 +30,9 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
   browser = await chromium.launch({ executablePath: CHROMIUM as string, args: ['--no-sandbox'] });
   const page = await browser.newPage();
   page.setDefaultTimeout(WAIT_TIMEOUT_MS);
-  const complaints: string[] = [];
-  page.on('console', (message) => complaints.push(message.text()));
-  page.on('pageerror', (error) => complaints.push(String(error)));
+  const messages: string[] = [];
+  page.on('console', (message) => messages.push(message.text()));
+  page.on('pageerror', (error) => messages.push(String(error)));
   const first = await link();
   await page.goto(first);
 
@@ -81,7 +81,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
   });
 
   await t.test('who has logged out needs a new link', async (t) => {
-    t.same(complaints, [], 'no complaints in the console');
+    t.same(messages, [], 'no messages in the console');
     await page.getByRole('button', { name: 'Log out' }).click();
     await page.getByLabel('Password').waitFor();
     await page.goto(first);

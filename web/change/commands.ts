@@ -48,10 +48,10 @@ export async function run(
       throw new CibError('ENOTCONN');
     },
   };
-  const { status, output, complaints } = await capture(embedder, (make, streams) =>
+  const { status, output, errorOutput } = await capture(embedder, (make, streams) =>
     runLine(NOUNS, words, make, streams, ({ text }) => `${text}\n`),
   );
-  const printed = complaints
+  const printed = errorOutput
     .split('\n')
     .map((line) => line.trim())
     .filter(Boolean);

@@ -100,15 +100,15 @@ async function cluster(gathering: Gathering): Promise<void> {
   }
   let state = '';
   for (const [options, title] of VIEWS) {
-    const { output, complaints } = await context.runTool('crm_mon', options);
-    state += `\n#### Display cluster state with ${title}: crm_mon ${options.join(' ')} ####\n${output}${complaints}\n`;
+    const { output, errorOutput } = await context.runTool('crm_mon', options);
+    state += `\n#### Display cluster state with ${title}: crm_mon ${options.join(' ')} ####\n${output}${errorOutput}\n`;
   }
   put(gathering, 'crm_mon.txt', state);
   const { parseXml } = await import('../../../cib/xml/parse.js');
   put(gathering, 'configure_show.txt', context.show(parseXml(String(gathering.files.get('cib.xml')))));
   const verdict = await context.runTool('crm_verify', ['-V', '-L']);
-  put(gathering, 'crm_verify.txt', verdict.output + verdict.complaints);
-  if ((await context.coordinator()) === context.host) put(gathering, 'DC', '');
+  put(gathering, 'crm_verify.txt', verdict.output + verdict.errorOutput);
+  if ((await context.currentDc()) === context.host) put(gathering, 'DC', '');
 }
 
 const OLD_LOG = '/var/log/pacemaker.log';

@@ -66,7 +66,7 @@ export function firstStartSteps(setup: Setup, verifyMembership?: Step['verify'])
       title: 'Waiting for cluster',
       timeoutMs: ELECTION_TIMEOUT_MS,
       async verify() {
-        if ((await context.coordinator()) === undefined) return 'No DC elected: see pacemaker.log';
+        if ((await context.currentDc()) === undefined) return 'No DC elected: see pacemaker.log';
         const [cib, view] = [await localCib(setup), await viewOf(setup, host)];
         const isListed = cib && nodesOf(cib).some((node) => node.id === String(view?.self) && node.get('uname'));
         return isListed ? undefined : `${host} has no entry in the CIB: see pacemaker.log`;

@@ -74,7 +74,7 @@ async function restartSteps(setup: Setup, nodes: readonly string[]): Promise<Sbd
   const undo = (): Promise<void> => everywhere(nodes, (node) => hosts.start(node));
   const verify = async (): Promise<string | undefined> => {
     if (!(await viewOf(setup, context.host))?.isQuorate) return 'The restarted cluster has no quorum';
-    if ((await context.coordinator()) === undefined) return 'No DC elected: see pacemaker.log';
+    if ((await context.currentDc()) === undefined) return 'No DC elected: see pacemaker.log';
     return hasDevice(root) ? missingDeviceVote(setup, nodes) : undefined;
   };
   return {

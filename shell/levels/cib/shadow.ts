@@ -61,9 +61,9 @@ export function mustExist(name: string, { env }: Session): void {
 
 /** Run `crm_shadow` in this process. @returns its stdout @throws CibError with its stderr */
 export async function crmShadow(session: Session, args: readonly string[], failure: string): Promise<string> {
-  const { status, output, complaints } = await runTool(session, 'crm_shadow', ['--batch', ...args]);
+  const { status, output, errorOutput } = await runTool(session, 'crm_shadow', ['--batch', ...args]);
   if (status !== 0 && !(args.includes('--diff') && status === 1)) {
-    const lines = complaints.trim().split('\n').filter(Boolean);
+    const lines = errorOutput.trim().split('\n').filter(Boolean);
     throw new CibError('error', failure, {}, lines);
   }
   return output;

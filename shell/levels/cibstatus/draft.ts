@@ -74,13 +74,13 @@ function temporaryFile(): string {
 /** Inject an event with crm_simulate. @throws CibError with its error output */
 export async function inject(session: Session, args: readonly string[], what: string, change: string): Promise<void> {
   const { file, changes } = await draftOf(session);
-  const { status, complaints } = await runTool(session, 'crm_simulate', ['-x', file, '-I', file, ...args]);
+  const { status, errorOutput } = await runTool(session, 'crm_simulate', ['-x', file, '-I', file, ...args]);
   if (status !== 0) {
     throw new CibError(
       'error',
       `cannot change the status of ${what}`,
       {},
-      complaints.trim().split('\n').filter(Boolean),
+      errorOutput.trim().split('\n').filter(Boolean),
     );
   }
   changes.set(what, change);

@@ -96,7 +96,7 @@ async function waitForDc(run: NodeRun): Promise<void> {
     const [first] = running;
     if (first === undefined) return undefined;
     const hasDc = running.includes(context.host)
-      ? (await context.coordinator()) !== undefined
+      ? (await context.currentDc()) !== undefined
       : (await ifReachable(runner.run(first, ['crmadmin', '--dc_lookup', '--timeout=5s'])))?.status === 0;
     return hasDc ? undefined : 'No DC found currently, please wait if the cluster is still starting';
   });

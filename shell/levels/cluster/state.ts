@@ -72,7 +72,7 @@ async function isUp(session: Session): Promise<boolean> {
     await session.disconnect();
     return false;
   }
-  return (await session.coordinator()) !== undefined;
+  return (await session.currentDc()) !== undefined;
 }
 
 export const WAIT_FOR_STARTUP = command({

@@ -29,8 +29,8 @@ export const SIMULATE = command({
     if (words.includes('scores')) args.push('-s');
     if (words.includes('utilization')) args.push('-U');
     if (session.answer) return structuredResult(session, args, cib, words.includes('actions'));
-    const { status, output, complaints } = await simulate(session, args, cib);
-    if (complaints !== '') session.console.err(complaints);
+    const { status, output, errorOutput } = await simulate(session, args, cib);
+    if (errorOutput !== '') session.console.err(errorOutput);
     if (status !== 0) throw new CibError('error', `Simulation was unsuccessful (RC=${status}).`);
     return { value: words.includes('actions') ? actionsIn(output) : output };
   },
@@ -44,10 +44,10 @@ async function simulate(session: Session, options: readonly string[], cib: Eleme
   if (preferences.configured.includes('core.ptest')) {
     const runner = await session.runner();
     const { status, stdout, stderr } = await runner.run(undefined, [preferences.get('core.ptest'), ...args], input);
-    return { status, output: stdout, complaints: stderr };
+    return { status, output: stdout, errorOutput: stderr };
   }
   const installed = await (await session.cib()).installedScheduler?.();
-  if (installed) return { status: 0, output: await installed.simulate(cib, options), complaints: '' };
+  if (installed) return { status: 0, output: await installed.simulate(cib, options), errorOutput: '' };
   return runTool(session, 'crm_simulate', args, { input });
 }
 
@@ -56,7 +56,7 @@ async function askScheduler(session: Session, args: readonly string[], cib: Elem
   if (!installed) return askTool(session, 'crm_simulate', [...args, ...FROM_STDIN], { input: serializePretty(cib) });
   const { parseXml } = await import('../../../cib/xml/parse.js');
   const result = parseXml(await installed.simulate(cib, [...args, '--output-as=xml']));
-  return { status: 0, elements: result.elements().filter(({ name }) => name !== 'status'), complaints: [] };
+  return { status: 0, elements: result.elements().filter(({ name }) => name !== 'status'), errorOutput: [] };
 }
 
 /** The simulation's result for JSON and XML output. */
@@ -66,8 +66,8 @@ async function structuredResult(
   cib: Element,
   actions: boolean,
 ): Promise<CommandResult> {
-  const { status, elements, complaints } = await askScheduler(session, args, cib);
-  for (const line of complaints) session.say('warning', line);
+  const { status, elements, errorOutput } = await askScheduler(session, args, cib);
+  for (const line of errorOutput) session.say('warning', line);
   if (status !== 0) throw new CibError('error', `Simulation was unsuccessful (RC=${status}).`);
   return { value: new Elements(actions ? elements.filter(({ name }) => name === 'actions') : elements) };
 }

@@ -15,7 +15,7 @@ export async function reportContext(session: Session): Promise<ReportContext> {
     cib: () => session.cib(),
     runner: (login) => session.runner(login),
     runTool: (name, args) => session.runTool(name, args),
-    coordinator: () => session.coordinator(),
+    currentDc: () => session.currentDc(),
     say: (level, text) => session.say(level, text),
     cibDirectory: preferences.get('path.crm_config'),
     inputDirectory: preferences.get('path.pe_state_dir'),

@@ -36,8 +36,8 @@ async function rendered(session: Session, which: string, status: boolean, secret
     return showAll(parseDocument(input), secret);
   }
   return onCib(session, input, async (cib) => {
-    const { output, status, complaints } = await runTool(session, 'crm_mon', ['-1'], { cib });
-    if (status !== 0) throw new CibError('error', `crm_mon exited with code ${status} and said: ${complaints.trim()}`);
+    const { output, status, errorOutput } = await runTool(session, 'crm_mon', ['-1'], { cib });
+    if (status !== 0) throw new CibError('error', `crm_mon exited with code ${status} and said: ${errorOutput.trim()}`);
     return output;
   });
 }

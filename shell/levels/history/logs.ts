@@ -228,7 +228,7 @@ export const LATEST = command({
   grammar: nothing,
   skill: 'administrator',
   async run(_, session): Promise<CommandResult<readonly string[]>> {
-    if ((await session.coordinator()) === undefined) {
+    if ((await session.currentDc()) === undefined) {
       return { messages: [{ level: 'warning', text: "can't find DC" }], failed: true };
     }
     await choose(session, LIVE);

@@ -90,8 +90,8 @@ async function fencer(
   args: readonly string[],
   what: string,
 ): Promise<CommandResult<never> | undefined> {
-  const { status, output, complaints } = await askFencer(session, args, what);
-  const message = (complaints || output).trim();
+  const { status, output, errorOutput } = await askFencer(session, args, what);
+  const message = (errorOutput || output).trim();
   return status === 0 ? undefined : failure(message || `the fencer returned status ${status}`);
 }
 

@@ -21,7 +21,7 @@ export const RESTART = command({
     const unknown = words.find((word) => resourcesOf(workspace, word).length === 0);
     if (unknown !== undefined) throw new CibError('ENXIO', `resource ${unknown} does not exist`);
     // Without a DC they would not be stopped now, but as soon as there is one.
-    if ((await session.coordinator()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
+    if ((await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
     const ids = [...new Set(words.flatMap((word) => resourcesOf(workspace, word)).map(({ id }) => id))];
     const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/state.js');
     const { cluster } = await currentState(await session.cib(), session.now());

@@ -124,14 +124,14 @@ export const STATUS = command({
       if (isShown) await showNotices(session, false);
       return succeeded(isShown);
     }
-    const { status, output, complaints } = await runTool(session, 'crm_mon', args);
+    const { status, output, errorOutput } = await runTool(session, 'crm_mon', args);
     if (output !== '') session.console.out(output);
     if (output !== '' && status === 0)
       await showNotices(session, !words.some((text) => FORMAT_KEYWORDS.includes(text)));
     // Without a CIB, crm_mon prints an error but exits with 0.
-    return status === 0 && (output !== '' || complaints === '')
+    return status === 0 && (output !== '' || errorOutput === '')
       ? undefined
-      : failure(`status: ${complaints.trim()} (rc=${status})`);
+      : failure(`status: ${errorOutput.trim()} (rc=${status})`);
   },
 });
 

@@ -138,8 +138,8 @@ async function run(cib: Element, line: string): Promise<{ isDone: boolean; outpu
     const { code, stderr } = await pcs(['-f', shell.file, ...args], { env: { OCF_ROOT: directory } });
     return result(code === 0, stderr);
   }
-  const { status, complaints } = await shell.session.runTool(program, args);
-  return result(status === 0, complaints);
+  const { status, errorOutput } = await shell.session.runTool(program, args);
+  return result(status === 0, errorOutput);
 }
 
 const seeds = fc.sample(fc.noBias(fc.nat()), scaled(10));

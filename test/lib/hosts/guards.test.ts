@@ -117,7 +117,7 @@ t.test('a stopped node can stop the others', async (t) => {
   const site = new Site(
     directory,
     { members: NAMES, stopped: ['host'] },
-    { outside: { coordinator: async () => undefined } },
+    { outside: { currentDc: async () => undefined } },
   );
   t.match(await site.shell.step('cluster stop --all'), { ok: true });
   t.same(site.withQuorum(), []);

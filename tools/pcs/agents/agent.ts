@@ -45,8 +45,8 @@ export async function readAgent(context: PcsContext, name: AgentName): Promise<A
     unknown(
       `Agent '${fullName}' is not installed or does not provide valid metadata: ${reason.split('\n').join(', ')}`,
     );
-  const { status, output, complaints } = await runTool(context, 'crm_resource', ['--show-metadata', fullName]);
-  if (status !== 0) return invalid(complaints.trim());
+  const { status, output, errorOutput } = await runTool(context, 'crm_resource', ['--show-metadata', fullName]);
+  if (status !== 0) return invalid(errorOutput.trim());
   let metadata: AgentMetadata;
   try {
     metadata = parseMetadata(output);

@@ -87,9 +87,9 @@ async function changeState(context: PcsContext, ticket: string, operation: 'stan
 }
 
 async function perform(context: PcsContext, ticket: string, operation: string, option: string): Promise<void> {
-  const { status: code, output, complaints } = await runTool(context, 'crm_ticket', [option, '--ticket', ticket]);
+  const { status: code, output, errorOutput } = await runTool(context, 'crm_ticket', [option, '--ticket', ticket]);
   if (code === 0) return;
-  throw new Refused(`unable to ${operation} booth ticket '${ticket}', reason: ${joinOutputs(complaints, output)}`);
+  throw new Refused(`unable to ${operation} booth ticket '${ticket}', reason: ${joinOutputs(errorOutput, output)}`);
 }
 
 /** `pcs booth ticket cleanup`. The ticket is put in standby first, so that its loss does not fence nodes. */
@@ -119,9 +119,9 @@ export async function restart(words: readonly string[], context: PcsContext): Pr
   for (const { id = '' } of requireBoothResources(context, cib)) {
     const {
       status: code,
-      complaints,
+      errorOutput,
       output,
     } = await runTool(context, 'crm_resource', ['--restart', '--resource', id]);
-    if (code !== 0) throw new Refused(`Unable to restart resource '${id}':\n${joinOutputs(complaints, output)}`);
+    if (code !== 0) throw new Refused(`Unable to restart resource '${id}':\n${joinOutputs(errorOutput, output)}`);
   }
 }

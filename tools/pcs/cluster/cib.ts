@@ -55,11 +55,11 @@ function targetIn(words: readonly string[], context: PcsContext, names: readonly
 export async function showCib(words: readonly string[], context: PcsContext): Promise<Answer | undefined> {
   const { file, scope } = targetIn(words, context, ['scope']);
   const part = scope === undefined ? [] : ['--scope', scope];
-  const { status, output, complaints } = await runTool(context, 'cibadmin', ['--local', '--query', ...part]);
+  const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--local', '--query', ...part]);
   if (status !== 0) {
     const missing = status === 105 && scope !== undefined;
     throw new Refused(
-      missing ? `unable to get cib, scope '${scope}' not present in cib` : `unable to get cib\n${complaints.trim()}`,
+      missing ? `unable to get cib, scope '${scope}' not present in cib` : `unable to get cib\n${errorOutput.trim()}`,
     );
   }
   if (file === undefined) return { text: () => [output.trimEnd()] };
@@ -143,20 +143,20 @@ export async function replace(context: PcsContext, file: string, scope: string |
 
 async function replaceNow(context: PcsContext, source: readonly string[], scope: string | undefined): Promise<void> {
   const part = scope === undefined ? [] : [`--scope=${scope}`];
-  const { status, output, complaints } = await runTool(context, 'cibadmin', ['--replace', ...source, ...part]);
+  const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--replace', ...source, ...part]);
   if (status === 0) return;
   if (status === EXIT_OLD_CONFIGURATION) {
     throw new Refused(
       "Unable to push to the CIB because pushed configuration is older than existing one. If you are sure you want to push this configuration, try to use --config to replace only configuration part instead of whole CIB. Otherwise get current configuration by running command 'pcs cluster cib' and update that.",
     );
   }
-  throw new Refused(`unable to push cib\n${complaints}${output}`);
+  throw new Refused(`unable to push cib\n${errorOutput}${output}`);
 }
 
 /** The whole CIB, with its status. @throws Refused */
 export async function queryCib(context: PcsContext): Promise<Element> {
-  const { status, output, complaints } = await runTool(context, 'cibadmin', ['--query']);
-  if (status !== 0) throw new Refused(`unable to get cib\n${complaints.trim()}`);
+  const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--query']);
+  if (status !== 0) throw new Refused(`unable to get cib\n${errorOutput.trim()}`);
   return parseXml(output);
 }
 
@@ -167,10 +167,14 @@ export const patchCib = (context: PcsContext, before: Element, after: Element): 
 /** @param both the `crm_diff` options that name the two CIBs @returns false if they are equal */
 async function patch(context: PcsContext, both: readonly string[]): Promise<boolean> {
   const compared = await runTool(context, 'crm_diff', [...both, '--no-version']);
-  if (compared.status > 1) throw new Refused(`unable to diff the CIBs:\n${compared.complaints}`);
+  if (compared.status > 1) throw new Refused(`unable to diff the CIBs:\n${compared.errorOutput}`);
   if (compared.status === 0) return false;
-  const { status, output, complaints } = await runTool(context, 'cibadmin', ['--patch', '--xml-text', compared.output]);
-  if (status !== 0) throw new Refused(`unable to push cib\n${complaints}${output}`);
+  const { status, output, errorOutput } = await runTool(context, 'cibadmin', [
+    '--patch',
+    '--xml-text',
+    compared.output,
+  ]);
+  if (status !== 0) throw new Refused(`unable to push cib\n${errorOutput}${output}`);
   return true;
 }
 
@@ -178,8 +182,8 @@ async function patch(context: PcsContext, both: readonly string[]): Promise<bool
 export async function upgradeCib(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   if (context.isLive) requireCapability(await context.cib(), 'schemaUpgrade');
-  const { status, output, complaints } = await runTool(context, 'cibadmin', ['--upgrade', '--force']);
-  if (status !== 0) throw new Refused(`unable to upgrade cluster: ${`${complaints}${output}`.trim()}`);
+  const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--upgrade', '--force']);
+  if (status !== 0) throw new Refused(`unable to upgrade cluster: ${`${errorOutput}${output}`.trim()}`);
   if (!context.has('dry-run')) context.reports.info('Cluster CIB has been upgraded to latest version');
 }
 
@@ -187,10 +191,10 @@ export async function upgradeCib(words: readonly string[], context: PcsContext):
 export async function verify(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const verbose = context.has('full') ? ['-V', '-V'] : [];
-  const { status, complaints } = await runTool(context, 'crm_verify', ['--live-check', ...verbose]);
+  const { status, errorOutput } = await runTool(context, 'crm_verify', ['--live-check', ...verbose]);
   if (status === 0) return verifyLevels(context);
   const isHint = (line: string): boolean => /-V( -V)* .*more detail/.test(line);
-  const lines = complaints.trimEnd().split('\n');
+  const lines = errorOutput.trimEnd().split('\n');
   const hint = lines.some(isHint) && verbose.length === 0 ? '\n\nUse --full for more details.' : '';
   context.reports.error(`invalid cib:\n${lines.filter((line) => !isHint(line)).join('\n')}${hint}`);
   context.reports.check();

@@ -271,8 +271,8 @@ export async function pcsdStatus(context: PcsContext): Promise<string[]> {
 export async function reloadCorosync(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const run = async (): Promise<void> => {
-    const { status, output, complaints } = await runTool(context, 'corosync-cfgtool', ['-R']);
-    if (status !== 0) throw new Refused(`Unable to reload corosync configuration: ${`${complaints}${output}`.trim()}`);
+    const { status, output, errorOutput } = await runTool(context, 'corosync-cfgtool', ['-R']);
+    if (status !== 0) throw new Refused(`Unable to reload corosync configuration: ${`${errorOutput}${output}`.trim()}`);
     context.reports.info('Corosync reloaded');
   };
   // The reload itself needs no pcsd, so a caller without access to one goes unchecked.

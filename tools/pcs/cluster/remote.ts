@@ -192,9 +192,9 @@ async function purgeNodes(
     return;
   }
   for (const name of names) {
-    const { status, complaints } = await runTool(context, 'crm_node', ['--force', '--remove', name]);
+    const { status, errorOutput } = await runTool(context, 'crm_node', ['--force', '--remove', name]);
     if (status !== 0)
-      context.reports[severity](`Unable to remove node(s) '${name}' from pacemaker: ${complaints.trim()}`);
+      context.reports[severity](`Unable to remove node(s) '${name}' from pacemaker: ${errorOutput.trim()}`);
   }
 }
 

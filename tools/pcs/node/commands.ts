@@ -13,8 +13,8 @@ import { missingNode, setAttributes } from './edit.js';
 async function selectedNodes(context: PcsContext, names: readonly string[], all: readonly string[]): Promise<string[]> {
   if (context.has('all')) return [...all];
   if (names.length === 0) {
-    const { status, output, complaints } = await runTool(context, 'crm_node', ['-n']);
-    if (status !== 0) throw new Refused(`unable to get local node name from pacemaker: ${complaints.trim()}`);
+    const { status, output, errorOutput } = await runTool(context, 'crm_node', ['-n']);
+    if (status !== 0) throw new Refused(`unable to get local node name from pacemaker: ${errorOutput.trim()}`);
     return [output.trim()];
   }
   const unknown = names.filter((name) => !all.includes(name));

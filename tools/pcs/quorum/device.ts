@@ -132,8 +132,8 @@ export async function removeHeuristicsCommand(words: readonly string[], context:
 export async function deviceStatus(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
   const args = ['-s', ...(context.has('full') ? ['-v'] : [])];
-  const { status, output, complaints } = await runTool(context, 'corosync-qdevice-tool', args);
-  if (status !== 0) throw new Refused(`Unable to get quorum status: ${`${complaints}\n${output}`.trim()}`);
+  const { status, output, errorOutput } = await runTool(context, 'corosync-qdevice-tool', args);
+  if (status !== 0) throw new Refused(`Unable to get quorum status: ${`${errorOutput}\n${output}`.trim()}`);
   return { text: () => [output] };
 }
 

@@ -83,9 +83,9 @@ export function checkQuorumOptions(
 /** `pcs quorum status` */
 export async function status(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
-  const { status: code, output, complaints } = await runTool(context, 'corosync-quorumtool', ['-p']);
+  const { status: code, output, errorOutput } = await runTool(context, 'corosync-quorumtool', ['-p']);
   // Exit status 2 only reports the quorum state, and is not an error.
-  if (code === 1 || code > 2) throw new Refused(`Unable to get quorum status: ${joinOutputs(complaints, output)}`);
+  if (code === 1 || code > 2) throw new Refused(`Unable to get quorum status: ${joinOutputs(errorOutput, output)}`);
   return { text: () => [output] };
 }
 
@@ -94,6 +94,6 @@ export async function expectVotes(words: readonly string[], context: PcsContext)
   const [votes = ''] = words;
   if (words.length !== 1) throw new CommandLineError();
   if (!isInteger(votes, 1)) throw new Refused(wrongValue('expected votes', votes, 'positive integer'));
-  const { status: code, output, complaints } = await runTool(context, 'corosync-quorumtool', ['-e', votes]);
-  if (code !== 0) throw new Refused(`Unable to set expected votes: ${joinOutputs(complaints, output)}`);
+  const { status: code, output, errorOutput } = await runTool(context, 'corosync-quorumtool', ['-e', votes]);
+  if (code !== 0) throw new Refused(`Unable to set expected votes: ${joinOutputs(errorOutput, output)}`);
 }

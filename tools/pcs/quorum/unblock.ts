@@ -17,7 +17,7 @@ export async function unblock(words: readonly string[], context: PcsContext): Pr
   if (words.length > 0) throw new CommandLineError();
   const { reports } = context;
   const waits = await runTool(context, 'corosync-cmapctl', ['-g', 'runtime.votequorum.wait_for_all_status']);
-  const isUnknown = waits.status === 1 && `${waits.output}${waits.complaints}`.includes('CS_ERR_NOT_EXIST');
+  const isUnknown = waits.status === 1 && `${waits.output}${waits.errorOutput}`.includes('CS_ERR_NOT_EXIST');
   if (isUnknown || (waits.status === 0 && waits.output.split('=').at(-1)?.trim() !== '1')) {
     const { output } = await runTool(context, 'corosync-quorumtool', ['-s']);
     const advice = /^Quorate: +No/m.test(output)
@@ -33,8 +33,8 @@ export async function unblock(words: readonly string[], context: PcsContext): Pr
     `If node(s) ${listed(missing)} are not powered off or they do have access to shared resources, data corruption and/or cluster failure may occur`,
   );
   for (const name of missing) {
-    const { status, complaints } = await runTool(context, 'stonith_admin', ['-C', name]);
-    if (status !== 0) throw new Refused(`unable to confirm fencing of node '${name}'\n${complaints}`);
+    const { status, errorOutput } = await runTool(context, 'stonith_admin', ['-C', name]);
+    if (status !== 0) throw new Refused(`unable to confirm fencing of node '${name}'\n${errorOutput}`);
     reports.info(`Node: ${name} confirmed fenced`);
   }
   const cancelled = await runTool(context, 'corosync-cmapctl', ['-s', 'quorum.cancel_wait_for_all', 'u8', '1']);

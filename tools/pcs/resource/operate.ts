@@ -12,8 +12,8 @@ import { containerOf, isClone, refuseFencing } from './find.js';
 
 /** @returns crm_resource's output @throws Refused with `problem` and that output if it fails */
 async function runCrmResource(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
-  const { status, output, complaints } = await runTool(context, 'crm_resource', args);
-  const text = status === 0 ? joinOutputs(output, complaints) : joinOutputs(complaints, output);
+  const { status, output, errorOutput } = await runTool(context, 'crm_resource', args);
+  const text = status === 0 ? joinOutputs(output, errorOutput) : joinOutputs(errorOutput, output);
   if (status !== 0) throw new Refused(`${problem}\n${text}`);
   return text;
 }
@@ -147,8 +147,8 @@ const forced = (action: string, operation: string): PcsCommand => ({
     }
     const verbose = context.has('full') ? ['--verbose', '--verbose'] : [];
     const args = ['-r', id, `--force-${operation}`, ...verbose, ...(context.has('force') ? ['--force'] : [])];
-    const { status, output, complaints } = await runTool(context, 'crm_resource', args);
-    return { text: () => [`${output}${complaints}`.trimEnd()], exit: status };
+    const { status, output, errorOutput } = await runTool(context, 'crm_resource', args);
+    return { text: () => [`${output}${errorOutput}`.trimEnd()], exit: status };
   },
 });
 

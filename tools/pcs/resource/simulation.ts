@@ -12,6 +12,6 @@ export async function simulation(context: PcsContext, changed: Element): Promise
   const installed = await client.installedScheduler?.();
   if (installed) return (await installed.simulate(cib, ['--simulate'])).trimEnd();
   const ran = await runTool(context, 'crm_simulate', ['--simulate', '--xml-pipe'], serialize(cib));
-  if (ran.status !== 0) throw new Refused(`Unable to simulate changes in CIB: ${ran.complaints.trim()}`);
+  if (ran.status !== 0) throw new Refused(`Unable to simulate changes in CIB: ${ran.errorOutput.trim()}`);
   return ran.output.trimEnd();
 }

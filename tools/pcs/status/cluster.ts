@@ -23,13 +23,13 @@ export async function fullStatus(words: readonly string[], context: PcsContext):
     throw new Refused("When '-f' is specified, '--corosync_conf' must be specified as well");
   }
   // Query the service manager and the cluster concurrently.
-  const [services, { text, complaints }] = await Promise.all([isLive ? daemonLines(context) : [], monitor(context)]);
+  const [services, { text, errorOutput }] = await Promise.all([isLive ? daemonLines(context) : [], monitor(context)]);
   const cib = (await (await context.cib()).call({ operation: 'query' })).output as Element;
   const root = !isLive || hasConfiguration(context) ? readCorosync(context) : undefined;
   const name = root ? optionOf(root, 'totem', 'cluster_name') : nameInCib(cib);
   const trial = await pendingTrial(await context.cib());
   const warnings = [
-    ...complaints,
+    ...errorOutput,
     ...(await heuristicsWarnings(cib, context.world.now().getTime())),
     ...warningsOf(cib, context.world.now(), trial),
     ...(await verification(context)),
@@ -58,22 +58,22 @@ const nameInCib = (cib: Element): string | undefined =>
     .find((pair) => pair.get('name') === 'cluster-name')
     ?.get('value');
 
-async function monitor(context: PcsContext): Promise<{ text: string; complaints: string[] }> {
-  const { status, output, complaints } = await runTool(context, 'crm_mon', [
+async function monitor(context: PcsContext): Promise<{ text: string; errorOutput: string[] }> {
+  const { status, output, errorOutput } = await runTool(context, 'crm_mon', [
     '--one-shot',
     ...(context.has('hide-inactive') ? [] : ['--inactive']),
     ...(context.has('full') ? ['--show-detail', '--show-node-attributes', '--failcounts', '--fence-history=3'] : []),
   ]);
   if (status !== 0) {
     throw new Refused(
-      `error running crm_mon, is pacemaker running?\n${indented(`${complaints}\n${output}`.trim().split('\n')).join('\n')}`,
+      `error running crm_mon, is pacemaker running?\n${indented(`${errorOutput}\n${output}`.trim().split('\n')).join('\n')}`,
     );
   }
   // Read as text, because `PCS_SETTINGS_crm_mon_exec` can name Pacemaker's own program.
-  const lines = complaints.split('\n').filter((line) => line.trim() !== '');
+  const lines = errorOutput.split('\n').filter((line) => line.trim() !== '');
   return {
     text: output.trim(),
-    complaints: context.has('full') ? lines : lines.filter((line) => !line.startsWith('DEBUG: ')),
+    errorOutput: context.has('full') ? lines : lines.filter((line) => !line.startsWith('DEBUG: ')),
   };
 }
 
@@ -91,9 +91,9 @@ export async function verification(context: PcsContext): Promise<string[]> {
 }
 
 async function ticketLines(context: PcsContext): Promise<readonly string[]> {
-  const { status, output, complaints } = await runTool(context, 'crm_ticket', ['--details']);
+  const { status, output, errorOutput } = await runTool(context, 'crm_ticket', ['--details']);
   if (status === 0) return output.trim() === '' ? [] : output.trim().split('\n');
-  const why = complaints.trim();
+  const why = errorOutput.trim();
   return ['WARNING: Unable to get information about tickets', ...(why === '' ? [] : indented(why.split('\n')))];
 }
 

@@ -18,16 +18,16 @@ export async function resourceStatus(
   if (words.length > 2) throw new CommandLineError();
   const id = words.find((word) => !word.includes('='));
   const node = nodeIn(words.filter((word) => word !== id));
-  const { status, output, complaints } = await runTool(context, 'crm_mon', [
+  const { status, output, errorOutput } = await runTool(context, 'crm_mon', [
     '--one-shot',
     ...(context.has('hide-inactive') ? [] : ['--inactive']),
     ...(id === undefined ? [] : ['--include', 'none,resources', '--resource', id]),
     ...(node === undefined ? [] : ['--node', node]),
   ]);
   // crm_mon exits with 0 if a CIB file is unusable.
-  if (status !== 0 || (output === '' && complaints !== '')) {
+  if (status !== 0 || (output === '' && errorOutput !== '')) {
     const what = id === undefined ? 'cluster status' : `status of '${id}'`;
-    throw new Refused(`unable to get ${what} from crm_mon\n${`${output}${complaints}`.trimEnd()}`);
+    throw new Refused(`unable to get ${what} from crm_mon\n${`${output}${errorOutput}`.trimEnd()}`);
   }
   return { text: () => linesOf(output.split('\n'), id, node, shown) };
 }

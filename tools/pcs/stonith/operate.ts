@@ -45,8 +45,8 @@ export const describe: PcsCommand = {
 
 /** @param problem the prefix of the error @returns the output @throws Refused on failure */
 async function stonithAdmin(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
-  const { status, output, complaints } = await runTool(context, 'stonith_admin', args);
-  const text = [complaints, output]
+  const { status, output, errorOutput } = await runTool(context, 'stonith_admin', args);
+  const text = [errorOutput, output]
     .map((part) => part.trim())
     .filter(Boolean)
     .join('\n');

@@ -29,6 +29,6 @@ export function setupContext(context: PcsContext): SetupContext {
         ...{ withoutSudo: process.getuid?.() !== 0, ...insideLab(env), ...login },
       }),
     runTool: (name, args) => runTool(context, name, args),
-    coordinator: () => lookUpDc({ runTool: (name, args) => runTool(context, name, args) }),
+    currentDc: () => lookUpDc({ runTool: (name, args) => runTool(context, name, args) }),
   };
 }

@@ -41,9 +41,9 @@ const embedder = (context: PcsContext, input?: string): Embedder => ({
 
 async function runExternal(program: string, args: readonly string[], env: PcsContext['env']): Promise<ToolRun> {
   const problem = withheld(env, program);
-  if (problem !== undefined) return { status: 127, output: '', complaints: problem };
+  if (problem !== undefined) return { status: 127, output: '', errorOutput: problem };
   const { startProgram } = await import('../../../lib/os/processes/program.js');
   const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS }).ended;
   if (end.kind === 'refused') throw new CibError('ENOENT', `${program}: ${end.code}`);
-  return { status: end.kind === 'exited' ? end.status : 1, output: end.stdout, complaints: end.stderr };
+  return { status: end.kind === 'exited' ? end.status : 1, output: end.stdout, errorOutput: end.stderr };
 }

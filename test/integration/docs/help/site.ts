@@ -122,12 +122,12 @@ export function openSite(directory: string, env: Record<string, string>) {
     options: { settings: [['path.sharedir', directory]] },
     answers: [true, true, true],
     edit: () => {},
-    outside: { runner: hosts.runner, coordinator: async () => 'host' },
+    outside: { runner: hosts.runner, currentDc: async () => 'host' },
   });
   // crm_node would connect to this machine's controller.
   const runTool = shell.session.runTool.bind(shell.session);
   shell.session.runTool = async (name, args) =>
-    name === 'crm_node' ? { status: 0, output: '', complaints: '' } : runTool(name, args);
+    name === 'crm_node' ? { status: 0, output: '', errorOutput: '' } : runTool(name, args);
   return { ...shell, ...hosts, directory, conf };
 }
 

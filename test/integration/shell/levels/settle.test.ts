@@ -53,7 +53,7 @@ async function live(t: Test) {
       clock: () => time,
       env: { CIB_file: '', METRONOME_DIR: join(home, 'd') },
       outside: {
-        coordinator: async () => coordinator,
+        currentDc: async () => coordinator,
         sleep,
       },
     });

@@ -100,7 +100,7 @@ export function nodes(
       sleep: async (milliseconds) => {
         now += milliseconds;
       },
-      coordinator: async () => 'host',
+      currentDc: async () => 'host',
       ...options.outside,
     },
   });

@@ -74,7 +74,7 @@ t.test('failures are reported for each node', async (t) => {
 });
 
 t.test('stop is refused without a DC', async (t) => {
-  const { step, node } = nodes(t.testdir(), { outside: { coordinator: async () => undefined } });
+  const { step, node } = nodes(t.testdir(), { outside: { currentDc: async () => undefined } });
   await step('cluster start');
   const refused = await step('cluster stop');
   t.match(refused, { ok: false, said: /No DC found currently/, log: [] });

@@ -209,7 +209,7 @@ t.test('options are validated before any change', async (t) => {
 });
 
 t.test('a failure names its step and node', async (t) => {
-  const stuck = nodes(t.testdir(), { conf: '', program: willing, outside: { coordinator: async () => undefined } });
+  const stuck = nodes(t.testdir(), { conf: '', program: willing, outside: { currentDc: async () => undefined } });
   t.match((await stuck.step('cluster init -y')).said, /cluster\.init: step 'cluster': No DC elected/);
   const nowhere = nodes(t.testdir(), { conf: '', program: willing });
   nowhere.node('gamma').down = true;

@@ -27,10 +27,10 @@ Local node ID 1
 
 t.test('wait_for_startup', async (t) => {
   let asked = 0;
-  const late = nodes(t.testdir(), { outside: { coordinator: async () => (asked++ < 3 ? undefined : 'beta') } });
+  const late = nodes(t.testdir(), { outside: { currentDc: async () => (asked++ < 3 ? undefined : 'beta') } });
   t.same(await late.step('cluster wait_for_startup 5'), { ok: true, said: '', log: [] });
   t.equal(asked, 4);
-  const never = nodes(t.testdir(), { outside: { coordinator: async () => undefined } });
+  const never = nodes(t.testdir(), { outside: { currentDc: async () => undefined } });
   t.match(await never.step('cluster wait_for_startup 2'), { ok: false, said: /Timed out waiting for cluster/ });
   t.match(await never.step('cluster wait_for_startup soon'), { ok: false, said: /Invalid timeout 'soon'/ });
 });

@@ -28,8 +28,8 @@ async function planFor(configured: string, edits: string): Promise<string[]> {
   session.stack.push(CONFIGURE);
   await must(...START, ...configured.split('; ').filter(Boolean), 'commit');
   const settled = ['--xml-file', file, '--quorum', 'true', '-u', 'n1', '-u', 'n2', '--simulate', '--save-output'];
-  const { status, complaints } = await runTool(session, 'crm_simulate', [...settled, file]);
-  if (status !== 0) throw new Error(complaints);
+  const { status, errorOutput } = await runTool(session, 'crm_simulate', [...settled, file]);
+  if (status !== 0) throw new Error(errorOutput);
   await session.useShadow(undefined);
   await must(...edits.split('; '));
   output();
