@@ -82,7 +82,16 @@ export function replaceByMembers(editor: ConfigurationEditor, mention: Mention, 
 
 /** Whether a constraint on a container can pass to the members only as one copy for each. */
 export const needsCopies = (mention: Mention): boolean =>
-  mention.element.child('resource_set') ? wouldSeparate(mention) : needsPlainForm(mention.element);
+  mention.element.child('resource_set')
+    ? wouldSeparate(mention) || isAlternative(mention)
+    : needsPlainForm(mention.element) || mention.id.startsWith(BAN_PREFIX);
+
+/** `clear` and the expiry find a ban by its `rsc` attribute, and by the start and end of its ids. */
+const BAN_PREFIX = 'cli-ban-';
+
+/** Any one resource satisfies a set with `require-all=false`, whereas a group needs all its members. */
+const isAlternative = ({ references }: Mention): boolean =>
+  references.some(({ parent }) => !isYes(parent?.get('require-all') ?? 'true'));
 
 const isSequential = (set: Element | null): boolean => isYes(set?.get('sequential') ?? 'true');
 
@@ -112,12 +121,21 @@ function copyForEach(editor: ConfigurationEditor, mention: Mention, members: rea
     const copy = withoutIds(element);
     for (const part of copy.walk()) retarget(part, resource, member);
     if (hasNoEffect(editor, copy)) continue;
-    copy.flat.unshift('id', makeId(copy, `${id}-${member}`, editor.ids));
+    if (id.startsWith(BAN_PREFIX)) copyBanIds(editor, element, copy, member);
+    else copy.flat.unshift('id', makeId(copy, `${id}-${member}`, editor.ids));
     assignIds(copy, undefined, editor.ids);
     editor.changed.add(editor.insert(element.parent as Element, copy).id as string);
   }
   if (first === undefined) removeFrom(editor, mention);
   else renameIn(editor, mention, first);
+}
+
+function copyBanIds(editor: ConfigurationEditor, ban: Element, copy: Element, member: string): void {
+  const originals = [...ban.walk()];
+  for (const [at, part] of [...copy.walk()].entries()) {
+    const id = originals[at]?.id?.replace(BAN_PREFIX, `${BAN_PREFIX}${member}-`);
+    if (id !== undefined) part.flat.unshift('id', editor.ids.has(id) ? makeId(part, id, editor.ids) : id);
+  }
 }
 
 /** Remove a resource from a constraint. */

@@ -5,6 +5,7 @@ import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, o
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, hasNoEffect, isConstraint, removeFrom, renameIn, replaceByMembers } from './constraints.js';
 import { deleteThrough, referableIds } from './dependants.js';
+import { inheritedSettings } from './inherited.js';
 import { remarkOnPatterns } from './patterns.js';
 
 /** Receives one message for each side effect of an edit. */
@@ -58,31 +59,8 @@ export function removeObjects(
   }
 }
 
-/** Meta attributes by which a container decides whether and where its members run. */
-const PLACEMENT_META = [
-  'target-role',
-  'is-managed',
-  'maintenance',
-  'resource-stickiness',
-  'priority',
-  'migration-threshold',
-];
-
-/** Report what the members of a deleted container lose with it. */
 function remarkOnInherited(editor: ConfigurationEditor, container: ConfiguredObject, remark: Remark): void {
-  const { element, id } = container;
-  const pairsIn = (name: string): Element[] => element.elements(name).flatMap((set) => set.elements('nvpair'));
-  const lost = [
-    ...pairsIn('meta_attributes')
-      .filter((pair) => PLACEMENT_META.includes(pair.get('name') ?? '') && pair.get('value') !== 'Started')
-      .map((pair) => `${pair.get('name')}=${pair.get('value')}`),
-    ...pairsIn('instance_attributes').map((pair) => `parameter ${pair.get('name') ?? pair.get('id-ref')}`),
-    ...editor.referrersOf(id).flatMap(({ parent }) => (parent?.name === 'tag' ? `tag ${parent.id}` : [])),
-    ...editor
-      .referrersOf(id)
-      .filter(({ name }) => name === 'acl_permission')
-      .map((permission) => `the ${permission.get('kind')} permission of role ${permission.parent?.id}`),
-  ];
+  const lost = inheritedSettings(editor, container.element);
   if (lost.length > 0) remark(`the members of ${describe(container)} no longer inherit ${lost.join(', ')}`);
 }
 

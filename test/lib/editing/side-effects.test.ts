@@ -65,6 +65,23 @@ const CASES: Readonly<Record<string, Case>> = {
     commands: 'group g a b; role r deny ref:g write cib; delete g',
     prints: /no longer inherit the deny permission of role r/,
   },
+  'deleting a group reports the loss of a denial by XPath': {
+    commands: `group g a b; role r deny xpath:"//group[@id='g']" write cib; delete g`,
+    prints: /no longer inherit the deny permission of role r/,
+  },
+  'leaving a group reports the loss of its bans and denials': {
+    commands: 'group g a b; clone k g; location l k -inf: n1; role r deny ref:g write cib; modgroup g remove b',
+    prints: /b no longer inherits the deny permission of role r, constraint l/,
+  },
+  'one member of a deleted group does not satisfy a set of alternatives': {
+    commands: 'group g a b; order o Mandatory: [ g c ] d; delete g; show type:order',
+    prints: /o Mandatory: \[ a c \] d order o-b Mandatory: \[ b c \] d/,
+  },
+  'clear finds the ban of a deleted group on each member': {
+    commands: `group g a b c; commit; up; resource ban g n1 PT1H; configure delete g; resource clear a; resource clear b; configure show xml type:location`,
+    prints: /<constraints> <rsc_location id="cli-ban-c-g-on-n1" rsc="c".*"cli-ban-c-g-on-n1-lifetime"/,
+    omits: /rsc="[ab]"/,
+  },
   'deleting a cloned group reports what its members inherited from the clone': {
     commands: 'group g a b; clone k g meta target-role=Stopped; role r deny ref:k write cib; delete g',
     prints: /clone:k no longer inherit target-role=Stopped, the deny permission of role r/,
