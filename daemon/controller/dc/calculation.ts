@@ -16,6 +16,8 @@ export class Calculation {
   private lastId = 0;
   private failures = 0;
   private notBefore = 0;
+  /** The start of `transition-delay`. Its end is not stored, because the option may be lowered meanwhile. */
+  private delayedSince: number | undefined;
   private arrivalEnds = 0;
 
   constructor(
@@ -29,7 +31,7 @@ export class Calculation {
 
   /** The CIB has changed. If the input of the current request turns out to include that, it still applies. */
   markDue(): void {
-    if (this.isIdle) this.notBefore = Math.max(this.notBefore, this.host.now + this.host.options.transitionDelay);
+    if (this.isIdle) this.delayedSince = this.host.now;
     this.isDue = true;
   }
 
@@ -52,6 +54,7 @@ export class Calculation {
     const hasUnseen = nodes.unseen().some(({ expected }) => expected === undefined);
     return Math.max(
       this.notBefore,
+      this.delayedSince === undefined ? 0 : this.delayedSince + options.transitionDelay,
       hasUnseen ? startedAt + options.dcDeadtime : 0,
       hasUnseen || missing.length > 0 ? this.arrivalEnds : 0,
       ...missing.map((node) => (node.member > 0 ? (node.respawnBy ?? 0) : 0)),
@@ -70,6 +73,7 @@ export class Calculation {
     this.deadline = this.heldUntil;
     if (now < this.deadline) return;
     this.isDue = false;
+    this.delayedSince = undefined;
     this.arrivalEnds = 0;
     this.deadline = now + SCHEDULER_TIMEOUT_MS;
     this.request = { id: ++this.lastId, timeoutAt: this.deadline };

@@ -69,6 +69,16 @@ t.test('transition-delay makes one transition of changes that come close togethe
   t.equal((await scene.pass()).match(/Processing graph/g)?.length, 1);
 });
 
+t.test('lowering transition-delay ends a wait that has begun', async (t) => {
+  const scene = await Scene.of();
+  await scene.set({ 'transition-delay': '1h' });
+  await scene.pass();
+  await scene.set({ first: 1 });
+  t.notMatch(await scene.pass(), 'Processing graph');
+  await scene.set({ 'transition-delay': 0 });
+  t.match(await scene.pass(2), 'Processing graph');
+});
+
 t.test('nodes publish their feature set', async (t) => {
   const scene = await Scene.of();
   t.equal(scene.text.match(/name="#feature-set"/g)?.length, 3);
