@@ -40,6 +40,10 @@ export const record =
     value !== null &&
     Object.entries(shape).every(([key, check]) => check((value as Record<string, unknown>)[key]));
 
+/** `optional` accepts null, but the daemons would treat it as a value. */
+const containsNull = (value: unknown): boolean =>
+  typeof value === 'object' && (value === null || Object.values(value).some(containsNull));
+
 /**
  * Validate a client's request. Daemons forward requests to their peers, so a malformed one must be rejected here.
  * @param shapes by the request's `kind`
@@ -51,7 +55,7 @@ export function checkRequest<Request extends { readonly kind: string }>(
 ): Request {
   const kind = (body as { kind?: unknown } | null)?.kind;
   const check = typeof kind === 'string' && Object.hasOwn(shapes, kind) ? shapes[kind as Request['kind']] : undefined;
-  if (!check?.(body)) throw new CibError('EPROTO', 'malformed request');
+  if (!check?.(body) || containsNull(body)) throw new CibError('EPROTO', 'malformed request');
   return body as Request;
 }
 

@@ -2,14 +2,14 @@ import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { READING_STATES, writingState } from '../../../lib/clients/cib/guard.js';
 import type { ControllerRequest } from '../../../lib/clients/controller/controller.js';
-import { type Check, checkRequest, isName, optional, record } from '../../../lib/ipc/shape.js';
+import { type Check, checkRequest, isFlag, isName, optional, record } from '../../../lib/ipc/shape.js';
 
 const PLACE = { node: optional(isName), remote: optional(isName) };
 
 const REQUESTS: Readonly<Record<ControllerRequest['kind'], Check>> = {
   status: record({ node: optional(isName) }),
-  nodes: () => true,
-  forget: record({ ...PLACE, resource: isName }),
+  nodes: record({ node: optional(isName) }),
+  forget: record({ ...PLACE, resource: isName, failureOnly: optional(isFlag) }),
   fail: record({
     ...PLACE,
     resource: isName,
