@@ -8,6 +8,7 @@ import { checkRequest } from '../../lib/ipc/shape.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
 import type { Clock } from '../../lib/os/time/clock.js';
+import type { AttributeTable } from './attribute.js';
 import { AttributeManager } from './core.js';
 import type { AttributesEffect, AttributesEvent, ClientRequest } from './effects.js';
 import { ATTRIBUTES_REQUESTS, fromRemoteNode } from './request.js';
@@ -114,15 +115,8 @@ export class AttributesDriver implements Service {
     return this.manager.idOf(node === 'localhost' ? this.host.membership.self.name : node);
   }
 
-  /** The nodes that have a value of an attribute. */
-  nodesWith(name: string): string[] {
-    return this.manager.query(name)?.map(({ node }) => node) ?? [];
-  }
-
-  /** Undefined if there is no such attribute. */
-  setOf(name: string): AttributeUpdate['set'] {
-    const attribute = this.manager.table.get(name);
-    return attribute && { type: attribute.setType, id: attribute.setId };
+  get table(): AttributeTable {
+    return this.manager.table;
   }
 
   ask(request: AttributesRequest, client: string, isPrivileged = true): unknown {

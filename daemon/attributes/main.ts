@@ -62,14 +62,7 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     });
     overwritten = (by) => driver.overwritten(by);
     const path = `${runDirectories(env)[0]}/attributes`;
-    const equivalent = (body: unknown) =>
-      equivalentRequests(
-        body,
-        (node) => driver.idOf(node),
-        (name) => driver.nodesWith(name),
-        (name) => driver.setOf(name),
-      );
-    const close = await serve(guarded(driver, equivalent, env, NAME), {
+    const close = await serve(guarded(driver, equivalentRequests(driver), env, NAME), {
       path,
       mode: 0o666,
       accounts: systemAccounts,

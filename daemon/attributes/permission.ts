@@ -1,9 +1,12 @@
 import type { Request } from '../../cib/operations/request.js';
+import type { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js';
 import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
-import { WRITING_STATUS } from '../../lib/clients/cib/guard.js';
+import { type Equivalent, WRITING_STATUS } from '../../lib/clients/cib/guard.js';
+import { isSameName } from '../../lib/clients/membership/registry.js';
 import { checkRequest } from '../../lib/ipc/shape.js';
+import { type Attribute, type AttributeTable, clearedFailures, namesOf } from './attribute.js';
 import { ATTRIBUTES_REQUESTS } from './request.js';
 import { writeRequest } from './status.js';
 
@@ -12,49 +15,109 @@ const OTHER_VALUE = 'f3b1c7e4-may-this-be-changed';
 /** Stands for all attributes of a node, and for all nodes. */
 const ANY = 'any';
 
+/** The attribute manager's state that decides what a request affects. */
+export interface KnownAttributes {
+  readonly table: AttributeTable;
+  /** Id of a cluster node by its name, `localhost` for this one; undefined if it is not known. */
+  idOf(node: string): string | undefined;
+}
+
+type Target = Pick<Attribute, 'name' | 'setType' | 'setId'>;
+
 /**
  * The CIB requests by which a request is checked against the ACLs. A user may read or write an attribute here only if
  * the ACLs allow that in the CIB.
- * @param idOf id of a node by its name, `localhost` for this one; undefined if it is not known
- * @param nodesWith the nodes that have a value of an attribute
- * @param setOf the set of an existing attribute, where it stays whichever set an update names
  */
-export function equivalentRequests(
-  body: unknown,
-  idOf: (node: string) => string | undefined,
-  nodesWith: (name: string) => readonly string[],
-  setOf: (name: string) => AttributeUpdate['set'],
-): readonly Request[] {
-  const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
-  const write = (node: string | undefined, name: string, set: AttributeUpdate['set'] = {}) => {
-    const host = node ?? 'localhost';
-    const { type = 'instance_attributes', id } = set;
-    const value = { nodeId: idOf(host) ?? host, setType: type, setId: id, name, value: OTHER_VALUE };
-    return writeRequest({ erased: [], values: [value], alerts: [] }).requests ?? [];
-  };
-  const read = (node: string | undefined, name: string): Request => {
-    const state = node === undefined ? '' : `[@id=${xpathLiteral(idOf(node) ?? node)}]`;
-    const xpath = `/cib/status/node_state${state}/transient_attributes/*/nvpair[@name=${xpathLiteral(name)}]`;
-    return { operation: 'query', xpath };
-  };
-  switch (request.kind) {
-    case 'query': {
-      const { node, name } = request;
-      return [node, ...(node === undefined ? nodesWith(name) : [])].map((each) => read(each, name));
+export const equivalentRequests =
+  (known: KnownAttributes): Equivalent =>
+  (body, nodes) =>
+    new Permissions(known, nodes).neededFor(checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS));
+
+class Permissions {
+  constructor(
+    private readonly known: KnownAttributes,
+    private readonly nodes: readonly Element[],
+  ) {}
+
+  /** Lazy, so that a pattern is evaluated only for a user who may use one. */
+  *neededFor(request: AttributesRequest): Iterable<Request> {
+    const { table } = this.known;
+    switch (request.kind) {
+      case 'query': {
+        const { node, name } = request;
+        if (node === undefined) yield reading(undefined, name);
+        for (const each of node === undefined ? this.nodesWith(name) : [node])
+          for (const id of this.idsOf(each)) yield reading(id, name);
+        return;
+      }
+      case 'update':
+        for (const update of request.updates) yield* this.updating(update);
+        return;
+      case 'clear-failures': {
+        const { node, resource = ANY } = request.filter;
+        // Without a node it affects all nodes, including those that no permission names.
+        yield* writing(this.idsOf(node ?? ANY), this.targetOf(`fail-count-${resource}`));
+        for (const { name } of clearedFailures(table, request.filter)) yield* this.deleting(name, node);
+        return;
+      }
+      case 'forget-node':
+        yield* writing(this.idsOf(request.node), this.targetOf(ANY));
+        for (const name of table.keys()) yield* this.deleting(name, request.node);
+        return;
+      case 'refresh':
+        yield* writing(this.idsOf('localhost'), this.targetOf(ANY));
     }
-    case 'update':
-      // A pattern may match any attribute.
-      return request.updates.flatMap(({ node, name, set, pattern }) =>
-        pattern ? WRITING_STATUS : write(node, name, setOf(name) ?? set),
-      );
-    case 'clear-failures': {
-      const { node, resource = ANY } = request.filter;
-      // Without a node it affects all nodes, including those that no permission names.
-      return write(node ?? ANY, `fail-count-${resource}`);
-    }
-    case 'forget-node':
-      return write(request.node, ANY);
-    case 'refresh':
-      return write(undefined, ANY);
   }
+
+  private *updating(update: AttributeUpdate): Iterable<Request> {
+    const { table } = this.known;
+    // A pattern may also match attributes that are created after this check.
+    if (update.pattern) yield WRITING_STATUS;
+    for (const name of namesOf(table, update)) {
+      const others = affectsAllNodes(update, table.get(name)) ? this.nodes.flatMap(({ id }) => id ?? []) : [];
+      yield* writing([...this.idsOf(update.node ?? 'localhost'), ...others], this.targetOf(name, update.set));
+    }
+  }
+
+  /** @param node undefined for all nodes */
+  private deleting(name: string, node: string | undefined): readonly Request[] {
+    const ids = this.nodesWith(name).flatMap((each) => this.idsOf(each));
+    const selected = node === undefined ? ids : this.idsOf(node).filter((id) => ids.includes(id));
+    return writing(selected, this.targetOf(name));
+  }
+
+  private nodesWith(name: string): string[] {
+    const values = [...(this.known.table.get(name)?.values ?? [])];
+    return values.filter(([, { value }]) => value !== undefined).map(([node]) => node);
+  }
+
+  /** The ids that a name may stand for. A remote node's id is its name, which the manager accepts in any case. */
+  private idsOf(node: string): string[] {
+    const remote = this.nodes.map(({ id }) => id).filter((id = '') => isSameName(id, node));
+    const ids = [this.known.idOf(node), ...remote].filter((id) => id !== undefined);
+    return ids.length > 0 ? ids : [node];
+  }
+
+  /** An existing attribute stays in its set, whichever set an update names. */
+  private targetOf(name: string, set?: AttributeUpdate['set']): Target {
+    return this.known.table.get(name) ?? { name, setType: set?.type ?? 'instance_attributes', setId: set?.id };
+  }
+}
+
+/** All nodes share an attribute's dampening, privacy and set. Only the dampening can change after its creation. */
+function affectsAllNodes(update: AttributeUpdate, existing: Attribute | undefined): boolean {
+  const { changes = 'value', dampening, set } = update;
+  if (existing) return changes !== 'value' && dampening !== undefined && dampening !== existing.dampening;
+  return Boolean(dampening || update.private || set?.id || set?.type === 'utilization');
+}
+
+function writing(nodeIds: readonly string[], { name, setType, setId }: Target): readonly Request[] {
+  const values = [...new Set(nodeIds)].map((nodeId) => ({ nodeId, setType, setId, name, value: OTHER_VALUE }));
+  return writeRequest({ erased: [], values, alerts: [] }).requests ?? [];
+}
+
+function reading(nodeId: string | undefined, name: string): Request {
+  const state = nodeId === undefined ? '' : `[@id=${xpathLiteral(nodeId)}]`;
+  const xpath = `/cib/status/node_state${state}/transient_attributes/*/nvpair[@name=${xpathLiteral(name)}]`;
+  return { operation: 'query', xpath };
 }

@@ -1,5 +1,6 @@
 import type { Request } from '../../cib/operations/request.js';
-import { READING_STATES, writingState } from '../../lib/clients/cib/guard.js';
+import type { Element } from '../../cib/xml/element.js';
+import { READING_STATES, writingAllStates, writingState } from '../../lib/clients/cib/guard.js';
 import type { FencerRequest } from '../../lib/clients/fencer/live.js';
 import { checkRequest } from '../../lib/ipc/shape.js';
 import { FENCER_REQUESTS } from './request.js';
@@ -8,7 +9,7 @@ import { FENCER_REQUESTS } from './request.js';
  * Maps a fencer request to CIB requests for the ACL check. Fencing a node or confirming that it is down needs write
  * access to its state; reading the history needs read access to node states.
  */
-export function equivalentRequests(body: unknown): readonly Request[] {
+export function equivalentRequests(body: unknown, nodes: readonly Element[]): readonly Request[] {
   const request = checkRequest<FencerRequest>(body, FENCER_REQUESTS);
   switch (request.kind) {
     case 'fence':
@@ -17,6 +18,10 @@ export function equivalentRequests(body: unknown): readonly Request[] {
       return [writingState(request.target)];
     case 'run':
       return ['any', request.target ?? 'any'].map((node) => writingState(node));
+    case 'forget-history':
+      return request.target === undefined
+        ? writingAllStates(nodes)
+        : ['any', request.target].map((node) => writingState(node));
     case 'history':
     case 'pending':
     case 'devices':

@@ -1,7 +1,7 @@
 import { Element } from '../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
-import { isBound, readAllNodes, resolveNode, writingState } from '../../lib/clients/cib/guard.js';
+import { isBound, readAllNodes, resolveNode, writingAllStates, writingState } from '../../lib/clients/cib/guard.js';
 import type { Impact } from '../../lib/editing/impact/impact.js';
 import { predict } from '../../lib/editing/impact/predict.js';
 import { clearFailures, setMeta } from '../../lib/scheduler/explain/edit.js';
@@ -71,13 +71,12 @@ export async function checkOperation(
   { name, subject }: ChangeRequest & { kind: 'operation' },
 ): Promise<void> {
   const nodes = cib.child('configuration')?.child('nodes')?.elements('node') ?? [];
-  // Nodes may be hidden from the user, or be remote ones.
-  const names = name === 'fence' ? [subject] : [...nodes.map((node) => node.get('uname') ?? ''), 'any'];
   const known =
     client.backend === 'live' && (await isBound(client))
       ? await readAllNodes(client, 'pcsd')
       : [...nodes, ...(cib.child('status')?.elements('node_state') ?? [])];
-  for (const request of names.flatMap((node) => resolveNode(writingState(node), known))) {
+  const requests = name === 'fence' ? [writingState(subject)] : writingAllStates(known);
+  for (const request of requests.flatMap((each) => resolveNode(each, known))) {
     await client.call({ ...request, options: { ...request.options, dryRun: true } });
   }
 }

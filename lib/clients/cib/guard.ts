@@ -9,9 +9,10 @@ import { openLive } from './live.js';
 
 /**
  * Maps a client's request to the CIB requests that need the same permissions. They are only dry-run.
+ * @param nodes as `readAllNodes` returns them
  * @throws CibError if the request is malformed or requires root
  */
-export type Equivalent = (body: unknown) => readonly Request[];
+export type Equivalent = (body: unknown, nodes: readonly Element[]) => Iterable<Request>;
 
 /** A user's requests that wait to be checked. */
 interface Queue {
@@ -28,12 +29,15 @@ const MAX_QUEUED = 256;
 export function guarded(service: Service, equivalent: Equivalent, env: ClientEnvironment, program: string): Service {
   const queues = new Map<string, Queue>();
   const check = async (body: unknown, user: string): Promise<void> => {
-    const requests = equivalent(body);
     const client = await openLive({ ...env, CIB_user: user }, program, { command: program });
     try {
-      if (!(await isBound(client))) return;
-      const nodes = requests.some(nodeNameOf) ? await readAllNodes(client, program) : [];
-      for (const request of requests.flatMap((each) => resolveNode(each, nodes))) await dryRun(client, request);
+      const isRestricted = await isBound(client);
+      const nodes = isRestricted ? await readAllNodes(client, program) : [];
+      // Also without ACLs, this rejects a request that is malformed or requires root.
+      const requests = equivalent(body, nodes);
+      if (!isRestricted) return;
+      for (const request of requests)
+        for (const resolved of resolveNode(request, nodes)) await dryRun(client, resolved);
     } finally {
       await client.close();
     }
@@ -90,13 +94,19 @@ export const WRITING_STATUS: Request = {
 
 /**
  * The permission to fence a node or change its history.
- * @param id by default one that no node has, which `resolveNode` replaces if the node is known
+ * @param id by default that of a remote node; `resolveNode` replaces it if the node is known
  */
-export function writingState(node: string, id = `state-${node}`): Request {
+export function writingState(node: string, id = node): Request {
   const state = new Element('node_state', { id, uname: node, 'may-this-be-changed': 'true' });
   const input = new Element('status', {}, [state]);
   return { operation: 'modify', section: 'status', input, options: { canCreate: true } };
 }
+
+/** The permission to change the state of every node, including those that the CIB does not list yet. */
+export const writingAllStates = (nodes: readonly Element[]): Request[] =>
+  [...new Set(['any', ...nodes.flatMap((node) => node.get('uname') ?? node.id ?? [])])].map((node) =>
+    writingState(node),
+  );
 
 const nodeNameOf = ({ input }: Request): string | undefined => input?.child('node_state')?.get('uname');
 
@@ -108,7 +118,8 @@ const nodeNameOf = ({ input }: Request): string | undefined => input?.child('nod
 export function resolveNode(request: Request, nodes: readonly Element[]): Request[] {
   const name = nodeNameOf(request);
   if (name === undefined) return [request];
-  const matches = nodes.filter((node) => isSameName(node.get('uname') ?? '', name));
+  // The daemons write a remote node's history to the state that has its name as the id.
+  const matches = nodes.filter((node) => [node.get('uname'), node.id].some((each = '') => isSameName(each, name)));
   const namesById = new Map(matches.map((node) => [node.id, node.get('uname') ?? name]));
   return matches.length === 0 ? [request] : [...namesById].map(([id, uname]) => writingState(uname, id));
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../../../cib/xml/parse.js';
+import { type AttributeTable, applyUpdate } from '../../../../../daemon/attributes/attribute.js';
 import { equivalentRequests as attributes } from '../../../../../daemon/attributes/permission.js';
 import { equivalentRequests as controllerOn } from '../../../../../daemon/controller/clients/permission.js';
 import { equivalentRequests as fencer } from '../../../../../daemon/fencer/permission.js';
@@ -27,6 +28,8 @@ const CIB = cibWith({
     grant('only-2', 'write', "//node_state[@id='2']"),
     grant('not-2', 'deny', "//*[@id='2']").replace('<role ', '<role id="admin-role"/><role '),
     grant('not-3', 'deny', "//*[@id='3']").replace('<role ', '<role id="admin-role"/><role '),
+    grant('not-far', 'deny', "//*[@id='far']").replace('<role ', '<role id="admin-role"/><role '),
+    grant('not-db', 'deny', "//*[@name='fail-count-db#start_0']").replace('<role ', '<role id="admin-role"/><role '),
   ].join(''),
   status:
     '<node_state id="1" uname="node1"><transient_attributes id="1"><instance_attributes id="status-1">' +
@@ -36,13 +39,16 @@ const CIB = cibWith({
     '<nvpair id="status-2-load" name="load" value="1"/></instance_attributes></transient_attributes></node_state>',
 });
 
-const ATTRIBUTES: Equivalent = (body) =>
-  attributes(
-    body,
-    (node) => (node === 'localhost' ? '1' : node.slice(-1)),
-    (name) => (name === 'load' ? ['node1', 'node2'] : ['node1']),
-    (name) => (name === 'ping' ? { type: 'instance_attributes' } : undefined),
-  );
+const table: AttributeTable = new Map();
+for (const [name, node] of [
+  ['ping', 'node1'],
+  ['load', 'node1'],
+  ['load', 'node2'],
+  ['fail-count-db#start_0', 'node1'],
+  ['fail-count-web#start_0', 'node2'],
+] as const)
+  applyUpdate(table, { name, node, value: '1' });
+const ATTRIBUTES = attributes({ table, idOf: (node) => ({ localhost: '1', node1: '1', node2: '2' })[node] });
 const controller: Equivalent = (body) => controllerOn(body, 'node2');
 const update = (name: string, node?: string) => ({ kind: 'update', wait: 'no', updates: [{ name, value: '1', node }] });
 const fence = (target: string) => ({ kind: 'fence', request: { target, action: 'off', timeout: 1000 } });
@@ -66,6 +72,42 @@ const TABLE: readonly (readonly [service: Equivalent, body: object, others: read
   [controller, { kind: 'nodes' }, ['reader', 'node1-admin']],
   [controller, { kind: 'forget', resource: 'db', node: 'node1' }, ['node1-admin']],
   [controller, { kind: 'forget', resource: 'db' }, []],
+];
+
+const change = (fields: object) => ({ kind: 'update', wait: 'no', updates: [{ value: '1', ...fields }] });
+const clear = (filter: object) => ({ kind: 'clear-failures', filter });
+
+/** Users who may write everything but one node or attribute, with a request that affects it and one that does not. */
+const DENIALS: readonly (readonly [user: string, service: Equivalent, denied: object, allowed: object])[] = [
+  ['not-2', ATTRIBUTES, clear({}), clear({ node: 'node1' })],
+  ['not-2', ATTRIBUTES, clear({ resource: 'web' }), clear({ resource: 'db' })],
+  ['not-db', ATTRIBUTES, clear({ node: 'node1' }), clear({ node: 'node2' })],
+  ['not-2', ATTRIBUTES, change({ name: '^l', pattern: true, node: 'node2' }), change({ name: '^l', pattern: true })],
+  ['not-db', ATTRIBUTES, change({ name: 'db', pattern: true }), change({ name: 'web', pattern: true })],
+  [
+    'not-2',
+    ATTRIBUTES,
+    change({ name: 'ping', dampening: 5, changes: 'both' }),
+    change({ name: 'ping', dampening: 5 }),
+  ],
+  ['not-2', ATTRIBUTES, change({ name: 'new', dampening: 5 }), change({ name: 'new', dampening: 0 })],
+  ['not-2', ATTRIBUTES, change({ name: 'new', private: true }), change({ name: 'new', private: false })],
+  ['not-2', ATTRIBUTES, change({ name: 'new', set: { type: 'utilization' } }), change({ name: 'new', set: {} })],
+  ['not-far', ATTRIBUTES, update('ping', 'FAR'), update('ping', 'node2')],
+  [
+    'not-db',
+    ATTRIBUTES,
+    { kind: 'forget-node', node: 'node1', purge: true },
+    { kind: 'forget-node', node: 'node2', purge: true },
+  ],
+  ['not-2', fencer, { kind: 'forget-history' }, { kind: 'forget-history', target: 'node1' }],
+  ['not-2', fencer, { kind: 'forget-history', target: 'node2' }, { kind: 'history' }],
+  [
+    'not-2',
+    controller,
+    { kind: 'forget', resource: 'db', remote: '2' },
+    { kind: 'forget', resource: 'db', remote: 'far' },
+  ],
 ];
 
 t.test('other daemons enforce the ACLs', { timeout: 60_000 }, async (t) => {
@@ -107,6 +149,10 @@ t.test('other daemons enforce the ACLs', { timeout: 60_000 }, async (t) => {
         name: 'fence',
         subject,
       });
+    const visible = (await client.call({ operation: 'query' })).output!;
+    await t.rejects(checkOperation(client, visible, { kind: 'operation', name: 'cleanup', subject: 'db' }), {
+      code: 'EACCES',
+    });
     await t.resolves(fenceInWebUi(allowed));
     await t.rejects(fenceInWebUi(denied), { code: 'EACCES' });
     t.ok(await may(fencer, fence(allowed.toUpperCase()), user), 'node names ignore case');
@@ -121,6 +167,15 @@ t.test('other daemons enforce the ACLs', { timeout: 60_000 }, async (t) => {
   await cib.call({ operation: 'create', section: 'nodes', input: parseXml('<node id="3" uname="node3"/>') });
   t.notOk(await may(fencer, fence('node3'), 'not-3'), 'a node without a state has its configured id');
   t.notOk(await may(controller, { kind: 'forget', resource: 'db' }, 'not-2'), 'the default is the local node');
+  t.notOk(await may(fencer, fence('far'), 'not-far'), 'a remote node without a state has its name as the id');
+  await cib.call({ operation: 'create', section: 'status', input: parseXml('<node_state id="far" uname="far"/>') });
+  for (const [user, service, denied, allowed] of DENIALS) {
+    await t.rejects(ask(service, denied, user), { code: 'EACCES' }, `${user}: ${JSON.stringify(denied)}`);
+    await t.resolves(ask(service, denied, 'admin'));
+    await t.resolves(ask(service, allowed, user), `${user}: ${JSON.stringify(allowed)}`);
+  }
+  await t.rejects(ask(ATTRIBUTES, change({ name: 'ping', value: null }), 'admin'), { code: 'EPROTO' });
+  await t.rejects(ask(controller, { kind: 'forget', resource: 'db', failureOnly: 3 }, 'admin'), { code: 'EPROTO' });
   const utilization = (name: string) => ({
     ...update(name),
     updates: [{ name, value: '1', set: { type: 'utilization' } }],
