@@ -58,7 +58,7 @@ export interface Contribution {
   readonly writer: MemberKey | undefined;
   /** Nodes without a manager that may come back, by id. */
   readonly departed: readonly number[];
-  /** Nodes whose attributes are to be erased in the CIB. */
+  /** Nodes whose attributes must be erased from the CIB. */
   readonly stale: readonly string[];
   readonly attributes: readonly SentAttribute[];
   readonly delays?: readonly SentDelay[] | undefined;

@@ -1,4 +1,4 @@
-/** After a change, so that one probe covers many. */
+/** The delay between a change and the probe, so that one probe covers many changes. */
 const PROBE_DELAY_MS = 5000;
 /**
  * It counts from the delivery of the probe. A stall that begins just then causes a needless change of writer, which

@@ -11,7 +11,7 @@ export class Activity {
 
   constructor(private readonly outbox: Outbox) {}
 
-  /** No controller takes the DC for idle, so it may begin actions. */
+  /** No controller considers the DC idle, so it may begin actions. */
   get isKnownBusy(): boolean {
     return this.isIdle === false && this.undelivered === 0;
   }

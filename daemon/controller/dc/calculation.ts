@@ -84,7 +84,7 @@ export class Calculation {
     if (id === this.request?.id) this.isDue = false;
   }
 
-  /** @returns whether the transition is to be executed */
+  /** @returns whether to execute the transition */
   replied(id: number): boolean {
     if (id !== this.request?.id) return false;
     this.isDue ||= this.request.isSuperseded === true;

@@ -179,7 +179,7 @@ export class Dc {
     this.execution?.interlock.release(id);
   }
 
-  /** At anyone's request: an operator's unfencing says that the fenced boot runs nothing. */
+  /** Called for any client's unfencing: an operator's confirms that the fenced boot runs nothing. */
   nodeUnfenced(name: string): void {
     const node = this.host.nodes.byName(name);
     if (!node) return;
@@ -230,7 +230,7 @@ export class Dc {
     else this.calculation.markDue();
   }
 
-  /** The same, and the running transition begins no further action. */
+  /** Like `recalculate`, but the running transition begins no further action. */
   abort(reason: string, path = '', completion: CompletionAction = 'restart'): void {
     const { running } = this;
     this.recalculate(reason, path, completion);

@@ -25,7 +25,7 @@ export class FencingRequests {
   /** Remote nodes that were not connected because they are being fenced. */
   private readonly keptOut = new Set<string>();
 
-  /** @param ended is called with `done` on success, else with what is to follow the transition */
+  /** @param ended is called with `done` on success, else with the transition's completion action */
   constructor(
     private readonly host: DcHost,
     private readonly term: string,

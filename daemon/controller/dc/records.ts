@@ -72,7 +72,7 @@ export const absence = (node: NodeRecord, inWords: boolean): Request => ({
   input: new Element('node_state', { id: String(node.id), ...membership(node, inWords) }),
 });
 
-/** The attribute manager removes them only later. */
+/** Deletes a node's transient attributes, which the attribute manager would do only later. */
 export const withoutAttributes = (id: string): Request => remove(`${statePath(id)}/transient_attributes`);
 
 export const fencedBoot = (id: string, boot: string): Request =>

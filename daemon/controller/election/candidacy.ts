@@ -101,7 +101,7 @@ export class Candidacy {
   }
 
   /** This node follows a DC that has just been elected, or has sent a heartbeat. */
-  heardDc(node: number): void {
+  noteDcAlive(node: number): void {
     if (this.phase === 'over' && this.candidates.get(node)?.hasTimeouts) this.callAt = this.host.now + DC_SILENCE_MS;
   }
 

@@ -46,7 +46,7 @@ export class Leadership {
       this.dc?.controllersChanged([], silenced);
       return;
     }
-    candidacy.heardDc(winner.node);
+    candidacy.noteDcAlive(winner.node);
     if (winner.node === this.dcNode) return;
     if (this.dc) log('notice', `Another DC detected: ${winner.name}`);
     log('info', `Set DC to ${winner.name} (${winner.featureSet})`);
@@ -74,7 +74,7 @@ export class Leadership {
     this.dcNode = undefined;
     this.isDcIdle = false;
     host.join.abandon();
-    host.resources.dropUnbegun();
+    host.resources.dropUnstarted();
     if (host.state !== 'S_STOPPING') host.enter(state, input);
   }
 

@@ -32,7 +32,7 @@ export function isStale(event: ControllerEvent, { dcNode, followedTerm, ownTerm 
   if (message.kind === 'synced') return false;
   // The end of a boot is a fact, whoever reports it.
   if (message.kind === 'fenced' && message.action.boot !== undefined) return false;
-  // A `sync` from the elected node is how a node learns of a term. One that is kept out still hears the heartbeats.
+  // A `sync` from the elected node is how a node learns of a term. An unjoined node still gets the heartbeats.
   const isForAll = message.kind === 'sync' || (message.kind === 'welcome' && message.nodes.length === 0);
   return from !== dcNode || (!isForAll && message.term !== followedTerm);
 }

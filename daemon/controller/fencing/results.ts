@@ -31,7 +31,7 @@ export function takeLocalResult(host: ResultHost, action: FencingAction): void {
 /** A result from another controller. */
 export function takeRepeatedResult(host: ResultHost, action: FencingAction, isFromDc: boolean): void {
   if (!host.ledger.hasEnded(action.id)) takeFencingResult(host, action);
-  // This node heard of its reboot before it joined, and the DC only afterwards.
+  // This node learned of its reboot before it joined, and the DC only afterwards.
   else if (isFromDc && isSameName(action.target, host.self.name))
     host.emit({ kind: 'send', message: { kind: 'rejoin' } });
 }

@@ -17,7 +17,7 @@ const WAIT_NOTICE_DELAY_MS = 5000;
 
 /** Publishes this controller's long waits and interlock refusals in its `node_state`. */
 export class Notices {
-  /** When the current wait is to be published. */
+  /** When to publish the current wait. */
   deadline: number | undefined;
   private waitingSince: number | undefined;
   private readonly values = { [WAIT_ATTRIBUTE]: '', [REFUSALS_ATTRIBUTE]: '' };
@@ -38,7 +38,7 @@ export class Notices {
     emit({ kind: 'write', request: { operation: 'transaction', requests: this.requests() } });
   }
 
-  /** They also replace the notices of an earlier controller of this node. */
+  /** The CIB requests that publish the notices. They also replace those of an earlier controller of this node. */
   requests(): Request[] {
     const { id, name } = this.host.self;
     return Object.entries(this.values).map(([attribute, value]) =>

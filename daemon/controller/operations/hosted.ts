@@ -72,7 +72,7 @@ export class HostedResources {
   }
 
   /** Actions that wait for agent metadata are in no history yet, so the next DC would not know of them. */
-  dropUnbegun(): void {
+  dropUnstarted(): void {
     for (const node of this.nodes) node.step({ kind: 'term-ended' });
   }
 

@@ -205,7 +205,7 @@ export class NodeHistory {
     this.emit({ kind: 'record', resource: resourceElement(resource, history, []), isUrgent: true });
   }
 
-  /** A source was fenced or has rebooted. What it was migrating here loses its history with it, and is probed again. */
+  /** A source was fenced or has rebooted. The resources that it was migrating here lose their history, and are probed. */
   endMigrationsFrom(source: string): void {
     for (const history of this.resources.values()) {
       if (history.migrationSource !== source) continue;
@@ -222,10 +222,10 @@ export class NodeHistory {
     const history = this.resources.get(resource);
     const half = history?.entries.get(id);
     if (isTarget && history) history.wasMigrationTarget = true;
-    // What was recorded through an earlier connection is only in the CIB.
+    // Entries recorded through an earlier connection are only in the CIB.
     if (!half && isTarget && this.kind !== 'cluster') this.erase(resource, id);
     if (!history || !half || callOf(half) < 0 || !isSameName(half.get('migrate_target') ?? '', target)) return;
-    // Until a later result has superseded it, the entry is what says that the resource is active here.
+    // Until a later result has superseded it, only this entry shows that the resource is active here.
     if (callOf(history.entries.get(`${resource}_last_0`)) > callOf(half)) this.erase(resource, id);
     else history.obsoleteMigration = half;
   }

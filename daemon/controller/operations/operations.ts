@@ -127,8 +127,8 @@ export class NodeOperations {
 
   /** Fail all running actions now. The transition, and so recovery, would otherwise wait for their timeouts. */
   private abandon(): void {
-    const unbegun = this.metadata.dropWaiting().map(({ action, key }) => this.requestOf(action, key));
-    for (const request of [...this.pending.values(), ...unbegun])
+    const unstarted = this.metadata.dropWaiting().map(({ action, key }) => this.requestOf(action, key));
+    for (const request of [...this.pending.values(), ...unstarted])
       this.end(this.synthesize(request, 'notConnected', REMOTE_CONNECTION_LOST));
     for (const request of this.cancelling.values()) this.forgetOperation(request);
   }

@@ -10,7 +10,7 @@ export const activates = ({ action, interval }: ResourceAction): boolean => inte
 
 /**
  * Holds back the executor's work until the CIB has the pending entries that precede it. Fencing this node stops nothing
- * on a remote node, so a start there that the cluster never heard of would be repeated elsewhere.
+ * on a remote node, so an unrecorded start there would be repeated elsewhere.
  */
 export class WriteAhead {
   /** In order; a number is the id of a write. */

@@ -101,7 +101,7 @@ export class Inbox {
 
   private followDc(joined: readonly number[], dcNode: number): void {
     const { candidacy, nodes, ledger } = this.host;
-    candidacy.heardDc(dcNode);
+    candidacy.noteDcAlive(dcNode);
     // Those that joined before this node did must not be kept out if it becomes the DC.
     for (const node of nodes.all()) if (joined.includes(node.id)) ledger.admit(node, true);
   }
@@ -119,7 +119,7 @@ export class Inbox {
       case 'sync':
         for (const fencing of order.fencings) ledger.accountedByDc(fencing);
         if (!order.nodes.includes(self.id)) return;
-        if (term !== join.term) resources.dropUnbegun();
+        if (term !== join.term) resources.dropUnstarted();
         // A rewrite lists the operations in flight.
         if (order.rewrite.includes(self.id) || !resources.isQuiet) join.invalidate();
         join.begin(term, order.round, order.awaitsInFlight === true);

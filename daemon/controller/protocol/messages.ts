@@ -8,7 +8,7 @@ import type { GraphAction } from '../transition/graph.js';
 
 /** The messages that only the DC sends. */
 export type DcOrder =
-  /** `nodes` are to bring their resource history in the CIB up to date; those in `rewrite` replace all of it. */
+  /** `nodes` must update their resource history in the CIB; those in `rewrite` replace all of it. */
   | {
       readonly kind: 'sync';
       readonly round: number;
@@ -37,7 +37,7 @@ export interface Hello {
   /** Identifies the group's membership (`groupName`). */
   readonly group: string;
   readonly candidate: Candidate;
-  /** In a repetition after `election-timeout`: the election is to end without these nodes. */
+  /** In a repetition after `election-timeout`: the election ends without these nodes. */
   readonly silent?: readonly number[] | undefined;
 }
 
@@ -68,7 +68,7 @@ export type ControllerMessage =
       /** Its daemon is new, so no operation of an earlier connection is still running. */
       readonly hasRestarted?: boolean | undefined;
     }
-  /** History entries of finished migrations of a resource to `target` are to be dropped. */
+  /** Drops the history entries of a resource's finished migrations to `target`. */
   | MigrationObsolete
   /** A client of the sender asks another node's controller. */
   | { readonly kind: 'request'; readonly to: number; readonly id: number; readonly request: ControllerRequest }

@@ -13,7 +13,7 @@ export class ReadyQueue<Job extends { readonly index: number }> {
     jobs.push(job);
   }
 
-  /** Remove the first job that may begin. @param mayBegin must say the same of all jobs of a lane */
+  /** Remove the first job that may begin. @param mayBegin must give the same result for all jobs of a lane */
   take(mayBegin: (job: Job) => boolean): Job | undefined {
     let best: Heap<Job> | undefined;
     this.lanes.forEach((jobs, lane) => {

@@ -15,7 +15,7 @@ export class SbdLink {
   /**
    * Start serving sbd if it runs.
    * @param isResumed the node is a member already, so it may count on an sbd that is restarting or has exited
-   * @returns whether daemons are to wait for sbd's first ping
+   * @returns whether daemons must wait for sbd's first ping
    * @throws CibError as `serveLibqb`
    */
   async attach({ isResumed = false } = {}): Promise<boolean> {

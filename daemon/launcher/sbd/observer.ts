@@ -79,7 +79,7 @@ export class Observer {
       const cluster = output && unpack(output, { now: clock.now(), noCounts: true });
       this.learn(cluster ? nodeHealthIn(cluster, node) : UNKNOWN);
       const request = cluster && this.correction(cluster);
-      // Not awaited: sbd must hear of a loss of quorum at once. Without quorum the change is refused.
+      // Not awaited: sbd must learn of a loss of quorum at once. Without quorum the change is refused.
       if (request) client.call(request).catch(() => {});
       await this.pause(Math.min(Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * (clock.monotonic() - began)), MAX_PAUSE_MS));
       await woken;

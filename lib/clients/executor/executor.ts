@@ -4,7 +4,7 @@ import type { Execution } from '../../../cib/cluster/history/operation.js';
 export interface AgentReference {
   /** `ocf`, `systemd`, `lsb`, `service`, `stonith` … */
   readonly standard: string;
-  /** Of OCF agents only. */
+  /** Only OCF agents have one. */
   readonly provider?: string | undefined;
   readonly type: string;
 }
@@ -30,13 +30,13 @@ export interface ResourceAction {
   readonly userData: string;
 }
 
-/** How it ended; `Execution[status]` is the number of it in the operation history. */
+/** How it ended; `Execution[status]` is its code in the operation history. */
 export type ExecutionStatus = Exclude<keyof typeof Execution, 'pending'>;
 
 /** An action has to wait for an earlier one, such as a start that a former controller requested. */
 export interface QueuedAction {
   readonly userData: string;
-  /** At most. */
+  /** An upper bound. */
   readonly waitMs: number;
 }
 

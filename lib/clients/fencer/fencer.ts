@@ -56,7 +56,7 @@ export interface FencingDevice {
   readonly id: string;
   /** `fence_ipmilan` …, or `external/ssh` and the like of cluster-glue. */
   readonly agent: string;
-  /** Of the agent and of the fencer (`pcmk_host_list` …). */
+  /** The agent's parameters, and the fencer's (`pcmk_host_list` …). */
   readonly parameters: Readonly<Record<string, string>>;
 }
 

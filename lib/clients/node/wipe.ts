@@ -1,4 +1,4 @@
-/** Erases a stopped node's part in a cluster. Shadow copies, secrets and the settings of sbd and booth stay. */
+/** Erases a stopped node's cluster state. Shadow copies, secrets and the settings of sbd and booth stay. */
 import { join } from 'node:path';
 import { parseLeniently, valuesAt } from '../../corosync/document.js';
 import { UNITS } from '../../corosync/stack.js';

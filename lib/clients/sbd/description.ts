@@ -25,7 +25,7 @@ export interface NodeSbd {
   readonly configured: SbdSetup | undefined;
   /** Undefined if sbd does not run. */
   readonly running: SbdSetup | undefined;
-  /** Of the configured and running disks that the node can read. */
+  /** The headers of the configured and running disks that the node can read. */
   readonly headers: readonly SbdDisk[];
   /** In lower case, as sbd uses it. Older builds and the pcsd of pcs do not report it. */
   readonly hostName?: string | undefined;

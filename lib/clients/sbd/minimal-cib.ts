@@ -32,7 +32,7 @@ export function nodeHealthIn(cluster: Cluster, name: string): NodeHealth {
   return { hasDc: cluster.dc !== undefined, quorate: cluster.quorate, state };
 }
 
-/** Those of Pacemaker 2.0.0, which all later ones read. */
+/** The schema and feature set of Pacemaker 2.0.0, which all later releases read. */
 const SCHEMA = 'pacemaker-3.0';
 const FEATURE_SET = '3.1.0';
 

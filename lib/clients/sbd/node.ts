@@ -13,7 +13,7 @@ export const TIMEOUT_NAMES = Object.keys(DEFAULTS) as (keyof Timeouts)[];
 export type Header = SbdDisk & Timeouts;
 
 export interface SbdReport extends NodeSbd {
-  /** Of the settings file. */
+  /** The content of the settings file. */
   readonly text: string;
   readonly headers: readonly Header[];
   /** The node's pcsd reports no headers, and `running` is taken from the file. */

@@ -19,7 +19,7 @@ const CIB =
   '<transient_attributes id="7"><instance_attributes id="status-7"><nvpair id="old" name="old" value="1"/>' +
   '</instance_attributes></transient_attributes></node_state></status></cib>';
 
-/** A manager that has no others, its log, and the CIB that it writes to. */
+/** A manager without peers, its log, and the CIB that it writes to. */
 async function start() {
   const cib = new Cib(parseXml(CIB));
   const log: string[] = [];
@@ -35,7 +35,7 @@ async function start() {
   });
   const set = async (...updates: AttributeUpdate[]) => {
     await driver.ask({ kind: 'update', updates, wait: 'cluster' }, 'test');
-    // By then the CIB is written, too: nothing here waits for anything outside.
+    // The CIB write does no I/O, so one turn of the event loop completes it.
     await new Promise((resolve) => setImmediate(resolve));
   };
   const status = () => serialize([...cib.root.elements('status')][0] ?? cib.root);

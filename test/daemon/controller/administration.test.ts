@@ -14,7 +14,7 @@ t.test('a restored copy of an old status is overwritten', async (t) => {
   t.ok(scene.isIdle);
 });
 
-t.test('after the CIB is erased the nodes are in it again, and stop what they ran', async (t) => {
+t.test('after the CIB is erased, nodes are recorded again and stop their resources', async (t) => {
   const scene = await Scene.of();
   await scene.cib.perform({ operation: 'erase' }, 'cibadmin');
   await scene.pass();

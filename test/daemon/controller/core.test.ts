@@ -249,7 +249,7 @@ t.test('a node asks to rejoin if the DC learns of its reboot after it has joined
   t.same(order({ kind: 'fenced', term: 'new', action: reboot('node1') }), ['rejoin']);
 });
 
-t.test('a node that is being fenced does not get in by a late join of its own term', async (t) => {
+t.test('a node that is being fenced is not admitted by a late join of its own term', async (t) => {
   const node = new Bench();
   node.group([1, 2, 3]);
   node.step({ kind: 'fencing-pending', actions: [{ ...reboot('node4'), state: 'pending' }] });

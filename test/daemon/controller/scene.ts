@@ -21,7 +21,7 @@ interface Setting extends Partial<ClusterOptions> {
   readonly startsAfter?: number;
 }
 
-/** A simulated cluster as an administrator deals with it; unless told otherwise, `a` runs on the first of three nodes. */
+/** A simulated cluster with an administrator's commands. By default, `a` runs on the first of three nodes. */
 export class Scene extends SimulatedCluster {
   static async of({
     options = {},
@@ -33,7 +33,7 @@ export class Scene extends SimulatedCluster {
     const cib = cibWith({ crm_config: pairs('cluster_property_set', 'o', options), resources, constraints });
     const scene = new Scene({ seed: 1, nodes: 3, cib, ...rest });
     scene.timeline.run(startsAfter);
-    // To load the library for such paths takes real time, of which the simulation knows nothing.
+    // Loading the XPath engine takes real time, which the simulation does not wait for.
     await scene.cib.perform({ operation: 'query', xpath: '/cib[not(@x) or @y]' });
     for (const { id } of scene.members) scene.start(id);
     await scene.pass();

@@ -30,7 +30,7 @@ for (const { state, nodes, before, after } of CASES)
     const boot = async (id: number) => {
       network.start(id, new Host(timeline));
       await timeline.play(10_000);
-      // It is answered after what was asked meanwhile.
+      // Its reply follows those of all earlier requests.
       await shared.perform({ operation: 'noop' });
     };
     await boot(1);

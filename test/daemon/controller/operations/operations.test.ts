@@ -40,7 +40,7 @@ class OneNode {
     performNow(this.cib, request, { now: NOW * 1000 } as PerformEnv);
   }
 
-  /** Decide and do. @param lost an action that nothing is heard of any more @returns what was done, in order */
+  /** Runs a transition. @param lost an action whose result never arrives @returns the executed actions, in order */
   run(outcomes: Readonly<Record<string, number>> = {}, lost?: string): string[] {
     const cluster = schedule(this.cib.root, { now: NOW * 1000 });
     const graph = readGraph(parseXml(serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }))));
@@ -187,7 +187,7 @@ t.test('a stop does not overtake the start that was asked for before it', (t) =>
   const describe = (): void => tell({ kind: 'described', agent, metadata: METADATA });
   ask('start');
   describe();
-  // As a node does that hung meanwhile: what its agent is like by now takes a while to find out.
+  // As on a node that has hung, the agent's metadata arrives late.
   ask('start');
   ask('stop');
   describe();

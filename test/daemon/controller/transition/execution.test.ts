@@ -14,7 +14,7 @@ interface Step {
   readonly downed?: string;
 }
 
-/** A transition whose actions are numbered from 1, in the form in which the scheduler hands it over. */
+/** A transition whose actions are numbered from 1, in the scheduler's format. */
 function transition(steps: readonly Step[], limits: LoadLimits = NO_LIMITS, header = ''): TransitionExecution {
   const synapses = steps.map((step, at) => {
     const { after = [], kind = 'rsc_op', task = 'start', node = 'a', priority = 0, meta = '', downed } = step;
@@ -156,7 +156,7 @@ t.test('any transition ends, in order and within its limits', async () => {
   });
   fc.assert(
     fc.property(plan, ({ steps, batch, perNode, picks }) => {
-      // Actions wait for earlier ones only: there are no circles
+      // Actions depend only on earlier ones, so the graph has no cycles.
       const graph = steps.map(({ waits, ...rest }, at) => {
         return { ...rest, after: at === 0 ? [] : [...new Set(waits.map((wait) => (wait % at) + 1))] };
       });
