@@ -1,3 +1,5 @@
+import { sbdOption } from './settings.js';
+
 /** Where distributions keep the settings of SBD. */
 export const SBD_FILES = ['/etc/sysconfig/sbd', '/etc/default/sbd'];
 
@@ -81,7 +83,7 @@ export const effectiveLines = ({ text }: Pick<Settings, 'text'>): string[] =>
 
 /** The watchdog timeout during a crash dump; 0 if none is set. */
 export const crashdumpSeconds = (settings: Pick<Settings, 'text'>): number =>
-  Number(/-C\s*(\d+)/.exec(settingOf(settings, 'SBD_OPTS') ?? '')?.[1] ?? 0);
+  Number.parseInt(sbdOption({ SBD_OPTS: settingOf(settings, 'SBD_OPTS') }, 'C') ?? '', 10) || 0;
 
 /**
  * Diskless sbd needs `-Z` to dump before the watchdog fires. A second one would turn self-fencing off.

@@ -1,6 +1,12 @@
 import t from 'tap';
 import { startDelayIn } from '../../../../lib/clients/sbd/node.js';
-import { devicesOf, effectiveLines, settingOf, withSettings } from '../../../../lib/clients/sbd/sysconfig.js';
+import {
+  crashdumpSeconds,
+  devicesOf,
+  effectiveLines,
+  settingOf,
+  withSettings,
+} from '../../../../lib/clients/sbd/sysconfig.js';
 
 const TEXT = `# Devices
 SBD_DEVICE="/dev/a;/dev/b"
@@ -36,4 +42,9 @@ t.test('settings are read with CRLF, spaces and units', async (t) => {
   }
   const delays = ['120', '120s', '2m', 'no'].map((value) => startDelayIn(`SBD_DELAY_START=${value}`));
   t.same(delays, [120, 120, 120, 0]);
+});
+
+t.test('the crash dump timeout is the last -C option, and never part of a name', async (t) => {
+  t.equal(crashdumpSeconds({ text: 'SBD_OPTS="-n rack-C12"' }), 0);
+  t.equal(crashdumpSeconds({ text: 'SBD_OPTS="-C 5 -C60"' }), 60);
 });
