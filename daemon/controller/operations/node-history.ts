@@ -205,7 +205,7 @@ export class NodeHistory {
     this.emit({ kind: 'record', resource: resourceElement(resource, history, []), isUrgent: true });
   }
 
-  /** A source was fenced or has rebooted. The resources that it was migrating here lose their history, and are probed. */
+  /** A source was fenced or has rebooted. Resources that it was migrating here lose their history, and are probed. */
   endMigrationsFrom(source: string): void {
     for (const history of this.resources.values()) {
       if (history.migrationSource !== source) continue;
