@@ -43,13 +43,13 @@ export function actionAttributes(action: Action, located: boolean): Map<string, 
   return found;
 }
 
-/** Sorts the attributes. Names that are invalid as XML attributes become `param` children. */
+/** Sorts the attributes. Names that may be invalid as XML attributes become `param` children. */
 export function attributesElement(attributes: ReadonlyMap<string, string>): Element {
   const element = new Element('attributes');
   const names = [...attributes.keys()].sort();
   for (const name of names) {
     const value = attributes.get(name) as string;
-    if (!/^\d/.test(name)) element.flat.push(name, value);
+    if (/^[A-Za-z_][\w.-]*$/.test(name)) element.flat.push(name, value);
     else element.append(new Element('param', { name, value }));
   }
   return element;
