@@ -11,6 +11,8 @@ import { unpackResource } from '../resource.js';
 /** Finds the resource for a history id on a node. For an anonymous clone, it takes a free instance or creates one. */
 export function findByHistory(cluster: Cluster, node: Node, id: string): Resource | undefined {
   let resource = findResource(cluster, id);
+  // An orphaned replica has the history id of the remaining ones. Pacemaker gives it their history if it is read first.
+  if (resource?.removed && cluster.safeguards) resource = anonymousReplicaOn(node, id) ?? resource;
   let top: Resource | undefined;
   if (resource) {
     if (!isPrimitive(resource)) return undefined;
@@ -30,6 +32,11 @@ export function findByHistory(cluster: Cluster, node: Node, id: string): Resourc
   }
   if (resource && id !== resource.id && id !== resource.historyId) renameInHistory(cluster, resource, id);
   return resource;
+}
+
+function anonymousReplicaOn(node: Node, id: string): Resource | undefined {
+  const child = node.remote && bundleOf(node.remote)?.replicas.find((replica) => replica.node === node)?.child;
+  return child?.xml.id === id && !child.unique ? child : undefined;
 }
 
 /** The instance of an anonymous clone that is active on a node, or else an inactive one. */

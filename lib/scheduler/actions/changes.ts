@@ -25,7 +25,12 @@ export function handleChanges(cluster: Cluster): void {
     if (!node.maintenance && !isUp(node)) continue;
     for (const [id, entry] of cluster.history.get(node.name) ?? []) {
       if (entry.children.length === 0) continue;
-      for (const resource of primitives.get(id) ?? []) handleHistory(resource, node, entry);
+      const named = primitives.get(id) ?? [];
+      for (const resource of named) {
+        // An orphaned replica shares its history ID with the other replicas. Pacemaker deletes their history too.
+        const belongsToOther = resource.removed && named.length > 1 && !resource.probed.has(node);
+        if (!belongsToOther || !cluster.safeguards) handleHistory(resource, node, entry);
+      }
     }
   }
 }

@@ -16,7 +16,8 @@ export function applyLocation(
   const { scoreTrace, options } = resource.cluster;
   if (!scoreTrace || !applies(resource, location)) return;
   const { id } = location;
-  const source = id === options.text.get('node-health-strategy') ? 'health' : 'location';
+  const source =
+    options.healthStrategy !== 'none' && id === options.text.get('node-health-strategy') ? 'health' : 'location';
   for (const { node, score } of nodes) scoreTrace.add(resource, node, score, { source, id });
 }
 

@@ -2,12 +2,11 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
 import { addScores } from '../../../cib/number/score.js';
-import type { Element } from '../../../cib/xml/element.js';
 import type { NodeAccount, Part } from './explanation.js';
 import { countText, operationText } from './failure.js';
 import { ruleFacts } from './rule.js';
 import type { Subject } from './subject.js';
-import { destinationOf } from './subject.js';
+import { definitionOf, destinationOf, hostName } from './subject.js';
 
 /** Each node's score and its contributions. */
 export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccount[] {
@@ -29,18 +28,29 @@ export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccoun
 
 /** The primitive whose score explains a node: the first that will have no instance there. */
 function representative({ primitives }: Subject, node: Node): Primitive | undefined {
-  // Instances of a primitive share its configuration
-  const byConfig = new Map<Element, Primitive[]>();
-  for (const each of primitives) byConfig.set(each.xml, [...(byConfig.get(each.xml) ?? []), each]);
-  const decisive = [...byConfig.values()].find((all) => !all.some((each) => destinationOf(each)?.node === node));
+  const byConfig = new Map<unknown, Primitive[]>();
+  for (const each of primitives) byConfig.set(definitionOf(each), [...(byConfig.get(definitionOf(each)) ?? []), each]);
+  const decisive = [...byConfig.values()].find((all) => !all.some((each) => willRunOn(each, node)));
   const all = decisive ?? [...byConfig.values()][0] ?? [];
   return (
     all.find(({ assigned }) => assigned === node) ??
-    all.find(({ activeNodes }) => activeNodes.includes(node)) ??
+    all.find((each) => isActiveOn(each, node)) ??
     best(all, node) ??
     all[0]
   );
 }
+
+/** A bundled resource also counts as running on its container's host. */
+function willRunOn(primitive: Primitive, node: Node): boolean {
+  const next = destinationOf(primitive)?.node;
+  return next === node || hostName(next) === node.name;
+}
+
+const isActiveOn = ({ activeNodes }: Primitive, node: Node): boolean =>
+  activeNodes.some((each) => {
+    const container = each.remote?.container;
+    return each === node || (container?.isReplicaContainer && container.activeNodes.includes(node));
+  });
 
 function best(instances: readonly Primitive[], node: Node): Primitive | undefined {
   let found: Primitive | undefined;
@@ -62,7 +72,7 @@ function accountOf(primitive: Primitive, node: Node, entries: readonly Contribut
   return {
     node: node.name,
     resource: primitive.id,
-    active: primitive.activeNodes.includes(node),
+    active: isActiveOn(primitive, node),
     chosen: destinationOf(primitive)?.node === node,
     ...(score !== undefined && { score }),
     contributions: parts('placement'),

@@ -4,12 +4,13 @@
  */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
 import { accountsOf } from './account.js';
 import { chainOf } from './chain.js';
 import { type Correction, crmCommand } from './correction.js';
 import type { Explanation } from './explanation.js';
-import { obstaclesOf, selectNodes } from './obstacles.js';
+import { obstaclesOf } from './obstacles.js';
 import { findRemedy } from './remedy.js';
 import { isUp, standingOf, subjectNamed } from './subject.js';
 import { tieOf } from './tie.js';
@@ -26,14 +27,19 @@ export interface ExplainOptions {
 /**
  * Why a resource is, or is not, on a node, or anywhere.
  * @param cluster scheduled with `RunOptions.explain`, which records the score trace
- * @param node a node name, or undefined for any node
+ * @param nodeName a node name, or undefined for any node
  * @throws CibError `ENXIO` if there is no such resource or node
  */
-export function explain(cluster: Cluster, resource: string, node?: string, options: ExplainOptions = {}): Explanation {
+export function explain(
+  cluster: Cluster,
+  resource: string,
+  nodeName?: string,
+  options: ExplainOptions = {},
+): Explanation {
   const subject = subjectNamed(cluster, resource);
   if (!subject) throw new CibError('ENXIO', `resource ${resource} not found`);
-  const nodes = selectNodes(cluster, node);
-  if (node !== undefined && nodes.length === 0) throw new CibError('ENXIO', `node ${node} not found`);
+  const node = findNode(cluster, nodeName)?.name;
+  if (nodeName !== undefined && node === undefined) throw new CibError('ENXIO', `node ${nodeName} not found`);
   const runs = isUp(subject, node);
   const all = accountsOf(subject, cluster.nodes);
   // Spare instances of a running clone have no node, which is not a problem.

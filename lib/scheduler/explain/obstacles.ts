@@ -1,14 +1,15 @@
 import { blocksOf } from '../../../cib/cluster/blocks.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
-import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
+import type { Clone, Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { latestAction } from '../actions/find.js';
 import { isAvailable } from '../assignment/nodes.js';
 import { stallOf } from '../graph/stall.js';
+import { orphanedPrimaryNodes } from '../kinds/clone/orphans.js';
+import { missingTicket } from '../kinds/clone/promote.js';
 import { promotionScores } from '../kinds/clone/promotion-score.js';
 import { orderingCycles } from '../orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
@@ -59,11 +60,20 @@ function* promotionObstacles(primitives: readonly Primitive[]): IterableIterator
   if (!active || !clone || targetRole(active) === Role.unpromoted) return;
   const instances = [...within(clone)].filter(isPrimitive);
   if (instances.some((each) => destinationOf(each)?.role === Role.promoted)) return;
-  const hasScore = instances.some((each) => each.assigned && promotionScores(each)(each.assigned).known);
-  const reason = hasScore
-    ? ''
-    : `: no promotion score exists (the agent sets it in the node attribute master-${printableId(active)})`;
-  yield { kind: 'unpromoted', resource: clone.id, text: `no instance of ${clone.id} can be promoted${reason}` };
+  const reason = whyUnpromoted(clone, instances, active);
+  const text = `no instance of ${clone.id} can be promoted${reason ? `: ${reason}` : ''}`;
+  yield { kind: 'unpromoted', resource: clone.id, text };
+}
+
+function whyUnpromoted(clone: Clone, instances: readonly Primitive[], active: Primitive): string | undefined {
+  if (clone.promotedMax === 0) return 'promoted-max is 0';
+  const ticket = missingTicket(clone);
+  if (ticket) return `promotion requires ticket ${ticket.id}`;
+  const nodes = orphanedPrimaryNodes(clone).map(({ name }) => name);
+  if (nodes.length >= clone.promotedMax)
+    return `an orphaned instance may be promoted on ${nodes.join(', ')}, and is unmanaged`;
+  if (instances.some((each) => each.assigned && promotionScores(each)(each.assigned).known)) return undefined;
+  return `no promotion score exists (the agent sets it in the node attribute master-${printableId(active)})`;
 }
 
 /** A cycle is reported even while its resources run: they will not come back after their next stop. */
@@ -85,7 +95,7 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
       limit === Role.stopped ? `target-role of ${id} is Stopped` : `target-role of ${id} is ${meta.get('target-role')}`;
     if (limit === Role.stopped || limit === Role.unpromoted) yield { kind: 'target-role', resource: id, text };
   }
-  if (removed) yield { kind: 'removed', resource: id, text: `${id} is orphaned (removed from the configuration)` };
+  if (removed) yield { kind: 'removed', resource: id, text: removedText(primitive) };
   if (blocked) yield { kind: 'blocked', resource: id, text: blockedText(primitive) };
   else if (activeNodes.some((node) => node.maintenance)) {
     const [node] = activeNodes.filter((each) => each.maintenance);
@@ -110,6 +120,12 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
       yield { kind: 'held', resource: id, text: `${id} cannot stop before ${holder.id}, which is ${state}${shutdown}` };
     }
   } else if (managed && !removed && limit !== Role.stopped) yield* waits(primitive);
+}
+
+function removedText(primitive: Primitive): string {
+  const clone = cloneOf(primitive);
+  if (clone) return `${primitive.id} exceeds the instance limit (clone-max=${clone.cloneMax})`;
+  return `${primitive.id} is orphaned (removed from the configuration)`;
 }
 
 function blockedText(primitive: Primitive): string {
@@ -219,7 +235,3 @@ function whyUnrunnable({ resource, node, reason, task }: Action): string {
   }
   return resource.assigned ? '' : ': no node can run it';
 }
-
-/** The requested node, or all nodes. */
-export const selectNodes = ({ nodes }: Cluster, node: string | undefined): readonly Node[] =>
-  node === undefined ? nodes : nodes.filter(({ name }) => name === node);

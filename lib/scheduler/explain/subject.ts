@@ -107,17 +107,24 @@ function failuresOf({ cluster, activeNodes, id, xml }: Primitive): string[] {
 
 const OPERATION = /^(.+?)_(migrate_to|migrate_from|[^_]+)_\d+$/;
 
+/** Equal for the instances of a primitive, and for the corresponding parts of a bundle's replicas. */
+export const definitionOf = ({ parent, xml }: Primitive): unknown =>
+  parent?.kind === 'bundle' ? xml.get('type') : xml;
+
 /** Whether every primitive will have an instance running, on the node if one is given. */
-export function isUp({ primitives }: Subject, node?: string): boolean {
-  const configured = primitives.filter(({ removed }) => !removed);
+export function isUp({ resource, primitives }: Subject, node?: string): boolean {
+  // A replica's connection may run on another node than its container.
+  const configured = primitives.filter(
+    (each) => !each.removed && !(resource.kind === 'bundle' && each.isRemoteConnection),
+  );
   const up = new Set<unknown>();
   for (const each of configured) {
     const name = hostName(destinationOf(each)?.node);
     if (name !== undefined && (node === undefined || name === node || destinationOf(each)?.node.name === node)) {
-      up.add(each.xml);
+      up.add(definitionOf(each));
     }
   }
-  return configured.length > 0 && configured.every(({ xml }) => up.has(xml));
+  return configured.length > 0 && configured.every((each) => up.has(definitionOf(each)));
 }
 
 /** A node's name or, for a bundle node, that of its container's next host. */

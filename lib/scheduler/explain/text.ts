@@ -33,8 +33,11 @@ export function explanationText(explanation: Explanation, options: Pick<ExplainO
   return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
-function verdict({ resource, node, runs, standings, obstacles }: Explanation): string {
-  const is = standings.some(({ activeOn }) => (node === undefined ? activeOn.length > 0 : activeOn.includes(node)));
+function verdict({ resource, node, nodes, runs, standings, obstacles }: Explanation): string {
+  const active = standings.filter(({ activeOn }) =>
+    node === undefined ? activeOn.length > 0 : activeOn.includes(node),
+  );
+  const is = active.length > 0 || nodes.some((each) => each.node === node && each.active);
   const where = node === undefined ? '' : ` on ${node}`;
   if (is && obstacles.some(({ kind }) => kind === 'held'))
     return `${resource} is running${where}; it has to stop, but cannot.`;
@@ -43,6 +46,8 @@ function verdict({ resource, node, runs, standings, obstacles }: Explanation): s
   if (is && runs && obstacles.some(({ kind }) => kind === 'unpromoted'))
     return `${resource} is running${where}, but no instance will be promoted.`;
   if (is && runs) return `${resource} is running${where}.`;
+  if (active.length > 0 && active.every((each) => each.next && each.actions.length === 0 && !moves(each)))
+    return `${resource} is ${active.length < standings.length ? 'partly ' : ''}running${where}.`;
   if (is && node !== undefined) return `${resource} is running on ${node}, but will not stay there.`;
   if (is && standings.some(({ next }) => next)) return `${resource} is running, but will be partly stopped.`;
   if (is) return `${resource} is running, and will be stopped.`;

@@ -6,7 +6,6 @@ import { findNode } from '../../../../cib/cluster/nodes.js';
 import { INFINITY_SCORE, scoreText } from '../../../../cib/number/score.js';
 import { accountsOf } from '../../../scheduler/explain/account.js';
 import type { NodeAccount, Part } from '../../../scheduler/explain/explanation.js';
-import { selectNodes } from '../../../scheduler/explain/obstacles.js';
 import { subjectNamed } from '../../../scheduler/explain/subject.js';
 import { loggedName, primariesOf, primitivesIn } from './dependencies.js';
 
@@ -49,7 +48,8 @@ export function exclusionOf(primitive: Resource, node: string): string | undefin
   const name = loggedName(primitive);
   if (findNode(cluster, node)?.standbyOnFail) return `${node} was put in standby (on-fail=standby)`;
   const subject = subjectNamed(cluster, name);
-  const [account] = subject ? accountsOf(subject, selectNodes(cluster, node)) : [];
+  const nodes = cluster.nodes.filter((each) => each.name === node);
+  const [account] = subject ? accountsOf(subject, nodes) : [];
   const part = account?.contributions.find(({ source, score }) => OWN_SOURCES.has(source) && score <= -INFINITY_SCORE);
   return part && `${name} scored ${scoreText(part.score)} on ${node}: ${part.text}`;
 }

@@ -6,6 +6,7 @@ import { flagsOfInstances, updateInstances } from '../../orderings/instances.js'
 import { orderResourceActions, orderRestart, orderStarts, orderStops } from '../../orderings/order.js';
 import type { OrderingMethods } from '../kind.js';
 import { kindOf } from '../kind.js';
+import { orphansOf } from './orphans.js';
 
 export const orderings: OrderingMethods<Clone> = {
   orderParts(clone) {
@@ -47,6 +48,8 @@ const childrenOf = ({ resource }: Action) => resource?.children ?? [];
 
 function orderPromotion(clone: Clone): void {
   orderRestart(clone);
+  for (const orphan of orphansOf(clone))
+    if (orphan.managed) orderResourceActions(orphan, 'stop', clone, 'promote', OrderingFlag.ordered);
   clone.children.forEach((instance, i) => {
     const previous = clone.ordered ? clone.children[i - 1] : undefined;
     orderResourceActions(instance, 'demote', instance, 'promote', OrderingFlag.ordered);

@@ -2,11 +2,12 @@ import { mayHidePromotion } from '../../../../cib/cluster/blocks.js';
 import { currentRole } from '../../../../cib/cluster/kinds/status.js';
 import { configError, note } from '../../../../cib/cluster/log.js';
 import { forbidEverywhere } from '../../../../cib/cluster/model/candidates.js';
-import type { Location } from '../../../../cib/cluster/model/constraint.js';
+import type { Location, Ticket } from '../../../../cib/cluster/model/constraint.js';
 import type { Candidate, Node } from '../../../../cib/cluster/model/node.js';
 import { isPrimitive, topResource, within } from '../../../../cib/cluster/model/relations.js';
 import type { Clone, Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
+import type { Cause } from '../../../../cib/cluster/model/score-trace.js';
 import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
 import { sortAsList } from '../../../../cib/order/sort.js';
 import { addTo } from '../../assignment/colocation/colocated-scores.js';
@@ -16,6 +17,7 @@ import { assignedNode, assignedNodes } from '../../assignment/destination.js';
 import { hasHost, isUp } from '../../assignment/nodes.js';
 import { recordPromotion } from '../../assignment/score-output.js';
 import { kindOf } from '../kind.js';
+import { orphanedPrimaryNodes } from './orphans.js';
 import { promotionScores } from './promotion-score.js';
 
 /** Prefer nodes where instances would be promoted. */
@@ -43,10 +45,11 @@ export function chooseRoles(clone: Clone): void {
   for (const instance of clone.children) setPriority(instance, clone);
   rankInstances(clone);
   const uncounted = new Set(clone.children.filter((each) => mayHidePromotion(each) || hasUnmanagedPrimary(each)));
+  const orphans = orphanedPrimaryNodes(clone).length;
   let promoted = 0;
   for (const instance of clone.children) {
     // These instances prevent new promotions, but cause no demotion.
-    const taken = promoted + (currentRole(instance) === Role.promoted ? 0 : uncounted.size);
+    const taken = promoted + (currentRole(instance) === Role.promoted ? 0 : uncounted.size + orphans);
     if (!setRole(instance, clone, taken)) continue;
     promoted++;
     uncounted.delete(instance);
@@ -126,14 +129,16 @@ function rankInstances(clone: Clone): void {
     if (colocation.primaryRole !== Role.promoted || !influences(colocation)) continue;
     addTo(clone, colocation.dependent, colocation, follow);
   }
-  requireTickets(clone);
+  const ticket = missingTicket(clone);
+  const cause: Cause = ticket ? { source: 'ticket', other: ticket.id } : { source: 'dependent' };
+  if (ticket) forbidEverywhere(clone, cause);
   scoreTrace?.rewind(position, new Set([clone]));
   for (const instance of clone.children) {
     const before = instance.promotionPriority;
     instance.promotionPriority = finalPriority(instance, clone);
     const node = assignedNode(instance);
     const gained = instance.promotionPriority - before;
-    if (node) scoreTrace?.add(instance, node, gained, { source: 'dependent' }, 'promotion');
+    if (node) scoreTrace?.add(instance, node, gained, cause, 'promotion');
   }
   const byPlace = byInstance();
   sortAsList(clone.children, (a, b) => comparePromotion(a, b) || byPlace(a, b));
@@ -145,15 +150,12 @@ function candidateOf(instance: Resource, clone: Clone): Candidate | undefined {
   return node && clone.candidates.get(node);
 }
 
-/** Prevents promotion if a required ticket is revoked or in standby. */
-function requireTickets(clone: Clone): void {
+/** A ticket that the Promoted role requires, and that is revoked or in standby. */
+export function missingTicket(clone: Clone): Ticket | undefined {
   // Pacemaker ignores a bundle's ticket constraints here, and promotes it at every site.
   const bundle = clone.cluster.safeguards ? clone.parent : undefined;
-  for (const { role, ticket } of [...clone.tickets, ...(bundle?.tickets ?? [])]) {
-    if (role === Role.promoted && (!ticket.granted || ticket.standby)) {
-      forbidEverywhere(clone, { source: 'ticket', other: ticket.id });
-    }
-  }
+  const constraints = [...clone.tickets, ...(bundle?.tickets ?? [])];
+  return constraints.find(({ role, ticket }) => role === Role.promoted && (!ticket.granted || ticket.standby))?.ticket;
 }
 
 function finalPriority(instance: Resource, clone: Clone): number {

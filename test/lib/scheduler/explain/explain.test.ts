@@ -530,3 +530,35 @@ t.test('no command is suggested that would have no effect', async (t) => {
   );
   t.match(why({ ...health, transient: red }, 'x', 'n1').remedy, { change: /^fix the problem/, command: /^$/ });
 });
+
+t.test('node names match in any case', async (t) => {
+  t.match(why({ resources: primitive('x'), active: { x: 'n1' } }, 'x', 'N1'), { node: 'n1', runs: true });
+});
+
+t.test('limits, tickets and ties are not mistaken for other causes', async (t) => {
+  const textOf = (situation: Situation, id = 'x', node?: string) => explanationText(why(situation, id, node));
+  const clone = (options = {}) =>
+    `<clone id="c">${meta('c', { promotable: 'true', ...options })}${primitive('x')}</clone>`;
+  const running = { resources: primitive('x'), active: { x: 'n1' } };
+  t.match(textOf({ resources: clone({ 'clone-max': 0 }) }), 'x:0 exceeds the instance limit (clone-max=0)');
+  t.match(textOf({ ...running, resources: clone({ 'promoted-max': 0 }) }), 'promoted-max is 0');
+  const withoutTicket = textOf({
+    ...running,
+    resources: clone({ 'clone-max': 1 }),
+    transient: { n1: { 'master-x': '5' } },
+    constraints: '<rsc_ticket id="t" rsc="c" rsc-role="Promoted" ticket="site"/>',
+  });
+  t.match(withoutTicket, 'promotion requires ticket site');
+  t.notMatch(withoutTicket, /no promotion score|colocated|equal scores/);
+  t.match(textOf({ ...running, constraints: location('none', 'x', 'n2', '-1') }), 'location constraint none');
+  const equal = location('a', 'x', 'n1', '5') + location('b', 'x', 'n2', '5');
+  t.match(textOf({ ...running, constraints: equal }), 'the tie is broken by current node.');
+});
+
+t.test('no stop is announced unless one is scheduled', async (t) => {
+  const resources = `<group id="g">${primitive('x')}${primitive('y', meta('y', { 'target-role': 'Stopped' }))}</group>`;
+  const active = { x: 'n1' };
+  t.match(explanationText(why({ resources, active }, 'g', 'n1')), /^g is partly running on n1\./);
+  const orphan = { resources: '', active, options: { 'stop-removed-resources': 'false' } };
+  t.match(explanationText(why(orphan, 'x')), /^x is running\./);
+});
