@@ -59,7 +59,7 @@ export function decide(cluster: Cluster): Cluster {
   return cluster;
 }
 
-/** The stops on a node that stays fenced release it, and expected results start no transition by themselves. */
+/** A node can be unfenced once its resources have stopped. Expected results start no transition, so request one. */
 function recheckFencedBoots(cluster: Cluster, { synapses }: Graph): void {
   const isReleasing = synapses.some(
     ({ action }) => action.task === 'stop' && !action.pseudo && action.node?.staysFenced,

@@ -88,7 +88,7 @@ function agentChanged(resource: Resource, node: Node, entry: Element, isActive: 
   return changed;
 }
 
-const ONCE = /^(?:monitor|start|promote|migrate_from)$/i;
+const DIGEST_TASKS = /^(?:monitor|start|promote|migrate_from)$/i;
 
 function handleOperation(resource: Resource, node: Node, operation: Element): void {
   const task = operation.get('operation') ?? '';
@@ -97,7 +97,7 @@ function handleOperation(resource: Resource, node: Node, operation: Element): vo
     scheduleCancel(resource, operation.get('call-id'), task, intervalMs, node, 'maintenance mode');
     return;
   }
-  if (intervalMs === 0 && !ONCE.test(task)) return;
+  if (intervalMs === 0 && !DIGEST_TASKS.test(task)) return;
   // Deferred, because its container is not assigned yet.
   if (needsHostName(resource)) resource.cluster.parameterChecks.push({ resource, node, operation, isActive: true });
   else checkActive(resource, node, operation);

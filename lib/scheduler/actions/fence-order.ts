@@ -53,7 +53,7 @@ function orderStarts(resource: Resource, fencing: Action, target: Node): void {
 }
 
 /**
- * The fencing of a guest is unrunnable if its container cannot be stopped. Pacemaker then starts what it has not probed
+ * The fencing of a guest is unrunnable if its container cannot be stopped. Pacemaker then starts resources not probed
  * there.
  */
 function mayRunOnGuest(resource: Resource, node: Node): boolean {
@@ -133,13 +133,13 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
 }
 
 /**
- * The container is stopped already, or its history is gone and only its probes can tell. A stop of the connection waits
+ * The container is stopped already, or its history is gone and only probes reveal its state. A stop of the connection waits
  * for those. After a controller has respawned, the connection's history is gone too, while the guest still runs.
  */
 function afterConnection(fencing: Action, connection: Resource, log: (when: string) => void): void {
   const { container } = connection;
   const stop = latestAction(connection, 'stop');
-  // Pacemaker presumes a virtual machine stopped that is unknown on every node.
+  // Pacemaker assumes that a virtual machine is stopped if no node has probed it.
   const mayBeRunning = container && (connection.cluster.safeguards || container.probed.size > 0 || bundleOf(container));
   const probes = mayBeRunning ? findActions(container, 'monitor') : [];
   for (const first of stop ? [stop] : probes) orderActions(first, fencing, OrderingFlag.ordered);

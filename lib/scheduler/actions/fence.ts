@@ -10,7 +10,7 @@ import { digestsOf } from '../../../cib/cluster/operations/digest.js';
 import { clusterAction } from './cluster-action.js';
 
 const DELAY = 'priority-fencing-delay';
-/** Not the name of any operation: digests for unfencing are kept apart from those of operations. */
+/** The cache key of unfencing digests. It differs from every operation name. */
 export const UNFENCING_TASK = 'stonith-on';
 
 export interface Fencing {
@@ -44,7 +44,7 @@ export function fenceAction(node: Node, cluster: Cluster, fencing: Fencing): Act
   return action;
 }
 
-/** Without quorum, unfencing may undo the work of the quorate partition. Pacemaker unfences all the same. */
+/** Without quorum, unfencing may undo the work of the quorate partition. Pacemaker unfences anyway. */
 export const mayUnfence = (cluster: Cluster, node: Node): boolean =>
   !node.staysFenced && (cluster.quorate || cluster.options.noQuorumPolicy === 'ignore' || !cluster.safeguards);
 

@@ -15,7 +15,7 @@ export function canMigrate(resource: Resource, current: Node | undefined): boole
 }
 
 /**
- * A guest receives nothing if it has yet to boot, or is about to move or restart. Pacemaker tries, and then recovers
+ * A guest cannot be the target before it boots, or if it will move or restart. Pacemaker tries, and then recovers
  * from the failure.
  */
 function canReceive(node: Node): boolean {

@@ -23,40 +23,40 @@ interface NodeShutdowns {
 export function scheduleNodeActions(cluster: Cluster): void {
   const manages = cluster.resources.some(anyManaged);
   if (!manages) note(cluster, 'notice', SOURCE, 'No fencing will be done until there are resources to manage');
-  const downs: NodeShutdowns = { fencing: [], shutdowns: [], dc: undefined };
+  const scheduled: NodeShutdowns = { fencing: [], shutdowns: [], dc: undefined };
   let lost = false;
   for (const node of cluster.nodes) {
     if (isGuest(node)) {
       if (node.remoteReset && manages && canFence(cluster, node)) fenceGuest(node, node.remote, cluster);
-    } else if (!fenceOrShutDown(node, cluster, manages, downs) && node.unclean) {
+    } else if (!fenceOrShutDown(node, cluster, manages, scheduled) && node.unclean) {
       lost = true;
       configWarning(cluster, SOURCE, `Node ${node.name} is unclean but cannot be fenced`);
     }
   }
   if (lost) warnOfUnfencedNodes(cluster);
-  orderNodeShutdowns(cluster, downs);
+  orderNodeShutdowns(cluster, scheduled);
 }
 
 const anyManaged = ({ managed, children }: Resource): boolean => managed || children.some(anyManaged);
 
 /** Returns whether the node will be fenced. */
-function fenceOrShutDown(node: Node, cluster: Cluster, manages: boolean, downs: NodeShutdowns): boolean {
+function fenceOrShutDown(node: Node, cluster: Cluster, manages: boolean, scheduled: NodeShutdowns): boolean {
   const isDc = node === cluster.dc;
   if (manages && node.unclean && canFence(cluster, node)) {
     const fencing = fenceAction(node, cluster, { optional: false, reason: 'node is unclean' });
     note(cluster, 'warning', 'schedule_fencing', `Scheduling node ${node.name} for fencing`);
     orderAroundFencing(fencing, cluster);
-    if (isDc) downs.dc = fencing;
+    if (isDc) scheduled.dc = fencing;
     else {
-      if (!cluster.options.concurrentFencing) orderActions(downs.fencing.at(-1), fencing, OrderingFlag.ordered);
-      downs.fencing.push(fencing);
+      if (!cluster.options.concurrentFencing) orderActions(scheduled.fencing.at(-1), fencing, OrderingFlag.ordered);
+      scheduled.fencing.push(fencing);
     }
     return true;
   }
   if (!isRemote(node) && node.online && node.shutdown) {
     const shutdown = shutDown(node, cluster);
-    if (isDc) downs.dc = shutdown;
-    else downs.shutdowns.push(shutdown);
+    if (isDc) scheduled.dc = shutdown;
+    else scheduled.shutdowns.push(shutdown);
   }
   return false;
 }

@@ -25,7 +25,7 @@ export function scheduleProbes(cluster: Cluster): void {
 
 /**
  * A new connection erases a remote node's history. If its host is lost before the probes, and no other node can
- * connect, anything may be running there. Pacemaker takes such a node for cleanly stopped.
+ * connect, anything may be running there. Pacemaker treats such a node as cleanly stopped.
  */
 function wasLostBeforeProbes({ cib, options, resources }: Cluster, node: Node): boolean {
   if (!options.fencingEnabled || !isRemoteNode(node) || node.remoteFenced) return false;
@@ -54,7 +54,7 @@ export function canProbeOn(resource: Resource, node: Node): boolean {
   return !fenceDevice && !(isGuest(node) && guestConnectionOf(resource)) && !isRemoteConnection;
 }
 
-/** Probe a primitive on a node, unless its state there is known or follows from something else. */
+/** Probe a primitive on a node, unless its state there is known or implied. */
 export function probePrimitive(primitive: Resource, node: Node): boolean {
   if (!canProbeOn(primitive, node) || !needsProbe(primitive, node)) return false;
   const top = topResource(primitive);

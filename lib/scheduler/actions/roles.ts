@@ -60,7 +60,7 @@ export function restart(
 }
 
 /** Schedules the actions that lead from the current role to the next role. */
-export function goToNextRole(resource: Resource): void {
+export function scheduleRoleChange(resource: Resource): void {
   let role: Role = resource.role;
   while (role !== resource.nextRole) {
     const next = nextTo(role, resource.nextRole);

@@ -23,7 +23,7 @@ export function updateRunnable(action: Action): void {
     note(clusterOf(action), 'warning', SOURCE, `Action ${action.key} on ${node.name} is unrunnable (node is pending)`);
   } else if (action.needs === 'nothing') {
     action.reason = undefined;
-    // A guest on a host that is lost and cannot be fenced is out of reach
+    // A guest is unreachable if its host is lost and cannot be fenced.
     action.runnable = !isGuest(node) || canFence(clusterOf(action), node);
   } else applyQuorumPolicy(action);
 }
@@ -56,7 +56,7 @@ function applyQuorumPolicy(action: Action): void {
   }
 }
 
-/** It only counts as active, and may really run in the quorate partition. Pacemaker would start a second copy. */
+/** A resource that is only assumed active may run in the quorate partition. Pacemaker would start a second copy. */
 const mayRunElsewhere = (resource: Resource): boolean => hasFailedProbe(resource) || mayHaveMigratedAway(resource);
 
 function hasFailedProbe({ id, failed, activeNodes, cluster }: Resource): boolean {

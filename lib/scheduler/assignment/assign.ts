@@ -81,8 +81,8 @@ export const asCandidate = (node: Node): Candidate => ({ node, score: node.score
 
 /** Assign a primitive to its best node, if it has one. */
 export function assignBest(primitive: Primitive, preferred: Node | undefined, stopIfFail: boolean): void {
-  const roomiest = forbidFullNodes(primitive);
-  const wanted = preferred ?? roomiest;
+  const mostCapable = forbidFullNodes(primitive);
+  const wanted = preferred ?? mostCapable;
   if (!primitive.unassigned) return;
   const active = whereActive(primitive).node;
   const best = bestCandidate(primitive.cluster, primitive.candidates, active);

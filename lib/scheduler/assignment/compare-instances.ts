@@ -39,10 +39,10 @@ function compareInstances(a: Resource, b: Resource, score: (instance: Resource, 
   const nodeB = allowedB ? activeB.node : undefined;
   if (!nodeA || !nodeB) return Number(!nodeA) - Number(!nodeB);
   if (isUp(nodeA) !== isUp(nodeB)) return isUp(nodeA) ? -1 : 1;
-  const aboveA = parentCandidate(a, nodeA);
-  const aboveB = parentCandidate(b, nodeB);
-  if (!aboveA || !aboveB) return Number(!aboveA) - Number(!aboveB);
-  if (aboveA.count !== aboveB.count) return aboveA.count - aboveB.count;
+  const parentA = parentCandidate(a, nodeA);
+  const parentB = parentCandidate(b, nodeB);
+  if (!parentA || !parentB) return Number(!parentA) - Number(!parentB);
+  if (parentA.count !== parentB.count) return parentA.count - parentB.count;
   const failedA = hasFailed(a);
   const failedB = hasFailed(b);
   if (failedA !== failedB) return failedA ? 1 : -1;

@@ -32,7 +32,7 @@ export function assignInstances(collective: Resource, instances: readonly Resour
     const node = instance.unassigned ? nodeToStayOn(instance, optimal) : undefined;
     if (node && stayOn(instance, node, limits.perNode, limits.total - assigned)) assigned++;
   }
-  // A blocked instance cannot leave its node. Pacemaker relies on its fail count to keep a spare one away, but that
+  // A blocked instance cannot leave its node. Pacemaker relies on its fail count to ban a spare instance, but that
   // may arrive after the failure.
   const blocked = collective.cluster.safeguards ? instances.filter(isBlocked) : [];
   for (const instance of [...blocked, ...instances]) {

@@ -25,14 +25,14 @@ export function forbidFullNodes(resource: Resource): Node | undefined {
 
   const available = [...resource.candidates.values()].filter(isAvailable);
   const any = available.some(({ node }) => hasRoom(node, needs));
-  const roomiest = any ? undefined : roomiestOf(resource);
+  const mostCapable = any ? undefined : nodeWithMostCapacity(resource);
   const needed = any ? needs : needsOf(resource);
   for (const { node } of available) {
     if (hasRoom(node, needed)) continue;
     const detail = resource.cluster.scoreTrace && shortageText(node, needed, needsOf(resource));
     prefer(resource, node, -INFINITY_SCORE, { source: 'utilization', detail });
   }
-  return roomiest;
+  return mostCapable;
 }
 
 /** For example `needs cpu=4, but 1 is free (used by db)`. */
@@ -43,20 +43,20 @@ function shortageText(node: Node, needed: ReadonlyMap<string, number>, own: Read
     const users = node.assigned
       .filter(({ utilization }) => utilizationValue(utilization.get(name)) > 0)
       .map(({ id }) => id);
-    const company = amount === own.get(name) ? '' : ' together with colocated resources';
-    return `needs ${name}=${amount}${company}, but ${free} is free${users.length > 0 ? ` (used by ${users.join(', ')})` : ''}`;
+    const suffix = amount === own.get(name) ? '' : ' together with colocated resources';
+    return `needs ${name}=${amount}${suffix}, but ${free} is free${users.length > 0 ? ` (used by ${users.join(', ')})` : ''}`;
   });
   return shortages.join('; ');
 }
 
 /** The node with the most free capacity. Pacemaker's hash order breaks ties. */
-function roomiestOf({ cluster, candidates }: Resource): Node | undefined {
-  let roomiest: Node | undefined;
+function nodeWithMostCapacity({ cluster, candidates }: Resource): Node | undefined {
+  let mostCapable: Node | undefined;
   for (const candidate of candidatesInHashOrder(cluster, candidates)) {
     const { node } = candidate;
-    if (isAvailable(candidate) && (!roomiest || compareCapacities(node, roomiest) < 0)) roomiest = node;
+    if (isAvailable(candidate) && (!mostCapable || compareCapacities(node, mostCapable) < 0)) mostCapable = node;
   }
-  return roomiest;
+  return mostCapable;
 }
 
 /** Collects the resources that are linked to this one by mandatory colocations, in either direction. */

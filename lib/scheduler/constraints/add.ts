@@ -9,7 +9,7 @@ import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { addTo, byDependent, byPrimary } from '../assignment/colocation/lists.js';
 import { orderResourceActions } from '../orderings/order.js';
 
-/** Colocate two resources; with a score of 0 nothing happens. */
+/** Registers a colocation, unless its score is 0. */
 export function addColocation(
   given: Partial<Colocation> & Pick<Colocation, 'id' | 'dependent' | 'primary' | 'score'>,
 ): void {
@@ -27,12 +27,12 @@ export function addColocation(
   addTo(primary.withThisColocations, colocation, byDependent);
   dependent.cluster.colocations.push(colocation);
   if (score > -INFINITY_SCORE) return;
-  orderApart(dependent, colocation.dependentRole, primary, colocation.primaryRole);
-  orderApart(primary, colocation.primaryRole, dependent, colocation.dependentRole);
+  orderAntiColocation(dependent, colocation.dependentRole, primary, colocation.primaryRole);
+  orderAntiColocation(primary, colocation.primaryRole, dependent, colocation.dependentRole);
 }
 
 /** In an anti-colocation, one resource stops before the other starts on the same node. */
-function orderApart(first: Resource, firstRole: Role, then: Resource, thenRole: Role): void {
+function orderAntiColocation(first: Resource, firstRole: Role, then: Resource, thenRole: Role): void {
   for (const firstTask of leaving(firstRole)) {
     for (const thenTask of entering(thenRole)) {
       orderResourceActions(first, firstTask, then, thenTask, OrderingFlag.ifRequiredOnSameNode);

@@ -15,7 +15,7 @@ export interface ColocationRule {
   readonly influence: string | undefined;
 }
 
-/** Colocate the members of a sequential set: each with the one before it, or each apart from all before it. */
+/** Colocates each member of a sequential set with its predecessor, or anti-colocates it with all earlier members. */
 export function colocateMembers(rule: ColocationRule, set: Element): void {
   const { cluster, id } = rule;
   const { id: setId = '' } = set;
@@ -66,7 +66,7 @@ function warnOfOrdering(cluster: Cluster, setId: string): void {
   warnOnce(cluster, SOURCE, 'set ordering', text);
 }
 
-/** Colocate a set with the next: of a sequential one its first (or, as the primary, its last) member stands for all. */
+/** Colocates two sets. A sequential set is represented by its first member, or by its last if it is the primary. */
 export function colocateSets(rule: ColocationRule, first: Element, second: Element): void {
   if (rule.score === 0) return;
   const dependents = endOfSet(rule, first, second, 'first');

@@ -29,7 +29,7 @@ export function addLocationRule(
   const rule = resolveReference(element, ruleContext(cluster));
   if (!rule) return;
   const role = locationRole(cluster, rule.get('role'));
-  const fault = faultOf(rule, role);
+  const fault = errorOf(rule, role);
   if (fault !== undefined || role === undefined || rule.id === undefined) {
     const text = `Ignoring location constraint '${constraint.id}' because ${fault}`;
     configError(cluster, 'generate_location_rule', text);
@@ -45,16 +45,16 @@ export function addLocationRule(
     for (const node of nodesThatPass(resource, rule, submatches)) nodes.push(candidate(node, fixed));
   } else {
     for (const node of cluster.nodes) {
-      if (!holds(resource, node, rule, submatches)) continue;
+      if (!matchesRule(resource, node, rule, submatches)) continue;
       const score = scoreFromAttribute(constraint.id ?? '', named, node, resource);
       if (score !== undefined) nodes.push(candidate(node, score));
     }
   }
-  // Pacemaker's list begins with the node found last
+  // Reversed to match Pacemaker's list order.
   addLocation(rule.id, resource, nodes.reverse(), role, constraint.get('resource-discovery'));
 }
 
-function faultOf(rule: Element, role: Role | undefined): string | undefined {
+function errorOf(rule: Element, role: Role | undefined): string | undefined {
   if (rule.id === undefined) return 'its rule has no id';
   if (role === undefined) return `rule '${rule.id}' has invalid role '${rule.get('role')}'`;
   const operator = rule.get('boolean-op') ?? 'and';
@@ -66,20 +66,20 @@ const passed = new WeakMap<Cluster, Map<string, readonly Node[]>>();
 
 function nodesThatPass(resource: Resource, rule: Element, submatches: Submatches): readonly Node[] {
   const { cluster } = resource;
-  const key = submatches ? undefined : keyOfPlain(rule);
+  const key = submatches ? undefined : cacheKeyOf(rule);
   const known = passed.get(cluster) ?? new Map<string, readonly Node[]>();
   passed.set(cluster, known);
   const found = key === undefined ? undefined : known.get(key);
   if (found) return found;
   const lines = cluster.log.length;
-  const nodes = cluster.nodes.filter((node) => holds(resource, node, rule, submatches));
+  const nodes = cluster.nodes.filter((node) => matchesRule(resource, node, rule, submatches));
   // Results that log a message are not cached, because each constraint must log it.
   if (key !== undefined && cluster.log.length === lines) known.set(key, nodes);
   return nodes;
 }
 
 /** A cache key for a rule that only compares node attributes with literals; otherwise undefined. */
-function keyOfPlain(rule: Element): string | undefined {
+function cacheKeyOf(rule: Element): string | undefined {
   let key = rule.get('boolean-op') ?? '';
   for (const child of rule.children) {
     if (child.kind !== 'element') continue;
@@ -90,9 +90,9 @@ function keyOfPlain(rule: Element): string | undefined {
   return key;
 }
 
-function holds(resource: Resource, node: Node, rule: Element, submatches: Submatches): boolean {
+function matchesRule(resource: Resource, node: Node, rule: Element, submatches: Submatches): boolean {
   const { cluster, meta } = resource;
-  // Few rules look at parameters, and rules may make those differ by node
+  // Evaluated lazily: few rules use parameters, which can differ by node.
   const criteria = { node, meta, parameters: () => parameters(resource, node), submatches };
   const { verdict, nextChange } = evaluateRule(rule, ruleContext(cluster, criteria));
   noteNextChange(cluster, nextChange);

@@ -7,14 +7,14 @@ import type { Element } from '../../../cib/xml/element.js';
 
 export type OrderKind = 'Optional' | 'Mandatory' | 'Serialize';
 
-/** How orderings made of one constraint relate to each other. */
+/** The direction of an ordering, and whether its constraint is symmetrical. */
 export type Symmetry =
   /** Only as written. */
   | 'none'
   /** As written, with an inverse. */
-  | 'forth'
+  | 'forward'
   /** The inverse. */
-  | 'back';
+  | 'inverse';
 
 const SOURCE = 'get_ordering_type';
 
@@ -49,9 +49,9 @@ export function symmetryOf(
   if (symmetrical === undefined && parent.symmetrical !== undefined) {
     symmetrical = booleanValue(parent.symmetrical) === true;
   }
-  if (symmetrical === undefined) return kind === 'Serialize' ? 'none' : 'forth';
+  if (symmetrical === undefined) return kind === 'Serialize' ? 'none' : 'forward';
   if (!symmetrical) return 'none';
-  if (kind !== 'Serialize') return 'forth';
+  if (kind !== 'Serialize') return 'forward';
   const text = `Ignoring symmetrical for '${element.id}' because not valid with kind of 'Serialize'`;
   configWarning(cluster, 'get_ordering_symmetry', text);
   return 'none';
@@ -66,11 +66,11 @@ export function orderFlags(kind: OrderKind, first: string, symmetry: Symmetry): 
   switch (symmetry) {
     case 'none':
       return OrderingFlag.ordered | OrderingFlag.asymmetric;
-    case 'forth': {
+    case 'forward': {
       const blocks = UP.includes(first) ? OrderingFlag.unrunnableFirstBlocks : 0;
       return OrderingFlag.ordered | OrderingFlag.firstImpliesThen | blocks;
     }
-    case 'back':
+    case 'inverse':
       return OrderingFlag.ordered | OrderingFlag.thenImpliesFirst;
   }
 }

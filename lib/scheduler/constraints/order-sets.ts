@@ -29,7 +29,7 @@ export function orderMembers(cluster: Cluster, set: Element, parent: Parent): bo
   if (symmetry === 'none') return true;
   const inverse = inverseOf(cluster, action);
   if (!sequential || inverse === undefined) return true;
-  const back = orderFlags(kind, inverse, 'back');
+  const back = orderFlags(kind, inverse, 'inverse');
   for (let i = 1; i < members.length; i++) {
     orderResourceActions(members[i] as Resource, inverse, members[i - 1] as Resource, inverse, back);
   }
@@ -50,7 +50,7 @@ function resourcesOf(cluster: Cluster, name: string, ids: readonly (string | und
   return found;
 }
 
-/** Order one set before another; for the inverse, the sets come the other way round. */
+/** Orders one set before another. For the inverse, the caller swaps the sets. */
 export function orderSets(
   cluster: Cluster,
   id: string,
@@ -59,7 +59,7 @@ export function orderSets(
   kind: OrderKind,
   symmetry: Symmetry,
 ): boolean {
-  const inverse = symmetry === 'back';
+  const inverse = symmetry === 'inverse';
   const actionOf = (set: Element): string => {
     const action = set.get('action') ?? 'start';
     return inverse ? (inverseOf(cluster, action) ?? '') : action;

@@ -36,7 +36,7 @@ function addOrderings(cluster: Cluster, constraint: Element): void {
     if (!set || !orderMembers(cluster, set, parent)) return;
     if (last) {
       if (!orderSets(cluster, id, last, set, kind, symmetry)) return;
-      if (symmetry === 'forth' && !orderSets(cluster, id, set, last, kind, 'back')) return;
+      if (symmetry === 'forward' && !orderSets(cluster, id, set, last, kind, 'inverse')) return;
     }
     last = set;
   }
@@ -55,7 +55,7 @@ function unpackPair(cluster: Cluster, constraint: Element, kind: OrderKind): voi
   const minimum = minimumInstances(first, constraint);
   if (minimum > 0) orderAfterMinimum(id, minimum, [first, firstAction], [then, thenAction], flags);
   else orderResourceActions(first, firstAction, then, thenAction, flags);
-  if (symmetry === 'forth') orderInverse(id, kind, [first, firstAction], [then, thenAction]);
+  if (symmetry === 'forward') orderInverse(id, kind, [first, firstAction], [then, thenAction]);
 }
 
 function orderedResource(cluster: Cluster, constraint: Element, attribute: string): Resource | undefined {
@@ -115,5 +115,5 @@ function orderInverse(
     configWarning(cluster, 'inverse_ordering', text);
     return;
   }
-  orderResourceActions(then, thenInverse, first, firstInverse, orderFlags(kind, firstInverse, 'back'));
+  orderResourceActions(then, thenInverse, first, firstInverse, orderFlags(kind, firstInverse, 'inverse'));
 }

@@ -4,7 +4,7 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE, scoreText } from '../../../cib/number/score.js';
 import { accountsOf } from './account.js';
 import type { Link, NodeAccount, Part } from './explanation.js';
-import { absentBefore, obstaclesOf } from './obstacles.js';
+import { inactivePrerequisites, obstaclesOf } from './obstacles.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
 import { tieOf } from './tie.js';
 
@@ -16,7 +16,7 @@ interface Dependency {
   readonly text: string;
 }
 
-/** Follow colocations, and orderings that block, to the resources whose own scores or settings decide. */
+/** Follows colocations and blocking orderings to the resources that determine the placement. */
 export function chainOf(subject: Subject): Link[] {
   const links: Link[] = [];
   const seen = new Set([subject.id]);
@@ -44,7 +44,7 @@ function dependenciesOf(subject: Subject): Dependency[] {
   const own = new Set<Resource>(subject.primitives);
   const colocations = new Set(subject.primitives.flatMap(colocationsOf));
   const found = [...colocations].filter(({ primary }) => !own.has(primary)).map((each) => colocated(subject.id, each));
-  for (const on of new Set(isUp(subject) ? [] : subject.primitives.flatMap(absentBefore))) {
+  for (const on of new Set(isUp(subject) ? [] : subject.primitives.flatMap(inactivePrerequisites))) {
     if (own.has(on) || found.some((other) => other.on === on)) continue;
     found.push({ on, promoted: false, text: `${subject.id} is ordered after ${on.id}` });
   }

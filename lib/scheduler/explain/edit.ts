@@ -149,7 +149,7 @@ export function setNodeAttribute(original: Element, node: string, name: string, 
     text: isTransient
       ? `fix what keeps the node attribute ${name} of ${node} from being ${value}`
       : `set the node attribute ${name} of ${node} to ${value}`,
-    // Overwriting what an agent has found would only defeat the rule.
+    // Overwriting an agent's value would defeat the rule's purpose.
     corrections: isTransient ? [] : [{ kind: 'set-attribute', node, name, value }],
     apply(cib) {
       const section = isTransient ? cib.child('status') : configuration(cib)?.child('nodes');

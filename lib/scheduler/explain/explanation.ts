@@ -1,6 +1,6 @@
 import type { Source } from '../../../cib/cluster/model/score-trace.js';
 
-/** Why a resource is, or is not, where it is: plain data, to be shown as sentences or as JSON. */
+/** The reasons for a resource's placement, as data for text or JSON output. */
 export interface Explanation {
   readonly resource: string;
   readonly kind: 'primitive' | 'group' | 'clone' | 'bundle';
@@ -63,7 +63,7 @@ export interface Obstacle {
     | 'unmanaged'
     | 'maintenance'
     | 'blocked'
-    /** It has to stop, and cannot while another resource runs that the cluster must not stop. */
+    /** Its stop is blocked by an unmanaged resource. */
     | 'held'
     | 'stop-all-resources'
     | 'quorum'

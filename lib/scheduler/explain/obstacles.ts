@@ -26,7 +26,7 @@ export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
 }
 
 /** The resources that keep a subject from stopping. */
-export const holdersOf = ({ primitives }: Subject): Resource[] =>
+export const stopBlockersOf = ({ primitives }: Subject): Resource[] =>
   primitives.flatMap((each) => blockedStopOf(each)?.holders ?? []);
 
 const lacksQuorum = ({ quorate, options }: Cluster): boolean => !quorate && options.noQuorumPolicy !== 'ignore';
@@ -183,7 +183,7 @@ function rootsOf(action: Action, seen: Set<Action>): Action[] {
 }
 
 function* absentObstacles(primitive: Primitive): IterableIterator<Obstacle> {
-  for (const first of absentBefore(primitive)) {
+  for (const first of inactivePrerequisites(primitive)) {
     const why = targetRole(first) === Role.stopped ? ': its target-role is Stopped' : '';
     const text = `${primitive.id} is ordered after ${first.id}, which will not run${why}`;
     yield { kind: 'ordering', resource: primitive.id, text };
@@ -191,7 +191,7 @@ function* absentObstacles(primitive: Primitive): IterableIterator<Obstacle> {
 }
 
 /** The resources that it is ordered after and that will not run. */
-export const absentBefore = (primitive: Primitive): Resource[] =>
+export const inactivePrerequisites = (primitive: Primitive): Resource[] =>
   requiredBefore(primitive).filter((first) =>
     [...within(first)].every((each) => each.children.length > 0 || !destinationOf(each)),
   );

@@ -25,13 +25,13 @@ import {
   startNodes,
 } from './edit.js';
 import type { NodeAccount, Obstacle, Remedy } from './explanation.js';
-import { holdersOf } from './obstacles.js';
+import { stopBlockersOf } from './obstacles.js';
 import { attributeEdits } from './rule.js';
 import { destinationOf, isUp, type Subject, subjectNamed, withAncestors } from './subject.js';
 
 /** Each costs a run of the scheduler. */
 const MAX_ATTEMPTS = 60;
-/** Leaves tries for other changes in a large cluster. */
+/** Leaves attempts for other changes in a large cluster. */
 const MAX_GUARDED_NODES = 4;
 
 /** The findings from which candidate remedies are derived. */
@@ -75,7 +75,7 @@ export function findRemedy(
 }
 
 function altersResult({ runs, node, subject }: Findings, after: Subject): boolean {
-  if (holdersOf(subject).length > 0) return holdersOf(after).length === 0;
+  if (stopBlockersOf(subject).length > 0) return stopBlockersOf(after).length === 0;
   return isUp(after, node) !== runs;
 }
 
@@ -90,26 +90,26 @@ function resultOf(after: Subject): string {
 
 /** Changes that might help, the smallest and nearest first. */
 function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edit> {
-  const holders = holdersOf(findings.subject);
+  const holders = stopBlockersOf(findings.subject);
   if (holders.length > 0) {
     yield* manageEdits(holders.flatMap((holder) => [...withAncestors(holder)]));
     for (const { xml, failed } of holders) if (failed && xml.id) yield clearFailures(xml.id, undefined);
     return;
   }
   if (findings.runs) {
-    yield* constraintsBehind(cluster.cib, findings, (score) => score > 0);
-    yield* constraintsBehind(cluster.cib, findings, (score) => score < 0);
+    yield* constraintRemovals(cluster.cib, findings, (score) => score > 0);
+    yield* constraintRemovals(cluster.cib, findings, (score) => score < 0);
     yield* stickinessEdits(findings);
     return;
   }
   if (!cluster.quorate) yield startNodes(cluster.nodes.filter(({ kind, online }) => kind === 'cluster' && !online));
-  yield* ownState(findings);
+  yield* ownStateEdits(findings);
   // Prefer repairing a dependency to removing a constraint, which is intentional.
   yield* dependencyEdits(cluster, findings.subject);
   yield* ruleAttributes(cluster, findings);
   if (findings.node !== undefined) yield* movePrimaries(findings.subject, findings.node);
-  yield* constraintsBehind(cluster.cib, findings, (score) => score < 0);
-  yield* constraintsBehind(cluster.cib, findings, (score) => score > 0);
+  yield* constraintRemovals(cluster.cib, findings, (score) => score < 0);
+  yield* constraintRemovals(cluster.cib, findings, (score) => score > 0);
   yield* nodeStates(cluster, findings);
   yield* orderings(cluster.cib, findings.subject);
   yield* ticketsOf(findings.subject);
@@ -121,7 +121,7 @@ function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edi
   yield move;
   // A move cannot override a ban, and removing the ban may not suffice, so try both.
   const there = { ...findings, accounts: findings.accounts.filter(({ node }) => node === findings.node) };
-  for (const edit of constraintsBehind(cluster.cib, there, (score) => score < 0)) yield both(edit, move);
+  for (const edit of constraintRemovals(cluster.cib, there, (score) => score < 0)) yield both(edit, move);
 }
 
 const outermostId = (resource: Resource): string => topResource(resource).xml.id ?? resource.id;
@@ -135,7 +135,7 @@ function* manageEdits(resources: Iterable<Resource>): IterableIterator<Edit> {
   }
 }
 
-function* ownState({ subject, node, accounts }: Findings): IterableIterator<Edit> {
+function* ownStateEdits({ subject, node, accounts }: Findings): IterableIterator<Edit> {
   const { resource, primitives } = subject;
   const involved = new Set([...withAncestors(resource), ...primitives.flatMap((each) => [...withAncestors(each)])]);
   for (const each of involved) {
@@ -163,7 +163,7 @@ function* ownState({ subject, node, accounts }: Findings): IterableIterator<Edit
 }
 
 /** Removals of the constraints whose scores match the predicate. */
-function* constraintsBehind(
+function* constraintRemovals(
   cib: Element,
   { accounts }: Findings,
   counts: (score: number) => boolean,
@@ -242,7 +242,7 @@ function* stickinessEdits({ subject, accounts }: Findings): IterableIterator<Edi
 }
 
 /** The resources that it is colocated with or ordered after, the direct dependencies first. */
-function othersOf(cluster: Cluster, subject: Subject): Set<Resource> {
+function dependenciesOf(cluster: Cluster, subject: Subject): Set<Resource> {
   const related = new Set<Resource>();
   for (const primitive of subject.primitives) {
     for (const each of withAncestors(primitive)) {
@@ -261,7 +261,7 @@ function othersOf(cluster: Cluster, subject: Subject): Set<Resource> {
 
 /** Edits that enable or clean up dependencies. */
 function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<Edit> {
-  const others = othersOf(cluster, subject);
+  const others = dependenciesOf(cluster, subject);
   const disabled = [...others].flatMap((each) => [...within(each)]).filter(isDisabled);
   // The target-role may be inherited, or set on a single member.
   for (const each of [...disabled.map((part) => outermost(part)), ...disabled]) {

@@ -37,20 +37,21 @@ function verdict({ resource, node, nodes, runs, standings, obstacles }: Explanat
   const active = standings.filter(({ activeOn }) =>
     node === undefined ? activeOn.length > 0 : activeOn.includes(node),
   );
-  const is = active.length > 0 || nodes.some((each) => each.node === node && each.active);
+  const isActive = active.length > 0 || nodes.some((each) => each.node === node && each.active);
   const where = node === undefined ? '' : ` on ${node}`;
-  if (is && obstacles.some(({ kind }) => kind === 'held'))
+  if (isActive && obstacles.some(({ kind }) => kind === 'held'))
     return `${resource} is running${where}; it has to stop, but cannot.`;
-  if (is && runs && node === undefined && standings.some(moves)) return `${resource} is running, and will be moved.`;
-  if (is && runs && standings.some(restarts)) return `${resource} is running${where}, and will be restarted.`;
-  if (is && runs && obstacles.some(({ kind }) => kind === 'unpromoted'))
+  if (isActive && runs && node === undefined && standings.some(moves))
+    return `${resource} is running, and will be moved.`;
+  if (isActive && runs && standings.some(restarts)) return `${resource} is running${where}, and will be restarted.`;
+  if (isActive && runs && obstacles.some(({ kind }) => kind === 'unpromoted'))
     return `${resource} is running${where}, but no instance will be promoted.`;
-  if (is && runs) return `${resource} is running${where}.`;
+  if (isActive && runs) return `${resource} is running${where}.`;
   if (active.length > 0 && active.every((each) => each.next && each.actions.length === 0 && !moves(each)))
     return `${resource} is ${active.length < standings.length ? 'partly ' : ''}running${where}.`;
-  if (is && node !== undefined) return `${resource} is running on ${node}, but will not stay there.`;
-  if (is && standings.some(({ next }) => next)) return `${resource} is running, but will be partly stopped.`;
-  if (is) return `${resource} is running, and will be stopped.`;
+  if (isActive && node !== undefined) return `${resource} is running on ${node}, but will not stay there.`;
+  if (isActive && standings.some(({ next }) => next)) return `${resource} is running, but will be partly stopped.`;
+  if (isActive) return `${resource} is running, and will be stopped.`;
   if (runs) return `${resource} is not running${where} yet; a start is scheduled.`;
   if (areTransient(obstacles)) return `${resource} is not running${where} yet: its start is waiting.`;
   return `${resource} is not running${where}, and no start is scheduled.`;
@@ -78,11 +79,11 @@ function standingText({ resource, activeOn, role, next, managed, actions, failur
 
 function accountLines(account: NodeAccount): string[] {
   const { node, resource, score, contributions, unavailable, promotion, chosen } = account;
-  const worth = score === undefined ? 'not allowed' : scoreText(score);
+  const total = score === undefined ? 'not allowed' : scoreText(score);
   const state = unavailable.length > 0 ? `, ${unavailable.join(', ')}` : '';
   const lines = [
-    `  ${node}: ${worth}${chosen ? ', chosen' : ''}${state} (${resource})`,
-    // An entry of the history and its copy as the last failure are one cause.
+    `  ${node}: ${total}${chosen ? ', chosen' : ''}${state} (${resource})`,
+    // A history entry and its last-failure copy would otherwise be listed twice.
     ...new Set(contributions.map(partText)),
   ];
   if (score === undefined)

@@ -55,12 +55,12 @@ export function attributesElement(attributes: ReadonlyMap<string, string>): Elem
   return element;
 }
 
-const IS_HOST = '#uname';
+const HOST_PLACEHOLDER = '#uname';
 
 /** A resource's parameters. For a bundle's connection, `addr` becomes the container's host. */
 function connectionParameters(resource: Resource, node: Node | undefined): ReadonlyMap<string, string> {
   const values = parameters(resource, node);
-  if (values.get('addr') !== IS_HOST && (node || !resource.isRemoteConnection)) return values;
+  if (values.get('addr') !== HOST_PLACEHOLDER && (node || !resource.isRemoteConnection)) return values;
   const address = containerHost(resource) ?? parameters(resource).get('addr');
   return address === undefined ? values : new Map([...values, ['addr', address]]);
 }
@@ -70,7 +70,8 @@ function connectionParameters(resource: Resource, node: Node | undefined): Reado
  * Undefined for other resources, and if an address is configured.
  */
 export function containerHost(resource: Resource): string | undefined {
-  if (!resource.isRemoteConnection || parameters(resource).get('addr')?.toLowerCase() !== IS_HOST) return undefined;
+  if (!resource.isRemoteConnection || parameters(resource).get('addr')?.toLowerCase() !== HOST_PLACEHOLDER)
+    return undefined;
   const container = bundleOf(resource)?.replicas.find(({ remote }) => remote === resource)?.container;
   if (!container) return undefined;
   return (container.assigned ?? whereActive(container).node)?.name;

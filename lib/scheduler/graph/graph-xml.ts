@@ -7,14 +7,14 @@ import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
-import { nodesToMaintain } from './graph.js';
+import { nodesWithMaintenanceChange } from './graph.js';
 import { holdingsXml } from './holdings.js';
 import { graphKey } from './key.js';
 import { interlockLimits } from './limits.js';
 
 const HEADER = ['cluster-delay', 'fencing-timeout'] as const;
 
-/** The transition in the form in which the scheduler hands it to the controller, and `crm_simulate -G` saves it. */
+/** The transition graph as XML, for the controller and for `crm_simulate -G`. */
 export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1): Element {
   const { options } = cluster;
   const root = new Element('transition_graph');
@@ -118,7 +118,7 @@ export function resourceXml(resource: Resource): Element {
   const { id, xml, historyId } = resource;
   const element = new Element(xml.name);
   if (resource.removed && historyId !== undefined) {
-    // By number, since there may be several on a node now that the clone may have become unique
+    // Keeps the instance number: after a change of `globally-unique`, a node may have several instances.
     element.set('id', historyId).set('long-id', id);
   } else if (resource.unique) {
     element.set('id', id);
@@ -151,9 +151,9 @@ const guestsOn = (running: readonly Resource[]): string[] =>
     .filter(({ isRemoteConnection, container }) => isRemoteConnection && container)
     .flatMap(({ cluster, id }) => cluster.nodesByName.get(id.toLowerCase())?.id ?? []);
 
-/** Remote nodes, and whether they are to be in maintenance. */
+/** The new maintenance state of remote nodes. */
 function maintenanceXml(cluster: Cluster): Element {
-  const nodes = nodesToMaintain(cluster).map(
+  const nodes = nodesWithMaintenanceChange(cluster).map(
     ({ id, maintenance }) => new Element('node', { id, node_in_maintenance: maintenance ? '1' : '0' }),
   );
   return new Element('maintenance', {}, nodes);
@@ -166,7 +166,7 @@ const BEFORE_MOVE = new Set(['cancel', 'stop', 'demote', 'migrate_from', 'migrat
 export function routerOf({ task, node, meta, precedesConnectionMove }: Action): Node | undefined {
   if (task === 'stonith' || !node || !isRemote(node) || !node.remote) return undefined;
   const connection = node.remote;
-  // After half a migration it counts as active on both nodes. Pacemaker may ask the target, which is not connected.
+  // A partial migration is active on both nodes. Pacemaker may route through the target, which is not connected.
   const from = connection.abandonedSource ?? whereActive(connection).node;
   const to = connection.assigned;
   if (!from || !to || from === to) return from ?? to;

@@ -27,7 +27,7 @@ export function makeGraph(cluster: Cluster): Graph {
   for (const resource of cluster.resources) {
     kindOf(resource).addActions(resource, ({ actions }) => addAll(actions));
   }
-  if (nodesToMaintain(cluster).length > 0) pseudoAction(cluster, 'maintenance_nodes').alwaysInGraph = true;
+  if (nodesWithMaintenanceChange(cluster).length > 0) pseudoAction(cluster, 'maintenance_nodes').alwaysInGraph = true;
   for (let i = cluster.actions.length - 1; i >= 0; i--) logBlockedShutdown(cluster, cluster.actions[i] as Action);
   addAll(cluster.actions);
   if (cluster.haveRemoteNodes || cluster.enableUnfencing) breakLoops(graph);
@@ -50,7 +50,7 @@ function addAction(cluster: Cluster, graph: Graph, action: Action): void {
 }
 
 /** Remote nodes whose recorded maintenance state is out of date. */
-export const nodesToMaintain = (cluster: Cluster): Node[] =>
+export const nodesWithMaintenanceChange = (cluster: Cluster): Node[] =>
   cluster.nodes.filter((node) => isRemote(node) && node.maintenance !== node.remoteMaintenance);
 
 /** A node cannot be shut down or fenced as long as something on it cannot be stopped. */

@@ -1,5 +1,5 @@
 /**
- * Where resources are active, for the DC's interlock. This is a second opinion, so it reads the history entries itself
+ * Where resources are active, for the DC's interlock. As an independent check, it reads the history entries itself
  * and uses nothing that `unpack` has concluded from them. It counts only positive evidence: a false holding would keep
  * a service down.
  */
@@ -50,7 +50,7 @@ function hasArrived(history: Element, status: Element): boolean {
   return !!there && there.elements('lrm_rsc_op').some((entry) => outcomeOf(entry) === 'migrate_to 0');
 }
 
-/** @param isConfigured whether a node id is one of this cluster: removing a node says that it is gone */
+/** @param isConfigured whether a node ID is in the configuration; removed nodes are assumed to be down */
 export function holdingsXml(cib: Element, isConfigured: (node: string) => boolean): Element {
   const holdings = new Element('interlock');
   const status = cib.child('status');

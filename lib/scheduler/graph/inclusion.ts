@@ -116,7 +116,7 @@ export function mergeInputs(action: Action): void {
   action.inputsMerged = true;
   const { before } = action;
   if (before.length < 2) return;
-  // Relations are mostly made in this order
+  // Relations are usually already sorted.
   if (!isSorted(before)) before.sort((a, b) => a.action.id - b.action.id);
   let last = before[0] as RelatedAction;
   let kept = 1;

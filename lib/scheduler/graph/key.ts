@@ -11,6 +11,6 @@ export function graphKey({ resource, key, task, cancelTask, meta }: Action): str
 export const notificationKey = (name: string, type = '', operation = ''): string =>
   `${name}_${type}_notify_${operation}_0`;
 
-/** The interval as the meta-attribute has it, in milliseconds. */
+/** The `interval` meta-attribute, in milliseconds. */
 export const intervalText = (meta: ReadonlyMap<string, string>): string =>
   String(Number(meta.get('interval') ?? 0) || 0);

@@ -1,5 +1,5 @@
 /**
- * How many nodes may hold a resource's role when an action gives it to one more. The DC's interlock enforces
+ * The maximum number of nodes on which a resource may be started or promoted. The DC's interlock enforces
  * this. There is no limit wherever the configuration lets the scheduler start a copy beside one that may be active.
  */
 import type { Action } from '../../../cib/cluster/model/action.js';

@@ -3,13 +3,13 @@
  * remote node that is not connected waits for the connection, which in turn may have to restart or move after those
  * stops. Pacemaker leaves this loop in the graph, and the cluster never recovers. Here the stops go first, as they do
  * where a probe waits for an unfencing that waits for them. Starts always wait for the probes. A stop's wait for the
- * connection to the resource's next node gives way in the same manner.
+ * connection to the resource's next node is dropped in the same way.
  */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRecurring } from '../orderings/remote.js';
 
-/** A stop and a precaution that wait for each other. */
+/** A cycle between a stop and one of its advisory inputs. */
 interface Loop {
   readonly awaited: Synapse;
   readonly stop: Synapse;
@@ -22,8 +22,8 @@ const STOPPING = new Set(['stop', 'stopped', 'demote', 'demoted']);
 const isConnectionStart = ({ task, resource }: Action): boolean =>
   task === 'start' && resource?.isRemoteConnection === true;
 
-/** Whether a stop waits for an action only so as not to be needless. */
-const isPrecaution = (input: Action, { node }: Action): boolean =>
+/** Whether the input serves only to avoid an unnecessary stop. */
+const isAdvisoryInput = (input: Action, { node }: Action): boolean =>
   isProbe(input) || (isConnectionStart(input) && input.resource !== node?.remote);
 
 export function breakLoops({ synapses }: Graph): void {
@@ -53,7 +53,7 @@ function findLoops(synapses: readonly Synapse[]): Loop[] {
     .filter(({ action }) => STOPPING.has(action.task))
     .flatMap((stop) =>
       stop.inputs
-        .filter((input) => isPrecaution(input, stop.action) && waitsFor(input, stop.action, blocked))
+        .filter((input) => isAdvisoryInput(input, stop.action) && waitsFor(input, stop.action, blocked))
         .map((input) => ({ awaited: blocked.get(input) as Synapse, stop })),
     );
 }

@@ -1,6 +1,6 @@
 /**
- * A shutdown waits for the probes on its node, or the node would leave running what they find. A promotion waits for
- * the probes of all instances, or it could be the second. Pacemaker has neither ordering.
+ * A shutdown waits for the probes on its node, because they may find resources that must stop. A promotion waits for
+ * the probes of all instances, which may find a primary. Pacemaker has neither ordering.
  */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';

@@ -1,6 +1,6 @@
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 
-const BEGINNING = new Map([
+const TASK_BY_COMPLETION = new Map([
   ['running', 'start'],
   ['stopped', 'stop'],
   ['promoted', 'promote'],
@@ -9,8 +9,8 @@ const BEGINNING = new Map([
 
 /** Tasks that can be ordered between a collective resource and its children. */
 const KNOWN = new Set([
-  ...BEGINNING.keys(),
-  ...BEGINNING.values(),
+  ...TASK_BY_COMPLETION.keys(),
+  ...TASK_BY_COMPLETION.values(),
   'monitor',
   'notify',
   'notified',
@@ -19,7 +19,7 @@ const KNOWN = new Set([
 ]);
 
 /** Maps a parent's task to a child's. Primitives have no completion actions such as `running`. */
-export function taskOfPart(part: Resource, task: string): string {
+export function taskOfChild(part: Resource, task: string): string {
   if (!KNOWN.has(task)) return 'no_action';
-  return part.kind === 'primitive' ? (BEGINNING.get(task) ?? task) : task;
+  return part.kind === 'primitive' ? (TASK_BY_COMPLETION.get(task) ?? task) : task;
 }

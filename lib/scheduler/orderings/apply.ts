@@ -48,7 +48,7 @@ function applyOrdering(ordering: Ordering): void {
 function firstActions(resource: Resource, { firstTask, firstAction, thenResource }: Ordering): readonly Action[] {
   if (firstAction) return [firstAction];
   let found = findActions(resource, firstTask);
-  // Pacemaker guesses the task from a key with underscores and finds this one, too
+  // Pacemaker parses the key of `lrm_delete` as the task `delete`, so that matches too.
   if (found.length === 0 && firstTask === 'lrm_delete') found = findActions(resource, 'delete');
   if (found.length > 0 || resource === thenResource) return found;
   const role = currentRole(resource);
@@ -99,16 +99,17 @@ function isInvalid(cluster: Cluster, action: Action, input: RelatedAction): bool
     before &&
     resource &&
     node &&
-    makesNode(resource, node.remote)
+    launchesGuest(resource, node.remote)
   ) {
     const text = `Invalid ordering constraint between ${before.id} and ${resource.id}`;
     configWarning(cluster, 'ordering_is_invalid', text);
     return true;
   }
-  // Two resources that swap nodes by migration cannot both wait for the other to make room
-  const waitsForRoom = input.flags === OrderingFlag.ifOnSameNodeOrTarget && action.task === 'migrate_to';
-  return waitsForRoom && resource !== undefined && makesLoop(cluster, action, action, input);
+  // Two resources that swap nodes by migration cannot both wait for the other to free capacity.
+  const waitsForCapacity = input.flags === OrderingFlag.ifOnSameNodeOrTarget && action.task === 'migrate_to';
+  return waitsForCapacity && resource !== undefined && makesLoop(cluster, action, action, input);
 }
 
 /** Whether a resource runs the guest of that connection. */
-const makesNode = (resource: Resource, connection: Resource | undefined): boolean => connection?.container === resource;
+const launchesGuest = (resource: Resource, connection: Resource | undefined): boolean =>
+  connection?.container === resource;

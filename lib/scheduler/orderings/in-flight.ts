@@ -1,6 +1,6 @@
 /**
- * A new DC can find operations running that a former one began. Nothing is done with their resources, nor anything
- * that is ordered after them, until their results start the next transition. All else goes on, and fencing always.
+ * A new DC can find operations in flight that a previous DC started. Actions on their resources, and actions
+ * ordered after those, wait until the results start the next transition. Other actions and all fencing proceed.
  */
 import { note } from '../../../cib/cluster/log.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
@@ -47,12 +47,12 @@ function needlessStops({ actions, activeNodes }: Resource, task: string): Set<Ac
 
 function waitingFor({ actions }: Cluster, { resource, task, target }: OperationInFlight): Set<Action> {
   // The history of a migration's target does not show the resource yet.
-  const takesTargetDown = ({ task: action, node, resource: stopped, optional }: Action): boolean =>
+  const stopsTarget = ({ task: action, node, resource: stopped, optional }: Action): boolean =>
     action === 'do_shutdown' ? node === target : action === 'stop' && !optional && stopped === target?.remote;
   const waiting = new Set([
     ...resource.actions,
     ...needlessStops(resource, task),
-    ...(target ? actions.filter(takesTargetDown) : []),
+    ...(target ? actions.filter(stopsTarget) : []),
   ]);
   for (const action of waiting)
     for (const { action: next, flags } of action.after) {

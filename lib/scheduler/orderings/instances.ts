@@ -9,7 +9,7 @@ import { assign } from '../assignment/assign.js';
 import { InstancesByNode } from '../assignment/compatible.js';
 import type { Update } from '../kinds/kind.js';
 import { Changed, kindOf } from '../kinds/kind.js';
-import { taskOfPart } from '../kinds/tasks.js';
+import { taskOfChild } from '../kinds/tasks.js';
 import { isIdle } from './effects.js';
 import { orderActions } from './order.js';
 import { updateAfter, updateOrdered } from './update.js';
@@ -84,7 +84,7 @@ function calculateFlags(action: Action, instances: readonly Resource[], node: No
 function instanceTask({ task, key, resource }: Action): string {
   const isNotification = task === 'notify' || task === 'notified';
   const own = isNotification ? (/_notify_(.*)_\d+$/.exec(key)?.[1] ?? task) : task;
-  return taskOfPart((resource as Resource).children[0] as Resource, own);
+  return taskOfChild((resource as Resource).children[0] as Resource, own);
 }
 
 /** Applies an ordering to an action of a clone or bundle and to those of its instances. */

@@ -74,10 +74,10 @@ function orderMigrations({ firstResource, firstTask, thenResource, thenTask }: O
     if (bothMigrate) order('migrate_from', 'migrate_to', OrderingFlag.ordered);
     if (thenResource.migratable) order('start', 'migrate_to', unlessMigrated);
   } else if (!thenResource.migratable) {
-    // Nothing else is done by migration
+    // The remaining cases apply only if the second resource can migrate.
   } else if (tasks === 'stop stop') {
     order('stop', 'migrate_to', unlessMigrated);
-    // A migration whose first half is done has only the second to be ordered
+    // A partial migration has only `migrate_from` left.
     if (thenResource.migrationTarget) order('stop', 'migrate_from', unlessMigrated);
   } else if (tasks === 'promote start') {
     order('promote', 'migrate_to', OrderingFlag.ordered);
@@ -92,7 +92,7 @@ export function isInside(resource: Resource, container: Resource): boolean {
   return false;
 }
 
-/** With more relations than this, those of an action are indexed. */
+/** An action's relations are indexed above this count. */
 const MAX_UNINDEXED_RELATIONS = 8;
 
 /**

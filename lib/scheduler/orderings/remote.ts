@@ -60,7 +60,7 @@ function orderRemoteAction(cluster: Cluster, action: Action): void {
   if (!node || !isRemote(node) || pseudo || !node.remote) return;
   const connection = node.remote;
   if (task === 'start') {
-    // Should the connection fail to start, the resource is left where it was
+    // If the connection fails to start, the resource stays on its current node.
     for (let i = resource.actions.length - 1; i >= 0; i--) {
       const stop = resource.actions[i] as Action;
       if (stop.task !== 'stop' || stop.node === node) continue;
@@ -113,7 +113,7 @@ function orderOnRemote(action: Action, node: Node, connection: Resource): void {
       else afterStart(connection, action, OrderingFlag.none);
       break;
     case 'demote':
-      // Otherwise the order of the stop is enough
+      // Otherwise the stop's ordering suffices.
       if (state === 'resting' || state === 'unknown') afterStart(connection, action, OrderingFlag.none);
       break;
     default:
@@ -148,7 +148,7 @@ function orderOnGuest(action: Action, node: Node, connection: Resource, containe
       break;
     case 'stop':
     case 'demote':
-      // With a container that failed, this is implied by its stop
+      // Stopping a failed container implies this action.
       if (!container.failed) beforeStop(action, connection, OrderingFlag.none);
       break;
     default:

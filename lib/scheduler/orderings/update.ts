@@ -10,7 +10,7 @@ import type { Update } from '../kinds/kind.js';
 import { Changed, kindOf } from '../kinds/kind.js';
 import { applyEffect, isIdle } from './effects.js';
 import { orderActions } from './order.js';
-import { wholeResourceAction } from './whole-resource.js';
+import { completionAction } from './whole-resource.js';
 
 const { optional, runnable } = ActionFlag;
 
@@ -82,7 +82,7 @@ function applyRelation(relation: RelatedAction, then: Action): number {
     action.optional = true;
     if (action.task === 'reload-agent') action.resource.reload = false;
   }
-  const first = firstOrWhole(action, then);
+  const first = effectiveFirst(action, then);
   if (first === action) {
     const firstFlags = flagsFor(first, thenNode);
     const thenFlags = flagsFor(then, firstNode);
@@ -95,11 +95,11 @@ function applyRelation(relation: RelatedAction, then: Action): number {
 }
 
 /** An action ordered after another collective resource waits for its completion action. */
-function firstOrWhole(first: Action, then: Action): Action {
+function effectiveFirst(first: Action, then: Action): Action {
   const { resource } = first;
   if (!resource || !then.resource || resource === then.resource) return first;
   for (let up = then.resource.parent; up; up = up.parent) if (up === resource) return first;
-  return wholeResourceAction(first, resource);
+  return completionAction(first, resource);
 }
 
 /** An action's effective flags in an ordering. */
@@ -154,13 +154,13 @@ function applyFlags(
       changed |= dispatch(first.resource, first, then, OrderingFlag.thenImpliesFirst, optional, firstFlags, node);
     else if (required && first.runnable) changed |= clear(first, runnable, Changed.first);
   }
-  if ((relation.flags & RARE) !== 0) changed |= applyRare(first, then, firstFlags, relation, node);
+  if ((relation.flags & UNCOMMON_FLAGS) !== 0) changed |= applyRare(first, then, firstFlags, relation, node);
   if ((relation.flags & OrderingFlag.unrunnableFirstBlocks) !== 0) {
     if (resource)
       changed |= dispatch(resource, first, then, OrderingFlag.unrunnableFirstBlocks, runnable, firstFlags, node);
     else if ((firstFlags & runnable) === 0 && then.runnable) changed |= clear(then, runnable, Changed.second);
   }
-  if ((relation.flags & OF_MIGRATION) !== 0) {
+  if ((relation.flags & MIGRATION_FLAGS) !== 0) {
     for (const type of [OrderingFlag.unmigratableThenBlocks, OrderingFlag.firstElseThen]) {
       if ((relation.flags & type) !== 0) changed |= dispatch(resource, first, then, type, optional, firstFlags, node);
     }
@@ -182,14 +182,15 @@ function applyFlags(
   if ((relation.flags & OrderingFlag.thenImpliesFirstInGraph) !== 0 && (thenFlags & optional) === 0) {
     first.alwaysInGraph = true;
   }
-  if ((relation.flags & BINDING) !== 0 && isBlockedStop(first) && then.runnable) {
+  if ((relation.flags & MANDATORY_FLAGS) !== 0 && isBlockedStop(first) && then.runnable) {
     changed |= clear(then, runnable, Changed.second);
   }
   return changed;
 }
 
-const OF_MIGRATION = OrderingFlag.unmigratableThenBlocks | OrderingFlag.firstElseThen;
-const RARE = OrderingFlag.promotedThenImpliesFirst | OrderingFlag.minRunnable | OrderingFlag.nestedRemoteProbe;
+const MIGRATION_FLAGS = OrderingFlag.unmigratableThenBlocks | OrderingFlag.firstElseThen;
+const UNCOMMON_FLAGS =
+  OrderingFlag.promotedThenImpliesFirst | OrderingFlag.minRunnable | OrderingFlag.nestedRemoteProbe;
 
 function applyRare(
   first: Action,
@@ -216,7 +217,7 @@ function applyRare(
   return changed;
 }
 
-const BINDING = OrderingFlag.firstImpliesThen | OrderingFlag.thenImpliesFirst | OrderingFlag.intermediateStop;
+const MANDATORY_FLAGS = OrderingFlag.firstImpliesThen | OrderingFlag.thenImpliesFirst | OrderingFlag.intermediateStop;
 
 /** An unrunnable stop of a blocked resource. */
 const isBlockedStop = ({ resource, task, runnable: canRun }: Action): boolean =>

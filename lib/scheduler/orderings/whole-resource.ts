@@ -18,7 +18,7 @@ const WITHOUT_COMPLETION = new Set(['monitor', 'do_shutdown', 'stonith']);
  * The completion action for an action of a group, clone or bundle, or its final notification
  * if `notify` is on. Other actions are returned unchanged.
  */
-export function wholeResourceAction(action: Action, resource: Resource): Action {
+export function completionAction(action: Action, resource: Resource): Action {
   if (isPrimitive(resource) || action.intervalMs > 0 || action.key.includes('notify')) return action;
   const done = DONE.get(action.task) ?? (ENDS.has(action.task) ? action.task : undefined);
   if (done === undefined) {

@@ -5,7 +5,7 @@ import { schedule } from '../../../lib/scheduler/schedule.js';
 import { cibOf, type Situation } from './placed.js';
 
 const NOW = Date.UTC(2026, 0, 1);
-/** A cluster when all is decided. */
+/** A fully scheduled cluster. */
 export const acted = (situation: Situation): Cluster => schedule(parseXml(cibOf(situation)), { now: NOW });
 
 /** `KEY NODE`, with `*` before it if no agent is run. */
@@ -25,13 +25,13 @@ type Inputs = ReadonlyMap<Action, readonly Action[]>;
 const inputsOf = (situation: Situation): Inputs =>
   new Map(acted(situation).graph?.synapses.map(({ action, inputs }) => [action, inputs]));
 
-/** What actions of the transition wait for, by action, pseudo-actions left out. */
+/** The direct inputs of each action, without pseudo-actions. */
 export function directly(situation: Situation): Record<string, string[]> {
   const inputs = [...inputsOf(situation)].filter(([action]) => !action.pseudo);
   return Object.fromEntries(inputs.map(([action, before]) => [nameOf(action), realNames(before)]));
 }
 
-/** The same, with what they wait for by way of pseudo-actions; those that wait for nothing left out. */
+/** Like `directly`, but follows pseudo-actions, and omits actions without inputs. */
 export function waits(situation: Situation): Record<string, string[]> {
   const inputs = inputsOf(situation);
   const collect = (action: Action, found: Set<Action>): Set<Action> => {

@@ -33,14 +33,14 @@ const DATES: Suite['dates'] = {
 export function findSuite(): Suite | undefined {
   const results = join(CONFORMANCE, 'summary');
   if (!existsSync(results)) return undefined;
-  // Beside them is a part of their build.
+  // The directory also contains a build file.
   const files = readdirSync(results).filter((file) => file.endsWith('.summary'));
   const listed = readFileSync(join(repository(process.cwd()), 'test/lib/scheduler/cases.txt'), 'utf8').split('\n');
   const names = files.map((file) => basename(file, '.summary')).filter((name) => listed.includes(name));
   return { folder: CONFORMANCE, names: names.sort(), dates: DATES };
 }
 
-/** White space does not count, nor do the order of scores and of lines in a drawing, nor the peer's version. */
+/** Ignores white space, the order of scores and of dot lines, and Pacemaker's version. */
 export function comparable(output: Output, text: string): string[] {
   let lines = text.split('\n');
   if (output === 'exp') lines = lines.map((line) => line.replace(/crm_feature_set="[^"]*"|batch-limit="[0-9]*"/g, ''));
@@ -105,7 +105,7 @@ export async function produced({ folder, dates }: Suite, name: string): Promise<
       exp = serializePretty(graphXml(cluster, graph));
     },
   });
-  // The peer is run twice, since scores and summary cannot be had apart otherwise
+  // Pacemaker's suite runs each case twice, to separate the scores from the summary.
   const scores = simulationText({ parts: parts.filter(({ kind }) => kind === 'scores'), fancy: false });
   const summary = stderr + simulationText({ parts: parts.filter(({ kind }) => kind !== 'scores'), fancy: true });
   return { summary, scores, dot, exp, stderr };

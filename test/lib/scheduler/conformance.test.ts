@@ -12,7 +12,7 @@ const root = repository(dirname(fileURLToPath(import.meta.url)));
 const suite = findSuite();
 const skip = suite === undefined && 'needs `npm run scheduler-cases`';
 
-// Seconds of work, but a busy machine may take its time
+// Allows for a busy machine.
 const timeout = 300_000;
 t.setTimeout(timeout);
 
@@ -24,7 +24,7 @@ t.test("Pacemaker's scheduler cases", { timeout, skip }, async (t) => {
   const passed: Record<string, number> = Object.fromEntries(OUTPUTS.map((output) => [output, 0]));
   const failed: string[] = [];
   for (const name of suite.names) {
-    // Let the runner hear how long this may take
+    // Yield, so that the runner receives the timeout.
     await setImmediate();
     let wrong: string[];
     try {
@@ -42,7 +42,7 @@ t.test("Pacemaker's scheduler cases", { timeout, skip }, async (t) => {
     if (!known.has(name)) t.fail(`${name}: ${wrong.join(', ')}`);
   }
   const counts = OUTPUTS.map((output) => `${output} ${passed[output]}`).join(', ');
-  // Reporters hide comments, and this is to be seen
+  // Printed directly, because reporters hide comments.
   console.error(`${suite.names.length - failed.length} of ${suite.names.length} cases pass (${counts})`);
   const mended = [...known].filter((name) => !failed.includes(name));
   t.same(mended, [], 'what is mended is to be struck off known-failures.txt');

@@ -72,10 +72,10 @@ function notifyPseudoAction(
   type: string,
   task: string,
 ): Action {
-  const made = resourceAction(resource, action, undefined, of.optional, { name: `${type}_notify_${of.task}` });
-  made.pseudo = true;
-  made.meta = mergedMeta(made.meta, notifyPseudoMeta(type, of.task, task));
-  return made;
+  const created = resourceAction(resource, action, undefined, of.optional, { name: `${type}_notify_${of.task}` });
+  created.pseudo = true;
+  created.meta = mergedMeta(created.meta, notifyPseudoMeta(type, of.task, task));
+  return created;
 }
 
 const known = new Map<string, Pairs>();

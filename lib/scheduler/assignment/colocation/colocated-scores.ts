@@ -67,7 +67,7 @@ function followColocations(
   }
 }
 
-/** Add to the score of each node the source's best among nodes that have the same value of the attribute. */
+/** Adds a colocation's scores to the table, node by node. */
 function addMatching(work: ScoreTable, additions: readonly number[], onlyPositive: boolean): void {
   const { scores } = work;
   const sums: number[] = [];
@@ -109,7 +109,7 @@ function additionsTo(
     if (factor === 1) additions.push(score);
     else if (factor >= 0 || score >= 0) additions.push(weigh(score, factor));
     else {
-      // Two negatives make no positive, unless the dependent has nowhere else to go
+      // A negative factor and score give a positive result only if the dependent has a single allowed node.
       doubleNegative ??= influences(colocation) && isAllowedOnOne(colocation.dependent);
       const counts = doubleNegative && colocation.primary.stickiness < -score;
       additions.push(counts ? weigh(score, factor) : 0);

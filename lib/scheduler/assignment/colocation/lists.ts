@@ -68,7 +68,7 @@ export function colocationsOf(resource: Resource): readonly Colocation[] {
 
 /** Whether a dependent influences the placement of the primary, or of the given instance of it. */
 export function influences(colocation: Colocation, resource: Resource = colocation.primary): boolean {
-  // A container should not move because of where its guest cannot run
+  // A bundle's connection must not move its active container.
   if (colocation.dependent.remoteNestingAllowed && !resource.failed && resource.activeNodes.length === 1) return false;
   return colocation.influence || resource.activeNodes.length === 0;
 }

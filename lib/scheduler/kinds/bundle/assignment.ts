@@ -89,7 +89,7 @@ export const assignment: AssignmentMethods<Bundle> = {
   applyAsPrimary(dependent, bundle, colocation) {
     if (bundle.unassigned) return 0;
     if (colocation.dependent.kind === 'clone' || colocation.dependent.kind === 'bundle') {
-      return attractToContainer(dependent, bundle, colocation);
+      return colocateWithReplica(dependent, bundle, colocation);
     }
     if (colocation.score >= INFINITY_SCORE) {
       restrictToNodes(dependent, hostsOf(bundle, colocation), false, colocation);
@@ -129,7 +129,7 @@ function assignReplica(
   if (remote) {
     const connection = container.assigned?.kind === 'cluster' ? undefined : container.assigned?.remote;
     if (connection) {
-      // A nested connection must be made from the cluster node that the outer one is made from
+      // A nested connection must run on the same cluster node as the outer one.
       const id = '#replica-remote-with-host-remote';
       addColocation({ id, dependent: remote, primary: connection, score: INFINITY_SCORE, influence: true });
     }
@@ -153,11 +153,11 @@ function colocationsApplyTo(bundle: Bundle, origin: Resource): boolean {
   if (origin === bundle || origin.isReplicaContainer) return true;
   const { child } = bundle;
   if (!child?.promotable || topResource(origin) !== child) return false;
-  // Only once nodes are chosen: the containers have had the colocations applied by then
+  // Only after assignment, because the containers' colocations determine the nodes.
   return origin === child ? child.promotionConstrained === true : !origin.unassigned;
 }
 
-function attractToContainer(dependent: Resource, bundle: Bundle, colocation: Colocation): number {
+function colocateWithReplica(dependent: Resource, bundle: Bundle, colocation: Colocation): number {
   const container = compatibleContainer(dependent, bundle);
   if (container) return kindOf(dependent).applyAsDependent(dependent, container, colocation);
   if (colocation.score >= INFINITY_SCORE) {
@@ -183,7 +183,7 @@ function compatibleContainer(dependent: Resource, bundle: Bundle): Resource | un
   return undefined;
 }
 
-/** The host of a bundle's node; other nodes stand for themselves. */
+/** The host of a bundle's node; any other node is its own host. */
 function hostOf(node: Node): Node | undefined {
   const { remote } = node;
   if (node.kind !== 'guest' || !remote?.container || outermost(remote).kind !== 'bundle') return node;

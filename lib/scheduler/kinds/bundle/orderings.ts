@@ -29,7 +29,7 @@ export const orderings: OrderingMethods<Bundle> = {
   flagsOf(action, node) {
     const bundle = action.resource as Bundle;
     // Role changes apply to the bundled resource, not the containers.
-    const isInside = bundle.child && !OF_CONTAINERS.has(action.task);
+    const isInside = bundle.child && !CONTAINER_TASKS.has(action.task);
     return flagsOfInstances(action, isInside ? (bundle.child as Resource).children : instancesOf(bundle), node);
   },
 
@@ -38,7 +38,7 @@ export const orderings: OrderingMethods<Bundle> = {
   update: updateInstances,
 };
 
-const OF_CONTAINERS = new Set(['stop', 'stopped', 'start', 'running', 'monitor', 'do_shutdown', 'stonith']);
+const CONTAINER_TASKS = new Set(['stop', 'stopped', 'start', 'running', 'monitor', 'do_shutdown', 'stonith']);
 
 function orderReplica(bundle: Bundle, { container, child, ip, remote }: Replica): void {
   kindOf(container).orderParts(container);

@@ -19,7 +19,7 @@ const graph: GraphMethods<Clone> = {
     set('CRM_meta_clone_max', String(cloneMax));
     set('CRM_meta_clone_node_max', String(cloneNodeMax));
     if (!clone.promotable) return;
-    // Older agents know them by their old names
+    // Older agents use the legacy `master` names.
     for (const name of ['promoted', 'master']) {
       set(`CRM_meta_${name}_max`, String(promotedMax));
       set(`CRM_meta_${name}_node_max`, String(promotedNodeMax));

@@ -37,7 +37,7 @@ export const orderings: OrderingMethods<Clone> = {
   flagsOf: (action, node) => flagsOfInstances(action, childrenOf(action), node),
   flagsFor(action, node) {
     const flags = flagsOfInstances(action, childrenOf(action), undefined);
-    // It matters whether any instance can run it, not just that on the node
+    // The action is runnable if any instance's action is, on any node.
     return node ? flagsOfInstances(action, childrenOf(action), node) | (flags & ActionFlag.runnable) : flags;
   },
   orderedNode: ({ node }) => node,

@@ -72,7 +72,7 @@ const isUnmanagedPromotedGroup = ({ children }: Resource): boolean =>
 /** Calculates an assigned instance's promotion priority. */
 function setPriority(instance: Resource, clone: Clone): void {
   const kind = kindOf(instance);
-  if (currentRole(instance) === Role.started) startedIsUnpromoted(instance);
+  if (currentRole(instance) === Role.started) markStartedAsUnpromoted(instance);
   const nodes = assignedNodes(instance);
   const [node] = nodes;
   if (nodes.length > 1) {
@@ -97,9 +97,9 @@ function setPriority(instance: Resource, clone: Clone): void {
   instance.promotionPriority = role === Role.promoted ? INFINITY_SCORE : instance.priority;
 }
 
-function startedIsUnpromoted(resource: Resource): void {
+function markStartedAsUnpromoted(resource: Resource): void {
   if (resource.role === Role.started) resource.role = Role.unpromoted;
-  for (const child of resource.children) startedIsUnpromoted(child);
+  for (const child of resource.children) markStartedAsUnpromoted(child);
 }
 
 function addPromotedLocations(instance: Resource, locations: readonly Location[], node: Node): void {

@@ -63,7 +63,7 @@ function applies(instance: Resource, node: Node): boolean {
   if (allowed === undefined || allowed < 0) return false;
   if (!instance.unique) {
     const id = withoutInstance(instance.id);
-    const same = sameInAll(topResource(instance), id);
+    const same = copiesInInstances(topResource(instance), id);
     const active = same.find(({ activeNodes }) => activeNodes.includes(node));
     if (active === instance) return true;
     if (!active && same.some(({ probed }) => probed.has(node))) return true;
@@ -72,8 +72,8 @@ function applies(instance: Resource, node: Node): boolean {
   return instance.probed.has(node) || instance.activeNodes.includes(node);
 }
 
-/** In each instance of a clone, the resource that is an instance of the same primitive. */
-function sameInAll(clone: Resource, id: string): Resource[] {
+/** The copy of a primitive in each instance of a clone. */
+function copiesInInstances(clone: Resource, id: string): Resource[] {
   return clone.children.flatMap((child) => {
     for (const each of within(child)) if (each.id === id || each.xml.id === id) return [each];
     return [];

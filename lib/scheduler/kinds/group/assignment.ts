@@ -72,7 +72,7 @@ export const assignment: AssignmentMethods<Group> = {
   nextRole: highestNextRole,
 
   applyAsDependent(group, primary, colocation) {
-    const delta = dependMembers(group, primary, colocation);
+    const delta = colocateMembersWith(group, primary, colocation);
     if (delta !== 0) group.priority = addScores(delta, group.priority);
     return delta;
   },
@@ -121,7 +121,7 @@ export const assignment: AssignmentMethods<Group> = {
 
   addScores(group, target, scores, colocation, factor, follow) {
     if (group.updatingCandidates) return scores;
-    // A group's own preference is that of its last member, which all others must suit
+    // The last member represents the group's own preference, because it depends on all the others.
     const member = scores ? firstOf(group) : lastOf(group);
     if (!member) return scores;
     group.updatingCandidates = true;
@@ -145,7 +145,7 @@ export const assignment: AssignmentMethods<Group> = {
   },
 };
 
-function dependMembers(group: Group, primary: Resource, colocation: Colocation): number {
+function colocateMembersWith(group: Group, primary: Resource, colocation: Colocation): number {
   const first = firstOf(group);
   if (!first) return 0;
   if (group.colocated) return kindOf(first).applyAsDependent(first, primary, colocation);

@@ -7,7 +7,7 @@ import { orderResourceActions, orderStarts, orderStops } from '../../orderings/o
 import { updateOrdered } from '../../orderings/update.js';
 import type { OrderingMethods } from '../kind.js';
 import { kindOf } from '../kind.js';
-import { taskOfPart } from '../tasks.js';
+import { taskOfChild } from '../tasks.js';
 
 const { optional, runnable, pseudo } = ActionFlag;
 const UP = OrderingFlag.firstImpliesThen | OrderingFlag.unrunnableFirstBlocks;
@@ -40,7 +40,7 @@ export const orderings: OrderingMethods<Group> = {
     let flags = optional | runnable | pseudo;
     const group = action.resource as Group;
     for (const member of group.children) {
-      const task = taskOfPart(member, action.task);
+      const task = taskOfChild(member, action.task);
       const own = latestAction(member, task, node);
       if (!own) {
         // Every member needs the action, except that a member may already be stopped or demoted.

@@ -8,7 +8,7 @@ import { findActionsOn } from '../../actions/find.js';
 import { abortDanglingMigrations, canMigrate, migrate } from '../../actions/migration.js';
 import { probePrimitive } from '../../actions/probe.js';
 import { createRecurring } from '../../actions/recurring.js';
-import { goToNextRole, restart } from '../../actions/roles.js';
+import { restart, scheduleRoleChange } from '../../actions/roles.js';
 import type { ActionMethods } from '../kind.js';
 
 const SOURCE = 'pcmk__primitive_create_actions';
@@ -26,9 +26,9 @@ export const actions: ActionMethods<Primitive> = {
     let needsStop = Boolean(isMoving);
     let multiplyActive = false;
     if (continuesMigration(primitive, current, mayMigrate, active.all)) {
-      // The target is still what it was when the migration began
+      // The target is unchanged, so the partial migration continues.
     } else if (primitive.migrationSource || primitive.migrationTarget) {
-      giveUpMigration(primitive, active.all);
+      abandonMigration(primitive, active.all);
       needsStop = true;
       mayMigrate = false;
     } else {
@@ -44,7 +44,7 @@ export const actions: ActionMethods<Primitive> = {
     const needsPromote = needsPromotion(primitive, Boolean(isMoving));
     if (needsRecovery(primitive, Boolean(isMoving), current)) needsStop = true;
     restart(primitive, current, needsStop, needsPromote);
-    goToNextRole(primitive);
+    scheduleRoleChange(primitive);
     createRecurring(primitive);
     if (mayMigrate && current) migrate(primitive, current);
   },
@@ -62,7 +62,7 @@ function continuesMigration(
   return current === migrationSource && assigned === migrationTarget;
 }
 
-function giveUpMigration(primitive: Primitive, activeNodes: number): void {
+function abandonMigration(primitive: Primitive, activeNodes: number): void {
   const { id, cluster, migrationSource, migrationTarget } = primitive;
   const from = migrationSource?.name ?? 'unspecified node';
   const to = migrationTarget?.name ?? 'unspecified node';

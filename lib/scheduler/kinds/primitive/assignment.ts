@@ -84,7 +84,7 @@ export const assignment: AssignmentMethods<Primitive> = {
 
 const isMandatory = ({ score }: Colocation): boolean => Math.abs(score) >= INFINITY_SCORE;
 
-/** Mandatory colocations come first, so that as many of them as can be are satisfied. */
+/** Mandatory colocations come first, to satisfy as many as possible. */
 function applyColocations(primitive: Primitive): void {
   // Copied, because assigning a bundle may add colocations.
   const own = [...colocationsOf(primitive)];
@@ -121,7 +121,7 @@ function limitNextRole(primitive: Primitive): void {
 
 function chooseNode(primitive: Primitive, preferred: Node | undefined, stopIfFail: boolean): void {
   const { cluster } = primitive;
-  // Without a device, fencing could not make it safe to move anything
+  // Without a fence device, no resource can be recovered safely.
   if (cluster.options.fencingEnabled && !cluster.haveFencing) primitive.managed = false;
   if (!primitive.managed) {
     primitive.nextRole = primitive.role;

@@ -6,7 +6,7 @@ import { addColocation } from '../../constraints/add.js';
 /** The colocation score for a connection that may run on another node than its container. */
 const CONTAINER_PREFERENCE_SCORE = 10_000;
 
-/** Keep a primitive with its container, and away from nodes that it cannot be on. */
+/** Colocates a primitive with its container, and bans it from unsupported node types. */
 export function colocateWithContainer(primitive: Primitive): void {
   if (!primitive.managed) return;
   const { container } = primitive;

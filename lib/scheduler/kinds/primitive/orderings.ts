@@ -38,11 +38,11 @@ export const orderings: OrderingMethods<Primitive> = {
 function orderByNodes(primitive: Primitive): void {
   const { cluster, fenceDevice, requires, utilization, candidates } = primitive;
   const needsUnfencing = cluster.enableUnfencing && !fenceDevice && requires === 'unfencing';
-  const needsRoom = utilization.size > 0 && cluster.options.placementStrategy !== 'default';
-  if (!needsUnfencing && !needsRoom) return;
+  const needsCapacity = utilization.size > 0 && cluster.options.placementStrategy !== 'default';
+  if (!needsUnfencing && !needsCapacity) return;
   const nodes = [...candidates.nodes].sort((a, b) => compareNames(a.name, b.name));
   if (needsUnfencing) for (const node of nodes) orderRestartByUnfencing(primitive, node);
-  if (needsRoom) orderAfterLoadStopped(primitive, nodes);
+  if (needsCapacity) orderAfterLoadStopped(primitive, nodes);
 }
 
 /** A resource starts after its container, and stops before it. */

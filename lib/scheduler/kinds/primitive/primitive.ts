@@ -8,7 +8,7 @@ const graph: GraphMethods<Primitive> = {
   addActions: (primitive, add) => add(primitive),
 
   addMeta(primitive, set) {
-    for (const [name, as] of PASSED_ON) {
+    for (const [name, as] of FORWARDED_META) {
       const value = primitive.meta.get(name);
       if (value !== undefined) set(as, value);
     }
@@ -23,7 +23,7 @@ const graph: GraphMethods<Primitive> = {
   },
 };
 
-const PASSED_ON = [
+const FORWARDED_META = [
   ['clone', 'CRM_meta_clone'],
   ['remote-node', 'CRM_meta_remote_node'],
   ['external-ip', 'pcmk_external_ip'],

@@ -20,7 +20,7 @@ const operations = (id: string) =>
   `<operations><op id="${id}-m" name="monitor" interval="10s" timeout="20s"/>
   <op id="${id}-s" name="start" interval="0" timeout="40s"/></operations>`;
 
-/** What kept data could be wrong about: rules with and without dates, templates, defaults, inheritance, digests. */
+/** Inputs that could make the cache stale: rules with and without dates, templates, defaults, inheritance, digests. */
 const CIB = `<cib validate-with="pacemaker-4.0" crm_feature_set="3.20.0" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
 <configuration>
   <crm_config><cluster_property_set id="o">${nvpairs('o', { 'fencing-enabled': 'false' })}</cluster_property_set></crm_config>
@@ -51,14 +51,14 @@ const CIB = `<cib validate-with="pacemaker-4.0" crm_feature_set="3.20.0" admin_e
 </configuration>
 <status>${[1, 2, 3].map((n) => `<node_state id="${n}" uname="n${n}" in_ccm="true" crmd="online" join="member" expected="member"><transient_attributes id="${n}"><instance_attributes id="s${n}">${nvpairs(`s${n}`, { 'master-ci': String(n) })}</instance_attributes></transient_attributes></node_state>`).join('')}</status></cib>`;
 
-/** Everything that a run decides and says. */
-function said(cluster: Cluster): string {
+/** All results and log messages of a run. */
+function outputOf(cluster: Cluster): string {
   const graph = cluster.graph ? serializePretty(graphXml(cluster, cluster.graph)) : '';
   const { log, scores, findings, recheckBy } = cluster;
   return graph + JSON.stringify({ log, scores, findings, recheckBy });
 }
 
-/** The cluster once it has done what it wants to do. */
+/** The cluster after its scheduled actions. */
 function settled(): Element {
   const root = parseXml(CIB);
   for (let i = 0; i < 3; i++) {
@@ -71,7 +71,7 @@ function settled(): Element {
 
 const SETTLED = settled();
 
-/** What may happen: which element of those that it can happen to, and to what. */
+/** A random change: its kind, target element and new value. */
 type Change = readonly [kind: (typeof KINDS)[number], at: number, value: string];
 const KINDS = ['result', 'recorded', 'forget', 'node', 'transient', 'configure', 'unconfigure', 'unstick'] as const;
 
@@ -135,12 +135,12 @@ t.test('a configuration cache stays valid through changes of status and time', a
         const editor = new Editor(cib);
         for (const one of changes) apply(editor, one);
         if (editor.changesConfiguration) configurationCache = new ConfigurationCache();
-        // Some are taken back, as a change that turns out to be invalid is
+        // Some changes are rolled back, as invalid ones would be.
         if (passed % 5 === 4) editor.rollback();
         now += passed * 60_000;
         const again = schedule(cib.root, { now, scores: true, configurationCache });
         const anew = schedule(cib.root, { now, scores: true });
-        if (said(again) !== said(anew)) return false;
+        if (outputOf(again) !== outputOf(anew)) return false;
       }
       return true;
     }),

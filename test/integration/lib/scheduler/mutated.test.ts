@@ -1,8 +1,8 @@
 /**
- * Whatever a CIB says, the scheduler comes to a transition, or says what is wrong with the CIB.
+ * For any CIB, the scheduler calculates a transition or reports a configuration error.
  *
- *   SEED=n   that one alone
- *   CIBS=n   so many
+ *   SEED=n   run only this seed
+ *   CIBS=n   the number of CIBs
  */
 
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ const SEED = process.env['SEED'];
 const FIRST = FIRST_SEED;
 const COUNT = SEED ? 1 : Number(process.env['CIBS'] ?? scaled(2000));
 const NOW = new Date(1_700_000_000_000);
-/** CIBs that are changed from the same one. */
+/** The number of mutations of each base CIB. */
 const ROW = 10;
 
 const generators = join(repository(fileURLToPath(import.meta.url)), 'test', 'compare');
@@ -48,7 +48,7 @@ const OPTIONS: SimulationOptions = {
   failures: [],
 };
 
-/** Decide upon a CIB and play the decision through; now and then with all printed that there is. */
+/** Calculates and simulates a transition, sometimes with all output enabled. */
 function play(root: Element, printed = false): SimulationResult {
   const result = simulate(
     root,
@@ -80,7 +80,7 @@ async function run(): Promise<Tally> {
   const { synthesize } = await load('synthesis/cib.mjs');
   const { ANYWHERE, CONFIGURATION, STATUS, damage, Mutant } = await load('damage/damage.mjs');
 
-  /** Made up, and maybe after a transition. So many in a row are changed from the same one. */
+  /** A generated base CIB, possibly after a transition. Consecutive seeds share it. */
   let origin: Element | undefined;
   function original(seed: number): Element {
     if (origin && seed % ROW !== 0) return origin;
@@ -108,7 +108,7 @@ async function run(): Promise<Tally> {
 
 t.setTimeout(600_000);
 
-// Not within a test: what keeps track of its promises would take longer than the scheduler
+// Runs outside a test, because tap's promise tracking would take longer than the scheduler.
 const { decided, refused, crashed } = await run();
 
 t.test('mutated CIBs', async (t) => {

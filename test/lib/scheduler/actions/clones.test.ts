@@ -51,7 +51,7 @@ t.test('an instance is promoted when all are started', (t) => {
   t.end();
 });
 
-t.test('a promotion moves: demoted there before promoted here', (t) => {
+t.test('the old primary is demoted before the new one is promoted', (t) => {
   const situation: Situation = {
     resources: clone({ promotable: 'true' }),
     nodes: ['n1', 'n2'],

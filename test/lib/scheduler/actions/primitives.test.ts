@@ -66,7 +66,7 @@ t.test('actions of a primitive', (t) => {
   t.end();
 });
 
-t.test('a move is a migration if the resource can do that', (t) => {
+t.test('a resource with allow-migrate moves by live migration', (t) => {
   const situation: Situation = {
     resources: primitive('x', meta('x', { 'allow-migrate': 'true' })),
     active: { x: 'n1' },

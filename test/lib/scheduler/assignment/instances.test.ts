@@ -7,7 +7,7 @@ import { placed, placesOf, type Situation } from '../placed.js';
 const clone = (values: Record<string, string | number>, inside = primitive('x')): string =>
   `<clone id="X">${inside}${meta('X', values)}</clone>`;
 
-t.test('how many instances go where', (t) => {
+t.test('distribution of instances', (t) => {
   const cases: readonly (readonly [string, Situation, Record<string, string | undefined>])[] = [
     ['one on each node', { resources: clone({}) }, { 'x:0': 'n1', 'x:1': 'n2', 'x:2': 'n3' }],
     ['as many as there may be', { resources: clone({ 'clone-max': 1 }) }, { 'x:0': 'n1' }],
@@ -102,7 +102,7 @@ t.test('a dependent follows the promoted instance', (t) => {
   t.end();
 });
 
-t.test('interleaved clones: an instance goes where it finds one of the other', (t) => {
+t.test('interleaved clones: an instance runs with an instance of its primary', (t) => {
   const resources = `${clone({ 'clone-max': 2 })}<clone id="Y">${primitive('y')}${meta('Y', { interleave: 'true' })}</clone>`;
   const constraints = '<rsc_colocation id="c" rsc="Y" with-rsc="X" score="INFINITY"/>';
   const places = placesOf({ resources, constraints });

@@ -5,7 +5,7 @@ import { fc } from '../../../harness/property.js';
 
 const orderOf = (...keys: string[]): string[] => inHashOrder(keys.map((key) => [key, 0] as const)).map(([key]) => key);
 
-t.test("the order of the peer's tables", (t) => {
+t.test("the iteration order of Pacemaker's hash tables", (t) => {
   // As crm_simulate -U lists utilization
   t.same(orderOf('disk', 'memory', 'cpu'), ['cpu', 'disk', 'memory']);
   t.same(orderOf('hv_memory', 'cpu'), ['cpu', 'hv_memory']);

@@ -10,7 +10,7 @@ const together = (score: string | number, attributes = ''): string =>
 const likes = (rsc: string, node: string, score: string | number): string =>
   `<rsc_location id="l-${rsc}-${node}" rsc="${rsc}" node="${node}" score="${score}"/>`;
 
-t.test('where a primitive goes', (t) => {
+t.test('placement of a primitive', (t) => {
   const cases: readonly (readonly [string, Situation, string | undefined])[] = [
     ['the least name, all else equal', { resources: A }, 'n1'],
     ['the node that is active', { resources: A, active: { A: 'n3' } }, 'n3'],

@@ -12,7 +12,7 @@ const set = (id: string, members: string, attributes = ''): string => {
 const sets = (...inside: string[]): string =>
   `<rsc_colocation id="c" score="INFINITY">${inside.join('')}</rsc_colocation>`;
 
-/** `dependent(role)>primary(role):score`, with the attribute if it is another than the name. */
+/** `dependent(role)>primary(role):score`, with the attribute unless it is `#uname`. */
 function text({ dependent, primary, dependentRole, primaryRole, score, attribute }: Colocation): string {
   const role = (value: Colocation['primaryRole']): string => (value === 0 ? '' : `(${roleName(value)})`);
   const by = attribute === '#uname' ? '' : ` by ${attribute}`;
@@ -84,7 +84,7 @@ t.test('influence defaults to the critical meta-attribute', (t) => {
   t.end();
 });
 
-t.test('lists: higher priority first, then clones, then by id; of equals the latest', (t) => {
+t.test('lists: higher priority first, then clones, then by id; then newest first', (t) => {
   const resources =
     primitive('A', meta('A', { priority: 5 })) +
     primitive('B') +
@@ -109,7 +109,7 @@ t.test('an anti-colocated resource stops before the other starts', (t) => {
   t.end();
 });
 
-t.test('a set may be one of another constraint', (t) => {
+t.test('a constraint can reference the set of another', (t) => {
   const constraints = `<rsc_colocation id="c" score="1">${set('s', 'AB')}</rsc_colocation>
     <rsc_colocation id="d" score="2"><resource_set id-ref="s"/></rsc_colocation>`;
   t.same(colocations(constraints), ['B>A:1', 'B>A:2']);

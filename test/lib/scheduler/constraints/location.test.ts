@@ -4,7 +4,7 @@ import { type Situation, scoresOf, unpacked } from '../placed.js';
 
 const A = primitive('A');
 
-/** Forms of `rsc_location`, and what A is worth on n1 and n2 (0 on n3) by them. */
+/** Forms of `rsc_location`, and the resulting scores of A on n1 and n2 (0 on n3). */
 const FORMS: readonly (readonly [
   what: string,
   constraints: string,
@@ -136,7 +136,7 @@ t.test('invalid constraints are reported and ignored', (t) => {
   t.end();
 });
 
-t.test('meta-attributes are what value-source meta compares with', (t) => {
+t.test('value-source=meta compares with meta-attributes', (t) => {
   const resources = primitive('A', meta('A', { home: 'n3' }));
   const constraints = `<rsc_location id="l" rsc="A"><rule id="r" score="5">
     <expression id="e" attribute="#uname" operation="eq" value="home" value-source="meta"/></rule></rsc_location>`;

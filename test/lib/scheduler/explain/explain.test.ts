@@ -43,7 +43,7 @@ t.test('score contributions', (t) => {
       { 'colocation c': 30 },
     ],
     [
-      'one that goes with it',
+      'a colocated dependent',
       {
         resources: primitive('x') + primitive('y'),
         constraints: together('c', 'y', 'x', 'INFINITY') + location('a', 'y', 'n1', '11'),
@@ -316,7 +316,7 @@ t.test('recovery of a failed resource', (t) => {
   t.end();
 });
 
-t.test('failures that keep it from nodes', (t) => {
+t.test('failures that ban a resource', (t) => {
   const failed = (task: string, code: number) => {
     const entry = (id: string) =>
       `<lrm_rsc_op id="x_${id}" operation_key="x_${task}_0" operation="${task}" interval="0" call-id="9" rc-code="${code}" op-status="0" exit-reason="disk on fire" transition-key="1:1:${task === 'monitor' ? 7 : 0}:x" transition-magic="0:${code};1:1:0:x"/>`;

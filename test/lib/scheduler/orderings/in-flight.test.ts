@@ -39,7 +39,7 @@ t.test('a pending entry that its node does not list blocks nothing', async (t) =
   t.ok(actionsOf({ history, isInFlight: false }).includes('start b'));
 });
 
-t.test('a resource stays under a dependant that is still stopping, and so does its node', async (t) => {
+t.test('a stop and a shutdown wait for a dependant that is still stopping', async (t) => {
   const history = on({ a: STARTED, b: [pending('stop')] });
   t.same(actionsOf({ history, transient: { n1: { shutdown: '1' } } }), ['start other']);
 });

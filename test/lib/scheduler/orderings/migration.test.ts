@@ -4,7 +4,7 @@ import { orderResourceActions } from '../../../../lib/scheduler/orderings/order.
 import { meta, primitive } from '../../../harness/cib.js';
 import { unpacked } from '../placed.js';
 
-/** Orderings that follow from one of two primitives, as `FIRST THEN`, those that yield to migration with `?`. */
+/** The orderings derived from one between two primitives, as `FIRST THEN`. `?` marks those that a migration skips. */
 function implied(migratable: readonly string[], first: string, then: string): string[] {
   const make = (id: string): string => primitive(id, meta(id, { 'allow-migrate': String(migratable.includes(id)) }));
   const cluster = unpacked({ resources: make('a') + make('b') });
@@ -20,7 +20,7 @@ function implied(migratable: readonly string[], first: string, then: string): st
     );
 }
 
-t.test('orderings of starts and stops hold for migrations in their place', (t) => {
+t.test('start and stop orderings also apply to migrations', (t) => {
   const cases: readonly (readonly [string[], string, string, string[]])[] = [
     [[], 'start', 'start', []],
     [['a'], 'start', 'start', []],
