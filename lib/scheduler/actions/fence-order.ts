@@ -133,7 +133,7 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
 }
 
 /**
- * The container is stopped already, or its history is gone and only probes reveal its state. A stop of the connection waits
+ * The container is stopped, or its history is gone and only probes reveal its state. The connection's stop waits
  * for those. After a controller has respawned, the connection's history is gone too, while the guest still runs.
  */
 function afterConnection(fencing: Action, connection: Resource, log: (when: string) => void): void {

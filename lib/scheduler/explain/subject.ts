@@ -109,13 +109,13 @@ const OPERATION = /^(.+?)_(migrate_to|migrate_from|[^_]+)_\d+$/;
 
 /** Equal for the instances of a primitive, and for the corresponding parts of a bundle's replicas. */
 export const definitionOf = ({ parent, xml }: Primitive): unknown =>
-  parent?.kind === 'bundle' ? xml.get('type') : xml;
+  parent && bundleOf(parent) === parent ? xml.get('type') : xml;
 
 /** Whether every primitive will have an instance running, on the node if one is given. */
 export function isUp({ resource, primitives }: Subject, node?: string): boolean {
   // A replica's connection may run on another node than its container.
   const configured = primitives.filter(
-    (each) => !each.removed && !(resource.kind === 'bundle' && each.isRemoteConnection),
+    (each) => !each.removed && !(each.parent === resource && bundleOf(each) && each.isRemoteConnection),
   );
   const up = new Set<unknown>();
   for (const each of configured) {

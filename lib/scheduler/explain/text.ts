@@ -87,7 +87,7 @@ function accountLines(account: NodeAccount): string[] {
     ...new Set(contributions.map(partText)),
   ];
   if (score === undefined)
-    lines.push('    no constraint allows it there, and the cluster is opt-in (symmetric-cluster)');
+    lines.push('    no constraint allows it there in an opt-in cluster (symmetric-cluster), or it runs in a bundle');
   if (!promotion) return lines;
   return [
     ...lines,
