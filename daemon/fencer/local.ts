@@ -246,8 +246,6 @@ export class LocalDevices {
       invariant(device && command.operation !== undefined, 'an announced command has a device and an operation');
       const reason = refusal(command.operation);
       command.isAnnounced = false;
-      // The wait for the announcement does not count against the timeout of a retry.
-      command.startedAt += now - command.readyAt;
       if (reason === undefined) this.run(command, device, now);
       else this.proceed(command, device, { status: 'error', exitStatus: 1, reason, output: '' }, now);
     }
@@ -267,6 +265,8 @@ export class LocalDevices {
     const remapped = action === 'reboot' && lacksReboot(device);
     if (command.tries++ === 0) command.startedAt = now;
     else {
+      // The wait for the device or the announcement does not count against the timeout of a retry.
+      command.startedAt += now - command.readyAt;
       const left = Math.ceil(command.deviceTimeout - (now - command.startedAt) / 1000);
       const what = `'${action}' action of agent ${device.agent} (${left}s timeout remaining)`;
       this.output.log('info', `Attempt ${command.tries} to execute ${what}`);
