@@ -7,7 +7,7 @@ import { providers, providersOf, types } from '../lib/agents/list.js';
 import { type Connection, connectDaemon } from '../lib/clients/connection.js';
 import type { AgentReference } from '../lib/clients/executor/executor.js';
 import type { ExecutorEvent, ExecutorRequest } from '../lib/clients/executor/live.js';
-import { connectRemote, KEY_FILE, REMOTE_PORT } from '../lib/clients/executor/remote.js';
+import { connectRemote, defaultRemotePort, KEY_FILE } from '../lib/clients/executor/remote.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { flag, value } from '../lib/os/arguments/option.js';
@@ -71,7 +71,7 @@ export const ctsExecHelper = command({
 async function connectExecutor(args: Options, { env, program }: Context): Promise<Connection> {
   if (!args.has('tls')) return connectDaemon('executor', env, program);
   const key = readFileSync(env['PCMK_authkey_location'] || KEY_FILE);
-  return connectRemote({ host: 'localhost', port: Number(env['PCMK_remote_port'] || REMOTE_PORT), key }, env, program);
+  return connectRemote({ host: 'localhost', port: defaultRemotePort(env), key }, env, program);
 }
 
 type Options = Args<keyof typeof ctsExecHelper.options & string>;

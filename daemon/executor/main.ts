@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fromSystemError } from '../../cib/result/error.js';
 import { nodeClock } from '../../lib/agents/stand-ins/clock.js';
 import { CopyStore } from '../../lib/agents/stand-ins/store.js';
-import { connectRemoteExecutor, KEY_FILE, REMOTE_PORT } from '../../lib/clients/executor/remote.js';
+import { connectRemoteExecutor, defaultRemotePort, KEY_FILE } from '../../lib/clients/executor/remote.js';
 import { connectFencer } from '../../lib/clients/fencer/live.js';
 import { runDirectories } from '../../lib/ipc/location.js';
 import { serve } from '../../lib/ipc/service.js';
@@ -55,7 +55,7 @@ export async function runRemoteExecutor(args: readonly string[]): Promise<number
     rotateLogs(settings, systemClock);
     if (!existsSync(keyFile()))
       log('warning', `Cannot accept cluster connections until the authentication key ${keyFile()} exists`);
-    const port = settings.port ?? Number(env['PCMK_remote_port'] || REMOTE_PORT);
+    const port = settings.port ?? defaultRemotePort(env);
     const service = new RemoteService(driver, log, systemClock, env['PCMK_node_start_state']);
     const sbd = isLab(env) ? undefined : disklessSbd(env);
     const watchdog = sbd && (await (await import('./watchdog/main.js')).startWatchdog(sbd, log));
@@ -97,6 +97,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     });
     const nodes: RemoteNodes = new RemoteNodes({
       clock: systemClock,
+      defaultPort: defaultRemotePort(process.env),
       async connect(host, port, node) {
         const endpoint = standIns ? standIns.endpointOf(node) : { host, port };
         const remote = await connectRemoteExecutor({ name: node, ...endpoint, key: readKey() }, process.env, name);

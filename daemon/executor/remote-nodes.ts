@@ -20,6 +20,8 @@ interface Attempt {
 
 export interface RemoteNodesOptions {
   readonly clock: Clock;
+  /** For connections without a `port` parameter. */
+  readonly defaultPort?: number;
   /** @throws CibError */
   readonly connect: (host: string, port: number, name: string) => Promise<RemoteExecutor>;
   /** A connection has ended without a stop. */
@@ -115,10 +117,11 @@ export class RemoteNodes {
 
   /** Retries until the timeout, also after a failed handshake: a container's port is open before its daemon runs. */
   private async open({ resource: node, action, parameters }: ResourceAction, attempt: Attempt): Promise<Execution> {
+    const { defaultPort = REMOTE_PORT } = this.options;
     const { server, addr, port, CRM_meta_container: container } = parameters;
     while (!attempt.isOver && !this.connected.has(node)) {
       try {
-        const executor = await this.options.connect(server ?? addr ?? node, Number(port ?? REMOTE_PORT), node);
+        const executor = await this.options.connect(server ?? addr ?? node, Number(port ?? defaultPort), node);
         if (attempt.isOver) executor.close();
         else this.register(node, executor, container);
       } catch (error) {

@@ -52,7 +52,8 @@ export function readDaemonSettings(
   const given = readDaemonOptions(name, OPTIONS, args);
   if ('text' in given) return given;
   const port = given.value('port');
-  if (port !== undefined && !/^\d{1,5}$/.test(port)) return { text: `${name}: invalid port ${port}\n`, status: 64 };
+  if (port !== undefined && (!/^\d+$/.test(port) || Number(port) > 0xffff))
+    return { text: `${name}: invalid port ${port}\n`, status: 64 };
   return {
     ...openNodeLog(name, env, now, { file: given.value('logfile'), isVerbose: given.has('verbose') }),
     standAlone: given.has('stand-alone'),

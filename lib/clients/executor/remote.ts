@@ -3,6 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { encodeFrame, FRAME } from '../../ipc/frame.js';
 import { type DaemonName, type LocationEnvironment, socketPaths } from '../../ipc/location.js';
 import { secure } from '../../ipc/remote/secure-stream.js';
+import type { Environment } from '../../os/environment.js';
 import type { SocketConnection } from '../../os/net/socket-listener.js';
 import { type Connection, connectionOver } from '../connection.js';
 import type { Stream } from '../daemon-stream.js';
@@ -11,6 +12,13 @@ import type { Executor } from './executor.js';
 import { executorOver, type RemoteEvent, type RemoteGreeting } from './live.js';
 
 export const REMOTE_PORT = 3121;
+
+/** The default port of both ends of a connection. An invalid `PCMK_remote_port` is ignored, as in Pacemaker. */
+export function defaultRemotePort(env: Environment): number {
+  const port = Number(env['PCMK_remote_port']);
+  return Number.isInteger(port) && port > 0 && port <= 0xffff ? port : REMOTE_PORT;
+}
+
 /** Where the cluster's key is, on all nodes. */
 export const KEY_FILE = '/etc/pacemaker/authkey';
 

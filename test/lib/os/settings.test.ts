@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import t from 'tap';
 import { LOG_LEVELS, withSyslog } from '../../../lib/os/logging/log.js';
 import { logsWritten } from '../../../lib/os/logging/output.js';
-import { logFacility, openNodeLog } from '../../../lib/os/settings.js';
+import { logFacility, openNodeLog, readDaemonSettings } from '../../../lib/os/settings.js';
 
 const FACILITIES = [
   [{}, 'daemon'],
@@ -43,4 +43,12 @@ t.test('without a detail log, events are still written', async (t) => {
   openNodeLog('a-daemon', { METRONOME_DIR: folder, PCMK_logfile: 'none' }, () => 0).log('error', 'trouble');
   await logsWritten();
   t.same(readdirSync(`${folder}/log`), ['events.jsonl']);
+});
+
+t.test('a port out of range is a usage error', async (t) => {
+  const env = { METRONOME_DIR: t.testdir() };
+  t.same(
+    readDaemonSettings('d', ['-p', '65536'], env, () => 0),
+    { text: 'd: invalid port 65536\n', status: 64 },
+  );
 });
