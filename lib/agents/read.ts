@@ -4,6 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
 import { isCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
+import { systemClock } from '../os/time/clock.js';
 import { readCached, writeCached } from './cache.js';
 import { agentFile, ocfDirectory, unitFile } from './list.js';
 import type { AgentMetadata } from './metadata.js';
@@ -19,7 +20,10 @@ const AGENT_TIMEOUT_MS = 30_000;
 /** Cached metadata without it is ignored: on a full disk, an agent may print nothing and still exit with 0. */
 const END_TAG = '</resource-agent>';
 
-const parsed = new Map<string, Promise<AgentMetadata>>();
+/** A failure is cached briefly, so that one command does not run a broken agent for each of its resources. */
+const FAILURE_LIFETIME_MS = 10_000;
+
+const parsed = new Map<string, { readonly metadata: Promise<AgentMetadata>; expiresAt: number }>();
 
 /**
  * An agent's metadata, cached in memory and on disk.
@@ -27,12 +31,16 @@ const parsed = new Map<string, Promise<AgentMetadata>>();
  */
 export async function readAgent(agent: AgentName, env: Environment): Promise<AgentMetadata> {
   const key = `${snapshotAgents(env) ? env['CIB_file'] : revisionOf(agent, env)} ${agentText(agent)}`;
-  let known = parsed.get(key);
-  if (!known) {
-    known = readMetadata(agent, env).then(parseMetadata);
-    parsed.set(key, known);
+  const known = parsed.get(key);
+  if (known && systemClock.monotonic() < known.expiresAt) return known.metadata;
+  const entry = { metadata: readMetadata(agent, env).then(parseMetadata), expiresAt: Infinity };
+  parsed.set(key, entry);
+  try {
+    return await entry.metadata;
+  } catch (error) {
+    entry.expiresAt = systemClock.monotonic() + FAILURE_LIFETIME_MS;
+    throw error;
   }
-  return known;
 }
 
 /** Changes when the agent is installed, upgraded or removed, which pcsd and an interactive shell must notice. */
