@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { Cib } from '../../../cib/document/cib.js';
 import { pastedReportAdvice } from '../../../cib/document/pasted.js';
@@ -109,6 +109,8 @@ export class FileClient implements CibClient {
     const text = serializePretty(cib.root);
     if (text === before) return;
     try {
+      // Replacing the file would need only write access to its directory.
+      if (this.backend === 'file') accessSync(location, constants.W_OK);
       if (basename(location) === CIB_FILE) {
         const { isClusterFile, writeClusterFile } = await import('./cluster-file.js');
         if (isClusterFile(location)) writeClusterFile(location, cib.root, Date.now());

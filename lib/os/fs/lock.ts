@@ -1,8 +1,9 @@
 import { lstatSync, readlinkSync, realpathSync, renameSync, symlinkSync, unlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { startOf } from '../processes/process.js';
+import { hiddenSibling } from './sibling.js';
 
 const RETRY_MS = 10;
 /** Only commands take this lock. One that gives up, as behind a stalled commit, has changed nothing. */
@@ -33,7 +34,7 @@ export async function withLock<T>(path: string, run: () => Promise<T>): Promise<
 /** The lock's path beside the file, and a fallback for users who cannot write to that directory. */
 function lockPaths(target: string): readonly [string, string] {
   const { dev, ino } = lstatSync(target);
-  return [join(dirname(target), `.${basename(target)}.lock`), join(tmpdir(), `.metronome.${dev}.${ino}.lock`)];
+  return [hiddenSibling(target, 'lock'), join(tmpdir(), `.metronome.${dev}.${ino}.lock`)];
 }
 
 /** The pid, start time and PID namespace. A pid alone can be reused. */
@@ -96,7 +97,7 @@ function isStale(lock: string, other: string): boolean {
 
 /** Several processes may find the lock stale at once. Each renames it first, and restores it if it is a newer one. */
 function remove(lock: string, stale: string): void {
-  const aside = `${lock}.${process.pid}`;
+  const aside = hiddenSibling(lock, String(process.pid));
   try {
     renameSync(lock, aside);
     if (readHolder(aside) === stale) unlinkSync(aside);

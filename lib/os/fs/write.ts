@@ -17,8 +17,9 @@ import {
   statSync,
   writeSync,
 } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { openUnlessPlanted, statUnlessPlanted } from './link.js';
+import { hiddenSibling } from './sibling.js';
 
 /**
  * Writes a file atomically and durably, by syncing and renaming a temporary file. An existing file keeps its mode and,
@@ -82,9 +83,8 @@ function overwrite(path: string, data: string | Uint8Array, mode: number): void 
 }
 
 function replaceFile(target: string, data: string | Uint8Array, old: Stats | undefined, mode: number): void {
-  const directory = dirname(target);
-  const temporary = join(directory, `.${basename(target)}.${process.pid}.new`);
-  const former = join(directory, `.${basename(target)}.${process.pid}.old`);
+  const temporary = hiddenSibling(target, `${process.pid}.new`);
+  const former = hiddenSibling(target, `${process.pid}.old`);
   // A crashed process with the same pid may have left these behind.
   for (const path of [temporary, former]) rmSync(path, { force: true });
   const fd = openSync(temporary, 'wx', old ? 0o600 : mode);
@@ -103,7 +103,7 @@ function replaceFile(target: string, data: string | Uint8Array, old: Stats | und
     for (const path of [temporary, former]) rmSync(path, { force: true });
     throw error;
   }
-  syncDirectory(directory);
+  syncDirectory(dirname(target));
 }
 
 /**
@@ -176,20 +176,23 @@ function copyOwnerAndMode(fd: number, { uid, gid }: Stats, mode: number): void {
   try {
     fchownSync(fd, uid, gid);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EPERM') throw error;
+    const { code } = error as NodeJS.ErrnoException;
+    // EINVAL: the user namespace does not map that user or group.
+    if (code !== 'EPERM' && code !== 'EINVAL') throw error;
   }
   fchmodSync(fd, mode & 0o7777);
 }
 
-/** Makes a rename durable. Some file systems neither support nor need this. */
+/** Makes a rename durable, unless the directory is unreadable or its file system does not support that. */
 export function syncDirectory(directory: string): void {
-  const fd = openSync(directory, 'r');
+  let fd: number | undefined;
   try {
+    fd = openSync(directory, 'r');
     fsyncSync(fd);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code !== 'EINVAL' && code !== 'EROFS') throw error;
+    if (code !== 'EACCES' && code !== 'EINVAL' && code !== 'EROFS') throw error;
   } finally {
-    closeSync(fd);
+    if (fd !== undefined) closeSync(fd);
   }
 }

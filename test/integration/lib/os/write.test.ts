@@ -80,3 +80,34 @@ t.test('a symbolic link to a missing file stays a link', async (t) => {
     /^target\nnode 1: n/,
   );
 });
+
+t.test('a file name of the maximum length', async (t) => {
+  const line = `export CIB_file=x${'ä'.repeat(127)}; mv cib.xml $CIB_file; ${CHANGE}; grep -c 'name="a"' $CIB_file`;
+  const run = bash(t, line);
+  t.match(run, { stdout: /^1\n$/, stderr: /^$/ });
+  t.equal(left(run).length, 1);
+});
+
+/** Without capabilities, root is subject to a file's mode too. */
+const UNPRIVILEGED = [...(isRoot ? ['setpriv', '--bounding-set=-all', '--inh-caps=-all'] : []), 'bash', '--norc', '-c'];
+const succeeds = ([name = '', ...args]: readonly string[]): boolean =>
+  spawnSync(name, [...args, `"${process.execPath}" -v && test -w "${MAIN}"`]).status === 0;
+
+t.test('file modes', { skip: !succeeds(UNPRIVILEGED) && 'cannot drop capabilities' }, async (t) => {
+  const line = `chmod 444 cib.xml; ${CHANGE} || echo refused; grep -c 'name="a"' cib.xml
+    mkdir -m 300 drop; tool crm configure save drop/file && cat drop/file; chmod 700 drop`;
+  const { stdout } = bash(t, line, UNPRIVILEGED);
+  t.match(stdout, /^refused\n0\n/, 'a write-protected CIB is not replaced');
+  t.match(stdout, /node 1: n/, 'a directory need not be readable');
+});
+
+const hasUserNamespaces = isRoot && succeeds(['unshare', '-r', 'bash', '-c']);
+
+t.test(
+  'a group that a rootless container does not map',
+  { skip: !hasUserNamespaces && 'needs root and user namespaces' },
+  async (t) => {
+    const line = `chgrp 1234 cib.xml; export -f tool; unshare -r bash -c '${CHANGE}' && stat -c %g cib.xml`;
+    t.equal(bash(t, line).stdout, '1234\n');
+  },
+);
