@@ -1,6 +1,6 @@
 import { METRONOME_VERSION } from '../cib/document/product.js';
 import { BUILD } from '../lib/os/build.js';
-import { commandFolder } from '../lib/os/processes/subdaemon.js';
+import { commandDirectory } from '../lib/os/processes/subdaemon.js';
 import { writeAll } from '../lib/os/stdio.js';
 import { PROTOCOL_VERSIONS, rangeText, STORE_FORMAT } from '../lib/os/versions.js';
 
@@ -17,7 +17,7 @@ Build ${BUILD.id}, protocol ${rangeText(PROTOCOL_VERSIONS)}, store format ${STOR
 
 /** `metronome` without a command. @returns the exit status */
 export function runAbout(option: string, args: readonly string[]): number {
-  const build = { ...BUILD, protocol: PROTOCOL_VERSIONS, format: STORE_FORMAT, commands: commandFolder() };
+  const build = { ...BUILD, protocol: PROTOCOL_VERSIONS, format: STORE_FORMAT, commands: commandDirectory() };
   const version = args.includes('--json') ? `${JSON.stringify(build)}\n` : VERSION;
   writeAll(option === '' ? 2 : 1, option === '--version' ? version : USAGE);
   return option === '' ? 64 : 0;

@@ -79,7 +79,7 @@ export async function acceptAt(path, accept, credentialsOf) {
   return { close: () => listener.stop() };
 }
 
-export async function answers(path) {
+export async function isListening(path) {
   const stream = await connectTo(path);
   if (typeof stream === 'string') return false;
   stream.destroy();

@@ -8,7 +8,7 @@ import { lockDirectory } from '../../lib/os/fs/directory-lock.js';
 import { systemFiles } from '../../lib/os/fs/files.js';
 import { withTimeouts } from '../../lib/os/fs/timeouts.js';
 import { openLog } from '../../lib/os/logging/log.js';
-import { afterReading, onSignals, runId } from '../../lib/os/processes/process.js';
+import { onSignals, runId, yieldToEventLoop } from '../../lib/os/processes/process.js';
 import { openNodeLog } from '../../lib/os/settings.js';
 import { writeAll } from '../../lib/os/stdio.js';
 import { systemClock } from '../../lib/os/time/clock.js';
@@ -81,7 +81,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
       settings: { ...settings, replicated: cluster !== undefined },
       log,
       now: Date.now,
-      pause: afterReading,
+      pause: yieldToEventLoop,
       ...(cluster && {
         openOrdering: clusterOrdering(cluster, process.pid, log, lost, enforcingAgreements(cluster, log)),
       }),

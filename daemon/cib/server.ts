@@ -6,7 +6,7 @@ import type { Log } from '../../lib/os/logging/log.js';
 import { loadCredentials } from '../../lib/os/net/credentials.js';
 import type { SocketConnection } from '../../lib/os/net/socket-listener.js';
 import { listen } from '../../lib/os/net/sockets.js';
-import { afterReading, descriptorLimit } from '../../lib/os/processes/process.js';
+import { descriptorLimit, yieldToEventLoop } from '../../lib/os/processes/process.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import type { Driver } from './driver.js';
 import { type Daemon, type Limits, Session } from './session.js';
@@ -40,7 +40,7 @@ export async function serve({ driver, limits, path, node, log }: ServerOptions):
     clock: systemClock,
     log,
   });
-  const turns = new Turns({ now: systemClock.monotonic, pause: afterReading });
+  const turns = new Turns({ now: systemClock.monotonic, pause: yieldToEventLoop });
   driver.onBusy = (busy) => (busy ? turns.hold() : turns.release());
   const daemon: Daemon = {
     limits,

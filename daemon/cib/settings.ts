@@ -1,6 +1,6 @@
 import type { ClientEnvironment } from '../../lib/clients/cib/client.js';
 import { SYSTEM_RUN_DIRECTORY, socketIn } from '../../lib/ipc/location.js';
-import { readDaemonOptions, type Shown } from '../../lib/os/arguments/daemon.js';
+import { readDaemonOptions, type UsageOutput } from '../../lib/os/arguments/daemon.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 import { nodeDirectories } from '../../lib/os/fs/directories.js';
 import { LOG_LEVELS, type LogLevel } from '../../lib/os/logging/log.js';
@@ -52,13 +52,13 @@ const NUMBERS = [
   ['history-bytes', 'historyBytes'],
 ] as const;
 
-const usageError = (problem: string): Shown => ({ text: `${NAME}: ${problem}\n`, status: 64 });
+const usageError = (problem: string): UsageOutput => ({ text: `${NAME}: ${problem}\n`, status: 64 });
 
 export function readOptions(
   args: readonly string[],
   env: ClientEnvironment,
   isSystemDaemon: boolean,
-): CibOptions | Shown {
+): CibOptions | UsageOutput {
   const given = readDaemonOptions(NAME, OPTIONS, args);
   if ('text' in given) return given;
   const level = given.value('log-level') ?? 'info';

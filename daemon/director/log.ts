@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
-import { harmless } from '../../lib/os/logging/printable.js';
+import { replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { startProgram } from '../../lib/os/processes/program.js';
 import { writeAll } from '../../lib/os/stdio.js';
 
@@ -29,7 +29,7 @@ export function openDirectorLog(target: string | undefined, name: string, now: (
     throw new CibError('EIO', `logfile: ${(error as Error).message}`);
   }
   return (text) => {
-    const line = harmless(text).replaceAll('\n', ' ');
+    const line = replaceControlCharacters(text).replaceAll('\n', ' ');
     try {
       if (target === undefined) writeAll(1, `[${formatTime(now())}] ${line}\n`);
       // Opened for each line, so that it can be rotated at any time

@@ -3,12 +3,12 @@ import { basename, dirname } from 'node:path';
 import { int } from '../../cib/number/int.js';
 import type { AgentReference, ResourceAction } from '../../lib/clients/executor/executor.js';
 import type { Environment } from '../../lib/os/environment.js';
-import { startOf } from '../../lib/os/processes/process.js';
+import { startTimeOf } from '../../lib/os/processes/process.js';
 
 export interface AgentProcess {
   readonly action: ResourceAction;
   readonly pid: number;
-  /** As `startOf` gives it. */
+  /** The start time, from `startTimeOf`. */
   readonly start: string | undefined;
 }
 
@@ -20,14 +20,14 @@ const DEFAULT_TIMEOUT_MS = 20_000;
 /**
  * Finds the processes that look like running agents of this node. Services inherit an agent's environment, so the
  * command line, session and output must fit, too.
- * @param env that this executor gives its agents
+ * @param env the environment of this executor's agents
  */
 export function findAgentProcesses(env: Environment): AgentProcess[] {
   const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
   return pids.flatMap((pid) => {
     try {
       const action = isSpawnedLikeAgent(pid) && actionOf(pid, env);
-      return action ? [{ action, pid, start: startOf(pid) }] : [];
+      return action ? [{ action, pid, start: startTimeOf(pid) }] : [];
     } catch {
       // It has exited.
       return [];

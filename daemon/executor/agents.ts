@@ -19,7 +19,7 @@ import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clie
 import { systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { type ProgramEnd, startProgram } from '../../lib/os/processes/program.js';
-import { commandFolder } from '../../lib/os/processes/subdaemon.js';
+import { commandDirectory } from '../../lib/os/processes/subdaemon.js';
 import { logFacility } from '../../lib/os/settings.js';
 import type { Agents } from './driver.js';
 import type { FenceDevices } from './fencing.js';
@@ -70,7 +70,7 @@ function startProgramAgent(
   const { agent, resource, timeout } = action;
   const parameters = new Map(Object.entries(action.parameters));
   const unreadable = revealSecrets(parameters, resource, action.action, env);
-  // The scheduler takes "invalid parameter" from a probe for "stopped", but the agent has not looked.
+  // The scheduler treats a probe's "invalid parameter" as "stopped", but the agent has not run.
   // Without the agent, the stop after a failed probe would fail too, and get the node fenced.
   if (unreadable && isProbe(action.action, action.interval))
     return alreadyEnded(missingAgentResult(agent, env) ?? { ...unreadable, status: 'noSecrets', exit: Exit.error });
@@ -123,7 +123,7 @@ const AGENT_STATE_DIRECTORY = '/run/resource-agents';
 export function agentEnvironment(env: Environment, logFile: string, daemon = 'pacemaker-execd'): Environment {
   const debug = env['PCMK_debug'] ?? '';
   const lab = env['METRONOME_DIR'];
-  const commands = commandFolder();
+  const commands = commandDirectory();
   const facility = logFacility(env);
   const stateDirectory = lab === undefined ? AGENT_STATE_DIRECTORY : join(lab, 'run', 'resource-agents');
   try {

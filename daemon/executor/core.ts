@@ -117,7 +117,7 @@ interface Timer {
 }
 
 const isCurrent = (timer: Timer): boolean => timer === timer.resource.timer;
-/** So few obsolete timers are not worth a pass over the heap. */
+/** This many obsolete timers are tolerated before the heap is rebuilt. */
 const SPARE_TIMERS = 16;
 
 const OCF = { success: 0, genericError: 1, notRunning: 7, promoted: 8 } as const;
@@ -302,7 +302,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
         (other) => !other.cancelled && matches(other.action, action),
       );
       if (same) {
-        // Its next result is a first one. With the earlier date, a failure would have expired when it is recorded.
+        // Its next result counts as its first. With the old timestamp, a failure could expire as soon as it is recorded.
         const reset = { lastReported: undefined, ranAt: 0 };
         Object.assign(same, { call: call.call, client: call.client, action, options: call.options, ...reset });
         if (scheduled.includes(same)) same.notBefore = now;

@@ -36,10 +36,10 @@ export interface DriverOptions {
   readonly log: Log;
 }
 
-/** A result carries at most the last so many characters of the agent's output. */
+/** A result carries at most this many characters from the end of the agent's output. */
 const OUTPUT_LIMIT = 16 * 1024;
 
-/** An exit reason is stored in the CIB, which takes no control characters. */
+/** An exit reason is stored in the CIB, which allows no control characters. */
 const MAX_REASON_LENGTH = 1024;
 
 /** A survivor is not a child of this process, so no signal reports its exit. */

@@ -5,7 +5,7 @@ import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
 import type { ResourceAction } from '../../lib/clients/executor/executor.js';
 import type { Environment } from '../../lib/os/environment.js';
 import type { Log } from '../../lib/os/logging/log.js';
-import { nodeBootId, startOf } from '../../lib/os/processes/process.js';
+import { nodeBootId, startTimeOf } from '../../lib/os/processes/process.js';
 import { type AgentProcess, findAgentProcesses } from './agent-processes.js';
 import type { SurvivingAgent } from './driver.js';
 import { hasLastingEffect } from './survivors.js';
@@ -27,11 +27,11 @@ export class ActionJournal {
   /** An action has ended although its agent has not exited: it is blocked in a system call, such as a mount. */
   onAbandoned = (_agent: SurvivingAgent): void => {};
   private readonly boot: string;
-  private readonly prefix = `${process.pid}-${startOf(process.pid)}`;
+  private readonly prefix = `${process.pid}-${startTimeOf(process.pid)}`;
   private lastEntry = 0;
   private hasWarned = false;
 
-  /** @param env of the agents */
+  /** @param env the agents' environment */
   constructor(
     private readonly directory: string,
     private readonly env: Environment,
@@ -68,7 +68,7 @@ export class ActionJournal {
     this.append(file, { boot: this.boot, action });
     let spawned: Partial<AgentProcess> = {};
     const running = start((pid) => {
-      spawned = { pid, start: startOf(pid) };
+      spawned = { pid, start: startTimeOf(pid) };
       this.append(file, spawned);
     });
     const end = ({ status }: Partial<Execution> = {}): void => {
@@ -115,9 +115,9 @@ function readEntry(file: string): Entry | undefined {
   return entry.action && (entry as Entry);
 }
 
-/** @param file of its entry, if it has one */
+/** @param file its journal entry, if any */
 function survivorOf({ action, pid, start }: Omit<Entry, 'boot'>, file?: string): SurvivingAgent {
-  const isRunning = (): boolean => pid !== undefined && start !== undefined && startOf(pid) === start;
+  const isRunning = (): boolean => pid !== undefined && start !== undefined && startTimeOf(pid) === start;
   return {
     action,
     timeLeftMs: Number(start ?? 0) * MS_PER_TICK + action.timeout - 1000 * uptime(),

@@ -28,7 +28,7 @@ export class RemoteService implements Service {
   private readonly channels = new Map<number, { readonly connection: SocketConnection; readonly host: Caller }>();
   /** Cluster nodes that acknowledge shutdown requests, and those that have yet to. */
   private readonly greeted = new WeakSet<Caller>();
-  private readonly silent = new WeakSet<Caller>();
+  private readonly unacknowledged = new WeakSet<Caller>();
   /** Called when local clients are proxied to another cluster node, or to none. */
   onHostChanged: (isConnected: boolean) => void = () => {};
   private hasServed = false;
@@ -47,7 +47,7 @@ export class RemoteService implements Service {
       this.hosts.push(caller);
       this.onHostChanged(true);
     }
-    this.silent.delete(caller);
+    this.unacknowledged.delete(caller);
     const kind = (body as { kind?: unknown } | null)?.kind;
     if (kind === 'greet') {
       this.greeted.add(caller);
@@ -123,12 +123,12 @@ export class RemoteService implements Service {
 
   /** A cluster node that has lost power never closes its connection. */
   private requestShutdown(host: Caller): void {
-    if (this.silent.has(host)) {
+    if (this.unacknowledged.has(host)) {
       this.log('warning', 'A cluster node did not acknowledge the shutdown request; no longer waiting for it');
       this.gone(host);
       return;
     }
-    if (this.greeted.has(host)) this.silent.add(host);
+    if (this.greeted.has(host)) this.unacknowledged.add(host);
     host.send({ kind: 'shutdown' });
   }
 }

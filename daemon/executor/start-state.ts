@@ -3,7 +3,7 @@ import { openLive } from '../../lib/clients/cib/live.js';
 import { removeNodeAttribute, STANDBY, setStandby } from '../../lib/clients/cib/start-state.js';
 import type { Log } from '../../lib/os/logging/log.js';
 
-/** Put a remote node in standby or online, as it has asked, before its connection counts as started. @throws CibError */
+/** Applies the start state of a remote node before its connection counts as started. @throws CibError */
 export async function applyStartState(node: string, state: string, log: Log): Promise<void> {
   if (state === 'default') return;
   const standby = STANDBY.get(state.toLowerCase());
@@ -17,7 +17,7 @@ export async function applyStartState(node: string, state: string, log: Log): Pr
   }
 }
 
-/** A restarted remote node may lack sbd: its old promise to self-fence must go before it runs resources. @throws CibError */
+/** A restarted remote node may lack sbd: its old promise to self-fence must be removed first. @throws CibError */
 export async function clearWatchdogPromise(node: string, env: NodeJS.ProcessEnv): Promise<void> {
   const cib = await openLive(env, 'pacemaker-execd', {});
   try {

@@ -33,7 +33,7 @@ export const reportsStopped = ({ action, interval }: ResourceAction, { status, e
     ? STOPPED.includes(exitStatus)
     : action === 'stop' && status === 'done' && exitStatus === Exit.ok;
 
-/** Decides what waits for the agents of a previous executor, and which results are not trusted while they run. */
+/** Decides which actions wait for surviving agents, and which results are not trusted while those run. */
 export class Survivors {
   private readonly awaited = new Map<Survivor, { readonly until: number; readonly mayKill: boolean }>();
   /** They have outlasted their timeout, and cannot or must not be killed. */
@@ -91,7 +91,7 @@ export class Survivors {
     return Math.max(this.holdsProbesUntil ?? 0, ...own.map(([, { until }]) => until + EXIT_TIMEOUT_MS)) - now;
   }
 
-  /** A resource does not count as stopped while an overdue agent, or what an agent has left behind, may yet start it. */
+  /** A resource does not count as stopped while an overdue agent, or an agent's orphaned child, may yet start it. */
   judge(request: ResourceAction, outcome: RunResult): RunResult {
     if (this.overdue.size === 0 && this.unconfirmed.size === 0) return outcome;
     const failure = (exitReason: string): RunResult => ({
@@ -101,15 +101,15 @@ export class Survivors {
       exitReason,
     });
     const isSuccess = outcome.status === 'done' && outcome.exitStatus === Exit.ok;
-    const findsNothing = isProbe(request.action, request.interval) && STOPPED.includes(outcome.exitStatus);
+    const findsStopped = isProbe(request.action, request.interval) && STOPPED.includes(outcome.exitStatus);
     if (reportsStopped(request, outcome) && concerns(this.overdue, request))
       return failure('An earlier agent is still running');
     // An agent that is missing or misconfigured would fail the stop, too, and so get the node fenced.
-    const isInDoubt = findsNothing && outcome.exitStatus === Exit.notRunning && this.unconfirmed.has(request.resource);
+    const isInDoubt = findsStopped && outcome.exitStatus === Exit.notRunning && this.unconfirmed.has(request.resource);
     if (isInDoubt) return failure('An earlier start did not complete');
-    const findsService = request.action === 'monitor' && ACTIVE.includes(outcome.exitStatus);
+    const findsActive = request.action === 'monitor' && ACTIVE.includes(outcome.exitStatus);
     // Once the DC may start the resource elsewhere, a failed probe here would only restart that healthy copy.
-    if (findsNothing || findsService || (isSuccess && request.action !== 'notify'))
+    if (findsStopped || findsActive || (isSuccess && request.action !== 'notify'))
       this.unconfirmed.delete(request.resource);
     return outcome;
   }

@@ -14,7 +14,7 @@ export const PROPERTIES = 'org.freedesktop.DBus.Properties';
 const UNREACHABLE =
   /^org\.freedesktop\.DBus\.Error\.(?:NoReply|Disconnected|NoServer|ServiceUnknown|NameHasNoOwner|TimedOut|Timeout|NoMemory|Spawn\..*)$/;
 const RETRY_INTERVAL_MS = 100;
-/** Signals are lost while systemd is off the bus, so whatever is awaited is also polled. */
+/** Signals are lost while systemd is off the bus, so units and jobs are also polled. */
 const POLL_INTERVAL_MS = 500;
 
 export const isUnreachable = (error: unknown): boolean => error instanceof BusError && UNREACHABLE.test(error.code);
@@ -22,7 +22,7 @@ export const isUnreachable = (error: unknown): boolean => error instanceof BusEr
 export interface SystemdLink {
   readonly clock: Clock;
   /** @throws BusError */
-  reach(): Promise<Bus>;
+  connection(): Promise<Bus>;
   /** Whether this host runs systemd at all. */
   isBooted(): boolean;
 }
@@ -53,7 +53,7 @@ export class SystemdSession {
   async call(object: BusObject, method: string, ...texts: readonly string[]): Promise<readonly BusValue[]> {
     while (!this.isOver) {
       try {
-        const bus = await this.link.reach();
+        const bus = await this.link.connection();
         if (this.isOver) break;
         const reply = await bus.call(object, method, ...texts);
         this.unreachableReason = undefined;
@@ -77,7 +77,7 @@ export class SystemdSession {
     return String(value);
   }
 
-  /** Settles at the next signal about a unit or job, or when it is time to poll. */
+  /** Resolves at the next signal about a unit or job, or when it is time to poll. */
   change(path: string, within = POLL_INTERVAL_MS): Promise<void> {
     return new Promise((resolve) => {
       const cancel = this.link.clock.after(Math.min(within, POLL_INTERVAL_MS), resolve);
@@ -90,7 +90,7 @@ export class SystemdSession {
   }
 }
 
-/** Ask for systemd's signals, and again whenever it returns to the bus. @throws BusError */
+/** Subscribes to systemd's signals, and again whenever it returns to the bus. @throws BusError */
 export async function subscribe(bus: Bus): Promise<void> {
   bus.onSignal(({ member, body }) => {
     // It fails if the subscription has survived.

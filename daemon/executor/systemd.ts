@@ -40,7 +40,7 @@ export interface UnitOptions {
   readonly connect: () => Promise<Bus>;
   /** Called with the agent type when a unit's state changes, so that its monitors run at once. */
   readonly changed: (type: string) => void;
-  /** Where the drop-ins are put. */
+  /** The directory for drop-ins. */
   readonly directory?: string;
 }
 
@@ -55,7 +55,11 @@ export class SystemdUnits {
 
   start(action: ResourceAction): RunningOperation {
     const { clock, directory = DROP_INS } = this.options;
-    const session = new SystemdSession({ clock, reach: () => this.reach(), isBooted: () => existsSync(directory) });
+    const session = new SystemdSession({
+      clock,
+      connection: () => this.connection(),
+      isBooted: () => existsSync(directory),
+    });
     this.sessions.add(session);
     let end: (execution: Execution) => void = () => {};
     const cancel = clock.after(action.timeout, () => {
@@ -110,7 +114,7 @@ export class SystemdUnits {
     }
   }
 
-  private reach(): Promise<Bus> {
+  private connection(): Promise<Bus> {
     this.bus ??= this.open().catch((error) => {
       this.bus = undefined;
       throw error;
@@ -206,7 +210,7 @@ export class SystemdUnits {
   }
 
   /**
-   * A unit that is being started or stopped is not judged before it has settled.
+   * Returns a unit's state once it is neither starting nor stopping.
    * @param awaitsJob also wait while it is inactive with a queued job, such as a start that waits for a dependency
    */
   private async settledState(session: SystemdSession, type: string, awaitsJob = false): Promise<string> {

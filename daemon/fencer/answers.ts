@@ -1,9 +1,9 @@
 import type { FencingActionName } from '../../lib/clients/fencer/fencer.js';
-import type { ActionTerms, CapableDevice } from '../../lib/fencing/device.js';
+import type { ActionSettings, CapableDevice } from '../../lib/fencing/device.js';
 
 /**
- * A reboot by several devices that must all be used is done in two more phases: off by all, then on
- * by all. Otherwise the second power supply would keep the node up while the first is switched.
+ * A reboot by a level with several devices is remapped to two phases: all run `off`, then all run `on`.
+ * Otherwise the second power supply would keep the node up while the first is switched.
  */
 export type Phase = 'requested' | 'off' | 'on';
 
@@ -13,14 +13,14 @@ export interface Answer {
   readonly devices: ReadonlyMap<string, CapableDevice>;
   /** Pairs of phase and device. */
   readonly used: Set<string>;
-  /** It was ordered to use any of its devices. */
+  /** The peer has received an order. */
   isTried: boolean;
 }
 
 /** The current action, by which devices are chosen. */
-export interface Need {
+export interface CurrentAction {
   readonly target: string;
-  /** In this phase. */
+  /** The action of this phase. */
   readonly action: FencingActionName;
   readonly phase: Phase;
   /** The client's action, before a reboot is remapped. */
@@ -31,61 +31,71 @@ export interface Need {
   readonly delay: number;
 }
 
-const termsOf = (device: CapableDevice, need: Need): ActionTerms | undefined =>
-  device.actions[need.phase === 'requested' ? need.requested : need.phase];
+const settingsOf = (device: CapableDevice, current: CurrentAction): ActionSettings | undefined =>
+  device.actions[current.phase === 'requested' ? current.requested : current.phase];
 
 /** A device that a node may still use in this phase. */
-export function usable(
+export function usableDevice(
   answer: Answer,
   id: string,
-  need: Need,
-  supportsOn = need.action === 'on',
+  current: CurrentAction,
+  supportsOn = current.action === 'on',
 ): CapableDevice | undefined {
   const device = answer.devices.get(id);
   if (!device || (supportsOn && !device.supportsOn)) return undefined;
-  if (answer.used.has(`${need.phase} ${id}`) || termsOf(device, need)?.disallowed) return undefined;
+  if (answer.used.has(`${current.phase} ${id}`) || settingsOf(device, current)?.disallowed) return undefined;
   return device;
 }
 
-export const use = (answer: Answer, id: string, { phase }: Need): void => void answer.used.add(`${phase} ${id}`);
+export const markUsed = (answer: Answer, id: string, { phase }: CurrentAction): void =>
+  void answer.used.add(`${phase} ${id}`);
 
-export const release = (answer: Answer, id: string, { phase }: Need): void => void answer.used.delete(`${phase} ${id}`);
+export const markUnused = (answer: Answer, id: string, { phase }: CurrentAction): void =>
+  void answer.used.delete(`${phase} ${id}`);
 
 /** Devices that a node has not used yet. */
-export const countUsable = (answer: Answer, need: Need, verifiedOnly: boolean): number =>
+export const countUsable = (answer: Answer, current: CurrentAction, verifiedOnly: boolean): number =>
   [...answer.devices.values()].filter(
     ({ id, isVerified, supportsOn }) =>
-      !answer.used.has(`${need.phase} ${id}`) && (isVerified || !verifiedOnly) && (supportsOn || need.action !== 'on'),
+      !answer.used.has(`${current.phase} ${id}`) &&
+      (isVerified || !verifiedOnly) &&
+      (supportsOn || current.action !== 'on'),
   ).length;
 
-export const isTarget = ({ node }: Answer, { target }: Need): boolean => node.toLowerCase() === target.toLowerCase();
+export const isTarget = ({ node }: Answer, { target }: CurrentAction): boolean =>
+  node.toLowerCase() === target.toLowerCase();
 
 /** A device's timeout on a peer, in seconds. @param withDelay includes the device's longest delay */
-export function deviceTimeout(answer: Answer | undefined, id: string, need: Need, withDelay: boolean): number {
+export function deviceTimeout(
+  answer: Answer | undefined,
+  id: string,
+  current: CurrentAction,
+  withDelay: boolean,
+): number {
   const device = answer?.devices.get(id);
-  const terms = device && termsOf(device, need);
-  const timeout = terms?.timeout ?? need.timeout;
-  if (!terms || !withDelay || need.delay < 0) return timeout;
-  return timeout + (terms.max > 0 ? terms.max : terms.base);
+  const settings = device && settingsOf(device, current);
+  const timeout = settings?.timeout ?? current.timeout;
+  if (!settings || !withDelay || current.delay < 0) return timeout;
+  return timeout + (settings.max > 0 ? settings.max : settings.base);
 }
 
 /** The timeout of a peer that tries all its devices in turn, in seconds. */
-export function nodeTimeout(answer: Answer, need: Need): number {
+export function nodeTimeout(answer: Answer, current: CurrentAction): number {
   const sum = [...answer.devices.keys()]
-    .filter((id) => usable(answer, id, need, false))
-    .reduce((total, id) => total + deviceTimeout(answer, id, need, true), 0);
-  return sum || need.timeout;
+    .filter((id) => usableDevice(answer, id, current, false))
+    .reduce((total, id) => total + deviceTimeout(answer, id, current, true), 0);
+  return sum || current.timeout;
 }
 
 /** The summed timeouts of these devices, in seconds. @param missing the timeout of one that no peer has */
 export function devicesTimeout(
   answers: readonly Answer[],
   devices: readonly string[],
-  need: Need,
+  current: CurrentAction,
   missing: (device: string) => number,
 ): number {
   return devices.reduce((total, id) => {
-    const answer = answers.find((one) => usable(one, id, need));
-    return total + (answer ? deviceTimeout(answer, id, need, true) : missing(id));
+    const answer = answers.find((one) => usableDevice(one, id, current));
+    return total + (answer ? deviceTimeout(answer, id, current, true) : missing(id));
   }, 0);
 }

@@ -66,7 +66,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   /** A heartbeat also precedes each timeout of an operation, which expires only when that heartbeat is back. */
   private get heartbeatDeadline(): number | undefined {
-    if (this.delivery.isInDoubt) return undefined;
+    if (this.delivery.isHeartbeatInFlight) return undefined;
     return earliest(...[this.peers, ...this.owned.values()].map(({ deadline }) => deadline));
   }
 
@@ -169,8 +169,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
    */
   private announceSwitching(now: number): void {
     const { local, delivery, peers } = this;
-    if (!local.owesAnnouncement && !delivery.isInDoubt && peers.areInSync) local.runAnnounced(this.refusalOf, now);
-    if (local.owesAnnouncement) this.sendHistory(this.history.pending);
+    if (!local.needsAnnouncement && !delivery.isHeartbeatInFlight && peers.areInSync)
+      local.runAnnounced(this.refusalOf, now);
+    if (local.needsAnnouncement) this.sendHistory(this.history.pending);
   }
 
   private refusalOf = (operation: string): string | undefined => {
@@ -250,14 +251,14 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.send({ kind: 'finished', action: { ...action, ...end } });
   }
 
-  private use({ ticket, device, ...asked }: FencerEvent & { kind: 'use' }, now: number): void {
+  private use({ ticket, device, ...fields }: FencerEvent & { kind: 'use' }, now: number): void {
     const known = this.local.devices.get(device);
-    if (!known || (asked.action === 'monitor' && !known.byClient)) {
+    if (!known || (fields.action === 'monitor' && !known.byClient)) {
       const reason = `'${device}' not ${known ? 'active' : 'found'}`;
       this.reply(ticket, { status: 'noFenceDevice', exitStatus: 1, reason, output: '' });
       return;
     }
-    const request = { ...asked, timeout: toSeconds(asked.timeout), delay: 0 };
+    const request = { ...fields, timeout: toSeconds(fields.timeout), delay: 0 };
     this.local.start(request, [device], (result) => this.reply(ticket, result), now);
   }
 
@@ -269,14 +270,14 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     if (joined.length > 0)
       this.sendHistory(reporter === node || joined.includes(node) ? this.history.export() : this.history.pending);
     // A heartbeat from before this change does not show its consequences, such as the loss of quorum.
-    else if (this.delivery.isInDoubt) this.sendHistory(this.history.pending);
+    else if (this.delivery.isHeartbeatInFlight) this.sendHistory(this.history.pending);
     this.lose(left);
   }
 
   private sendHistory(entries: readonly Entry[]): void {
     const serial = this.delivery.sent(this.now);
     const switching = this.local.switching(this.now);
-    this.local.owesAnnouncement = false;
+    this.local.needsAnnouncement = false;
     this.send({ kind: 'history', entries, boot: this.settings.boot, sendsHeartbeats: true, serial, switching });
   }
 
@@ -304,14 +305,14 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private lose(fencers: readonly string[]): void {
     for (const operation of [...this.owned.values()]) operation.lost(fencers, this.now);
-    this.concludeUndriven();
+    this.concludeUnowned();
   }
 
   /**
    * End the operations that no fencer drives: those whose owner is lost, and those merged into one that has ended. The
    * first announcement counts, so all nodes see the result at one place in the message order.
    */
-  private concludeUndriven(): void {
+  private concludeUnowned(): void {
     const { node } = this.settings;
     for (const entry of this.history.pending) {
       const { operation, owner, mergedInto } = entry;
@@ -391,7 +392,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       log: this.log,
       order: (order) => this.send({ kind: 'perform', ...order }),
       finish: (outcome) => this.conclude({ ...operation, boot: own.boot }, outcome),
-      isOpposed: () =>
+      hasOppositePending: () =>
         this.history.pending.some(
           ({ operation: other }) => isSameName(other.target, target) && (other.action === 'on') !== (action === 'on'),
         ),
@@ -447,7 +448,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.log(level, endText(action), action.merged ? undefined : endEvent(action, took));
     this.notify({ kind: 'fenced', action });
     this.close(action);
-    this.concludeUndriven();
+    this.concludeUnowned();
     if (delegate !== HUMAN) return;
     for (const own of [...this.owned.values()])
       if (isSameName(own.operation.target, target) && own.operation.action !== 'on') own.confirmed();
@@ -471,7 +472,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       if (action.state === 'pending') this.delegate.answerQuery(operation);
       else this.close(action);
     }
-    this.concludeUndriven();
+    this.concludeUnowned();
   }
 
   private send(message: Message): void {

@@ -15,7 +15,7 @@ export class Delivery {
   private stalls = 0;
 
   /** A heartbeat has not come back yet, so a peer's silence means nothing. */
-  get isInDoubt(): boolean {
+  get isHeartbeatInFlight(): boolean {
     return this.sentAt !== undefined;
   }
 
@@ -31,7 +31,7 @@ export class Delivery {
   }
 
   isLatest(serial: number | undefined): boolean {
-    return this.isInDoubt && serial === this.serial;
+    return this.isHeartbeatInFlight && serial === this.serial;
   }
 
   /** The latest heartbeat has come back. @returns for how many milliseconds delivery may have been stalled */

@@ -79,7 +79,7 @@ export class FencerDriver implements Service {
     return driver;
   }
 
-  /** A changed configuration is on its way to `configure`. */
+  /** Defers fencing while a changed configuration is being read. */
   awaitConfiguration(reading: Promise<unknown>): void {
     this.running.post({ kind: 'reading-began' });
     void reading.finally(() => this.running.post({ kind: 'reading-ended' }));
@@ -129,7 +129,7 @@ export class FencerDriver implements Service {
 
   request(body: unknown, caller: Caller): unknown {
     const request = checkRequest<FencerRequest>(body, FENCER_REQUESTS);
-    if (!caller.privileged && CONFIGURING.has(request.kind)) {
+    if (!caller.privileged && PRIVILEGED_REQUESTS.has(request.kind)) {
       throw new CibError('EACCES', 'Unprivileged users must configure fencing by the CIB');
     }
     if (request.kind === 'listen') {
@@ -196,6 +196,6 @@ export class FencerDriver implements Service {
   }
 }
 
-const CONFIGURING: ReadonlySet<FencerRequest['kind']> = new Set([
+const PRIVILEGED_REQUESTS: ReadonlySet<FencerRequest['kind']> = new Set([
   ...(['register', 'deregister', 'register-level', 'deregister-level'] as const),
 ]);

@@ -2,7 +2,7 @@ import { type FencingAction, mayBeSameBoot } from '../../lib/clients/fencer/fenc
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Operation } from './messages.js';
 
-/** An operation as all nodes know it. */
+/** The replicated record of an operation. */
 export interface Entry {
   readonly operation: Operation;
   /** The node that drives it, and announces its result. */
@@ -83,7 +83,7 @@ export class FencingHistory {
     return [...this.entries.values()];
   }
 
-  /** Merge a peer's history. @returns the entries that were new, or are now better known */
+  /** Merge a peer's history. @returns the entries that were added or updated */
   learn(others: readonly Entry[]): readonly Entry[] {
     const learnt = others.filter(({ operation, action }) => {
       const known = this.entries.get(operation.id);

@@ -2,7 +2,7 @@ import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import type { DeviceResult, FencingActionName, FencingDevice } from '../../lib/clients/fencer/fencer.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import {
-  type ActionTerms,
+  type ActionSettings,
   type AgentRun,
   type AgentTraits,
   actionLimit,
@@ -10,14 +10,14 @@ import {
   agentParameters,
   attempts,
   type CapableDevice,
+  clampDelays,
+  configuredTimeout,
   type Device,
   delaysOf,
   isFencing,
   lacksHostArgument,
   lacksReboot,
-  limited,
   makeDevice,
-  ownTimeout,
   succeeded,
   supports,
   UNKNOWN_AGENT,
@@ -29,7 +29,7 @@ import { earliest } from '../../lib/os/machine.js';
 import { AgentCatalog, type Describe } from './metadata.js';
 import { resultText } from './texts.js';
 
-/** This node is to self-fence at once. */
+/** This node must self-fence at once. */
 export interface Panic {
   readonly kind: 'panic';
 }
@@ -49,14 +49,13 @@ export interface DeviceRequest {
 }
 
 /** @param device the last one that was tried */
-export type Done = (result: DeviceResult, device: string) => void;
+export type ResultCallback = (result: DeviceResult, device: string) => void;
 
 interface Command extends DeviceRequest {
   device: string;
   delay: number;
-  /** Fallback devices. */
-  readonly others: string[];
-  readonly done: Done;
+  readonly fallbacks: string[];
+  readonly done: ResultCallback;
   /** Seconds. */
   deviceTimeout: number;
   /** Monotonic milliseconds: when its delay ends. `startedAt` is when its first attempt began. */
@@ -69,7 +68,7 @@ interface Command extends DeviceRequest {
   run: number | undefined;
   /** Its operation has finished or was ordered elsewhere: it is not retried. */
   isObsolete?: boolean;
-  /** It has its turn on the device, and runs when the peers know of it. */
+  /** It holds one of the device's action slots, and runs once the peers have been notified. */
   isAnnounced?: boolean;
 }
 
@@ -80,7 +79,7 @@ export interface LocalOutput {
   random(): number;
 }
 
-/** An agent that has not exited so long after its timeout cannot be killed, and no longer holds up its operation. */
+/** An agent that has not exited this long after its timeout cannot be killed, and no longer holds up its operation. */
 const KILL_GRACE_MS = 10_000;
 const RETRY_DELAY_MS = 1000;
 /** A failed action is retried only if this share of its timeout is left. */
@@ -94,7 +93,7 @@ export class LocalDevices {
   readonly lastFencing = new Map<string, { readonly operation: string; readonly took: number }>();
   readonly agents = new AgentCatalog((effect) => this.output.effect(effect));
   /** The peers have yet to be notified of a change of `switching`. */
-  owesAnnouncement = false;
+  needsAnnouncement = false;
   private commands: Command[] = [];
   private nextRun = 1;
 
@@ -175,9 +174,9 @@ export class LocalDevices {
   }
 
   /** Use the first device. The others are fallbacks, except those with automatic unfencing, which all run `on`. */
-  start(request: DeviceRequest, [first, ...others]: readonly string[], done: Done, now: number): void {
+  start(request: DeviceRequest, [first, ...fallbacks]: readonly string[], done: ResultCallback, now: number): void {
     const command: Command = {
-      ...{ ...request, device: '', others, done, deviceTimeout: 0, startedAt: 0, tries: 0, run: undefined },
+      ...{ ...request, device: '', fallbacks, done, deviceTimeout: 0, startedAt: 0, tries: 0, run: undefined },
       ...{ requestedAt: now, readyAt: now, isReady: false },
     };
     this.commands.push(command);
@@ -188,25 +187,25 @@ export class LocalDevices {
     const device = this.devices.get(id);
     invariant(device, 'a command is given to a registered device');
     const { action, target, delay: requested } = command;
-    const timeout = ownTimeout(device, action) ?? command.timeout;
-    const delay = requested < 0 ? 0 : requested + this.ownDelay(device, command);
+    const timeout = configuredTimeout(device, action) ?? command.timeout;
+    const delay = requested < 0 ? 0 : requested + this.deviceDelay(device, command);
     Object.assign(command, { device: id, deviceTimeout: timeout, tries: 0, run: undefined });
     // The requested delay is for the first device only.
     command.delay = Math.min(0, requested);
     command.readyAt = now + delay * 1000;
     command.isReady = false;
     if (delay > 0 && requested >= 0) {
-      const { base, max } = limited(delaysOf(device, action, target));
+      const { base, max } = clampDelays(delaysOf(device, action, target));
       const what = `'${action}' action${target === undefined ? '' : ` targeting ${target}`} using ${id} for ${delay}s`;
-      const sums = `timeout=${timeout}s requested_delay=${requested}s base=${base}s max=${max}s`;
-      this.output.log('notice', `Delaying ${what} | ${sums}`);
+      const details = `timeout=${timeout}s requested_delay=${requested}s base=${base}s max=${max}s`;
+      this.output.log('notice', `Delaying ${what} | ${details}`);
     }
     this.dispatch(now);
   }
 
-  private ownDelay(device: Device, { action, target }: DeviceRequest): number {
+  private deviceDelay(device: Device, { action, target }: DeviceRequest): number {
     const given = delaysOf(device, action, target);
-    const { base, max } = limited(given);
+    const { base, max } = clampDelays(given);
     if (given.base > max) {
       const text = `pcmk_delay_base (${given.base}s) is larger than pcmk_delay_max (${max}s) for ${action}`;
       this.output.log('warning', `${text} using ${device.id} (limiting to maximum delay)`);
@@ -227,7 +226,7 @@ export class LocalDevices {
       if (busy.length >= actionLimit(device)) continue;
       if (switchesOff(command) && device.agent !== WATCHDOG_AGENT) {
         command.isAnnounced = true;
-        this.owesAnnouncement = true;
+        this.needsAnnouncement = true;
       } else this.run(command, device, now);
     }
   }
@@ -300,7 +299,7 @@ export class LocalDevices {
     command.run = undefined;
     const isSuccess = succeeded(result);
     const device = this.devices.get(command.device);
-    if (!isSuccess && device && !command.isObsolete && this.triesAgain(command, device, result, now)) {
+    if (!isSuccess && device && !command.isObsolete && this.shouldRetry(command, device, result, now)) {
       command.readyAt = now + RETRY_DELAY_MS;
       command.isReady = false;
       this.dispatch(now);
@@ -314,7 +313,7 @@ export class LocalDevices {
   private proceed(command: Command, device: Device | undefined, result: DeviceResult, now: number): void {
     const isSuccess = succeeded(result);
     command.isAnnounced = false;
-    this.owesAnnouncement ||= switchesOff(command);
+    this.needsAnnouncement ||= switchesOff(command);
     const next = command.isObsolete ? undefined : this.nextDevice(command, device, isSuccess);
     this.output.log(levelOf(command, isSuccess), resultText(command, result, next));
     if (next !== undefined) {
@@ -330,7 +329,7 @@ export class LocalDevices {
     this.dispatch(now);
   }
 
-  private triesAgain(command: Command, device: Device, { status }: DeviceResult, now: number): boolean {
+  private shouldRetry(command: Command, device: Device, { status }: DeviceResult, now: number): boolean {
     const limit = attempts(device, command.action);
     if (command.tries >= limit) {
       const what = `agent ${device.agent} (${command.action}) the maximum number of times (${limit}) allowed`;
@@ -350,8 +349,8 @@ export class LocalDevices {
       return command.action === 'on' && known !== undefined && unfences(known);
     };
     if (!isSuccess && device && isRequired(device.id)) return undefined;
-    const at = command.others.findIndex((id) => this.devices.has(id) && (!isSuccess || isRequired(id)));
-    return at < 0 ? undefined : command.others.splice(0, at + 1).at(-1);
+    const at = command.fallbacks.findIndex((id) => this.devices.has(id) && (!isSuccess || isRequired(id)));
+    return at < 0 ? undefined : command.fallbacks.splice(0, at + 1).at(-1);
   }
 
   /** When the next delay ends. */
@@ -365,8 +364,8 @@ export class LocalDevices {
     const device = this.devices.get(id);
     if (!device) return undefined;
     const isSelf = target.toLowerCase() === this.node.toLowerCase();
-    const terms = (name: FencingActionName): ActionTerms => {
-      const timeout = ownTimeout(device, name);
+    const settingsFor = (name: FencingActionName): ActionSettings => {
+      const timeout = configuredTimeout(device, name);
       // Once it is off, a target cannot turn itself on.
       const disallowed = isEligible(device, name, isSelf) === false || (name === 'on' && action !== 'on' && isSelf);
       return { ...delaysOf(device, name, target), ...(timeout && { timeout }), ...(disallowed && { disallowed }) };
@@ -375,7 +374,7 @@ export class LocalDevices {
     return {
       ...{ id, isVerified: device.isVerified, supportsOn: supports(device, 'on'), unfences: unfences(device) },
       staysOff: agentAction(device, 'reboot') === 'off',
-      actions: Object.fromEntries(actions.map((name) => [name, terms(name)])),
+      actions: Object.fromEntries(actions.map((name) => [name, settingsFor(name)])),
     };
   }
 }

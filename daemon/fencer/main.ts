@@ -72,12 +72,12 @@ async function followCib(driver: FencerDriver, node: string, log: Log): Promise<
   const sbd = watchdogSeconds(process.env['SBD_WATCHDOG_TIMEOUT']);
   const client = await connectToCib();
   const closed = new Promise<void>((resolve) => client.onClosed(resolve));
-  let isPlanned = false;
+  let isScheduled = false;
   let lastTimeout: number | undefined;
   const read = async (delay: number): Promise<void> => {
-    isPlanned = true;
+    isScheduled = true;
     await pause(delay);
-    isPlanned = false;
+    isScheduled = false;
     try {
       const output = await queryWithoutStatus(client);
       if (!output) return;
@@ -93,12 +93,12 @@ async function followCib(driver: FencerDriver, node: string, log: Log): Promise<
     } catch (error) {
       if (error instanceof InvariantViolation) throw error;
       log('warning', `Could not read the fencing configuration (will retry): ${(error as Error).message}`);
-      if (!isPlanned) void read(RETRY_INTERVAL_MS);
+      if (!isScheduled) void read(RETRY_INTERVAL_MS);
     }
   };
   try {
     await client.subscribe(({ patch }) => {
-      if (!isPlanned && concerns(patch, FENCING)) driver.awaitConfiguration(read(CONFIGURATION_DEBOUNCE_MS));
+      if (!isScheduled && concerns(patch, FENCING)) driver.awaitConfiguration(read(CONFIGURATION_DEBOUNCE_MS));
     }, FENCING);
   } catch {
     // The caller exits, and the next process subscribes anew.

@@ -8,9 +8,9 @@ export interface Operation {
   readonly id: string;
   readonly target: string;
   readonly action: FencingActionName;
-  /** The boot of the target that is to end; absent from an older build. */
+  /** The target's boot id; absent from an older build. */
   readonly boot?: string | undefined;
-  /** Node whose fencer was asked, and the client that asked. */
+  /** The requesting node and client. */
   readonly origin: string;
   readonly client: string;
   /** Seconds per device. */

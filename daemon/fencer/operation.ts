@@ -10,15 +10,15 @@ import type { LogLevel } from '../../lib/os/logging/log.js';
 import { earliest } from '../../lib/os/machine.js';
 import {
   type Answer,
+  type CurrentAction,
   countUsable,
   devicesTimeout,
   deviceTimeout,
   isTarget,
-  type Need,
+  markUnused,
+  markUsed,
   nodeTimeout,
-  release,
-  usable,
-  use,
+  usableDevice,
 } from './answers.js';
 import type { Operation, Order } from './messages.js';
 import { Plan } from './plan.js';
@@ -32,7 +32,7 @@ export interface Outcome {
   readonly assumed?: boolean;
 }
 
-/** What an operation uses of its owner's fencer. */
+/** The interface to the fencer that owns an operation. */
 export interface OperationHost {
   log(level: LogLevel, text: string): void;
   order(order: Order): void;
@@ -45,7 +45,7 @@ export interface OperationHost {
   /** The boot that the target announced last. */
   targetBoot(): string | undefined;
   /** Whether an operation in the other direction is pending: unfencing for fencing, and the reverse. */
-  isOpposed(): boolean;
+  hasOppositePending(): boolean;
   levels(): Levels | undefined;
   /** The owner's own registration of a device. */
   device(id: string): CapableDevice | undefined;
@@ -75,11 +75,11 @@ export class OwnedOperation {
   /** The peer whose result is awaited. */
   private awaitedPeer: string | undefined;
   private delegate: string | undefined;
-  private last: DeviceResult | undefined;
+  private lastResult: DeviceResult | undefined;
   /** Deadlines on the monotonic clock: of the query, the whole operation, the current peer and the watchdog. */
-  private queryEnds: number | undefined;
-  private totalEnds: number | undefined;
-  private peerEnds: number | undefined;
+  private queryDeadline: number | undefined;
+  private totalDeadline: number | undefined;
+  private peerDeadline: number | undefined;
   private selfFencedAt: number | undefined;
   private wasTargetPresent = false;
   /** The target was ordered to self-fence. */
@@ -98,8 +98,8 @@ export class OwnedOperation {
 
   begin(now: number): void {
     const { action, timeout } = this.operation;
-    if (action === 'on' && this.host.isOpposed()) this.fail('error', 'Target is being fenced');
-    this.queryEnds = now + withMargin(timeout) * 1000;
+    if (action === 'on' && this.host.hasOppositePending()) this.fail('error', 'Target is being fenced');
+    this.queryDeadline = now + withMargin(timeout) * 1000;
     this.queried = this.host.peers();
   }
 
@@ -125,7 +125,7 @@ export class OwnedOperation {
     this.host.log(level, `${text} | id=${this.operation.id.slice(0, 8)}`);
   }
 
-  private get need(): Need {
+  private get current(): CurrentAction {
     const { target, action: requested, timeout } = this.operation;
     const {
       delay,
@@ -155,10 +155,12 @@ export class OwnedOperation {
     else if (!this.isWaiting()) this.request(now);
   }
 
-  /** Whether this answer makes it needless to wait for the others. */
+  /** Whether fencing can begin without the remaining answers. */
   private isSufficient(answer: Answer): boolean {
-    const { need } = this;
-    return this.plan.hasLevels ? this.hasAllDevices() : !isTarget(answer, need) && countUsable(answer, need, true) > 0;
+    const { current } = this;
+    return this.plan.hasLevels
+      ? this.hasAllDevices()
+      : !isTarget(answer, current) && countUsable(answer, current, true) > 0;
   }
 
   /** Whether a queried peer has yet to reply. */
@@ -185,14 +187,14 @@ export class OwnedOperation {
     const hasLeft = this.wasTargetPresent && !this.host.isTargetPresent();
     this.wasTargetPresent = this.host.isTargetPresent();
     if (hasLeft && this.selfFencedAt !== undefined) this.selfFencedAt = now + (this.host.watchdog() ?? 0);
-    if (this.isHeld && !this.host.isOpposed()) this.request(now);
+    if (this.isHeld && !this.host.hasOppositePending()) this.request(now);
   }
 
   private hasAllDevices(): boolean {
-    const { need } = this;
-    const others = this.answers.filter((answer) => need.action === 'on' || !isTarget(answer, need));
+    const { current } = this;
+    const others = this.answers.filter((answer) => current.action === 'on' || !isTarget(answer, current));
     const wanted = [...(this.host.levels() ?? [])].flatMap(([, devices]) => devices);
-    return wanted.length > 0 && wanted.every((id) => others.some((answer) => usable(answer, id, need, false)));
+    return wanted.length > 0 && wanted.every((id) => others.some((answer) => usableDevice(answer, id, current, false)));
   }
 
   private request(now: number, preferred?: Answer): void {
@@ -203,23 +205,24 @@ export class OwnedOperation {
       return;
     }
     // An earlier unfencing could take effect after this operation's device.
-    this.isHeld = action !== 'on' && this.state === 'query' && this.queryEnds !== undefined && this.host.isOpposed();
+    this.isHeld =
+      action !== 'on' && this.state === 'query' && this.queryDeadline !== undefined && this.host.hasOppositePending();
     if (this.isHeld) return;
     if (this.plan.phase === 'on' && this.plan.device !== undefined && this.staysOff(this.plan.device)) {
       this.deviceDone(now);
       return;
     }
-    let answer = preferred ?? (this.plan.hasLevels ? undefined : this.choose());
+    let answer = preferred ?? (this.plan.hasLevels ? undefined : this.choosePeer());
     // Until the first order no device has switched, so a boot that was announced since the request counts.
     if (this.state === 'query' && this.boot === UNSEEN_BOOT) this.boot = this.host.targetBoot() ?? UNSEEN_BOOT;
-    if (this.totalEnds === undefined) {
-      const total = withMargin(this.total(answer));
-      this.totalEnds = now + total * 1000;
+    if (this.totalDeadline === undefined) {
+      const total = withMargin(this.totalTimeout(answer));
+      this.totalDeadline = now + total * 1000;
       const text = `Total timeout set to ${total}s for peer's fencing targeting ${target} for ${client}`;
       this.log('info', text);
     }
-    if (this.plan.device !== undefined) answer = this.choose();
-    if (answer) this.orderFrom(answer, this.plan.hasLevels ? this.plan.device : undefined, now);
+    if (this.plan.device !== undefined) answer = this.choosePeer();
+    if (answer) this.sendOrder(answer, this.plan.hasLevels ? this.plan.device : undefined, now);
     else this.handleNoPeer(now);
   }
 
@@ -227,7 +230,7 @@ export class OwnedOperation {
   private staysOff(id: string): boolean {
     const reports = [this.host.device(id), ...this.answers.map(({ devices }) => devices.get(id))];
     const isConfiguredOff = reports.some((device) => device?.staysOff);
-    // An older build does not report whether the target is to stay off.
+    // An older build does not report whether the target must stay off.
     if (!isConfiguredOff && reports.some((device) => device?.supportsOn && device.staysOff === false)) return false;
     const why = isConfiguredOff
       ? "the device is configured to stay off (pcmk_reboot_action='off')"
@@ -236,9 +239,9 @@ export class OwnedOperation {
     return true;
   }
 
-  /** Best is a node other than the target that has reached the device before; the target itself is the last resort. */
-  private choose(): Answer | undefined {
-    const { need } = this;
+  /** Prefers a peer that has verified the device. The target itself is the last resort. */
+  private choosePeer(): Answer | undefined {
+    const { current } = this;
     do {
       const device = this.plan.device;
       if (this.plan.hasLevels && device === undefined) break;
@@ -246,51 +249,51 @@ export class OwnedOperation {
       const verified = find(true, false);
       if (verified) return verified;
       // A peer that has verified the device may still reply.
-      if (this.queryEnds !== undefined && this.isWaiting()) return undefined;
+      if (this.queryDeadline !== undefined && this.isWaiting()) return undefined;
       const other = find(false, false) ?? (this.plan.phase === 'on' ? undefined : find(false, true));
       if (other) return other;
     } while (this.plan.phase !== 'on' && this.plan.hasLevels && this.nextLevel());
     const using = this.plan.device ?? 'any device';
-    this.log('notice', `Couldn't find anyone to fence (${this.plan.action}) ${need.target} using ${using}`);
+    this.log('notice', `Couldn't find anyone to fence (${this.plan.action}) ${current.target} using ${using}`);
     return undefined;
   }
 
   private find(device: string | undefined, verifiedOnly: boolean, target: boolean): Answer | undefined {
-    const { need } = this;
+    const { current } = this;
     const found = this.answers.find((answer) => {
-      if (isTarget(answer, need) !== target) return false;
-      if (device === undefined) return !answer.isTried && countUsable(answer, need, verifiedOnly) > 0;
-      const known = usable(answer, device, need);
+      if (isTarget(answer, current) !== target) return false;
+      if (device === undefined) return !answer.isTried && countUsable(answer, current, verifiedOnly) > 0;
+      const known = usableDevice(answer, device, current);
       return known !== undefined && (known.isVerified || !verifiedOnly);
     });
-    if (found && device !== undefined) use(found, device, need);
+    if (found && device !== undefined) markUsed(found, device, current);
     return found;
   }
 
   /** The total timeout in seconds: that of all devices that may be tried. */
-  private total(answer: Answer | undefined): number {
-    const { need } = this;
+  private totalTimeout(answer: Answer | undefined): number {
+    const { current } = this;
     const levels = this.plan.hasLevels ? this.host.levels() : undefined;
-    let sum = answer && !levels ? nodeTimeout(answer, need) : 0;
+    let sum = answer && !levels ? nodeTimeout(answer, current) : 0;
     if (levels) {
       const devices = [...levels.values()].flat();
       const required = this.plan.action === 'on' ? this.plan.required.filter((id) => !devices.includes(id)) : [];
       const selfFencing = (id: string) => (id === WATCHDOG_ID ? Math.ceil((this.host.watchdog() ?? 0) / 1000) : 0);
-      sum = devicesTimeout(this.answers, [...devices, ...required], need, selfFencing);
+      sum = devicesTimeout(this.answers, [...devices, ...required], current, selfFencing);
     }
-    return (sum > 0 ? sum : need.timeout) + Math.max(0, this.delay);
+    return (sum > 0 ? sum : current.timeout) + Math.max(0, this.delay);
   }
 
-  private orderFrom(answer: Answer, device: string | undefined, now: number): void {
+  private sendOrder(answer: Answer, device: string | undefined, now: number): void {
     const { target, client, id, timeout: base } = this.operation;
-    const { need, delay } = this;
-    const { action } = need;
+    const { current, delay } = this;
+    const { action } = current;
     const extra = delay > 0 ? withMargin(delay) : 0;
-    const own = device === undefined ? nodeTimeout(answer, need) : deviceTimeout(answer, device, need, true);
-    const one = Math.trunc(extra + own * 1.2);
+    const own = device === undefined ? nodeTimeout(answer, current) : deviceTimeout(answer, device, current, true);
+    const peerTimeout = Math.trunc(extra + own * 1.2);
     const using = device === undefined ? '' : ` using ${device}`;
     const text = `Requesting that ${answer.node} perform '${action}' action targeting ${target}${using}`;
-    this.log('notice', `${text} | for client ${client} (${one}s)`);
+    this.log('notice', `${text} | for client ${client} (${peerTimeout}s)`);
     invariant(this.state !== 'unplanned', 'nothing is ordered before the levels are known');
     invariant(this.state !== 'over', 'nothing is ordered for an operation that is over');
     this.state = 'executing';
@@ -300,12 +303,12 @@ export class OwnedOperation {
     this.awaitedPeer = answer.node;
     const watchdog = device === undefined || device === WATCHDOG_ID ? this.host.watchdog() : undefined;
     const usesWatchdog = watchdog !== undefined && action !== 'on';
-    this.isSelfFencing = usesWatchdog && isTarget(answer, need);
+    this.isSelfFencing = usesWatchdog && isTarget(answer, current);
     if (usesWatchdog && !this.host.isTargetPresent()) this.awaitSelfFencing(watchdog, now);
-    else this.peerEnds = now + one * 1000;
+    else this.peerDeadline = now + peerTimeout * 1000;
     // The total timeout covers only `off`, and slow devices must not leave the target off.
-    if (this.plan.phase === 'on') this.totalEnds = (this.totalEnds ?? now) + one * 1000;
-    const timeout = device === undefined ? base : deviceTimeout(answer, device, need, false);
+    if (this.plan.phase === 'on') this.totalDeadline = (this.totalDeadline ?? now) + peerTimeout * 1000;
+    const timeout = device === undefined ? base : deviceTimeout(answer, device, current, false);
     this.host.order({ ...{ id, to: answer.node, target, action, timeout, delay }, ...(device && { device }) });
   }
 
@@ -315,10 +318,10 @@ export class OwnedOperation {
     const text = `Waiting ${formatInterval(timeout)} for ${target} to self-fence (${this.plan.action}) for client ${client}`;
     this.log('notice', text);
     this.state = 'executing';
-    this.peerEnds = undefined;
+    this.peerDeadline = undefined;
     this.selfFencedAt = now + timeout;
     // The wait starts again when the target leaves, but a target that keeps returning cannot prolong it further.
-    this.totalEnds = Math.max(this.totalEnds ?? 0, now + 2 * timeout);
+    this.totalDeadline = Math.max(this.totalDeadline ?? 0, now + 2 * timeout);
   }
 
   /** No capable peer is known at present. */
@@ -330,19 +333,19 @@ export class OwnedOperation {
       const text = `Ignoring ${this.plan.device} 'on' failure (no capable peers) targeting ${target} after successful 'off'`;
       this.log('warning', text);
       this.deviceDone(now);
-    } else if (watchdog !== undefined && (this.queryEnds === undefined || !this.isWaiting())) {
+    } else if (watchdog !== undefined && (this.queryDeadline === undefined || !this.isWaiting())) {
       this.awaitSelfFencing(watchdog, now);
-    } else if (this.queryEnds === undefined && this.state === 'query') {
+    } else if (this.queryDeadline === undefined && this.state === 'query') {
       this.fail('timeout', 'No capable peers replied to device query within timeout');
-    } else if (this.queryEnds === undefined) {
+    } else if (this.queryDeadline === undefined) {
       this.log('info', `No remaining peers ${what}`);
       this.fail('timeout', 'All nodes failed, or are unable, to fence target');
     } else if (this.isWaiting()) {
       this.log('info', `Waiting for additional peers ${what}`);
     } else {
-      const hasTried = this.state === 'executing' && !this.plan.hasLevels && this.last;
-      this.log('info', `No peers (out of ${this.replied.size}) ${hasTried ? 'are' : 'have devices'} ${what}`);
-      if (hasTried) this.fail(hasTried.status === 'done' ? 'error' : hasTried.status, hasTried.reason);
+      const lastFailure = this.state === 'executing' && !this.plan.hasLevels && this.lastResult;
+      this.log('info', `No peers (out of ${this.replied.size}) ${lastFailure ? 'are' : 'have devices'} ${what}`);
+      if (lastFailure) this.fail(lastFailure.status === 'done' ? 'error' : lastFailure.status, lastFailure.reason);
       else this.fail('noFenceDevice', undefined);
     }
   }
@@ -359,13 +362,13 @@ export class OwnedOperation {
       );
       return;
     }
-    // That peer had timed out, and another is at work.
+    // That peer had timed out, and the order has gone to another.
     if (node !== this.awaitedPeer && !succeeded(result)) return;
-    this.last = result;
+    this.lastResult = result;
     this.delegate = node;
     // A later level may list the same device.
     const answer = this.answers.find((one) => one.node === node);
-    if (answer && expected !== undefined && succeeded(result)) release(answer, expected, this.need);
+    if (answer && expected !== undefined && succeeded(result)) markUnused(answer, expected, this.current);
     const how = `${statusText(result.status)}${result.reason === '' ? '' : ` (${result.reason})`}`;
     if (!this.plan.hasLevels) {
       if (succeeded(result)) this.finish();
@@ -394,35 +397,35 @@ export class OwnedOperation {
   }
 
   get deadline(): number | undefined {
-    return earliest(this.queryEnds, this.totalEnds, this.peerEnds, this.selfFencedAt);
+    return earliest(this.queryDeadline, this.totalDeadline, this.peerDeadline, this.selfFencedAt);
   }
 
-  /** No reply could arrive for so many milliseconds. A watchdog runs regardless. */
+  /** No reply could arrive for this many milliseconds. A watchdog runs regardless. */
   postpone(stall: number): void {
-    if (this.queryEnds !== undefined) this.queryEnds += stall;
-    if (this.totalEnds !== undefined) this.totalEnds += stall;
-    if (this.peerEnds !== undefined) this.peerEnds += stall;
+    if (this.queryDeadline !== undefined) this.queryDeadline += stall;
+    if (this.totalDeadline !== undefined) this.totalDeadline += stall;
+    if (this.peerDeadline !== undefined) this.peerDeadline += stall;
   }
 
   tick(now: number): void {
     const isDue = (time: number | undefined) => this.state !== 'over' && time !== undefined && time <= now;
     const { target, client } = this.operation;
     if (isDue(this.selfFencedAt)) this.concludeSelfFencing();
-    if (isDue(this.totalEnds)) {
+    if (isDue(this.totalDeadline)) {
       this.timeOut(
         'Fencing did not complete within a total timeout based on the configured timeout and retries for any devices attempted',
       );
     }
-    if (isDue(this.peerEnds)) {
-      this.peerEnds = undefined;
+    if (isDue(this.peerDeadline)) {
+      this.peerDeadline = undefined;
       const text = `Peer's '${this.plan.action}' action targeting ${target} for client ${client} timed out`;
       this.log('notice', text);
       this.request(now);
     }
-    if (isDue(this.queryEnds) && this.state === 'unplanned')
+    if (isDue(this.queryDeadline) && this.state === 'unplanned')
       this.fail('timeout', 'The fencer could not read its configuration from the CIB');
-    if (isDue(this.queryEnds)) {
-      this.queryEnds = undefined;
+    if (isDue(this.queryDeadline)) {
+      this.queryDeadline = undefined;
       if (this.needsPeer) this.request(now);
     }
   }

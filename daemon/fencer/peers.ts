@@ -6,7 +6,7 @@ import type { Message } from './messages.js';
 const MAX_MISSED_HEARTBEATS = 5;
 
 /**
- * What a fencer knows of the other nodes. One rule bounds every wait for a peer: a fencer that stays in the process
+ * A fencer's view of its peers. One rule bounds every wait for a peer: a fencer that stays in the process
  * group but sends nothing is treated as lost, until it sends again.
  */
 export class Peers {
@@ -20,7 +20,7 @@ export class Peers {
   private readonly boots = new Map<string, string | undefined>();
   /** Heartbeats that each fencer has missed since its last message. */
   private readonly missed = new Map<string, number>();
-  /** Whether each fencer that was heard sends heartbeats. Older builds do not. */
+  /** Whether each known fencer sends heartbeats. Older builds do not. */
   private readonly sendsHeartbeats = new Map<string, boolean>();
   /** Fencers whose history has not arrived since this one started; undefined before it is in the group. */
   private awaited: readonly string[] | undefined;

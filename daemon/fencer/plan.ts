@@ -16,7 +16,7 @@ export class Plan {
   action: FencingActionName;
   hasLevels = false;
   level = 0;
-  /** Devices of the level, and those that are still to be used. */
+  /** The level's devices, and the remaining ones. */
   private levelDevices: readonly string[] = [];
   private left: readonly string[] = [];
   /** Devices that must be used to unfence, whatever the level. */

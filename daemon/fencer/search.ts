@@ -65,7 +65,7 @@ export function findDevices(
     const onResult = (exit: number, output: string) =>
       record(
         device.id,
-        eligibility.action === 'status' ? KNOWN_TARGET.has(exit) : takeTargetList(device, query, exit, output, now),
+        eligibility.action === 'status' ? KNOWN_TARGET.has(exit) : cacheTargetList(device, query, exit, output, now),
         hostCheck(device),
       );
     local.start(
@@ -118,7 +118,7 @@ function checkEligibility(device: Device, node: string, { target, action }: Devi
 }
 
 /** Cache the output of `list`. @returns whether it can fence the target */
-function takeTargetList(device: Device, { target }: DeviceQuery, exit: number, output: string, now: number): boolean {
+function cacheTargetList(device: Device, { target }: DeviceQuery, exit: number, output: string, now: number): boolean {
   if (exit === 0) device.listed = { targets: readTargets(output), at: now };
   // A device that cannot list its targets may still support `status`.
   else if (!device.listed && device.parameters['pcmk_host_check'] === undefined) device.hasListFailed = true;

@@ -30,12 +30,12 @@ interface Executed {
 }
 
 /** The log line for an agent's result. */
-export function resultText(what: Executed, { status, exitStatus, reason }: DeviceResult, next?: string): string {
-  const target = what.target === undefined ? '' : `targeting ${what.target} `;
-  const how = status === 'done' ? `returned ${exitStatus}` : `could not be executed: ${statusText(status)}`;
+export function resultText(executed: Executed, { status, exitStatus, reason }: DeviceResult, next?: string): string {
+  const target = executed.target === undefined ? '' : `targeting ${executed.target} `;
+  const outcome = status === 'done' ? `returned ${exitStatus}` : `could not be executed: ${statusText(status)}`;
   const why = reason === '' ? '' : ` (${reason})`;
-  const then = next === undefined ? '' : `, retrying with ${next}`;
-  return `Operation '${what.action}' ${target}using ${what.device} ${how}${why}${then} | call from ${what.client}`;
+  const retry = next === undefined ? '' : `, retrying with ${next}`;
+  return `Operation '${executed.action}' ${target}using ${executed.device} ${outcome}${why}${retry} | call from ${executed.client}`;
 }
 
 /** The log line for an operation's result. Scripts match it. */
@@ -43,8 +43,8 @@ export function endText({ action, target, client, origin, state, status = 'done'
   const { delegate = 'unknown node', merged, reason, id } = rest;
   const exit = state === 'success' ? 'OK' : 'Error occurred';
   const why = `${statusText(status)}${reason === undefined ? '' : `: ${reason}`}`;
-  const whose = `${client}@${origin}${merged ? ' (merged)' : ''}`;
-  return `Operation '${action}' targeting ${target} by ${delegate} for ${whose}: ${exit} (${why}) | id=${id.slice(0, 8)}`;
+  const requester = `${client}@${origin}${merged ? ' (merged)' : ''}`;
+  return `Operation '${action}' targeting ${target} by ${delegate} for ${requester}: ${exit} (${why}) | id=${id.slice(0, 8)}`;
 }
 
 /** The same, for the event log. */

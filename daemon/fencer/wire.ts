@@ -5,14 +5,19 @@ import type { Message } from './messages.js';
 
 const TASK = { id: 'string', target: 'string', action: 'string', timeout: 'number', delay: 'number' } as const;
 const OPERATION = { ...TASK, origin: 'string', client: 'string', boot: maybe('string') } as const;
-const TERMS = maybe({ base: 'number', max: 'number', timeout: maybe('number'), disallowed: maybe('boolean') });
+const ACTION_SETTINGS = maybe({
+  base: 'number',
+  max: 'number',
+  timeout: maybe('number'),
+  disallowed: maybe('boolean'),
+});
 const DEVICE = {
   id: 'string',
   isVerified: 'boolean',
   supportsOn: 'boolean',
   staysOff: maybe('boolean'),
   unfences: 'boolean',
-  actions: { on: TERMS, off: TERMS, reboot: TERMS },
+  actions: { on: ACTION_SETTINGS, off: ACTION_SETTINGS, reboot: ACTION_SETTINGS },
 } as const;
 
 export const FENCER_PROTOCOL: GroupProtocol<Message> = {

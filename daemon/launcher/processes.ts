@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { PANIC, panicRequest } from '../../lib/os/processes/panic.js';
-import { bootId, startOf } from '../../lib/os/processes/process.js';
+import { bootId, startTimeOf } from '../../lib/os/processes/process.js';
 import { type ProcessEnd, startDaemon } from '../../lib/os/processes/subdaemon.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 
@@ -21,7 +21,7 @@ interface Roster {
 const POLL_INTERVAL_MS = 100;
 const NOT_EXECUTED = 127;
 
-const isAlive = ({ pid, start }: ProcessIdentity): boolean => start !== undefined && startOf(pid) === start;
+const isAlive = ({ pid, start }: ProcessIdentity): boolean => start !== undefined && startTimeOf(pid) === start;
 const wantsPanic = ({ pid }: ProcessIdentity): boolean => existsSync(panicRequest(pid));
 
 /**
@@ -61,7 +61,7 @@ export class DaemonProcesses {
     const environment = { ...process.env, METRONOME_RUN: this.run, ...(isRespawn && { PCMK_respawned: 'true' }) };
     const pid = this.spawn(name, environment);
     if (pid === undefined) return undefined;
-    this.running.set(name, { pid, start: startOf(pid) });
+    this.running.set(name, { pid, start: startTimeOf(pid) });
     writeRoster(this.file, { boot: bootId(), run: this.run, daemons: [...this.running] });
     return pid;
   }

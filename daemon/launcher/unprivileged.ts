@@ -5,7 +5,7 @@ import { connectWithRetry } from '../../lib/clients/retry.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../lib/ipc/location.js';
 import { type Account, daemonAccount } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
-import { isLogUnwanted, logFile, nodeDirectories } from '../../lib/os/fs/directories.js';
+import { isDetailLogDisabled, logFile, nodeDirectories } from '../../lib/os/fs/directories.js';
 import { isLab } from '../../lib/os/lab.js';
 import { EVENTS_FILE } from '../../lib/os/logging/events.js';
 import {
@@ -46,7 +46,7 @@ export async function switchToDaemonUser(name: string, env: Environment): Promis
   handOverDirectory(dirname(directories.cib), account);
   handOverDirectory(directories.logs, account);
   if (daemon.owns) handOverTree(directories[daemon.owns], account);
-  if (!isLogUnwanted(env)) handOver(logFile(env), account, 0o660);
+  if (!isDetailLogDisabled(env)) handOver(logFile(env), account, 0o660);
   handOver(join(dirname(logFile(env)), EVENTS_FILE), account, 0o600);
   if (daemon.needsCluster && env['METRONOME_ENGINE'] !== 'alone') await grantClusterAccess(name, account, env);
   dropPrivileges(account);

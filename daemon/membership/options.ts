@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { readDaemonOptions, type Shown } from '../../lib/os/arguments/daemon.js';
+import { readDaemonOptions, type UsageOutput } from '../../lib/os/arguments/daemon.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { nodeFile } from '../../lib/os/lab.js';
@@ -20,7 +20,7 @@ const OPTIONS = {
 const defaultFile = (env: Environment): string =>
   env['COROSYNC_MAIN_CONFIG_FILE'] ?? nodeFile(env, '/etc/corosync/corosync.conf');
 
-export function readOptions(args: readonly string[], env: Environment): CorosyncOptions | Shown {
+export function readOptions(args: readonly string[], env: Environment): CorosyncOptions | UsageOutput {
   const given = readDaemonOptions('corosync', OPTIONS, args);
   if ('text' in given) return given;
   if (given.has('version')) return { text: VERSION, status: 0 };

@@ -11,7 +11,7 @@ export interface AgentFinding {
   readonly text: string;
   /** A required parameter is missing. */
   readonly isIncomplete?: boolean;
-  /** A name that the agent does not know, and those that it knows. */
+  /** The unknown name, and the valid ones. */
   readonly unknown?: { readonly name: string; readonly known: ReadonlySet<string> };
 }
 
@@ -102,8 +102,8 @@ function checkTimeout({ id, metadata, timeout }: Context, name: string, op: Elem
   const given = own ?? timeout;
   const advice = advised(metadata, name, 'timeout', name === 'monitor' ? selectorOf(op) : {});
   if (given === undefined || advice === undefined) return [];
-  const [has, wants] = [milliseconds(given), milliseconds(advice)];
-  if (has === undefined || wants === undefined || has >= wants) return [];
+  const [givenMs, advisedMs] = [milliseconds(given), milliseconds(advice)];
+  if (givenMs === undefined || advisedMs === undefined || givenMs >= advisedMs) return [];
   const what = own === undefined ? 'default timeout' : 'specified timeout';
   return [finding('warning', `${id}: ${what} ${given} for ${name} is smaller than the advised ${advice}`)];
 }

@@ -12,7 +12,7 @@ export function agentLimits(env: Environment): ProgramOptions['limits'] {
   return { umask: 0o026, openFiles: Number.isSafeInteger(given) && given > 0 ? given : DEFAULT_OPEN_FILES };
 }
 
-/** The part of their environment that resource, fence and alert agents share. @param daemon that runs them */
+/** The common environment of resource, fence and alert agents. @param daemon the daemon that runs them */
 export function daemonEnvironment(env: Environment, daemon: string): Environment {
   // With these, agents would report readiness to systemd for us, and our commands would take the daemon's name.
   const { NOTIFY_SOCKET: _, METRONOME_ARGV0: __, ...rest } = env;

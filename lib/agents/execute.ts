@@ -75,8 +75,8 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
     return alreadyEnded({ status: 'error', exit: UNIMPLEMENTED, reason });
   }
   const action = kind === 'lsb' && operation.action === 'monitor' ? 'status' : operation.action;
-  const { file, problem } = locate(kind, agent, env);
-  if (problem !== undefined) return alreadyEnded(spawnFailure(file, problem));
+  const { file, errorCode } = locate(kind, agent, env);
+  if (errorCode !== undefined) return alreadyEnded(spawnFailure(file, errorCode));
   const program = startProgram(file, [action], {
     env: kind === 'ocf' ? { ...env, ...ocfVariables(agent, operation, env) } : env,
     timeout: operation.timeoutMs,
@@ -88,7 +88,7 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
     const execution = executionOf(file, end);
     if (execution.status !== 'done') return execution;
     const exit = kind === 'lsb' ? lsbExit(action, execution.exit) : ocfExit(execution.exit);
-    return { ...execution, exit, reason: kind === 'ocf' ? reasonIn(execution.stderr) : undefined };
+    return { ...execution, exit, reason: kind === 'ocf' ? exitReasonIn(execution.stderr) : undefined };
   });
   return {
     get pid() {
@@ -101,15 +101,19 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
 
 /** The result of every operation of an OCF agent or init script that is not installed; otherwise undefined. */
 export function missingAgentResult(agent: AgentReference, env: Environment): Execution | undefined {
-  const { file, problem } = locate(standardOf(agent, env).toLowerCase(), agent, env);
-  return problem !== undefined && MISSING.has(problem) ? spawnFailure(file, problem) : undefined;
+  const { file, errorCode } = locate(standardOf(agent, env).toLowerCase(), agent, env);
+  return errorCode !== undefined && MISSING.has(errorCode) ? spawnFailure(file, errorCode) : undefined;
 }
 
-function locate(kind: string, agent: AgentReference, env: Environment): { file: string; problem?: string | undefined } {
+function locate(
+  kind: string,
+  agent: AgentReference,
+  env: Environment,
+): { file: string; errorCode?: string | undefined } {
   const known = agentFile({ standard: kind, type: agent.type, provider: agent.provider ?? '' }, env);
   if (known !== undefined) return { file: known };
   const file = kind === 'lsb' ? join('/etc/init.d', agent.type) : agent.type;
-  return { file, problem: kind === 'ocf' ? ocfProblemOf(agent, env) : problemOf(file) };
+  return { file, errorCode: kind === 'ocf' ? ocfLookupErrorOf(agent, env) : statErrorOf(file) };
 }
 
 const standardOf = ({ standard, type }: AgentReference, env: Environment): string =>
@@ -119,7 +123,7 @@ const standardOf = ({ standard, type }: AgentReference, env: Environment): strin
 export const serviceClass = (type: string, env: Environment): 'lsb' | 'systemd' =>
   agentFile({ standard: 'lsb', type }, env) === undefined && unitFile(type) !== undefined ? 'systemd' : 'lsb';
 
-function problemOf(file: string): string | undefined {
+function statErrorOf(file: string): string | undefined {
   try {
     statSync(file);
     return undefined;
@@ -129,9 +133,9 @@ function problemOf(file: string): string | undefined {
 }
 
 /** An agent that cannot be looked up, as on a failing disk, is not known to be missing. */
-function ocfProblemOf({ provider = '', type }: AgentReference, env: Environment): string {
-  const problem = problemOf(join(ocfDirectory(env), provider, type));
-  return problem === undefined || MISSING.has(problem) ? 'ENOENT' : problem;
+function ocfLookupErrorOf({ provider = '', type }: AgentReference, env: Environment): string {
+  const errorCode = statErrorOf(join(ocfDirectory(env), provider, type));
+  return errorCode === undefined || MISSING.has(errorCode) ? 'ENOENT' : errorCode;
 }
 
 /** Only these mean that the agent is missing, which bans the resource from the node and passes a probe as stopped. */
@@ -193,7 +197,7 @@ const SIGNALS: Readonly<Partial<Record<NodeJS.Signals, string>>> = {
 };
 
 /** The last exit reason in an OCF agent's stderr. */
-function reasonIn(stderr = ''): string | undefined {
+function exitReasonIn(stderr = ''): string | undefined {
   const at = stderr.lastIndexOf(EXIT_REASON_PREFIX);
   const reason = at < 0 ? '' : (stderr.slice(at + EXIT_REASON_PREFIX.length).split('\n')[0] ?? '');
   return reason === '' ? undefined : reason;

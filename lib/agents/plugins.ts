@@ -14,7 +14,7 @@ const LIBRARIES = 'stonith2';
 /** Libraries that only load other plugins. */
 const LOADERS = new Set(['external', 'rhcs']);
 
-/** Where the plugins are. A lab has its own. */
+/** The plugin directories. A lab has its own. */
 const directories = (env: Environment): readonly string[] => {
   const own = env['METRONOME_STONITH_PLUGINS'];
   return own ? [own] : DIRECTORIES;
@@ -35,7 +35,7 @@ export function pluginNames(env: Environment): string[] {
   return [...found];
 }
 
-/** The file of a plugin, if it is there. */
+/** The path of an installed plugin. */
 export function pluginFile(name: string, env: Environment): string | undefined {
   const [, program] = /^external\/([^/.][^/]*)$/.exec(name) ?? [];
   const path = program === undefined ? join(LIBRARIES, `${name}.so`) : join(PROGRAMS, program);

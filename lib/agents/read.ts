@@ -52,7 +52,7 @@ function revisionOf(agent: AgentName, env: Environment): string {
 
 const mayBeUnit = ({ standard }: AgentName): boolean => standard === 'systemd' || standard === 'service';
 
-/** The same as text, as the agent printed it. @throws as `readAgent`, apart from `bad_xml` */
+/** An agent's metadata as XML text. @throws as `readAgent`, apart from `bad_xml` */
 export async function readMetadata(agent: AgentName, env: Environment): Promise<string> {
   const name = agentText(agent);
   const saved = snapshotAgents(env);

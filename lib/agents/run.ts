@@ -15,10 +15,8 @@ export interface AgentRun {
 
 /**
  * Run an operation of an agent on this host.
- * @param parameters of the resource
- * @param timeoutMs milliseconds it may take
  * @throws CibError `ENOENT` if there is no such agent, `ENOTSUP` if we cannot run agents of its class,
- * `ETIME` if it takes too long
+ * `ETIME` if it times out
  */
 export async function runAgent(
   agent: AgentName,

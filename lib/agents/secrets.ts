@@ -31,10 +31,10 @@ export class SecretStore {
   /** Verifies a secret against its checksum. */
   check(resource: string, parameter: string): 'good' | 'bad' | 'missing' {
     const file = this.fileOf(resource, parameter);
-    const sum = read(signOf(file));
+    const sum = read(checksumFileOf(file));
     if (sum === undefined) return 'missing';
     const value = read(file);
-    return value !== undefined && sumOf(value) === sum ? 'good' : 'bad';
+    return value !== undefined && checksumOf(value) === sum ? 'good' : 'bad';
   }
 
   /** @throws CibError `EINVAL`, or one of the file system */
@@ -49,7 +49,7 @@ export class SecretStore {
     try {
       mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
       write(file, `${value}\n`);
-      write(signOf(file), `${sumOf(value)}\n`);
+      write(checksumFileOf(file), `${checksumOf(value)}\n`);
     } catch (error) {
       throw fromSystemError(error, `Could not create file ${file}`);
     }
@@ -60,7 +60,7 @@ export class SecretStore {
     const file = this.fileOf(resource, parameter);
     try {
       rmSync(file, { force: true });
-      rmSync(signOf(file), { force: true });
+      rmSync(checksumFileOf(file), { force: true });
     } catch (error) {
       throw fromSystemError(error, `Could not remove file ${file}`);
     }
@@ -93,9 +93,9 @@ export function revealSecrets(
   return undefined;
 }
 
-export const signOf = (file: string): string => `${file}.sign`;
+export const checksumFileOf = (file: string): string => `${file}.sign`;
 
-const sumOf = (value: string): string => md5().update(value).digest('hex');
+const checksumOf = (value: string): string => md5().update(value).digest('hex');
 
 /** The content without trailing white space; undefined if it cannot be read. */
 function read(file: string): string | undefined {

@@ -6,7 +6,7 @@ import { secretNamesWith } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import { readValues, type Values, writeValues } from '../command/ini-file.js';
 import type { Environment } from '../os/environment.js';
-import { displacedHome } from '../os/sudo.js';
+import { rootHomeUnderSudo } from '../os/sudo.js';
 import { glob } from './glob.js';
 
 /** crmsh used the second name before 2.2. */
@@ -26,7 +26,7 @@ export const splitLogins = (value = ''): string[] => value.split(/[\s,]+/).filte
 
 /** Under `sudo -E`, core.hosts stays in root's file, where peers record it and every form of sudo finds it. */
 function rootFile(env: Environment): string | undefined {
-  const home = env['CRM_CONFIG_FILE'] ? undefined : displacedHome(env);
+  const home = env['CRM_CONFIG_FILE'] ? undefined : rootHomeUnderSudo(env);
   return home && userFile({ HOME: home });
 }
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Log } from '../os/logging/log.js';
-import { bootId, startOf } from '../os/processes/process.js';
+import { bootId, startTimeOf } from '../os/processes/process.js';
 
 /**
  * Keeps an empty file for each running fence agent. Without its fencer, an agent has no timeout and its operation is no
@@ -17,7 +17,10 @@ export class AgentRecords {
 
   /** @returns a function that removes the record */
   add(pid: number): () => void {
-    const file = join(this.directory, [this.boot, process.pid, startOf(process.pid), pid, startOf(pid)].join('_'));
+    const file = join(
+      this.directory,
+      [this.boot, process.pid, startTimeOf(process.pid), pid, startTimeOf(pid)].join('_'),
+    );
     this.attempt('record a running fence agent', () => {
       mkdirSync(this.directory, { recursive: true, mode: 0o755 });
       writeFileSync(file, '');
@@ -35,7 +38,7 @@ export class AgentRecords {
 
   private killOrphan(name: string): void {
     const [boot, fencer = '', fencerStart = '', agent = '', agentStart = ''] = name.split('_');
-    const isRunning = (pid: string, start: string): boolean => boot === this.boot && startOf(pid) === start;
+    const isRunning = (pid: string, start: string): boolean => boot === this.boot && startTimeOf(pid) === start;
     if (Number(fencer) !== process.pid && isRunning(fencer, fencerStart)) return;
     if (Number(agent) > 1 && isRunning(agent, agentStart)) {
       this.log('warning', `Killing fence agent (PID ${agent}): no fencer waits for its result`);

@@ -22,13 +22,13 @@ export interface Configuration {
   /** Devices that this node may use. */
   readonly devices: readonly FencingDevice[];
   readonly levels: readonly FencingLevel[];
-  /** Nodes that self-fence within so many milliseconds. */
+  /** Nodes that self-fence within `timeout` milliseconds. */
   readonly watchdog: { readonly timeout: number; readonly nodes: readonly string[] } | undefined;
   /** Whether a node has this permanent attribute. */
   hasAttribute(node: string, name: string, value: string): boolean;
 }
 
-export interface Reader {
+export interface ReadOptions {
   readonly node: string;
   /** Milliseconds since 1970. */
   readonly now: number;
@@ -49,7 +49,7 @@ export const FENCING: Interest = {
 };
 
 /** Read a CIB, whose status may be absent. The local node is added to it if it has not joined yet. */
-export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: Reader): Configuration {
+export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: ReadOptions): Configuration {
   const configuration = cib.child('configuration');
   const localNode = ensureNode(configuration?.child('nodes'), node);
   const cluster = schedule(cib, { now, locationOnly: true, localNode });
@@ -64,12 +64,12 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
     )
     .filter(({ name }) => selfFences(listed, name))
     .map(({ name }) => name);
-  const isMine = seconds !== undefined && nodes.includes(localNode);
+  const hasLocalWatchdog = seconds !== undefined && nodes.includes(localNode);
   const self = { id: WATCHDOG_ID, agent: WATCHDOG_AGENT, parameters: { pcmk_host_list: node } };
   return {
     devices: [
       ...devices.filter(({ id, agent }) => id !== WATCHDOG_ID && agent !== WATCHDOG_AGENT),
-      ...(isMine ? [self] : []),
+      ...(hasLocalWatchdog ? [self] : []),
     ],
     levels: [...(configuration?.child('fencing-topology')?.elements('fencing-level') ?? [])].flatMap(levelOf),
     watchdog: seconds === undefined ? undefined : { timeout: 1000 * seconds, nodes },
@@ -86,8 +86,8 @@ function ensureNode(nodes: Element | undefined, name: string): string {
 
 function devicesIn(cluster: Cluster, resource: Resource, node: string): FencingDevice[] {
   // Instances of a clone are all the same device.
-  const inside = isClone(resource) ? resource.children.slice(0, 1) : resource.children;
-  if (inside.length > 0) return inside.flatMap((child) => devicesIn(cluster, child, node));
+  const children = isClone(resource) ? resource.children.slice(0, 1) : resource.children;
+  if (children.length > 0) return children.flatMap((child) => devicesIn(cluster, child, node));
   if (!resource.fenceDevice || !isPrimitive(resource) || resource.meta.get('target-role')?.toLowerCase() === 'stopped')
     return [];
   const local = cluster.nodes.find(({ name }) => name === node);
@@ -120,7 +120,7 @@ function targetOf(level: Element): LevelTarget | undefined {
   return { kind: 'attribute', name: attribute, value };
 }
 
-/** A function of its own, so that the result keeps only the nodes in memory, and not the unpacked cluster. */
+/** A separate function, so that the closure keeps only the nodes in memory, and not the unpacked cluster. */
 function attributeTest(section: Element | undefined): Configuration['hasAttribute'] {
   return (name, attribute, value) =>
     attributesOf(section, name).some((pair) => pair.get('name') === attribute && pair.get('value') === value);

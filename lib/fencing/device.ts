@@ -20,7 +20,6 @@ export interface AgentTraits {
 /** An agent whose metadata has not been read. */
 export const UNKNOWN_AGENT: AgentTraits = { actions: [], unfences: false, onTarget: [], targetParameter: undefined };
 
-/** @param metadata the agent's own description */
 export function traitsOf(metadata: Element): AgentTraits {
   const actions = [...(metadata.child('actions')?.elements('action') ?? [])];
   const parameters = [...(metadata.child('parameters')?.elements('parameter') ?? [])].map((one) => one.get('name'));
@@ -58,7 +57,7 @@ export function makeDevice(registered: FencingDevice, traits: AgentTraits): Devi
   };
 }
 
-/** `node1:1;node2:2,3`: also with blanks between, and the equals sign of old configurations. A backslash escapes. */
+/** Parses a host map such as `node1:1;node2:2,3`. Spaces and `=` are separators too. A backslash escapes. */
 export function readAliases(map = ''): ReadonlyMap<string, string> {
   const pairs = (map.match(/(?:\\.|[^;\s])+/g) ?? []).flatMap((mapping) => {
     const [, node, port] = /^([^:=]+)[:=](.+)$/.exec(mapping) ?? [];
@@ -98,7 +97,7 @@ export const agentAction = ({ parameters }: Device, action: string): string =>
 export const unfences = ({ traits, parameters }: Device): boolean =>
   traits.unfences || parameters['provides']?.toLowerCase() === 'unfencing';
 
-/** How to find out whether a device can fence a target. */
+/** The effective `pcmk_host_check`. */
 export function hostCheck(device: Device): string {
   const { parameters, traits, hasListFailed } = device;
   const configured = parameters['pcmk_host_check'];
@@ -126,7 +125,7 @@ function milliseconds(text: string | undefined): number | undefined {
 }
 
 /** The device's `pcmk_ACTION_timeout` in seconds, if it is set. */
-export function ownTimeout(device: Device, action: string): number | undefined {
+export function configuredTimeout(device: Device, action: string): number | undefined {
   const effective = action === 'reboot' && lacksReboot(device) ? 'off' : action;
   const own = milliseconds(device.parameters[`pcmk_${effective}_timeout`]);
   return toSeconds(own ?? 0) || undefined;
@@ -161,14 +160,14 @@ export function actionLimit({ parameters }: Device): number {
   return limit < 0 ? Number.POSITIVE_INFINITY : limit;
 }
 
-/** How often an action is tried. */
+/** The maximum number of attempts of an action. */
 export function attempts({ parameters }: Device, action: string): number {
   const given = Number.parseInt(parameters[`pcmk_${action}_retries`] ?? '', 10);
   return Number.isFinite(given) ? given : 2;
 }
 
 /** Parameters that are not passed to the agent, like those that begin with `pcmk_`. */
-const OWN_PARAMETERS: ReadonlySet<string> = new Set(['action', 'provides', 'stonith-timeout', 'crm_feature_set']);
+const FENCER_PARAMETERS: ReadonlySet<string> = new Set(['action', 'provides', 'stonith-timeout', 'crm_feature_set']);
 
 /** The agent's arguments, in order. */
 export function agentParameters(device: Device, action: string, target?: string): Record<string, string> {
@@ -184,13 +183,13 @@ export function agentParameters(device: Device, action: string, target?: string)
   const hostArguments = ['nodename', 'plug', 'port', parameters['pcmk_host_argument']];
   for (const [name, value] of Object.entries(parameters)) {
     const isPlaceholder = hostArguments.includes(name) && /^dynamic$/i.test(value);
-    if (/^(?:pcmk_|CRM_meta_)/.test(name) || OWN_PARAMETERS.has(name) || isPlaceholder) continue;
+    if (/^(?:pcmk_|CRM_meta_)/.test(name) || FENCER_PARAMETERS.has(name) || isPlaceholder) continue;
     values[name] ??= value;
   }
   return values;
 }
 
-/** A device as a reply to a device query describes it. */
+/** An entry in the reply to a device query. */
 export interface CapableDevice {
   readonly id: string;
   readonly isVerified: boolean;
@@ -200,11 +199,11 @@ export interface CapableDevice {
   /** Has to be used when the target is unfenced. */
   readonly unfences: boolean;
   /** By action; a reboot may become an off and an on. */
-  readonly actions: Readonly<Partial<Record<FencingActionName, ActionTerms>>>;
+  readonly actions: Readonly<Partial<Record<FencingActionName, ActionSettings>>>;
 }
 
 /** A node's timeout, delays and permission for one action of a device. Times are in seconds. */
-export interface ActionTerms extends Delays {
+export interface ActionSettings extends Delays {
   readonly timeout?: number | undefined;
   /** This node may not run it. */
   readonly disallowed?: boolean | undefined;
@@ -226,7 +225,7 @@ export interface AgentRun {
 
 export const succeeded = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
 
-export const limited = ({ base, max }: { base: number; max: number }): { base: number; max: number } => {
+export const clampDelays = ({ base, max }: { base: number; max: number }): { base: number; max: number } => {
   const limit = max === 0 ? base : max;
   return { base: Math.min(base, limit), max: limit };
 };

@@ -6,7 +6,7 @@ export type Levels = ReadonlyMap<number, readonly string[]>;
 
 export const HIGHEST_LEVEL = 9;
 
-/** A level's target as configured: `node1`, `@node.*`, `rack=1`. */
+/** A level's target as configured: `node1`, `node.*`, `rack=1`. */
 export function targetText(target: LevelTarget): string {
   switch (target.kind) {
     case 'name':
@@ -46,7 +46,7 @@ export class Topology {
     else this.entries.get(key)?.levels.delete(index);
   }
 
-  /** Applies the CIB's levels. Those that clients have registered last until these change. */
+  /** Applies the CIB's levels. Levels that clients have registered are kept until those change. */
   configure(levels: readonly FencingLevel[]): void {
     const configured = JSON.stringify(levels);
     if (configured === this.configured) return;

@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { JOIN_LOCK, LOCK_FILE } from '../os/cluster-lock.js';
 import { HostError } from '../os/processes/host-error.js';
-import { startOf } from '../os/processes/process.js';
+import { startTimeOf } from '../os/processes/process.js';
 import { isUnreachable, onEach } from './fanout.js';
 import type { HostEngine } from './hosts.js';
 import { viewsOf } from './quorum.js';
@@ -28,7 +28,7 @@ export class ClusterLock {
     operation: string,
     private readonly host = engine.context.host,
   ) {
-    this.self = `${host} ${process.pid} ${operation} ${startOf('self') ?? ''}`;
+    this.self = `${host} ${process.pid} ${operation} ${startTimeOf('self') ?? ''}`;
   }
 
   /**

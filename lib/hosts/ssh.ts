@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import { systemAccounts } from '../os/accounts.js';
 import { writeDurably } from '../os/fs/write.js';
-import { isCopy, nodeFile, withheld } from '../os/lab.js';
+import { isCopy, labRestriction, nodeFile } from '../os/lab.js';
 import { HostError } from '../os/processes/host-error.js';
 import { shellLine } from '../os/processes/shell-line.js';
 import { installPrefix } from '../os/processes/subdaemon.js';
@@ -152,7 +152,7 @@ export function sshRunner(settings: SshSettings): Runner {
   }
   return {
     async run(host, argv, input) {
-      const problem = withheld(settings.env, argv[0] ?? '');
+      const problem = labRestriction(settings.env, argv[0] ?? '');
       if (problem !== undefined) return { status: 127, stdout: '', stderr: `${problem}\n` };
       const local = settings.as ? ['sudo', '-E', '-u', settings.as, ...argv] : argv;
       if (isLocal(host)) settings.trace?.(shellLine(local));

@@ -5,7 +5,7 @@ import { printable } from '../os/logging/printable.js';
 import { loadCredentials } from '../os/net/credentials.js';
 import type { SocketConnection } from '../os/net/socket-listener.js';
 import { listen } from '../os/net/sockets.js';
-import { afterReading, descriptorLimit } from '../os/processes/process.js';
+import { descriptorLimit, yieldToEventLoop } from '../os/processes/process.js';
 import { systemClock } from '../os/time/clock.js';
 import { Admission, AdmittedClient, admissionLimits } from './admission.js';
 import { encodeData, encodeFrame, FRAME, FrameReader } from './frame.js';
@@ -64,7 +64,7 @@ export async function serve(service: Service, { path, mode, accounts, log }: Ser
     clock: systemClock,
     log,
   });
-  const turns = new Turns({ now: systemClock.monotonic, pause: afterReading });
+  const turns = new Turns({ now: systemClock.monotonic, pause: yieldToEventLoop });
   const sessions = new Set<ClientSession>();
   const accept = (connection: SocketConnection) => {
     const admitted = admission.enter(connection);
@@ -87,7 +87,7 @@ export async function serve(service: Service, { path, mode, accounts, log }: Ser
 export function serveTrusted(service: Service, connection: SocketConnection, log: Log): void {
   const identity = { uid: 0, user: 'root', groups: [], privileged: true };
   const admitted = new AdmittedClient(connection, identity, { connections: 1, bytes: 0 }, Infinity, () => {}, log);
-  const turns = new Turns({ now: systemClock.monotonic, pause: afterReading });
+  const turns = new Turns({ now: systemClock.monotonic, pause: yieldToEventLoop });
   const session = new ClientSession(admitted, service, turns);
   connection.onClose(() => service.gone?.(session.caller));
 }

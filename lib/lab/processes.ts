@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { NODE_MARK } from '../os/lab.js';
-import { startOf } from '../os/processes/process.js';
+import { startTimeOf } from '../os/processes/process.js';
 
 const KILL_TIMEOUT_MS = 30_000;
 const EXEC_TIMEOUT_MS = 1000;
@@ -144,9 +144,9 @@ function killAll(find: () => readonly number[]): void {
     send(found, 'SIGKILL');
     send(waiting, 'SIGCONT');
     // An exiting process has no environment, but still holds its sockets.
-    for (let waitedMs = 0; found.some(startOf); waitedMs++) {
+    for (let waitedMs = 0; found.some(startTimeOf); waitedMs++) {
       if (waitedMs === KILL_TIMEOUT_MS)
-        throw new CibError('ETIME', `Timed out killing processes ${found.filter(startOf).join(', ')}`);
+        throw new CibError('ETIME', `Timed out killing processes ${found.filter(startTimeOf).join(', ')}`);
       sleepOneMs();
     }
   }

@@ -24,7 +24,7 @@ export interface Accounts {
   groupByGid(gid: number): Group | undefined;
 }
 
-/** From the texts of `/etc/passwd` and `/etc/group`; lines that are malformed are left out. */
+/** Parses `/etc/passwd` and `/etc/group`, skipping malformed lines. */
 export function readAccounts(passwd: string, group: string): Accounts {
   const accounts = rows(passwd, 7).map(([name = '', , uid, gid, , home = '']) => ({
     name,
@@ -70,7 +70,7 @@ export function withNameService(local: Accounts, lookUp: NameService): Accounts 
 
 let current: { readonly passwd: string; readonly group: string; readonly accounts: Accounts } | undefined;
 
-/** Call it for each decision: accounts change while a daemon runs. Local accounts never wait for NSS to be found. */
+/** Call it for each decision: accounts change while a daemon runs. Local accounts are found without NSS. */
 export function systemAccounts(): Accounts {
   const [passwd, group] = [readFileSync('/etc/passwd', 'utf8'), readFileSync('/etc/group', 'utf8')];
   if (current?.passwd !== passwd || current.group !== group)

@@ -3,7 +3,7 @@ import { writeAll } from './stdio.js';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** As under nohup. A listener would override that. SIGHUP is the lowest bit of the mask. */
+/** True under nohup, which a listener would override. SIGHUP is the lowest bit of the mask. */
 function ignoresHangup(): boolean {
   try {
     return /^SigIgn:.*[13579bdf]$/m.test(readFileSync('/proc/self/status', 'utf8'));
@@ -13,8 +13,8 @@ function ignoresHangup(): boolean {
 }
 
 /**
- * From now on, a signal that ends the process first waits for `cleanUp`. A second signal does not wait.
- * @returns the function that ends this
+ * Runs `cleanUp` before a signal terminates the process. A second signal terminates it at once.
+ * @returns a function that removes the handlers
  */
 export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
   const stopListening = (): void => {
@@ -34,7 +34,7 @@ export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
   return stopListening;
 }
 
-/** The same, while `act` runs. */
+/** Applies `beforeSignal` while `act` runs. */
 export async function withSignalCleanup<T>(act: () => Promise<T>, cleanUp: () => Promise<unknown>): Promise<T> {
   const stopListening = beforeSignal(cleanUp);
   try {

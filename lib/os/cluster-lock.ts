@@ -5,7 +5,7 @@ export const LOCK_FILE = '/run/cluster-upgrade';
 /** crmsh and release 0.4.0 create this directory for a join. It names no owner. */
 export const JOIN_LOCK = '/run/.crmsh_lock_directory';
 
-/** A lab's node has its own /run. The join lock is ours if it holds our mark, and appears and goes atomically. */
+/** A lab's node has its own /run. The join lock is ours if it holds our marker. It is created and removed atomically. */
 const SWAP = `set -e
 file=$METRONOME_DIR${LOCK_FILE} join=$METRONOME_DIR${JOIN_LOCK}
 exec 9>>"$file"

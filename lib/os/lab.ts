@@ -46,7 +46,7 @@ const HOST_PROGRAMS = new Set([
 ]);
 
 /** @returns why a program must not run in this lab; undefined if it may */
-export const withheld = (env: Environment, program: string): string | undefined =>
+export const labRestriction = (env: Environment, program: string): string | undefined =>
   isLab(env) && HOST_PROGRAMS.has(program)
     ? `${program} is not available in this lab: use 'crm lab up --netns' to run the host's programs`
     : undefined;

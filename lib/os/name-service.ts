@@ -5,9 +5,9 @@ export type NameService = (database: 'passwd' | 'group' | 'initgroups', key: str
 
 /** Lookups do not pass through Corosync, so this need not follow the cluster's timing. */
 const LOOKUP_TIMEOUT_MS = 2000;
-/** How long a result counts: a change in a directory service takes effect after this. */
+/** A change in a directory service takes effect within this time. */
 const CACHE_LIFETIME_MS = 5000;
-/** Lookups block the daemon, so a directory service that hangs is not asked again for this long. */
+/** Lookups block the daemon, so a directory service that hangs is not queried again for this long. */
 const BACKOFF_MS = 30_000;
 
 /** @returns undefined on timeout */

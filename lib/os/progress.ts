@@ -1,7 +1,7 @@
 import { printable } from './logging/printable.js';
 import { writeAll } from './stdio.js';
 
-/** It erases with spaces, which works on a dumb terminal too. */
+/** Returns a function that redraws one line on stderr. It erases with spaces, which also works on a dumb terminal. */
 export function progressLine(): (text: string) => void {
   let shown = '';
   return (text) => {

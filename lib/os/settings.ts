@@ -2,10 +2,10 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isTrue } from '../../cib/options/boolean.js';
 import { daemonAccount } from './accounts.js';
-import { readDaemonOptions, type Shown } from './arguments/daemon.js';
+import { readDaemonOptions, type UsageOutput } from './arguments/daemon.js';
 import { count, flag, value } from './arguments/option.js';
 import type { Environment } from './environment.js';
-import { logFile as defaultLog, isLogUnwanted } from './fs/directories.js';
+import { logFile as defaultLog, isDetailLogDisabled } from './fs/directories.js';
 import { isLab } from './lab.js';
 import { EVENTS_FILE } from './logging/events.js';
 import { type Log, type LogLevel, openLog, tee, withSyslog } from './logging/log.js';
@@ -48,7 +48,7 @@ export function readDaemonSettings(
   args: readonly string[],
   env: Environment,
   now: () => number,
-): DaemonSettings | Shown {
+): DaemonSettings | UsageOutput {
   const given = readDaemonOptions(name, OPTIONS, args);
   if ('text' in given) return given;
   const port = given.value('port');
@@ -77,7 +77,7 @@ export function openNodeLog(
   } catch {
     // The daemon also runs without a log.
   }
-  const logFile = file ?? (isLogUnwanted(env) ? '/dev/null' : defaultLog(env));
+  const logFile = file ?? (isDetailLogDisabled(env) ? '/dev/null' : defaultLog(env));
   const events = join(directory, EVENTS_FILE);
   const level: LogLevel = isVerbose || isEnabled(env['PCMK_debug'], name) ? 'debug' : 'info';
   const toFile = openLog(name, level, now, logFile, events);

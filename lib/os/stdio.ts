@@ -3,7 +3,7 @@
  * `O_NONBLOCK` on a pipe or file, which the caller shares: its next program would then lose output.
  */
 import { fstatSync, writeSync } from 'node:fs';
-import { harmless } from './logging/printable.js';
+import { replaceControlCharacters } from './logging/printable.js';
 
 /** The major number of /dev/null, /dev/zero and /dev/full. */
 const MEMORY_DEVICES = 1;
@@ -13,7 +13,8 @@ const MEMORY_DEVICES = 1;
  * sequences, which names in a CIB may contain, are replaced only on a terminal.
  */
 export function writeAll(fd: number, data: string | Uint8Array): void {
-  const bytes = typeof data === 'string' ? Buffer.from(mayBeTerminal(fd) ? harmless(data) : data) : data;
+  const bytes =
+    typeof data === 'string' ? Buffer.from(mayBeTerminal(fd) ? replaceControlCharacters(data) : data) : data;
   for (let at = 0; at < bytes.length; ) {
     try {
       at += writeSync(fd, bytes, at);
@@ -26,13 +27,13 @@ export function writeAll(fd: number, data: string | Uint8Array): void {
   }
 }
 
-/** The stream of a descriptor may be used only if this holds. */
+/** The runtime's stream for a descriptor may be used only if it is a terminal. */
 export function isTerminal(fd: 0 | 1 | 2): boolean {
   if (!mayBeTerminal(fd)) return false;
   return (fd === 0 ? process.stdin : fd === 1 ? process.stdout : process.stderr).isTTY === true;
 }
 
-/** `node:tty`, which could tell for certain, is costly to load. */
+/** An approximation, because `node:tty` is slow to load. */
 function mayBeTerminal(fd: number): boolean {
   try {
     const status = fstatSync(fd);

@@ -6,7 +6,7 @@ export const sudoerOf = ({ SUDO_USER: user }: Environment): string | undefined =
   user && user !== 'root' ? user : undefined;
 
 /** Root's home directory, if this process is root's but `sudo -E` has kept the caller's HOME. */
-export function displacedHome(env: Environment): string | undefined {
+export function rootHomeUnderSudo(env: Environment): string | undefined {
   const sudoer = sudoerOf(env);
   if (sudoer === undefined || process.geteuid?.() !== 0) return undefined;
   const accounts = systemAccounts();

@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 
-/** The protocol versions that a build speaks, inclusive. */
+/** The protocol versions that a build supports, inclusive. */
 export interface VersionRange {
   readonly min: number;
   readonly max: number;
@@ -24,7 +24,7 @@ export const STORE_FORMAT = 2;
 
 export const rangeText = ({ min, max }: VersionRange): string => (min === max ? `${min}` : `${min}-${max}`);
 
-/** The highest version that all speak; undefined if there is none. */
+/** The highest version in all ranges; undefined if there is none. */
 export function commonVersion(ranges: readonly VersionRange[]): number | undefined {
   const highest = Math.min(...ranges.map(({ max }) => max));
   return ranges.every(({ min }) => min <= highest) ? highest : undefined;

@@ -6,7 +6,7 @@ import { STOP_TIMEOUT_SECONDS } from '../corosync/stack.js';
 import { systemAccounts } from '../os/accounts.js';
 import type { Environment } from '../os/environment.js';
 import { writeDurably } from '../os/fs/write.js';
-import { isLab, nodeFile, withheld } from '../os/lab.js';
+import { isLab, labRestriction, nodeFile } from '../os/lab.js';
 import type { Log } from '../os/logging/log.js';
 import { startProgram } from '../os/processes/program.js';
 import { isStopped, type Services, servicesBy } from '../os/processes/services.js';
@@ -22,7 +22,7 @@ const namesIn = (directory: string): string[] =>
 /** This host, or the lab node that the environment selects. */
 export function systemHost(env: Environment, now: () => number, log: Log): PcsdHost {
   const spawn = async (program: string, args: readonly string[], { input, user }: RunOptions = {}) => {
-    const problem = withheld(env, program);
+    const problem = labRestriction(env, program);
     if (problem !== undefined) return { status: 127, stdout: '', stderr: problem };
     const own = { ...env, LC_ALL: 'C', ...(user !== undefined && { CIB_user: user, [ON_BEHALF]: 'true' }) };
     const end = await startProgram(program, args, { env: own, timeout: COMMAND_TIMEOUT_MS, input }).ended;

@@ -2,10 +2,10 @@
 import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import type { FencingDevice } from '../clients/fencer/fencer.js';
 import {
+  clampDelays,
   type Device,
   delaysOf,
   includesName,
-  limited,
   makeDevice,
   mayTarget,
   UNKNOWN_AGENT,
@@ -107,7 +107,7 @@ function usableSteps(
       steps.set(device.id, {
         device,
         provenOn: [...(known?.provenOn ?? []), ...(result && result.answer !== 'untested' ? [survivor] : [])],
-        delay: limited(delaysOf(device, 'off', target)),
+        delay: clampDelays(delaysOf(device, 'off', target)),
         agentDelay: Number.parseFloat(device.parameters['delay'] ?? '') || 0,
         msgwait: usesSbd(device) ? Math.max(0, ...disks.map(({ msgwait }) => msgwait)) : 0,
         statusTime: Math.max(known?.statusTime ?? 0, (result?.ms ?? 0) / 1000),

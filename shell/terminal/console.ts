@@ -1,5 +1,5 @@
 import type { Environment } from '../../lib/os/environment.js';
-import { harmless } from '../../lib/os/logging/printable.js';
+import { replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { progressLine } from '../../lib/os/progress.js';
 import { isTerminal, writeAll } from '../../lib/os/stdio.js';
 import type { Console } from '../session.js';
@@ -67,7 +67,7 @@ async function run(program: string, args: readonly string[], text?: string): Pro
       text === undefined
         ? spawnSync(program, args, { stdio: 'inherit' })
         : spawnSync(program, args, {
-            input: harmless(text),
+            input: replaceControlCharacters(text),
             stdio: ['pipe', 'inherit', 'inherit'],
             env: pagerEnvironment(),
           });

@@ -2,7 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import { countChangedObjects } from '../../lib/editing/changes.js';
 import { RESOURCES } from '../../lib/editing/elements.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
-import { harmless, printable } from '../../lib/os/logging/printable.js';
+import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
@@ -38,7 +38,7 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
     changed: () => editor.refresh(),
     announce(first = '', ...more) {
       editor.announce(`${clockText(session.now())} ${session.console.paint.state.warn('NOTICE')}: ${printable(first)}`);
-      for (const line of more) editor.announce(harmless(line));
+      for (const line of more) editor.announce(replaceControlCharacters(line));
     },
   });
   session.editor = editor;

@@ -6,7 +6,7 @@ import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { openCib } from '../../lib/clients/cib/open.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import { MAX_INPUT_BYTES } from '../../lib/os/fs/read.js';
-import { harmless, printable } from '../../lib/os/logging/printable.js';
+import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { type Console, redirected, type Session } from '../session.js';
 import { isReadOnly, targetOf } from '../target.js';
 import { Editor } from './editor/editor.js';
@@ -73,7 +73,7 @@ async function outputOf(session: Session, { route, program }: Pipeline): Promise
 
 /** A heading and as much of a text as fits, with a row to spare. */
 export function screenOf(line: string, text: string, time: Date, { columns, rows }: Size): string[] {
-  const lines = harmless(text).trimEnd().split('\n');
+  const lines = replaceControlCharacters(text).trimEnd().split('\n');
   const body = lines.slice(0, rows).flatMap((each) => folded(each, columns - 1));
   const heading = clipped(`${clockText(time)}  q quits  watch ${printable(line)}`, columns - 1);
   if (body.length < rows - 1) return [heading, ...body];

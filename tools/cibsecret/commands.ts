@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { SECRET, type SecretStore, signOf } from '../../lib/agents/secrets.js';
+import { checksumFileOf, SECRET, type SecretStore } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
 import { getParameter, plainTextIds, removeParameter, setParameter } from './parameter.js';
@@ -111,5 +111,5 @@ async function sync({ store, peers }: Job): Promise<undefined> {
 
 function syncToPeers({ store, peers }: Job, resource: string, parameter: string, isDeleted: boolean): Promise<void> {
   const file = store.fileOf(resource, parameter);
-  return peers.sync([file, signOf(file)], isDeleted);
+  return peers.sync([file, checksumFileOf(file)], isDeleted);
 }

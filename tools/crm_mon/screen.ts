@@ -1,4 +1,4 @@
-import { harmless } from '../../lib/os/logging/printable.js';
+import { replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { isTerminal, writeAll } from '../../lib/os/stdio.js';
 
 /** The terminal operations of console mode. */
@@ -15,7 +15,7 @@ const [HOME, CLEAR_LINE, CLEAR_BELOW] = ['\u001b[H', '\u001b[K', '\u001b[J'];
 
 /** Truncate text to the size of the screen. */
 export function fitToScreen(text: string, rows: number, columns: number): string[] {
-  return harmless(text)
+  return replaceControlCharacters(text)
     .replace(/\n$/, '')
     .split('\n')
     .slice(0, rows)

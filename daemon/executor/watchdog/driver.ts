@@ -26,7 +26,7 @@ export interface ClusterLink {
   close(): void;
 }
 
-export interface WatchdogWorld {
+export interface WatchdogHost {
   readonly clock: Clock;
   readonly log: Log;
   /** `SBD_WATCHDOG_TIMEOUT` */
@@ -57,7 +57,7 @@ interface Session {
   isUpdateQueued: boolean;
 }
 
-/** Diskless SBD on a remote node: keeps its promise to self-fence in the CIB, and keeps that promise. */
+/** Diskless SBD on a remote node: records its promise to self-fence in the CIB, and enforces it. */
 export class RemoteWatchdog {
   private readonly lease: Lease;
   private state: LeaseState = 'valid';
@@ -67,12 +67,12 @@ export class RemoteWatchdog {
   private isMarked = false;
   private isLeaving = false;
 
-  constructor(private readonly world: WatchdogWorld) {
-    this.lease = new Lease(1000 * world.seconds);
+  constructor(private readonly host: WatchdogHost) {
+    this.lease = new Lease(1000 * host.seconds);
   }
 
   tick(): void {
-    const { clock, log, reportHealth, panic } = this.world;
+    const { clock, log, reportHealth, panic } = this.host;
     clock.after(TICK_MS, () => this.tick());
     const state = this.lease.check(clock.monotonic());
     if (state === this.state) return;
@@ -111,7 +111,7 @@ export class RemoteWatchdog {
 
   /** The daemon exits, and sbd stops with it. */
   close(): void {
-    if (this.lease.isNeeded) this.world.panic('exiting with active resources, unknown to the cluster');
+    if (this.lease.isNeeded) this.host.panic('exiting with active resources, unknown to the cluster');
   }
 
   private disconnect(): void {
@@ -123,13 +123,13 @@ export class RemoteWatchdog {
   private async follow(generation: number): Promise<void> {
     while (generation === this.generation) {
       try {
-        const link = await this.world.connect();
+        const link = await this.host.connect();
         if (generation !== this.generation) return link.close();
         this.link = link;
         await this.renewThrough(link);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
-        this.world.log('debug', `Could not renew the watchdog lease: ${error.message}`);
+        this.host.log('debug', `Could not renew the watchdog lease: ${error.message}`);
       }
       if (generation === this.generation) this.disconnect();
       await this.pause(TICK_MS);
@@ -144,13 +144,13 @@ export class RemoteWatchdog {
     if (link !== this.link) return;
     this.session = { link, node, update: Promise.resolve(), isUpdateQueued: false };
     for (let wasMonitored: boolean | undefined; link === this.link; await this.pause(TICK_MS)) {
-      const requestedAt = this.world.clock.monotonic();
+      const requestedAt = this.host.clock.monotonic();
       const [{ isQuorate }, history] = await Promise.all([link.controller.nodes(), link.fencer.history(node)]);
       if (history.some(({ state, action }) => state === 'pending' && action !== 'on')) {
-        if (this.lease.isPromised) this.world.panic('the cluster is fencing this node');
+        if (this.lease.isPromised) this.host.panic('the cluster is fencing this node');
       } else if (isQuorate) {
         this.lease.renew(requestedAt);
-        const isMonitored = this.world.isMonitored();
+        const isMonitored = this.host.isMonitored();
         if (isMonitored !== wasMonitored) void this.updatePromise();
         wasMonitored = isMonitored;
       }
@@ -168,7 +168,7 @@ export class RemoteWatchdog {
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         if (session !== this.session) return;
-        this.world.log('info', `Could not update ${WATCHDOG_ATTRIBUTE} (will retry): ${error.message}`);
+        this.host.log('info', `Could not update ${WATCHDOG_ATTRIBUTE} (will retry): ${error.message}`);
         this.disconnect();
       }
     });
@@ -176,7 +176,7 @@ export class RemoteWatchdog {
   }
 
   private async writePromise(session: Session): Promise<void> {
-    const { clock, seconds, isMonitored } = this.world;
+    const { clock, seconds, isMonitored } = this.host;
     const { link, node } = session;
     const { output: cib } = await link.cib.call({ operation: 'query' });
     if (!cib || session !== this.session) return;
@@ -198,16 +198,16 @@ export class RemoteWatchdog {
     if (isPromised === this.lease.isPromised) return;
     this.lease.isPromised = isPromised;
     this.mark();
-    this.world.log('notice', `Watchdog self-fencing is ${isPromised ? 'enabled' : 'disabled'}`);
+    this.host.log('notice', `Watchdog self-fencing is ${isPromised ? 'enabled' : 'disabled'}`);
   }
 
   private mark(): void {
     const { isNeeded } = this.lease;
-    if (isNeeded !== this.isMarked) this.world.markNeeded(isNeeded);
+    if (isNeeded !== this.isMarked) this.host.markNeeded(isNeeded);
     this.isMarked = isNeeded;
   }
 
   private pause(milliseconds: number): Promise<void> {
-    return new Promise((resolve) => this.world.clock.after(milliseconds, resolve));
+    return new Promise((resolve) => this.host.clock.after(milliseconds, resolve));
   }
 }

@@ -13,10 +13,10 @@ import { SbdService } from './sbd.js';
 import type { DisklessSbd } from './settings.js';
 
 const NAME = 'pacemaker-remoted';
-/** systemd restarts sbd with a crashed daemon, which disarms the watchdog. This file has the next daemon self-fence. */
+/** systemd restarts sbd with a crashed daemon, which disarms the watchdog. This file makes the next one self-fence. */
 const NEEDED_FILE = `${SYSTEM_RUN_DIRECTORY}/watchdog-needed`;
 
-/** Through this daemon's own proxy sockets. */
+/** Connects through this daemon's own proxy sockets. */
 async function connect(env: NodeJS.ProcessEnv): Promise<ClusterLink> {
   const opening = [
     openLive(env, NAME, { command: NAME }),

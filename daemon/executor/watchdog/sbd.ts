@@ -8,7 +8,7 @@ import type { Clock } from '../../../lib/os/time/clock.js';
 
 /** Answers sbd's Pacemaker watcher on a remote node. If this process hangs or dies, sbd resets the host. */
 export class SbdService {
-  /** With the requests by which they have subscribed. */
+  /** The subscription request of each client. */
   private readonly subscribers = new Map<QbClient, Packet>();
   private isHealthy = true;
 

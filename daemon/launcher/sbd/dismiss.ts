@@ -7,7 +7,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { pingReply } from '../../../lib/clients/sbd/messages.js';
 import { type QbService, serveLibqb } from '../../../lib/ipc/libqb/server.js';
 import { findSbd } from '../../../lib/os/processes/panic.js';
-import { startOf } from '../../../lib/os/processes/process.js';
+import { startTimeOf } from '../../../lib/os/processes/process.js';
 import { isActive, type ProgramRunner, servicesBy } from '../../../lib/os/processes/services.js';
 import { systemClock as clock } from '../../../lib/os/time/clock.js';
 
@@ -25,7 +25,7 @@ export async function stopAndDismissSbd(env: NodeJS.ProcessEnv, runner: ProgramR
   if (watcher !== undefined && isRunning(watcher) && (await hasExitedCleanly(runner))) await dismiss(watcher);
 }
 
-const isRunning = (pid: number): boolean => startOf(pid) !== undefined;
+const isRunning = (pid: number): boolean => startTimeOf(pid) !== undefined;
 
 async function hasExitedCleanly(runner: ProgramRunner): Promise<boolean> {
   const query = ['systemctl', 'show', '--property=Result,ExecMainStatus', `${SERVICE}.service`];

@@ -3,7 +3,7 @@ import { flag, type OptionTable } from './option.js';
 import { type Args, parseArgs, UsageError } from './parse.js';
 
 /** Help or a usage error to print instead of running, and the exit status. */
-export interface Shown {
+export interface UsageOutput {
   readonly text: string;
   readonly status: number;
 }
@@ -15,9 +15,9 @@ export function readDaemonOptions<const Options extends OptionTable>(
   name: string,
   options: Options,
   words: readonly string[],
-): Args<keyof Options & string> | Shown {
+): Args<keyof Options & string> | UsageOutput {
   const all = { ...options, help: flag('show this help and exit', { short: '?', aliases: ['h'] }) };
-  const usageError = (problem: string): Shown => ({ text: `${name}: ${problem}\n`, status: EX_USAGE });
+  const usageError = (problem: string): UsageOutput => ({ text: `${name}: ${problem}\n`, status: EX_USAGE });
   try {
     const args = parseArgs<OptionTable>(all, words);
     if (args.has('help')) return { text: helpText(name, all), status: 0 };

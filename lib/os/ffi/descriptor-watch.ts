@@ -2,7 +2,7 @@ import { closeSync, readSync, writeSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import type { Native } from './native.js';
 
-/** Of poll(2). */
+/** Constants from poll(2). */
 const POLLIN = 1;
 /** POLLERR, POLLHUP and POLLNVAL. */
 const CLOSED = 0x38;

@@ -29,7 +29,7 @@ function unzip(input: Uint8Array, path: string, limit: number): Uint8Array {
   }
 }
 
-/** Node does not know the other formats, so their commands do the work. */
+/** Formats that Node does not support need an external program. */
 function run(program: string, option: string, input: Uint8Array, path: string, limit: number): Uint8Array {
   const { error, status, stdout, stderr } = spawnSync(program, [option], { input, maxBuffer: limit });
   if (codeOf(error) === 'ENOBUFS') throw tooLarge(`${path} (decompressed)`, limit);

@@ -28,11 +28,11 @@ export function nodeDirectories({ METRONOME_DIR: own }: Environment): NodeDirect
 }
 
 /** Whether the detail log is switched off. */
-export const isLogUnwanted = ({ PCMK_logfile: given }: Environment): boolean =>
+export const isDetailLogDisabled = ({ PCMK_logfile: given }: Environment): boolean =>
   given === 'none' || given === '/dev/null';
 
 /** The log that all daemons of a node write, unless their command line names another. */
 export function logFile(env: Environment): string {
   const given = env['PCMK_logfile'];
-  return given && !isLogUnwanted(env) ? given : join(nodeDirectories(env).logs, 'pacemaker.log');
+  return given && !isDetailLogDisabled(env) ? given : join(nodeDirectories(env).logs, 'pacemaker.log');
 }

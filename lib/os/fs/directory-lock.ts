@@ -1,7 +1,7 @@
 import { closeSync, openSync } from 'node:fs';
 import { loadLibc } from '../ffi/libc.js';
 
-/** Of flock(2), on Linux. */
+/** Constants from flock(2), on Linux. */
 const LOCK_EX = 2;
 const LOCK_NB = 4;
 

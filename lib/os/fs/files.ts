@@ -23,7 +23,7 @@ export interface Files {
 export interface AppendFile {
   write(data: Buffer): Promise<void>;
   writeAll(data: readonly Buffer[]): Promise<void>;
-  /** Return when all that was written is on disk. */
+  /** Flushes the written data to disk. */
   sync(): Promise<void>;
   close(): Promise<void>;
 }

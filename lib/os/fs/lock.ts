@@ -2,7 +2,7 @@ import { lstatSync, readlinkSync, realpathSync, renameSync, symlinkSync, unlinkS
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { startOf } from '../processes/process.js';
+import { startTimeOf } from '../processes/process.js';
 import { hiddenSibling } from './sibling.js';
 
 const RETRY_MS = 10;
@@ -38,7 +38,7 @@ function lockPaths(target: string): readonly [string, string] {
 }
 
 /** The pid, start time and PID namespace. A pid alone can be reused. */
-const holder = (): string => [process.pid, startOf('self'), pidNamespace()].join(' ');
+const holder = (): string => [process.pid, startTimeOf('self'), pidNamespace()].join(' ');
 
 function pidNamespace(): string {
   try {
@@ -86,7 +86,7 @@ function isStale(lock: string, other: string): boolean {
   // A process in another PID namespace cannot be checked, so its lock expires by age.
   if (namespace !== pidNamespace())
     return Date.now() - (lstatSync(lock, { throwIfNoEntry: false })?.mtimeMs ?? 0) > LOCK_TIMEOUT_MS;
-  if (start !== '') return startOf(pid) !== start;
+  if (start !== '') return startTimeOf(pid) !== start;
   try {
     process.kill(Number(pid), 0);
     return false;

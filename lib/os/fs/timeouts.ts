@@ -33,7 +33,7 @@ class TimedOperations {
     });
   }
 
-  /** For an operation that must not be left out. It follows those that are overdue, without keeping the caller. */
+  /** For an operation that must not be skipped. It runs after the overdue ones, without blocking the caller. */
   async runEventually(start: () => Promise<void>): Promise<void> {
     if (this.overdue.size === 0) return this.run(start);
     Promise.all(this.overdue)

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { type ClusterEvent, openEvents } from './events.js';
 import { LogFile } from './log-file.js';
 import { LogOutput, STDERR } from './output.js';
-import { harmless } from './printable.js';
+import { replaceControlCharacters } from './printable.js';
 import { SEVERITIES, type Syslog } from './syslog.js';
 
 export const LOG_LEVELS = ['crit', 'error', 'warning', 'notice', 'info', 'debug'] as const;
@@ -63,7 +63,7 @@ export function withSyslog(log: Log, syslog: Syslog, lowest = ''): Log {
 
 /** Messages contain text from clients, which must not forge a log line or control a terminal. */
 const loggable = (text: string, lineBreak: string): string =>
-  harmless(text.replaceAll('\x1b', '?')).replaceAll('\n', lineBreak);
+  replaceControlCharacters(text.replaceAll('\x1b', '?')).replaceAll('\n', lineBreak);
 
 /** `Dec 07 09:05:03.042`, local time. */
 function stamp(time: Date): string {

@@ -5,11 +5,11 @@
 import { write, writeSync } from 'node:fs';
 import type { LogFile } from './log-file.js';
 
-/** Characters that may wait for one output. Further lines are dropped. */
+/** The limit of one output's buffer, in characters. Further lines are dropped. */
 const MAX_BACKLOG = 8 * 1024 * 1024;
 /** An exiting process does not try an output that has been busy for this long. */
 const STALL_MS = 1000;
-/** An exiting process gives a write under way this long, since its end can no longer be observed. */
+/** How long an exiting process waits for a write in progress, whose completion it can no longer observe. */
 const EXIT_GRACE_MS = 20;
 
 export const STDERR = 2;
@@ -31,7 +31,7 @@ export function enqueue(task: () => Promise<void>): void {
   queue = queue.then(task).catch(() => {});
 }
 
-/** Settles when everything that has been logged is written. */
+/** Resolves when everything that has been logged is written. */
 export const logsWritten = (): Promise<void> => queue;
 
 /** Writes the backlog at exit. This blocks if the disk hangs and no stall has been detected yet. */

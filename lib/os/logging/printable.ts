@@ -15,6 +15,6 @@ export function printable(text: string, maxLength = Infinity): string {
 const CONTROL_SEQUENCE = /(\x1b\[[\d;]*m)|[\0-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g;
 
 /** Replaces control characters, but keeps line breaks and the colour sequences that our output uses. */
-export function harmless(text: string): string {
+export function replaceControlCharacters(text: string): string {
   return text.replace(CONTROL_SEQUENCE, (_, color: string | undefined) => color ?? '?');
 }

@@ -10,7 +10,7 @@ const FACILITIES: ReadonlyMap<string, number> = new Map([
   ...Array.from({ length: 8 }, (_, at) => [`local${at}`, 16 + at] as const),
 ]);
 
-/** Of socket(2), on Linux. */
+/** Constants from socket(2), on Linux. */
 const AF_UNIX = 1;
 const SOCK_DGRAM = 2;
 const SOCK_NONBLOCK = 0o4000;

@@ -10,7 +10,7 @@ export interface Credentials {
 
 export type ReadCredentials = (socket: Socket) => Credentials | undefined;
 
-/** Of socket(7) and unix(7), on Linux. */
+/** Constants from socket(7) and unix(7), on Linux. */
 const SOL_SOCKET = 1;
 const SO_PEERCRED = 17;
 

@@ -42,7 +42,7 @@ export async function acceptAt(
 }
 
 /** Whether a process listens on this socket. */
-export function answers(path: string): Promise<boolean> {
+export function isListening(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(path);
     socket.once('connect', () => {

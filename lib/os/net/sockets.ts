@@ -2,7 +2,7 @@ import { chmodSync, lchownSync, mkdirSync, unlinkSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { daemonAccount } from '../accounts.js';
 import type { ReadCredentials } from './credentials.js';
-import { acceptAt, answers, type Listener, type SocketConnection } from './socket-listener.js';
+import { acceptAt, isListening, type Listener, type SocketConnection } from './socket-listener.js';
 
 /** The limit of `sockaddr_un`. */
 export const MAX_SOCKET_PATH_BYTES = 107;
@@ -25,7 +25,7 @@ export async function bindSocket(path: string, mode: number, bind: () => Promise
     throw Object.assign(new Error(`socket path ${path} is too long`), { code: 'ENAMETOOLONG' });
   }
   mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
-  if (await answers(path)) {
+  if (await isListening(path)) {
     throw Object.assign(new Error(`another daemon is listening on ${path}`), { code: 'EADDRINUSE' });
   }
   try {

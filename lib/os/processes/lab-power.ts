@@ -1,4 +1,4 @@
-/** Switches the nodes of a copy, by a process that belongs to no node and so survives its caller's loss of power. */
+/** Power control for a lab's copy of a cluster. It runs outside all nodes, so it survives their power-off. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { COPY_FILES, NODE_MARK } from '../lab.js';

@@ -4,7 +4,7 @@ import { copyOf, isLab } from '../lab.js';
 import type { Log } from '../logging/log.js';
 import type { Credentials } from '../net/credentials.js';
 import { powerOffSelf } from './lab-power.js';
-import { startOf } from './process.js';
+import { startTimeOf } from './process.js';
 import { hostKernel, resetHost } from './reset.js';
 
 /** The exit status by which a daemon prevents any respawn. */
@@ -12,7 +12,7 @@ export const FATAL = 100;
 /** Also resets the host at once, because its resources may already run elsewhere. */
 export const PANIC = 101;
 
-/** A file of proc(5) about a process; empty if that has ended. */
+/** Reads a file in /proc/PID; empty if the process has exited. */
 function readProcFile(pid: number, file: 'cmdline' | 'comm' | 'status'): string {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'utf8');
@@ -25,7 +25,7 @@ function readProcFile(pid: number, file: 'cmdline' | 'comm' | 'status'): string 
 const isSbd = (pid: number): boolean =>
   readProcFile(pid, 'comm') === 'sbd\n' && /^Uid:\s+0\s/m.test(readProcFile(pid, 'status'));
 
-/** Pacemaker's tools are kept out, too: they would take sbd's CIB for the cluster's. */
+/** Pacemaker's tools are rejected too: they would mistake sbd's CIB for the cluster's. */
 export const isSbdWatcher = ({ uid, pid }: Credentials): boolean => uid === 0 && isSbd(pid);
 
 /** Whether a process has a watchdog device open. */
@@ -91,10 +91,10 @@ export const panicRequest = (pid: number): string => `/run/metronome/panic-${pid
 export function panicIfOrphaned(env: Environment, log: Log): void {
   if (env['METRONOME_RUN'] === undefined) return;
   const launcher = process.ppid;
-  const start = startOf(launcher);
+  const start = startTimeOf(launcher);
   // Before the logs are flushed, which can block.
   process.prependOnceListener('exit', (status) => {
-    if (status !== PANIC || (launcher !== 1 && startOf(launcher) === start)) return;
+    if (status !== PANIC || (launcher !== 1 && startTimeOf(launcher) === start)) return;
     if (process.getuid?.() === 0 || isLab(env)) panic(env, log);
     else writeFileSync(panicRequest(process.pid), '');
   });

@@ -6,7 +6,7 @@ const F_SETFL = 4;
 const F_SETPIPE_SZ = 1031;
 /** Only the end of longer output is kept. */
 const MAX_OUTPUT_BYTES = 1024 * 1024;
-/** Reads in one go, so that a program that floods its output does not starve the event loop. */
+/** Limits the reads per poll, so that a program that floods its output does not starve the event loop. */
 const MAX_READS = 17;
 
 /** Beyond this many, the oldest is closed: each costs a descriptor. */
@@ -32,7 +32,7 @@ export class Pipe {
   private size = 0;
   private isEnlarged = false;
 
-  /** @param input what the child is to read; if absent, the child writes @throws system errors */
+  /** @param input the child's standard input; if absent, the child writes @throws system errors */
   constructor(
     private readonly libc: Libc,
     private input?: Uint8Array,
@@ -91,7 +91,7 @@ export class Pipe {
       if (count === 0) this.close();
       if (count <= 0) return reads > 0;
       if (count > scratch.length / 2 && !this.isEnlarged) {
-        // The program may write one pipeful for each poll.
+        // The program may write only one pipe buffer per poll.
         this.libc.fcntl(fd, F_SETPIPE_SZ, MAX_OUTPUT_BYTES);
         this.isEnlarged = true;
       }

@@ -15,8 +15,8 @@ import type { Account } from '../accounts.js';
 const { O_CREAT, O_NOFOLLOW, O_NONBLOCK, O_RDONLY } = constants;
 
 /**
- * Gives a directory or file of root's to an account. Links are skipped: members of haclient can make them among
- * the logs.
+ * Changes the owner of a root-owned file or directory. Links are skipped, because members of haclient can create them
+ * in the log directory.
  * @param mode if given, the file gets it, and is created if it is missing
  */
 export function handOver(path: string, { uid, gid }: Account, mode?: number): void {
@@ -49,7 +49,7 @@ export function handOverDirectory(path: string, account: Account, mode = 0o750):
   handOver(`${path}/.`, account);
 }
 
-/** The same with everything in it. */
+/** Like `handOverDirectory`, but recursive. */
 export function handOverTree(path: string, account: Account): void {
   handOverDirectory(path, account);
   for (const entry of canRead(path) ? readdirSync(path, { withFileTypes: true }) : [])

@@ -14,7 +14,7 @@ export const nodeBootId = (env: Readonly<Record<string, string | undefined>>): s
   env[NODE_MARK] === undefined ? bootId() : runId(env);
 
 /** A process's start time in ticks since boot, which detects a reused pid. Undefined if it has exited. */
-export function startOf(pid: number | string): string | undefined {
+export function startTimeOf(pid: number | string): string | undefined {
   try {
     // The command name is in parentheses and can contain any character, so the fields after it are parsed (proc(5)).
     const [, rest = ''] = /.*\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];
@@ -33,18 +33,18 @@ export function descriptorLimit(): number {
 }
 
 /** Yields to the event loop, so that pending input is read first. */
-export function afterReading(): Promise<void> {
+export function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-/** Settles when one of the signals arrives. */
+/** Resolves when one of the signals arrives. */
 export function onSignals(signals: readonly NodeJS.Signals[]): Promise<NodeJS.Signals> {
   return new Promise((resolve) => {
     for (const signal of signals) process.once(signal, resolve);
   });
 }
 
-/** Settles when a daemon is asked to stop. A repeated SIGTERM does not cut its shutdown short. */
+/** Resolves at a stop signal. A repeated SIGTERM does not cut its shutdown short. */
 export function onStopSignal(): Promise<unknown> {
   process.on('SIGTERM', () => {});
   return onSignals(['SIGTERM', 'SIGINT']);

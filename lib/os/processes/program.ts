@@ -54,7 +54,7 @@ const KILL_DELAY_MS = 1000;
 const EXIT_TIMEOUT_MS = 5000;
 /** The wait for output after the exit. Background children may keep the pipes open indefinitely. */
 const DRAIN_TIMEOUT_MS = 20;
-/** Pipes are polled at the shortest interval while data flows, and ever less often while none does. */
+/** Pipes are polled at the shortest interval while data flows, with exponential backoff otherwise. */
 const POLL_MS = { shortest: 1, first: 50, longest: 250 } as const;
 const RETRY_INTERVAL_MS = 100;
 /** Temporary resource shortages, and an executable that is being written. */
@@ -217,7 +217,7 @@ class RunningProgram implements Program {
 const [ownLimit, childLimit] = [new BigUint64Array(2), new BigUint64Array(2)];
 
 /**
- * A child inherits its limits, so this process takes them on while it spawns. If it has too many files open for that,
+ * A child inherits its limits, so this process adopts them while it spawns. If it has too many files open for that,
  * the child's limit is lowered right after its start.
  * @param lastOpened the descriptor that was opened last: no lower one is free
  */

@@ -3,7 +3,7 @@ import { NODE_MARK } from '../lab.js';
 import { HostError } from './host-error.js';
 import { commandFor } from './subdaemon.js';
 
-/** A host by its name; undefined is this one. */
+/** A host name; undefined for the local host. */
 export type ServiceHost = string | undefined;
 
 interface RunResult {
@@ -90,7 +90,7 @@ export function servicesBy(runner: ProgramRunner): Services {
   };
 }
 
-/** systemctl does not name it. It is often sbd, which Debian enables although it is not configured. */
+/** systemctl does not name a failed dependency. It is often sbd, which Debian enables although it is not configured. */
 async function failedDependency(
   runner: ProgramRunner,
   host: ServiceHost,
@@ -104,13 +104,16 @@ async function failedDependency(
 
 function systemd(runner: ProgramRunner): Services {
   const act = (verb: string) => async (host: ServiceHost, service: string) => {
-    const done = await runner.run(host, ['systemctl', verb, unit(service)]);
-    if (done.status === 0) return;
-    const error = serviceError(host, verb, service, { ...done, stderr: done.stderr.replace(/\nSee "systemctl.*/, '') });
+    const result = await runner.run(host, ['systemctl', verb, unit(service)]);
+    if (result.status === 0) return;
+    const error = serviceError(host, verb, service, {
+      ...result,
+      stderr: result.stderr.replace(/\nSee "systemctl.*/, ''),
+    });
     if (verb !== 'start') throw error;
     // systemctl only refers to the journal, which has the daemon's own error.
     const journal = ['journalctl', '--quiet', '--output=cat', '--since=-2min', '--lines=8', '--unit'];
-    const dependency = done.stderr.includes('dependency') ? await failedDependency(runner, host, service) : undefined;
+    const dependency = result.stderr.includes('dependency') ? await failedDependency(runner, host, service) : undefined;
     const reason = dependency
       ? `cannot start ${service}: it requires ${dependency}, which failed. Repair that, or disable it if the cluster does not use it`
       : error.reason;
@@ -119,21 +122,21 @@ function systemd(runner: ProgramRunner): Services {
   };
   return {
     async state(host, service) {
-      const what = ['ActiveState', 'SubState', 'UnitFileState', 'LoadState'].flatMap((name) => ['-p', name]);
-      const done = await runner.run(host, ['systemctl', 'show', ...what, unit(service)]);
-      if (done.status !== 0) throw serviceError(host, 'query', service, done);
-      const value = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(done.stdout)?.[1] ?? '';
+      const properties = ['ActiveState', 'SubState', 'UnitFileState', 'LoadState'].flatMap((name) => ['-p', name]);
+      const result = await runner.run(host, ['systemctl', 'show', ...properties, unit(service)]);
+      if (result.status !== 0) throw serviceError(host, 'query', service, result);
+      const value = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(result.stdout)?.[1] ?? '';
       if (['', 'not-found'].includes(value('LoadState'))) return ABSENT;
       return { active: value('ActiveState'), sub: value('SubState'), enabled: value('UnitFileState') };
     },
     start: act('start'),
     stop: act('stop'),
     async enable(host, service) {
-      const done = await runner.run(host, ['systemctl', 'enable', unit(service)]);
-      if (done.status === 0) return;
+      const result = await runner.run(host, ['systemctl', 'enable', unit(service)]);
+      if (result.status === 0) return;
       // Debian's booth@.service has an alias that systemd refuses; it enables the unit, and fails all the same.
       const { stdout } = await runner.run(host, ['systemctl', 'is-enabled', unit(service)]);
-      if (stdout.trim() !== 'enabled') throw serviceError(host, 'enable', service, done);
+      if (stdout.trim() !== 'enabled') throw serviceError(host, 'enable', service, result);
     },
     disable: act('disable'),
   };
@@ -142,13 +145,13 @@ function systemd(runner: ProgramRunner): Services {
 /** With init scripts, the state is only whether a service runs and whether it is enabled. */
 function initScripts(runner: ProgramRunner): Services {
   const act = (verb: 'start' | 'stop') => async (host: ServiceHost, service: string) => {
-    const done = await runner.run(host, ['service', service, verb]);
-    if (done.status !== 0) throw serviceError(host, verb, service, done);
+    const result = await runner.run(host, ['service', service, verb]);
+    if (result.status !== 0) throw serviceError(host, verb, service, result);
   };
   const link = (verb: 'enable' | 'disable') => async (host: ServiceHost, service: string) => {
-    const done = await runner.run(host, ['update-rc.d', service, verb]);
-    const other = done.status === 127 ? ['chkconfig', service, verb === 'enable' ? 'on' : 'off'] : undefined;
-    const last = other ? await runner.run(host, other) : done;
+    const result = await runner.run(host, ['update-rc.d', service, verb]);
+    const other = result.status === 127 ? ['chkconfig', service, verb === 'enable' ? 'on' : 'off'] : undefined;
+    const last = other ? await runner.run(host, other) : result;
     if (last.status !== 0) throw serviceError(host, verb, service, last);
   };
   return {
@@ -214,8 +217,8 @@ export function daemons(
     async (host, service) => {
       const daemon = DAEMONS[service];
       const argv = verb === 'start' ? daemon?.start(commandOf(daemon.program)) : daemon?.stop;
-      const done = argv && (await runner.run(host, argv));
-      if (done?.status !== 0) throw serviceError(host, verb, service, done ?? NO_MANAGER);
+      const result = argv && (await runner.run(host, argv));
+      if (result?.status !== 0) throw serviceError(host, verb, service, result ?? NO_MANAGER);
     };
   const link =
     (verb: 'enable' | 'disable'): Services['enable'] =>

@@ -49,7 +49,7 @@ export function commandFor(name: string): Command {
 }
 
 /** The directory of this build's commands, for a PATH. In an installation it has none that shadow Corosync's. */
-export const commandFolder = (): string | undefined =>
+export const commandDirectory = (): string | undefined =>
   ['sbin', 'bin'].map((name) => join(buildDirectory(), name)).find((path) => existsSync(join(path, 'crm_attribute')));
 
 export interface DaemonProcess {

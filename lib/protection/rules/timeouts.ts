@@ -8,7 +8,7 @@ import {
   watchdogForQdevice,
   withMargin,
 } from '../../../cib/options/watchdog.js';
-import { ownTimeout } from '../../fencing/device.js';
+import { configuredTimeout } from '../../fencing/device.js';
 import { type FencingPlan, type FencingStep, total } from '../fencing-plan.js';
 import { finding, type ProtectionFinding } from '../findings.js';
 import { crm, fencingProperty, setParameter, setProperty } from '../fixes.js';
@@ -88,7 +88,7 @@ function* checkDevice(
   { device, agentDelay, msgwait }: FencingStep,
 ): Iterable<ProtectionFinding> {
   const { fencingAction, fencingTimeoutMs } = cluster.options;
-  const own = ownTimeout(device, fencingAction);
+  const own = configuredTimeout(device, fencingAction);
   const timeout = own ?? fencingTimeoutMs / 1000;
   const wait = agentDelay + msgwait;
   if (timeout >= withMargin(wait)) return;

@@ -6,7 +6,7 @@ import { BATCH_MODE, type Host, parseAddress, type Ran, sshCommand } from '../..
 import { must, type Setup } from '../../hosts/setup.js';
 import { isHostKeyChanged, KEY_FILES } from '../../hosts/ssh.js';
 import { crmOnPeers } from '../../os/processes/subdaemon.js';
-import { displacedHome, sudoerOf } from '../../os/sudo.js';
+import { rootHomeUnderSudo, sudoerOf } from '../../os/sudo.js';
 
 /** Appends, so that concurrent joins lose no key and the file keeps its owner and labels. */
 const AUTHORIZE = `umask 077; file=~/.ssh/authorized_keys
@@ -17,10 +17,10 @@ const authorizing = (key: string): string[] => ['sh', '-c', AUTHORIZE, 'authoriz
 
 /** Root's SSH directory on a host. */
 export const sshDirectory = ({ context: { env } }: Setup, host: Host): string =>
-  `${(host === undefined && (displacedHome(env) ?? env['HOME'])) || '/root'}/.ssh`;
+  `${(host === undefined && (rootHomeUnderSudo(env) ?? env['HOME'])) || '/root'}/.ssh`;
 
 function authorizeHere(setup: Setup, user: string, key: string): Promise<string> {
-  const home = displacedHome(setup.context.env);
+  const home = rootHomeUnderSudo(setup.context.env);
   const asRoot = home === undefined ? [] : ['env', `HOME=${home}`];
   return must(setup, undefined, [...(user === 'root' ? asRoot : ['sudo', '-H', '-u', user]), ...authorizing(key)]);
 }

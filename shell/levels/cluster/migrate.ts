@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { MigrationCheck } from '../../../lib/migration-check/check.js';
 import { FINDING_CODES } from '../../../lib/migration-check/findings.js';
 import { checkLines } from '../../../lib/migration-check/text.js';
-import { commandFolder, installPrefix } from '../../../lib/os/processes/subdaemon.js';
+import { commandDirectory, installPrefix } from '../../../lib/os/processes/subdaemon.js';
 import { migrate } from '../../../lib/setup/migration/migrate.js';
 import { migrationStatus } from '../../../lib/setup/migration/status.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
@@ -89,7 +89,7 @@ ${optionsHelp(OPTIONS)}`,
       return { value, failed: value.verdict === 'unsupported' };
     }
     const prefix = installPrefix();
-    const directory = prefix === undefined ? commandFolder() : `${prefix}/sbin`;
+    const directory = prefix === undefined ? commandDirectory() : `${prefix}/sbin`;
     if (directory === undefined || directory === pacemaker.directory)
       throw new CibError('EINVAL', `metronome must be installed alongside Pacemaker, not in ${pacemaker.directory}`);
     const metronome = { name: 'metronome', directory };

@@ -24,7 +24,7 @@ interface Case {
 const CASES: readonly Case[] = [
   { name: 'any device will do', devices: { a: {} }, runs: ['0 a reboot'], ends: 'success' },
   {
-    name: 'if one fails twice, another is used',
+    name: 'after two failures of a device, another is used',
     devices: { bad: {}, b: {} },
     runs: ['0 bad reboot', '1 bad reboot', '1 b reboot'],
     ends: 'success',
@@ -36,7 +36,7 @@ const CASES: readonly Case[] = [
     ends: 'failed error',
   },
   {
-    name: 'a level is done when all its devices are: off by all, then on',
+    name: 'all devices of a level run off, then on',
     devices: { a: {}, b: {}, c: {} },
     levels: [['a', 'b'], ['c']],
     runs: ['0 a off', '0 b off', '0 a on', '0 b on'],

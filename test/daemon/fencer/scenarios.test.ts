@@ -58,13 +58,13 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     request: { delay: 9000 },
     events: '9 n1 a reboot n3, 9 n1 b reboot n3, 9 success',
   },
-  'and to the first node only': {
+  'a requested delay applies to the first node only': {
     up: [1, 2],
     devices: { a: { fails: 'reboot', pcmk_reboot_retries: '1' } },
     request: { delay: 9000 },
     events: '9 n1 a reboot n3, 9 n2 a reboot n3, 9 failed',
   },
-  'and to the first level, whatever its index': {
+  'a requested delay applies to the first level, whatever its index': {
     devices: { a: {} },
     topology: '<fencing-level id="l" target="n3" index="2" devices="a"/>',
     request: { delay: 9000 },
@@ -211,7 +211,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     },
     events: bothSupplies(9, 'n2'),
   },
-  'and fails if it never gets them': {
+  'a fencer that never gets the levels fails its operations': {
     up: [2],
     devices: { a: {} },
     act: (fencers) => fencers.start(1),
@@ -241,7 +241,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     constraints: ban('a', 'n1') + ban('b', 'n1'),
     events: bothSupplies(0, 'n2'),
   },
-  'unless they are configured to stay off': {
+  'banned devices honour pcmk_reboot_action=off': {
     up: [1, 2],
     devices: { a: { action: 'off' }, b: { pcmk_reboot_action: 'off' } },
     levels: ['a,b'],
@@ -264,7 +264,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     act: (fencers) => fencers.fence({}, 2),
     events: '0 n1 a reboot n3, 3 success, 3 success',
   },
-  'a peer sees self-fencing through': {
+  "a peer completes a node's request to fence itself": {
     up: [1, 2],
     devices: { a: { takes_reboot: '3' } },
     topology: '<fencing-level id="l" target="n1" index="1" devices="a"/>',
@@ -285,7 +285,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     },
     events: '0 n1 a reboot n3, 5 history [failed]',
   },
-  'a hung peer delays a device that nobody has verified': {
+  'a hung peer delays an unverified device': {
     up: [1, 2],
     devices: { a: {} },
     act: (fencers) => fencers.hang(2),
@@ -331,7 +331,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     },
     events: '20 failed, 46 n1 a reboot n3, 46 success',
   },
-  'a request for the own fencing passes over a hung peer when it is repeated': {
+  'a repeated self-fencing request skips a hung peer': {
     up: [1, 2, 3],
     devices: { a: {} },
     request: { target: 'n1' },
@@ -354,7 +354,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     act: (fencers) => fencers.at(1, () => fencers.crash(3, 66)),
     events: '0 n1 a reboot n3, 67 success',
   },
-  'nor does it with a timeout below the heartbeat interval': {
+  'a stall fails nothing with a timeout below the heartbeat interval': {
     up: [1, 2, 3],
     devices: { a: { takes_reboot: '1.5' } },
     request: { timeout: 2000 },
@@ -377,7 +377,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   },
   'no self-fencing without a watchdog timeout': { up: [1, 3], devices: { watchdog: {} }, events: '0 failed' },
   'a watchdog timeout longer than all others': { watchdog: '70', events: '70 success' },
-  'the same for a target that is up': { up: [1, 3], watchdog: '70', events: '0 n3 panics, 70 success' },
+  'a long watchdog timeout for a target that is up': { up: [1, 3], watchdog: '70', events: '0 n3 panics, 70 success' },
   'the watchdog as the last level, after a slow one': {
     watchdog: '70',
     devices: { a: { pcmk_reboot_timeout: '50', takes_reboot: '99' } },
@@ -413,7 +413,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
       }),
     events: '10 success',
   },
-  'nor does one with another id': { devices: { watchdog2: {} }, events: '0 failed' },
+  'a watchdog device with another id never resets the wrong node': { devices: { watchdog2: {} }, events: '0 failed' },
   'the watchdog host list holds where its device is banned': {
     watchdog: '10',
     devices: { watchdog: { pcmk_host_list: 'n2' } },

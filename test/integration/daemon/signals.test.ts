@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import t from 'tap';
 import { processesOf } from '../../../lib/lab/processes.js';
-import { startOf } from '../../../lib/os/processes/process.js';
+import { startTimeOf } from '../../../lib/os/processes/process.js';
 import { startLab } from '../../harness/lab-shell.js';
 
 t.test("all daemons of a node ignore Pacemaker's debugging signals", async (t) => {
@@ -12,6 +12,6 @@ t.test("all daemons of a node ignore Pacemaker's debugging signals", async (t) =
   for (const signal of ['SIGUSR1', 'SIGUSR2', 'SIGTRAP', 'SIGTRAP']) {
     for (const pid of daemons) process.kill(pid, signal);
     t.match(await sh(`attrd_updater -n last -U ${signal}; crm_resource --wait`), { status: 0 });
-    t.same(daemons.filter(startOf), daemons, signal);
+    t.same(daemons.filter(startTimeOf), daemons, signal);
   }
 });

@@ -60,7 +60,7 @@ t.test('nodes that self-fence', async (t) => {
   t.match(read('n1', option('10s')).devices.at(-1), { id: 'watchdog', agent: 'fence_watchdog' });
 });
 
-t.test('a change of an option is read if it makes a difference', async (t) => {
+t.test('changes of options that affect fencing are read', async (t) => {
   const option = (name: string, value: string) => `<nvpair id="x" name="${name}" value="${value}"/>`;
   const differences = new Map<string, boolean>();
   for (const { name, alias = name } of CLUSTER_OPTIONS.options) {

@@ -1,11 +1,11 @@
 import t from 'tap';
 import {
   agentParameters,
+  configuredTimeout,
   delaysOf,
   hostCheck,
   listsStatically,
   makeDevice,
-  ownTimeout,
   readTargets,
   UNKNOWN_AGENT,
 } from '../../../lib/fencing/device.js';
@@ -73,5 +73,5 @@ t.test('per-device delays and timeouts', async (t) => {
   t.same(delaysOf(delays, 'on', 'n1'), { base: 0, max: 0 });
   // It cannot reboot: that will be an off.
   const timeouts = device({ pcmk_off_timeout: '1500ms', pcmk_reboot_timeout: '99' });
-  t.same([ownTimeout(timeouts, 'reboot'), ownTimeout(timeouts, 'on')], [2, undefined]);
+  t.same([configuredTimeout(timeouts, 'reboot'), configuredTimeout(timeouts, 'on')], [2, undefined]);
 });

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { nodeFile, withheld } from '../../../lib/os/lab.js';
+import { labRestriction, nodeFile } from '../../../lib/os/lab.js';
 
 const NODE = { METRONOME_DIR: '/labs/a/n1', COROSYNC_MAIN_CONFIG_FILE: '/labs/a/corosync.conf' };
 /** Where a node of a lab has what hosts have there. */
@@ -30,7 +30,7 @@ t.test('files of a node', async (t) => {
 });
 
 t.test('programs that work on the host', async (t) => {
-  t.match(withheld(NODE, 'killall'), /killall is not available/);
-  t.equal(withheld(NODE, 'corosync-cfgtool'), undefined);
-  t.equal(withheld({}, 'killall'), undefined);
+  t.match(labRestriction(NODE, 'killall'), /killall is not available/);
+  t.equal(labRestriction(NODE, 'corosync-cfgtool'), undefined);
+  t.equal(labRestriction({}, 'killall'), undefined);
 });

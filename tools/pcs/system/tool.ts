@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { ToolRun } from '../../../lib/hosts/context.js';
-import { withheld } from '../../../lib/os/lab.js';
+import { labRestriction } from '../../../lib/os/lab.js';
 import type { Embedder, ToolAnswer } from '../../embedded.js';
 import type { PcsContext } from '../cli/context.js';
 import { setting } from './settings.js';
@@ -40,7 +40,7 @@ const embedder = (context: PcsContext, input?: string): Embedder => ({
 });
 
 async function runExternal(program: string, args: readonly string[], env: PcsContext['env']): Promise<ToolRun> {
-  const problem = withheld(env, program);
+  const problem = labRestriction(env, program);
   if (problem !== undefined) return { status: 127, output: '', errorOutput: problem };
   const { startProgram } = await import('../../../lib/os/processes/program.js');
   const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS }).ended;

@@ -17,7 +17,7 @@ import { systemAccounts } from '../../../../lib/os/accounts.js';
 import { BusError } from '../../../../lib/os/dbus/bus.js';
 import { systemClock } from '../../../../lib/os/time/clock.js';
 
-/** An agent that keeps its state in a file, and tells what it was given. */
+/** An agent that keeps its state in a file, and records its parameters. */
 const AGENT = `#!/bin/sh
 state="$HA_RSCTMP/$OCF_RESOURCE_INSTANCE"
 case $1 in
@@ -105,7 +105,7 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
     exitReason: 'Resource agent did not complete within 50ms',
   });
   t.match(await perform('stop'), { status: 'done', exitStatus: 0 });
-  t.equal(await executor.cancel('thing', 'monitor', 10_000), false, 'a stop ends what recurs');
+  t.equal(await executor.cancel('thing', 'monitor', 10_000), false, 'a stop cancels recurring actions');
   t.match(await perform('monitor'), down);
 
   const secret = { color: 'lrm://' };

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { ActionResult } from '../../../../lib/clients/executor/executor.js';
 import { connectExecutor } from '../../../../lib/clients/executor/live.js';
-import { startOf } from '../../../../lib/os/processes/process.js';
+import { startTimeOf } from '../../../../lib/os/processes/process.js';
 import { built, MAIN } from '../../../harness/crm.js';
 import { eventually } from '../../../harness/eventually.js';
 
@@ -71,7 +71,7 @@ function setUp(t: Test, [program, ...args] = built('pacemaker-execd')) {
     await first.executor.unreported();
     await first.crash();
   };
-  const isServiceRunning = () => startOf(readFileSync(at('service'), 'utf8').trim()) !== undefined;
+  const isServiceRunning = () => startTimeOf(readFileSync(at('service'), 'utf8').trim()) !== undefined;
   return { at, launch, crashDuringStart, isServiceRunning };
 }
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
 import { connectFencer } from '../../../../lib/clients/fencer/live.js';
-import { startOf } from '../../../../lib/os/processes/process.js';
+import { startTimeOf } from '../../../../lib/os/processes/process.js';
 import { built } from '../../../harness/crm.js';
 import { eventually } from '../../../harness/eventually.js';
 
@@ -48,6 +48,6 @@ for (const [action, signal, survives] of [
     await fencer.devices();
     await Promise.all([once(daemon, 'exit'), daemon.kill(signal)]);
     if (signal === 'SIGKILL') await launch();
-    const isRunning = () => startOf(readFileSync(join(directory, 'pid'), 'utf8').trim()) !== undefined;
+    const isRunning = () => startTimeOf(readFileSync(join(directory, 'pid'), 'utf8').trim()) !== undefined;
     await t.resolves(eventually('the agent is in the expected state', () => isRunning() === survives));
   });

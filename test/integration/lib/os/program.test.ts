@@ -39,7 +39,7 @@ t.test('a program that is being written is started once it is complete', async (
   t.match([hasty, await patient.ended], [{ code: 'ETXTBSY' }, { kind: 'exited', status: 7 }], 'retried', { skip });
 });
 
-t.test('a shortage of descriptors is waited out', async (t) => {
+t.test('a spawn is retried while descriptors are exhausted', async (t) => {
   const script = `
     import { closeSync, openSync } from 'node:fs';
     import { startProgram } from '${new URL('../../../../lib/os/processes/program.js', import.meta.url)}';

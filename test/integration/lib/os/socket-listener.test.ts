@@ -16,11 +16,11 @@ function shortDirectory(t: Test): string {
 }
 
 /** What both implementations are put through, as a function that can be sent to another process. */
-async function exercise({ acceptAt, answers }: typeof listener, path: string): Promise<readonly string[]> {
+async function exercise({ acceptAt, isListening }: typeof listener, path: string): Promise<readonly string[]> {
   const { connect } = await import('node:net');
   /** Larger than what a socket takes at once. */
   const large = Buffer.alloc(3_000_000, 'x');
-  const told: string[] = [`before: ${await answers(path)}`];
+  const events: string[] = [`before: ${await isListening(path)}`];
   const clients: Promise<void>[] = [];
   const server = await acceptAt(
     path,
@@ -33,7 +33,7 @@ async function exercise({ acceptAt, answers }: typeof listener, path: string): P
         if (heard === 'go.') connection.destroy();
         else if (heard === 'all.') {
           connection.send(large);
-          told.push(`waits: ${connection.backlog > 0}`);
+          events.push(`waits: ${connection.backlog > 0}`);
           connection.send(Buffer.from('end'));
           connection.end();
         } else {
@@ -50,7 +50,7 @@ async function exercise({ acceptAt, answers }: typeof listener, path: string): P
       return { pid: fd > 2 ? 1 : 0, uid: 0, gid: 0 };
     },
   );
-  told.push(`after: ${await answers(path)}`);
+  events.push(`after: ${await isListening(path)}`);
   for (const words of ['one. ', 'all.', 'go.']) {
     const chunks: Buffer[] = [];
     await new Promise<void>((resolve) => {
@@ -63,12 +63,12 @@ async function exercise({ acceptAt, answers }: typeof listener, path: string): P
       socket.on('close', () => resolve());
     });
     const all = Buffer.concat(chunks).toString();
-    told.push(`${words}: ${all.length} ${all.slice(-6)}`);
+    events.push(`${words}: ${all.length} ${all.slice(-6)}`);
   }
   await Promise.all(clients);
   server.close();
-  told.push(`${clients.length} closed, closed: ${await answers(path)}`);
-  return told;
+  events.push(`${clients.length} closed, closed: ${await isListening(path)}`);
+  return events;
 }
 
 const EXPECTED = [

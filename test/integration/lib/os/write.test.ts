@@ -1,4 +1,4 @@
-/** Files that can be written in some way only, as a shell and a kernel make them. */
+/** Writing to special files, and under unusual permissions and mounts. */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -31,11 +31,11 @@ t.test('pipes and descriptors', async (t) => {
   t.match(substituted, { stderr: '', stdout: /^ *digraph/ });
   t.same(left(substituted), ['cib.xml', 'dot']);
   const within = bash(t, '(echo before; tool crm_simulate -x cib.xml -RQ -G /dev/stdout; echo after) > all; cat all');
-  t.match(within.stdout, /^before\n<transition_graph[\s\S]*>\nafter\n$/, 'in its place among what else is written');
+  t.match(within.stdout, /^before\n<transition_graph[\s\S]*>\nafter\n$/, 'in order with other output');
 });
 
 const isRoot = process.getuid?.() === 0;
-/** Mounts of a namespace of its own, which end with it. */
+/** Runs bash in a private mount namespace. */
 const MOUNTS = ['unshare', '-m', 'bash', '--norc', '-c'];
 const canMount = isRoot && spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt']).status === 0;
 const skip = !canMount && 'nothing can be mounted here';
@@ -48,12 +48,12 @@ t.test('a full disk', { skip }, async (t) => {
   t.match(bash(t, line, MOUNTS), { stdout: /^full: [1-9]\d*\nroom: 0\ncib.xml\n$/, stderr: '' });
 });
 
-t.test('a file that is mounted by itself', { skip }, async (t) => {
+t.test('a bind-mounted file', { skip }, async (t) => {
   const line = `cp cib.xml other; mount --bind other cib.xml; ${CHANGE}; echo $?; grep -c 'name="a"' other; ls -A`;
   t.match(bash(t, line, MOUNTS), { stdout: '0\n1\ncib.xml\nother\n', stderr: '' });
 });
 
-t.test('a directory that cannot be written to', { skip: !isRoot && 'only root can be somebody else' }, async (t) => {
+t.test('a directory that cannot be written to', { skip: !isRoot && 'needs root' }, async (t) => {
   // The checkout may be out of the other user's reach.
   const directory = mkdtempSync('/tmp/metronome-write-');
   t.teardown(() => rmSync(directory, { recursive: true }));
@@ -61,11 +61,11 @@ t.test('a directory that cannot be written to', { skip: !isRoot && 'only root ca
   writeFileSync(file, 'old');
   chmodSync(file, 0o666);
   chmodSync(directory, 0o755);
-  // Node itself may lie where only root can read: what matters is who writes.
+  // Privileges are dropped after start-up, because Node may be readable only by root.
   const script = `import { writeDurably } from ${JSON.stringify(join(dirname(MAIN), 'lib', 'os', 'fs', 'write.js'))};
     import { withLock } from ${JSON.stringify(join(dirname(MAIN), 'lib', 'os', 'fs', 'lock.js'))};
     process.setuid(65534); await withLock('${file}', async () => writeDurably('${file}', 'new'));`;
-  // Without what the test runner has every Node do, which needs to write files of root's.
+  // Omits the test runner's hooks, which write root-owned files.
   const command = ['-i', process.execPath, '--input-type=module', '-e', script];
   const { stderr } = spawnSync('env', command, { encoding: 'utf8' });
   t.equal(stderr, '');
