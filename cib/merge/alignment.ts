@@ -30,7 +30,7 @@ export class Alignment {
   /** As `readers`, but all spellings of a value read alike. */
   readonly canonicalReaders: Versions<Reader>;
   /** Some id stands for different objects in different versions, or the reverse. */
-  private hasRenames = false;
+  hasRenames = false;
   private readonly unitsByNode = eachVersion(() => new Map<Node, Unit>());
   private objects: readonly Unit[] = [];
   private readonly objectIndexes: Partial<Record<Version, Map<string, Unit>>> = {};

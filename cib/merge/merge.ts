@@ -9,6 +9,7 @@ import { Decisions, type Purpose, type Resolver } from './decisions.js';
 import { type Discarded, discardedChanges } from './discarded.js';
 import { Draft } from './draft.js';
 import { checkContainers, checkReferences } from './integrity.js';
+import { followRenames } from './mentions.js';
 import { decideOverlaps } from './overlaps.js';
 import type { Rename, Renames } from './recorded.js';
 import { withCommonSchema } from './schemas.js';
@@ -61,6 +62,7 @@ export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): M
   const discardedOf = (party: Party): Discarded[] =>
     decisions.revision === undisputed ? [] : discardedChanges(decisions, draft, party);
   const discarded = { mine: discardedOf('mine'), theirs: discardedOf('theirs') };
+  followRenames(decisions, draft);
   finish?.(decisions, draft);
   draft.root.append(new Element('status'));
   const renames = (recorded?.mine ?? []).flatMap((rename) => carriedOver(decisions, draft, rename));

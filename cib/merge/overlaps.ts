@@ -1,4 +1,5 @@
 /** Finds and decides the conflicts in which both sides changed the same unit. */
+
 import type { Element } from '../xml/element.js';
 import { isResetOnBothSides, stopsOf } from './agreement.js';
 import { eachVersion, isRenamed } from './alignment.js';
@@ -7,6 +8,7 @@ import type { Party, Side, Versions } from './conflict.js';
 import { mergeConstraint, onlyLostMembers } from './constraints.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { isMisspelt } from './equivalence.js';
+import { newMentions } from './mentions.js';
 import { contradicts, insertAtOnePlace, insertsAmongMoved, mergeOrder } from './order.js';
 import { hasDerivedId, labelOf, nameOf } from './table.js';
 import { otherParty, PARTIES, type Unit } from './unit.js';
@@ -107,16 +109,15 @@ function decideWhole(decisions: Decisions, unit: Unit): void {
   for (const replacer of PARTIES.filter((party) => unit.doubts?.[party])) {
     const editor = otherParty(replacer);
     const isNewName = isRenamed(unit, replacer);
-    const referrer = isNewName
-      ? (newReferrer(decisions, unit, editor) ?? changedReferrer(decisions, unit, editor))
-      : undefined;
+    const added = isNewName ? [...newReferrers(decisions, unit, editor), ...newMentions(alignment, unit, editor)] : [];
+    const referrer = isNewName ? (added[0]?.element(editor) ?? changedReferrer(decisions, unit, editor)) : undefined;
     const hasMoved = isNewName && unit[editor]?.parent !== unit.base?.parent;
     if (!referrer && !hasMoved && !differs(alignment, unit, 'base', editor)) continue;
     const winner = decisions.conflict('replacement', unit, referrer && { referrer });
     decisions.take(unit, winner);
     // Nothing but its kind links the new object to the old one, so a ban of the old must not apply to the new.
     const isUnrelated = winner === replacer && isNewName && unit.doubts?.[replacer] === 'possible';
-    if (isUnrelated) for (const each of newReferrers(decisions, unit, editor)) decisions.take(each, replacer);
+    if (isUnrelated) for (const each of added) decisions.take(each, replacer);
     return;
   }
 }

@@ -1,4 +1,5 @@
 /** Finds the same objects in two versions of a configuration, by name or across a rename. */
+import { mentionsOf } from '../references/mentions.js';
 import { type Element, equal } from '../xml/element.js';
 import {
   contentOf,
@@ -73,7 +74,10 @@ export function suspectRenames(base: readonly Element[], own: MatchedObjects, ot
     const earlier = other.matches.get(later)?.earlier;
     return earlier !== undefined && equal(earlier, later);
   };
-  const newlyUsed = new Set(other.objects.filter((object) => !isUnchanged(object)).flatMap(referencesIn));
+  const changed = other.objects.filter((object) => !isUnchanged(object));
+  const newlyUsed = new Set(
+    changed.flatMap((each) => [...referencesIn(each), ...[...each.walk()].flatMap(mentionsOf)]),
+  );
   for (const [later, { earlier }] of other.matches) {
     if (isUnchanged(later) && !newlyUsed.has(nameOf(later))) kept.add(earlier);
   }

@@ -128,7 +128,8 @@ const PERMISSION: ElementRule = {
     reader.target(element.get('reference') ?? element.get('ref') ?? ''),
   family: () => 'permission',
 };
-const LEVEL_TARGET = ['target', 'target-pattern', 'target-attribute', 'target-value'];
+const LEVEL_MATCH = ['target-pattern', 'target-attribute', 'target-value'];
+const LEVEL_TARGET = ['target', ...LEVEL_MATCH];
 
 /** An element that is not listed is part of a `whole` one. `parent/name` goes before `name`. */
 export const ELEMENT_RULES: Readonly<Record<string, ElementRule>> = {
@@ -197,6 +198,9 @@ export const ELEMENT_RULES: Readonly<Record<string, ElementRule>> = {
   'fencing-level': {
     unit: 'whole',
     identity: attributes(...LEVEL_TARGET, 'index'),
+    // A remote node is renamed with its connection.
+    claim: (level, reader) =>
+      `${reference('target')(level, reader)}\0${attributes(...LEVEL_MATCH, 'index')(level, reader)}`,
     family: attributes(...LEVEL_TARGET),
   },
 

@@ -1,11 +1,11 @@
 import { maskedCopy, secretFields } from '../../cib/options/secrets.js';
+import { idsInXpath } from '../../cib/references/mentions.js';
 import { ownId } from '../../cib/references/targets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { MEMBERS } from '../../lib/editing/elements.js';
 import { assignIds, isValidId, resolveReferences } from '../../lib/editing/identity.js';
 import { NODE } from '../../lib/editing/kinds.js';
-import { idsInXpath } from '../../lib/editing/mentions.js';
 import {
   type CompareObjects,
   type ConfiguredObject,

@@ -1,7 +1,7 @@
 import { posixPattern } from '../../../cib/posix/pattern.js';
+import { nodeAttributeOf } from '../../../cib/references/mentions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
-import { nodeAttributeOf } from '../mentions.js';
 import type { ConfiguredObject } from '../objects.js';
 import { isConstraint, resourcesOf } from '../workspace/constraints.js';
 import { withTemplate } from '../workspace/template.js';

@@ -1,8 +1,8 @@
+import { mentionsOf } from '../../../cib/references/mentions.js';
 import { targetsOf } from '../../../cib/references/targets.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import type { TakenIds } from '../identity.js';
 import { NODE } from '../kinds.js';
-import { mentionsOf } from '../mentions.js';
 import { type ConfiguredObject, objectAt, objectsOf } from '../objects.js';
 import { nodeNamesIn } from './nodes.js';
 

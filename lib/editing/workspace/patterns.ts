@@ -1,5 +1,5 @@
 import { posixPattern } from '../../../cib/posix/pattern.js';
-import { ANY_RESOURCE } from '../mentions.js';
+import { ANY_RESOURCE } from '../../../cib/references/mentions.js';
 import type { Configuration } from './configuration.js';
 import type { Remark } from './remove.js';
 

@@ -1,9 +1,9 @@
+import { hasRemoteAgent, nodeAttributeOf } from '../../../cib/references/mentions.js';
 import { retarget } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
 import { RESOURCES } from '../elements.js';
 import { FENCING_TOPOLOGY, type ObjectKind } from '../kinds.js';
-import { nodeAttributeOf } from '../mentions.js';
 import { type ConfiguredObject, enclosingObject, noSuchObject } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, renameIn } from './constraints.js';
@@ -71,7 +71,7 @@ function renameMentions(
 ): string[] {
   if (element.parent?.name === 'resources') remarkOnPatterns(editor, from, to, remark);
   const whole = withTemplate(editor, element) ?? element;
-  const isRemote = whole.get('type') === 'remote' && whole.get('provider') === 'pacemaker';
+  const isRemote = hasRemoteAgent(whole);
   const changed: string[] = [];
   for (const mention of editor.mentioning(from)) {
     const [owner, attribute] = [enclosingObject(mention), nodeAttributeOf(mention)];

@@ -1,5 +1,5 @@
 /** Places that name a resource or node in free text, where no schema checks that it exists. */
-import type { Element } from '../../cib/xml/element.js';
+import type { Element } from '../xml/element.js';
 
 /** The index key of locations with `rsc-pattern`. It is not a valid id. */
 export const ANY_RESOURCE = '*';
@@ -31,3 +31,7 @@ export function mentionsOf(element: Element): readonly string[] {
   if (attribute === undefined) return NONE;
   return [element.get(attribute) ?? [], element.has('rsc-pattern') ? ANY_RESOURCE : []].flat();
 }
+
+/** Whether a primitive or template connects to a remote node, which is named after the primitive. */
+export const hasRemoteAgent = (resource: Element): boolean =>
+  resource.get('type') === 'remote' && resource.get('provider') === 'pacemaker';
