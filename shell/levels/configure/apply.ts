@@ -48,6 +48,9 @@ const GRAMMAR: Grammar<Apply> = {
         reader.any({ title: '--plan' });
         plan = true;
       } else if (test === undefined && reader.keyword('--test')) test = reader.any(FILE);
+      // As a selector, a mistyped --plan would match nothing, and the file would be committed.
+      else if (words.length > 0 && /^\p{Dash}/u.test(reader.next ?? ''))
+        reader.fail('Expected --plan, --test <file> or a selector');
       else words.push(reader.any(words.length === 0 ? FILE : SELECTOR));
     }
     reader.expect(words.length === 0 ? FILE : { title: '--plan', complete: () => [{ text: '--plan' }] });
@@ -64,7 +67,7 @@ export const APPLY = command({
   help:
     'The file contains the desired configuration in crm syntax or XML; - is standard input. Objects missing from ' +
     'the file are deleted, except nodes and the attributes and constraints that the cluster and its agents maintain. Selectors ' +
-    'limit the command to the matching objects. It is idempotent: nothing is written if nothing differs. A file ' +
+    'limit the deletions to the matching objects; every statement of the file is applied. It is idempotent: nothing is written if nothing differs. A file ' +
     'without statements is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
     '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if verification would refuse them. ' +
     'With --test, the result must also pass the failover tests in that file.',

@@ -1,12 +1,13 @@
 /** Stages a file's statements without reverting the changes that others made after it was saved. */
+
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Party } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { Element, equal, positionOf } from '../../../cib/xml/element.js';
 import { changedObjects } from '../../../lib/editing/changes.js';
 import { discardWarnings, type Edits, Reconciler } from '../../../lib/editing/commit/conflicts.js';
 import { revisionIn } from '../../../lib/editing/journal/past.js';
-import { objectName, objectsOf } from '../../../lib/editing/objects.js';
+import { type ConfiguredObject, objectKey, objectName, objectsOf, topmost } from '../../../lib/editing/objects.js';
 import { overwrittenBy } from '../../../lib/editing/shadow/commit.js';
 import { editable } from '../../../lib/editing/workspace/commit.js';
 import { Workspace } from '../../../lib/editing/workspace/workspace.js';
@@ -93,7 +94,40 @@ async function editsOf({ loadInto, isPartial }: SavedLoad, base: Element, presen
     const isLater = [...resource.walk()].every(({ id }) => id === undefined || !onBase.ids.has(id));
     if (isLater && mine.find(resource.id ?? '')) resourcesIn(extended)?.append(resource.clone());
   }
+  rebaseStagedObjects(extended, present, mine.cib);
   return { base: extended, cib: mine.cib };
+}
+
+/**
+ * Staged edits that the file leaves unchanged were made on the current configuration, so put that version of their
+ * objects into `base`. Otherwise an edit that restores the saved state would count as no change, and be lost.
+ */
+function rebaseStagedObjects(base: Element, present: Workspace, loaded: Element): void {
+  const topLevel = (cib: Element): Map<string, ConfiguredObject> =>
+    new Map(
+      objectsOf(cib)
+        .filter(({ element }) => topmost(element) === element)
+        .map((each) => [objectKey(each), each]),
+    );
+  const isSame = (a?: ConfiguredObject, b?: ConfiguredObject): boolean =>
+    a && b ? equal(a.element, b.element) : a === b;
+  const [saved, staged, mine] = [topLevel(base), topLevel(present.cib), topLevel(loaded)];
+  const tops = new Map(objectsOf(base).map(({ element }) => [`${element.name} ${element.id}`, topmost(element)]));
+  const configuration = base.child('configuration') as Element;
+  for (const [key, current] of topLevel(present.base)) {
+    if (isSame(current, staged.get(key)) || !isSame(staged.get(key), mine.get(key))) continue;
+    const {
+      element,
+      kind: { section },
+    } = current;
+    const old = saved.get(key)?.element;
+    // A resource that has changed its container since would be in the base twice.
+    if (element.some(({ name, id }) => (tops.get(`${name} ${id}`) ?? old) !== old)) continue;
+    const parent =
+      section === '' ? configuration : (configuration.child(section) ?? configuration.append(new Element(section)));
+    parent.insert(element.clone(), old ? positionOf(old) : parent.children.length);
+    old?.remove();
+  }
 }
 
 /** Name the changes since a file was saved that the staged edits discard. Restoring a deleted object discards nothing. */

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Version, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { MASTER, PROPERTY } from '../../../lib/editing/kinds.js';
+import { MASTER, NODE, PROPERTY } from '../../../lib/editing/kinds.js';
 import type { DraftObject } from '../../../lib/editing/objects.js';
 import { isOptions } from '../../../lib/editing/precedence.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
@@ -83,11 +83,21 @@ const OBJECT_COMMANDS: readonly Command[] = SYNTAXES.map((syntax) => {
     async run(draft: Statement, session: Session) {
       if (kind === MASTER) session.say('warning', `"ms" is deprecated. Please use "clone ${asClone(draft.words)}"`);
       const { completeObject } = await import('../../agents/complete.js');
-      await completeObject(draft.element, session, await session.workspace());
+      const workspace = await session.workspace();
+      await completeObject(draft.element, session, workspace);
+      avoidDuplicates(draft, workspace);
       return putDraft(draft, session);
     },
   });
 });
+
+/** Node names ignore case. A renamed alert keeps the recipient ids that the parser derives from its former name. */
+function avoidDuplicates({ kind, element }: DraftObject, workspace: Workspace): void {
+  const known = kind === NODE && !element.has('id') && workspace.nodeName(element.get('uname') ?? '');
+  if (known) element.set('uname', known);
+  for (const recipient of element.elements('recipient'))
+    if (workspace.ids.has(recipient.id ?? '')) recipient.unset('id');
+}
 
 const asClone = (words: readonly string[]): string =>
   [...words, ...(words.includes('meta') ? [] : ['meta']), 'promotable=true'].join(' ');

@@ -8,6 +8,7 @@ import { type Candidate, type Expectation, free } from '../../grammar/expectatio
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { isOptionName } from '../../syntax/option.js';
+import { vocabularyOf } from '../../syntax/vocabulary.js';
 
 const PATH: Expectation = {
   title: '<id>.[<operation>.][<interval>.]<name>',
@@ -62,8 +63,17 @@ export const SET = command({
       if (pairs.length > 1) throw new CibError('EINVAL', `Expected 1 attribute named ${name}, found ${pairs.length}`);
       const [pair] = pairs;
       if (pair) editor.set(pair, 'value', value);
-      else if (operation.length > 0) editor.set(operationOf(object, id, operation), option, value);
-      else throw new CibError('ENXIO', `Attribute not found: ${path}`);
+      else if (operation.length > 0) {
+        const op = operationOf(object, id, operation);
+        const { opAttributes } = vocabularyOf(editor.cib.get('validate-with'));
+        if (!op.has(option) && !opAttributes.has(option)) {
+          throw new CibError(
+            'EINVAL',
+            `invalid operation option '${option}' (expected one of ${[...opAttributes].join(', ')})`,
+          );
+        }
+        editor.set(op, option, value);
+      } else throw new CibError('ENXIO', `Attribute not found: ${path}`);
       const owner = pair ? ownerOf(pair) : object;
       if (owner !== object) session.say('info', `${id} has no ${name}; changed that of its member ${owner.id}`);
       return [id];

@@ -51,6 +51,16 @@ const CASES: Readonly<Record<string, readonly [commands: string, expected: RegEx
     /priority=1.*priority=5/s,
   ],
   'set names the member that it changes': ['group g vip; set g.ip 10.0.0.2', /changed that of its member vip/],
+  'set refuses an unknown operation option': ['set vip.monitor.timout 1', /invalid operation option 'timout'/],
+  'node ignores the case of an existing name': ['node ALPHA attributes x=1; show alpha', /x=1/],
+  'the former id of an alert can be reused': [
+    'alert a /x to b; rename a z; alert a /x to c; commit; show a',
+    /^(?!.*ERROR).*"c"/s,
+  ],
+  'a temporary copy stays in use while edits are staged': [
+    'cib new; tag s vip; commit; tag t vip; cib commit; commit; cib use; show type:tag',
+    /tag s vip\n$/,
+  ],
   'set refuses an invalid XML name': ['set vip.monitor.a<b 1', /Invalid path/],
   "default-timeouts keeps a template's settings": [
     'rsc_template t A meta allow-migrate=yes op stop timeout=9 on-fail=block; primitive a @t; default-timeouts a; show a',
@@ -108,6 +118,14 @@ t.test('apply intersects selectors with `and`', async (t) => {
   writeFileSync(file, 'location l vip 5: beta\n');
   await output('location other web 1: beta', 'commit', `apply ${file} type:location and related:vip l`);
   t.equal(await output('show type:location'), 'location l vip 5: beta\nlocation other web 1: beta\n');
+});
+
+t.test('apply refuses an unknown option', async (t) => {
+  const { output, file } = configure(t);
+  writeFileSync(file, 'tag t vip\n');
+  for (const option of ['--dry-run', '-n', '\u2013plan'])
+    t.match(await output(`apply ${file} ${option}`), 'Expected --plan');
+  t.equal(await output('show type:tag'), '');
 });
 
 t.test('apply keeps the position of a new group member', async (t) => {

@@ -66,6 +66,16 @@ t.test('a merge keeps staged edits, can use later objects, and can be undone and
   t.match(await show(), /size=2.*primitive staged.*group g a new/s);
 });
 
+t.test('a merge keeps staged edits that restore the saved state', async (t) => {
+  const { run, file, others, edit, show } = await site(t);
+  await run('configure', `save ${file}`);
+  await others('set a.size 2', 'primitive later Thing', 'tag latertag a');
+  edit(/$/, 'primitive added Thing\n');
+  t.ok(await run('set a.size 1', 'delete later latertag', `load update ${file}`, 'commit'));
+  t.match(await show(), /size=1.*primitive added/s);
+  t.notMatch(await show(), 'later');
+});
+
 t.test('an unedited file is a backup, and so is any file after erase', async (t) => {
   const { run, output, file, others, edit, show } = await site(t);
   const before = await show();
