@@ -280,7 +280,7 @@ export class Session implements SetupContext {
   }
 
   /** The parse context of the open workspace, if any. */
-  get reading(): ParseContext | undefined {
+  get parseContext(): ParseContext | undefined {
     return this.space && this.parseContextFor?.(this.space);
   }
 
@@ -288,7 +288,7 @@ export class Session implements SetupContext {
   async parseContextOf(workspace: Workspace): Promise<ParseContext> {
     if (this.parseContextFor) return this.parseContextFor(workspace);
     const [{ parseContextFor }, { providerOf }, preferences] = await Promise.all([
-      import('./syntax/reading.js'),
+      import('./syntax/context.js'),
       import('./complete/agents.js'),
       this.preferences(),
     ]);

@@ -1,4 +1,4 @@
-/** Deletions that agree with what the other side did to the same unit. */
+/** Deletions that are compatible with the other side's change to the same unit. */
 import type { Element } from '../xml/element.js';
 import type { Alignment } from './alignment.js';
 import { differs } from './aspects.js';

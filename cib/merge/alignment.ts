@@ -12,7 +12,7 @@ import { type Appearance, otherParty, PARTIES, Unit, VERSIONS, type Version } fr
 
 type Matches = Record<Party, Map<Node, Match<Node>>>;
 
-/** What each side has recorded about its changes of the base. */
+/** Each side's recorded renames and deletions. */
 export type Recorded = Readonly<Partial<Record<Party, Renames | undefined>>>;
 
 export const eachVersion = <T>(read: (version: Version) => T): Versions<T> => ({

@@ -58,7 +58,7 @@ function aspectValue(reader: Reader, unit: Unit, version: Version, aspect: strin
   return values.every((value) => value === undefined) ? undefined : values.join('\0');
 }
 
-/** A new spelling is a change of the base, but the two sides agree if they mean the same. */
+/** Compares with the base as text, and the two sides with each other by meaning. */
 export function isSameAspect(alignment: Alignment, unit: Unit, aspect: string, a: Version, b: Version): boolean {
   if (aspect === VALUE && alignment.isIdentical(unit, a, b)) return true;
   // A holder that a version lacks is an empty one.
@@ -98,7 +98,7 @@ export function differs(
   return isReordered(unit, a, b) || unit.entries.some((entry) => differs(alignment, entry, a, b, skipped));
 }
 
-/** Do two versions have the same children in another order, where order has a meaning? */
+/** Whether two versions order the same children differently, where order is significant. */
 export function isReordered(unit: Unit, a: Version, b: Version): boolean {
   if ((unit[a]?.children.length ?? 0) < 2) return false;
   const common = (version: Version, other: Version): Unit[] =>

@@ -20,7 +20,7 @@ const nameClaim: Claim = (_, unit, side) => {
 };
 
 /** Identifies a pair's scope: all sets of the same element name in the same object. */
-const setsAround = (pair: Unit, side: Version): string =>
+const scopeOfPair = (pair: Unit, side: Version): string =>
   `${pair[side]?.parent?.[side]?.parent?.key} ${pair.element(side)?.parent?.name}`;
 
 /** A setting has one value in all unconditional sets of its owner together. */
@@ -30,11 +30,11 @@ const identityClaim: Claim = ({ alignment }, unit, side) => {
   const reader = alignment.readers[side];
   const claim = unit.rule.claim?.(element, reader);
   if (claim !== undefined || unit.isObject) return claim && `${parent.key} ${claim}`;
-  const scope = element.name === 'nvpair' && isHolder(element.parent as Element) ? setsAround(unit, side) : parent.key;
+  const scope = element.name === 'nvpair' && isHolder(element.parent as Element) ? scopeOfPair(unit, side) : parent.key;
   return isHolder(element) ? undefined : `${scope} ${entryIdentity(element, reader)}`;
 };
 
-/** No two units have one name or one identity, unless a side already had both. */
+/** Ensure that no two units share a name or identity, unless a side already had both. */
 export function separateClaims(decisions: Decisions, draft: Draft): void {
   const touched = [...draft.nodes.keys()].filter((unit) => !unit.isUntouched);
   for (const claimOf of [nameClaim, identityClaim]) {
@@ -54,7 +54,7 @@ export function separateClaims(decisions: Decisions, draft: Draft): void {
   }
 }
 
-/** An entry that one side repeated, or moved to another set, is still the one that the other side deleted. */
+/** Duplicating an entry, or moving it to another set, conflicts with its deletion by the other side. */
 export function checkRepeatedEntries(decisions: Decisions, draft: Draft): void {
   const isEntry = (unit: Unit): boolean => !unit.isObject && !unit.isHolder;
   const gone = decisions.alignment.units.filter((unit) => unit.base && !(unit.mine && unit.theirs) && isEntry(unit));
@@ -83,7 +83,7 @@ export function checkHiddenSettings(decisions: Decisions, draft: Draft): void {
       if (pair?.name !== 'nvpair' || !pair.has('name') || pair.parent?.child('rule')) return undefined;
       if (decisions.isDecided(unit) || (unit.base && !differs(decisions.alignment, unit, 'base', party)))
         return undefined;
-      return `${setsAround(unit, party)} ${canonicalValue(pair, 'name')}`;
+      return `${scopeOfPair(unit, party)} ${canonicalValue(pair, 'name')}`;
     });
   const ofTheirs = writtenBy('theirs');
   for (const [setting, ofMine] of ofTheirs.size > 0 ? writtenBy('mine') : []) {

@@ -1,7 +1,7 @@
 import { BOOKKEEPING } from '../patch/rebase.js';
 import { type Element, equal } from '../xml/element.js';
 
-/** Do two CIBs differ only in status, version and last writer? */
+/** Whether two CIBs differ only in status, version and last writer. */
 export function isSameConfiguration(before: Element, after: Element): boolean {
   const [left, right] = [before.child('configuration'), after.child('configuration')];
   const names = new Set([...before.attributeNames(), ...after.attributeNames()]);

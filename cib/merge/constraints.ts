@@ -115,7 +115,7 @@ function followContainer(decisions: Decisions, unit: Unit, mover: Party): boolea
   return true;
 }
 
-/** Each side only added members to the sets, or only removed some. Replacing a member is another constraint. */
+/** Each side only added members to the sets, or only removed some. Replacing a member conflicts. */
 function mergeMembers(decisions: Decisions, unit: Unit): boolean {
   const { readers } = decisions.alignment;
   const frame = (version: Version): string => {

@@ -94,7 +94,7 @@ export class Decisions {
     const isUnchanged = (party: Party): boolean => isSameAspect(this.alignment, unit, aspect, 'base', party);
     if (!isUnchanged('theirs')) return 'theirs';
     if (!isUnchanged('mine')) return 'mine';
-    // The meaning is the same. Keep a change of ids or spelling all the same.
+    // The meaning is unchanged, but keep any change of ids or spelling.
     return unit.isWhole && this.alignment.isIdentical(unit, 'base', 'theirs') ? 'mine' : 'theirs';
   }
 

@@ -107,7 +107,7 @@ export class Draft {
       this.references.push({ unit, aspect: attributeAspect(unit, attribute), side, element, attribute });
     }
     const children = arrange(unit, new Set(this.contents.get(unit)), decisions.chosenSide(unit, ORDER));
-    // Schemas before 2.10 want an alert's recipients last.
+    // Schemas before 2.10 require an alert's recipients last.
     if (element.name === 'alert') children.sort((a, b) => Number(isRecipient(a)) - Number(isRecipient(b)));
     for (const child of children) {
       const node = this.build(child);
@@ -154,7 +154,7 @@ export class Draft {
     }
   }
 
-  /** Give a reference the ids that its targets have now. What a side itself left dangling stays as it is. */
+  /** Update a reference to its targets' merged ids. A reference that was already dangling is unchanged. */
   private retarget(reference: Reference): void {
     const { unit, side, element, attribute } = reference;
     const ids = (element.get(attribute) as string).split(',').map((id) => {

@@ -66,7 +66,7 @@ const kindOf: Read = (node, reader) => (node.kind === 'element' ? ruleOf(node).s
 /**
  * If monitors at 10s and 20s were rewritten as monitors at 5s and 10s, the one at 10s may be either. So where one
  * operation was replaced, another of its kind that changed too is doubtful.
- * @param identified the pairs that were made without a doubt
+ * @param identified the certain matches
  */
 function doubtShifted(
   pairing: Pairing<Node>,

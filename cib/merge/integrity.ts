@@ -10,7 +10,7 @@ import { namesOf } from './overlaps.js';
 import { groupBy } from './pairing.js';
 import { otherParty, PARTIES, type Unit, VERSIONS } from './unit.js';
 
-/** Every container holds as many members as it may. */
+/** Ensure that every container has a valid number of members. */
 export function checkContainers(decisions: Decisions, draft: Draft): void {
   for (const unit of draft.nodes.keys()) {
     if (!unit.rule.members) continue;
@@ -36,7 +36,7 @@ function contestMembers(decisions: Decisions, container: Unit): void {
   else decisions.drop(container);
 }
 
-/** Every reference has its target. */
+/** Ensure that the target of every reference exists. */
 export function checkReferences(decisions: Decisions, draft: Draft): void {
   const withdrawn = new Map<Unit, BrokenReference>();
   for (const [target, references] of groupBy(draft.broken, (each) => each.target)) {

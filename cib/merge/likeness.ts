@@ -22,8 +22,8 @@ export const membersOf = (object: Element, reader: Reader): string[] =>
   object.elements().flatMap((child) => (isObject(child) ? reader.target(nameOf(child)) : []));
 
 /** Marks a feature that many unrelated objects have, such as a score. */
-const COMMONPLACE = '\u0004';
-export const isDistinctive = (feature: string): boolean => !feature.endsWith(COMMONPLACE);
+const COMMON_FEATURE = '\u0004';
+export const isDistinctive = (feature: string): boolean => !feature.endsWith(COMMON_FEATURE);
 
 /** A constraint's resources and attributes, or another object's members and innermost entries. */
 export function featuresOf(object: Element, reader: Reader): Set<string> {
@@ -32,7 +32,7 @@ export function featuresOf(object: Element, reader: Reader): Set<string> {
     for (const id of referencesIn(object)) features.push(reader.target(id));
     for (const [name, value] of object.attributes()) {
       if (name === 'id' || referenceAttributes(object).includes(name)) continue;
-      features.push(`${name}=${value}${name === 'ticket' || name === 'rsc-pattern' ? '' : COMMONPLACE}`);
+      features.push(`${name}=${value}${name === 'ticket' || name === 'rsc-pattern' ? '' : COMMON_FEATURE}`);
     }
   } else {
     const leaves = partsOf(object).filter((part) => part !== object && part.children.length === 0 && !isHolder(part));
@@ -41,7 +41,7 @@ export function featuresOf(object: Element, reader: Reader): Set<string> {
   return new Set(features.map((feature) => [labelOf(object), identityOf(object, reader), feature].join('\u0003')));
 }
 
-/** They share more than half of their features, or one has all of the other's. */
+/** Whether two objects share more than half of their features, or one has all of the other's. */
 export function isSimilar(a: ReadonlySet<string> | undefined, b: ReadonlySet<string>): boolean {
   if (!a) return false;
   const shared = [...a].filter((feature) => b.has(feature)).length;

@@ -80,7 +80,7 @@ function carriedOver(decisions: Decisions, draft: Draft, [before, after]: Rename
   return theirs === merged ? [] : [[theirs, merged]];
 }
 
-/** @returns whether the draft was inconsistent, and something was decided about it */
+/** @returns whether a check made a decision, so that the draft must be rebuilt */
 function repair(decisions: Decisions, draft: Draft): boolean {
   const before = decisions.revision;
   return CHECKS.some((check) => {

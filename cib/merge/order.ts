@@ -22,14 +22,14 @@ export function mergeOrder<T>({ base, mine, theirs }: Orders<T>, wanted: Readonl
   return [...new Set([...slots.flat(), ...wanted])];
 }
 
-/** Have both sides inserted an item at the same position, so that nothing says which of the two comes first? */
+/** Whether both sides inserted an item at the same position, which makes their order ambiguous. */
 export function insertAtOnePlace<T>(merged: readonly T[], { mine, theirs }: Orders<T>): boolean {
   const [inMine, inTheirs] = [new Set(mine), new Set(theirs)];
   const ownerOf = (item: T): number => Number(inMine.has(item)) - Number(inTheirs.has(item));
   return merged.some((item, at) => at > 0 && ownerOf(item) * ownerOf(merged[at - 1] as T) < 0);
 }
 
-/** Has their side inserted an item before an old one, while mine has rearranged the old ones? */
+/** Whether their side inserted an item before an existing one, while mine reordered the existing ones. */
 export function insertsAmongMoved<T>({ base, mine, theirs }: Orders<T>): boolean {
   const old = new Set(base);
   const lastOld = theirs.findLastIndex((item) => old.has(item));
@@ -42,7 +42,7 @@ function isPermuted<T>(before: readonly T[], after: readonly T[]): boolean {
   return before.filter((item) => kept.has(item)).some((item, at) => item !== common[at]);
 }
 
-/** Does a merged order reverse two items that one side has put in order, by moving or inserting one? */
+/** Whether a merged order reverses two items that one side ordered by moving or inserting one. */
 export function contradicts<T>(merged: readonly T[], { base, mine, theirs }: Orders<T>): boolean {
   if (isPermuted(base, mine) && isPermuted(base, theirs) && isPermuted(mine, theirs)) return true;
   const positions = new Map(merged.map((item, at) => [item, at]));

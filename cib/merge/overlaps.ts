@@ -50,7 +50,7 @@ function changedReferrer({ alignment }: Decisions, unit: Unit, party: Party): El
     ?.element(party);
 }
 
-/** A container and the members that were deleted with it are one deletion. @returns the units that stay after all */
+/** A container and the members that were deleted with it are one deletion. @returns the restored units */
 function decideDeletion(decisions: Decisions, unit: Unit, deleter: Party): [Unit, Party][] {
   const { alignment } = decisions;
   const keeper = otherParty(deleter);
@@ -137,7 +137,7 @@ function decideAspects(decisions: Decisions, unit: Unit): void {
 
 type Shown = { readonly attribute?: string; readonly sides?: Versions<Side> };
 
-/** What a conflict over an aspect shows of each version. */
+/** The value of an aspect in each version, for a conflict message. */
 function shown(unit: Unit, aspect: string): Shown {
   const each = (read: (element: Element) => Side): Versions<Side> =>
     eachVersion((version) => {
@@ -195,7 +195,7 @@ function decideOrder(decisions: Decisions, unit: Unit): void {
       decisions.isWanted(child) && (!child.isObject || child[decisions.sideOf(child, PLACE)]?.parent === unit);
     const wanted = new Set([...orders.mine, ...orders.theirs].filter(stays));
     const merged = mergeOrder(orders, wanted);
-    // In a merge, either side may have come first. An undo has to know where the later change meant its member to go.
+    // In a merge, either side may have come first. In an undo, an ambiguous position is a conflict.
     const isUnclear = (): boolean => insertAtOnePlace(merged, orders) || insertsAmongMoved(orders);
     const isUndecided = decisions.purpose === 'undo' && unit.rule.members && isUnclear();
     if (!isUndecided && !contradicts(merged, orders)) continue;

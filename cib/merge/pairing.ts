@@ -56,7 +56,7 @@ export class Pairing<T> {
     this.matches.delete(later);
   }
 
-  /** Pair the items that both lists begin and end with, which spares computing their keys. A first step only. */
+  /** Pair the items that both lists begin and end with, without computing keys. Must be the first step. */
   atBothEnds(isSame: (earlier: T, later: T) => boolean): void {
     const { earlier, later } = this;
     const tryPair = (a: T, b: T): boolean => {

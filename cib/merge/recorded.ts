@@ -1,5 +1,5 @@
 /**
- * What a front end knows about a change that the two configurations do not show: which objects it renamed, and which
+ * A front end's record of facts that a comparison of configurations cannot show: which objects it renamed, and which
  * it really deleted. A record may be incomplete, because other tools keep none; the merge infers the rest.
  */
 import type { Version } from '../operations/request.js';

@@ -31,10 +31,10 @@ export function revertChange(before: Element, after: Element, current: Element, 
   const { cib, discarded, renames } = mergeThreeWay(
     { base: after, mine: withoutEndedHolds(before, after), theirs: current },
     {
-      resolve: (conflict) => (wentWithDevice(conflict, current) ? 'mine' : winnerOf(conflict)),
+      resolve: (conflict) => (wasDeletedWithDevice(conflict, current) ? 'mine' : winnerOf(conflict)),
       purpose: 'rollback',
       recorded: recorded && { mine: invertRenames(recorded.change), theirs: recorded.later },
-      finish: passOnHolds,
+      finish: propagateHolds,
     },
   );
   // The text of my changes describes the reversal, which deletes what the change created.
@@ -56,7 +56,7 @@ function winnerOf({ kind, element, mine, theirs, referrer }: Conflict): Party {
 }
 
 /** A fencing level that was deleted along with the change's device is restored with its earlier devices. */
-function wentWithDevice({ base, mine, theirs }: Conflict, current: Element): boolean {
+function wasDeletedWithDevice({ base, mine, theirs }: Conflict, current: Element): boolean {
   if (!(base instanceof Element) || base.name !== 'fencing-level' || !mine || theirs) return false;
   const exists = (id: string): boolean => current.some((element) => element.name === 'primitive' && element.id === id);
   return !(base.get('devices') ?? '').split(',').some(exists);
@@ -70,7 +70,7 @@ const HOLDS: Readonly<Record<string, (value: string) => boolean>> = {
 };
 
 /** A resource that was stopped or unmanaged through one of the change's containers stays so without it. */
-function passOnHolds({ alignment }: Decisions, draft: Draft): void {
+function propagateHolds({ alignment }: Decisions, draft: Draft): void {
   const survivors = (unit: Unit): Element[] =>
     unit.members('theirs').flatMap((member) => draft.element(member) ?? survivors(member));
   for (const container of alignment.units) {

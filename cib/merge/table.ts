@@ -44,7 +44,7 @@ export interface ElementRule {
   readonly sameWithId?: Read;
   /** Two entries or objects with the same claim contradict each other, even with different ids. */
   readonly claim?: Claim;
-  /** Attributes that mean something only together. */
+  /** Attributes that are merged as one value. */
   readonly together?: readonly (readonly string[])[];
   /** Children whose order has a meaning, and of which it holds between `min` and `max`. */
   readonly members?: { readonly names: readonly string[]; readonly min: number; readonly max: number };
@@ -131,7 +131,7 @@ const PERMISSION: ElementRule = {
 const LEVEL_MATCH = ['target-pattern', 'target-attribute', 'target-value'];
 const LEVEL_TARGET = ['target', ...LEVEL_MATCH];
 
-/** An element that is not listed is part of a `whole` one. `parent/name` goes before `name`. */
+/** An element that is not listed is part of a `whole` one. `parent/name` overrides `name`. */
 export const ELEMENT_RULES: Readonly<Record<string, ElementRule>> = {
   cib: SECTION,
   configuration: SECTION,

@@ -10,7 +10,7 @@ export const PARTIES: readonly Party[] = ['mine', 'theirs'];
 
 export const otherParty = (party: Party): Party => (party === 'mine' ? 'theirs' : 'mine');
 
-/** A unit as one version has it. */
+/** One version of a unit. */
 export interface Appearance {
   readonly node: Node;
   parent: Unit | undefined;

@@ -11,7 +11,7 @@ import { STORE_FORMAT } from '../../lib/os/versions.js';
 import type { Session } from '../session.js';
 import { stateFile } from './draft.js';
 
-/** After that, the path probably has another file, or one that is maintained as the desired configuration. */
+/** An older file has probably been replaced, or is maintained as the desired configuration. */
 const EXPIRY_MS = 7 * 24 * 3_600_000;
 const MAX_RECORDS = 50;
 
@@ -63,7 +63,7 @@ function writeRecord(session: Session, record: string, file: string, saved: Save
   const fields = { ...saved, format: STORE_FORMAT, base: serialize(base), staged: staged && serialize(staged) };
   try {
     mkdirSync(dirname(record), { recursive: true, mode: 0o700 });
-    // If the write fails, no record is better than that of an earlier file.
+    // Remove the old record first, so that a failed write does not leave it behind.
     rmSync(record, { force: true });
     prune(dirname(record));
     writeDurably(record, `${JSON.stringify(fields)}\n`, 0o600);

@@ -21,7 +21,7 @@ export function declare(workspace: Workspace, drafts: readonly PlacedDraft[], pa
 
 /**
  * As `update`, but nodes stay, and the agents' state is neither deleted, changed nor revived.
- * @returns names of the constraints and attributes that stay as the cluster has them, contrary to the drafts
+ * @returns names of the constraints and attributes whose current values override the drafts
  */
 export function updateKeepingState(
   workspace: Workspace,

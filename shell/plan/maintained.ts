@@ -15,7 +15,7 @@ const CLUSTER_STATE = new Set([
   'last-lrm-refresh',
 ]);
 
-/** Node attributes and properties, by what writes them. */
+/** Node attributes and properties, by the program that writes them. */
 const AGENT_STATE: readonly RegExp[] = Object.values({
   'promotion scores': /^master-/,
   pgsql: /-data-status$/,

@@ -36,7 +36,7 @@ export const PLANNED_CHANGE: Shape = object({
 /** The shortest diff costs the square of its length, so a longer one is approximated. */
 const MAX_DIFF_LINES = 200;
 
-/** The lines that only one side has; all lines, if the others do not keep their order. */
+/** The lines that only one side has; all lines if the common ones were reordered. */
 function roughDiff(was: readonly string[], is: readonly string[]) {
   const [old, current] = [new Set(was), new Set(is)];
   const isOrdered = sameOrder(

@@ -15,7 +15,7 @@ export interface ArgumentOptions {
 /** Parse the end of most statements: attribute sets and operations, in any order. */
 export function readArguments(
   reader: Reader,
-  reading: ParseContext,
+  context: ParseContext,
   into: Element,
   words: SetWords,
   options: ArgumentOptions = {},
@@ -25,9 +25,9 @@ export function readArguments(
   for (let first = true; ; first = false) {
     const known = reader.keyword(...names);
     if (known !== undefined) reader.back();
-    if (known === 'operations' || known === 'op') readOperations(reader, reading, into);
+    if (known === 'operations' || known === 'op') readOperations(reader, context, into);
     else if (known === undefined && !first) return;
     const implicit = first && known === undefined && options.implicit ? { implicit: options.implicit } : {};
-    readSets(reader, reading, into, words, { ...setOptions, ...implicit });
+    readSets(reader, context, into, words, { ...setOptions, ...implicit });
   }
 }

@@ -8,13 +8,13 @@ const PLAIN_NAME = /^[A-Za-z_][A-Za-z0-9_.-]*$/;
 const PLAIN_VALUE = /^[^\\\n\r]*$/;
 
 /** Attributes that hold a name, whose value does not affect parsing. */
-const NAMING = new Set(['id', 'rsc', 'with-rsc', 'first', 'then', 'node', 'type']);
+const NAME_ATTRIBUTES = new Set(['id', 'rsc', 'with-rsc', 'first', 'then', 'node', 'type']);
 /** The parser adapts the values of these attributes to the schema. */
 const ROLES = new Set(['role', 'target-role']);
 /** Object types that can occur by the thousand. */
 const COMMON = new Set(['primitive', 'group', 'clone', 'rsc_location', 'rsc_colocation', 'rsc_order']);
 const CONTAINERS = new Set(['group', 'clone']);
-const INSIDE = new Set([...ATTRIBUTE_SETS, 'operations', 'op', 'nvpair']);
+const SIMPLE_CHILDREN = new Set([...ATTRIBUTE_SETS, 'operations', 'op', 'nvpair']);
 
 /**
  * A cache key for an object's structure, without names and values that are only passed through. Of two objects with
@@ -24,7 +24,7 @@ export function equivalenceKey(object: Element): string | undefined {
   return COMMON.has(object.name) ? describe(object) : undefined;
 }
 
-/** A resource that its container only names. */
+/** Whether a resource appears in its container's statement only as an id. */
 function isMember({ name, parent, id = '' }: Element): boolean {
   const within = CONTAINERS.has(parent?.name ?? '') && (name === 'primitive' || name === 'group');
   return within && PLAIN_NAME.test(id) && !SET_WORDS.includes(id.toLowerCase());
@@ -37,9 +37,9 @@ function describe(element: Element): string | undefined {
   for (let i = 0; i < flat.length; i += 2) {
     const [name, value] = [flat[i] as string, flat[i + 1] as string];
     if (name === 'id-ref') return undefined;
-    text += isFree(element, name, value) ? `\u0001${name}` : `\u0001${name}\u0002${value}`;
+    text += isPassedThrough(element, name, value) ? `\u0001${name}` : `\u0001${name}\u0002${value}`;
   }
-  // Pairs of a set are read one by one, so that it does not matter how many there are.
+  // Pairs are parsed independently, so their number does not affect the key.
   const set = ATTRIBUTE_SETS.has(element.name) && element.parent?.name === 'primitive';
   let plain = false;
   for (const child of children) {
@@ -48,7 +48,7 @@ function describe(element: Element): string | undefined {
       text += `\u0003${child.name}`;
       continue;
     }
-    if (!INSIDE.has(child.name)) return undefined;
+    if (!SIMPLE_CHILDREN.has(child.name)) return undefined;
     if (set && isPlainPair(child)) {
       if (!plain) text += '\u0003=';
       plain = true;
@@ -83,9 +83,9 @@ function isPlainPair({ name, flat }: Element): boolean {
   return true;
 }
 
-function isFree(element: Element, name: string, value: string): boolean {
+function isPassedThrough(element: Element, name: string, value: string): boolean {
   // The id of `operations` is written, that of other parts is not.
-  if (NAMING.has(name)) return element.name !== 'operations' && PLAIN_NAME.test(value);
+  if (NAME_ATTRIBUTES.has(name)) return element.name !== 'operations' && PLAIN_NAME.test(value);
   if (name !== 'value' || element.name !== 'nvpair') return false;
   return PLAIN_VALUE.test(value) && !ROLES.has(element.get('name') ?? '');
 }

@@ -28,7 +28,7 @@ export interface ObjectSyntax {
   readonly aliases?: readonly string[];
   readonly minArguments: number;
   /** The statement's first line and continuation lines; undefined if crm syntax cannot express the element. */
-  write(element: Element, writing: PrintOptions): string[] | undefined;
+  write(element: Element, printOptions: PrintOptions): string[] | undefined;
   /** Parse the words after the keyword. Members are returned as `REFERENCE` elements. */
-  read(reader: Reader, reading: ParseContext): Element;
+  read(reader: Reader, context: ParseContext): Element;
 }

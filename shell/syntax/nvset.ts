@@ -44,35 +44,35 @@ export function writePair(nvpair: Element, { paint, isReferredTo }: PrintOptions
 }
 
 /** A set's references, score, rules and pairs, each with a leading space. */
-export function writeSetContent(set: Element, writing: PrintOptions): string {
+export function writeSetContent(set: Element, printOptions: PrintOptions): string {
   const { id = '' } = set;
-  let text = writing.isReferredTo(id) ? ` ${pair('$id', id, writing.paint)}` : '';
+  let text = printOptions.isReferredTo(id) ? ` ${pair('$id', id, printOptions.paint)}` : '';
   const reference = set.get('id-ref');
   if (reference !== undefined)
-    text += ` ${pair('$id-ref', reference, { ...writing.paint, value: writing.paint.reference })}`;
+    text += ` ${pair('$id-ref', reference, { ...printOptions.paint, value: printOptions.paint.reference })}`;
   const score = set.get('score');
-  if (score) text += ` ${writing.paint.score(score)}:`;
+  if (score) text += ` ${printOptions.paint.score(score)}:`;
   let pairs = '';
   for (const child of set.children) {
     if (child.kind !== 'element') continue;
-    if (child.name === 'nvpair') pairs += ` ${writePair(child, writing)}`;
-    else if (child.name === 'rule') text += ` ${writing.paint.keyword('rule')} ${writeRule(child, writing)}`;
+    if (child.name === 'nvpair') pairs += ` ${writePair(child, printOptions)}`;
+    else if (child.name === 'rule') text += ` ${printOptions.paint.keyword('rule')} ${writeRule(child, printOptions)}`;
   }
   return text + pairs;
 }
 
-export const writeSet = (word: string, set: Element, writing: PrintOptions): string =>
-  writing.paint.keyword(word) + writeSetContent(set, writing);
+export const writeSet = (word: string, set: Element, printOptions: PrintOptions): string =>
+  printOptions.paint.keyword(word) + writeSetContent(set, printOptions);
 
 /** The keyword for an element, if it is one of these sets. */
 export const wordFor = (words: SetWords, element: string): string | undefined =>
   Object.keys(words).find((word) => words[word] === element);
 
 /** One line for each of an element's attribute sets. */
-export function writeSets(element: Element, words: SetWords, writing: PrintOptions): string[] {
+export function writeSets(element: Element, words: SetWords, printOptions: PrintOptions): string[] {
   return [...element.elements()].flatMap((child) => {
     const word = wordFor(words, child.name);
-    return word === undefined ? [] : [writeSet(word, child, writing)];
+    return word === undefined ? [] : [writeSet(word, child, printOptions)];
   });
 }
 
@@ -88,7 +88,7 @@ export interface PairOptions {
 }
 
 /** Any number of `name=value`, `name`, `@id`, `@id:name`, `$id:name=value`, as nvpair elements. */
-export function readPairs(reader: Reader, reading: ParseContext, set: string, options: PairOptions = {}): Element[] {
+export function readPairs(reader: Reader, context: ParseContext, set: string, options: PairOptions = {}): Element[] {
   const until = options.until ?? SET_WORDS;
   const pairs: Element[] = [];
   const expectation = attributeOf(set, pairs);
@@ -98,7 +98,7 @@ export function readPairs(reader: Reader, reading: ParseContext, set: string, op
     if (next === undefined || until.includes(next.toLowerCase())) return pairs;
     const pair = readPair(reader, options.nonEmpty === true, until.length > 0);
     if (!pair) return pairs;
-    if (ROLE_SETS.includes(set)) respellRole(pair, reading);
+    if (ROLE_SETS.includes(set)) respellRole(pair, context);
     pairs.push(pair);
   }
 }
@@ -106,9 +106,9 @@ export function readPairs(reader: Reader, reading: ParseContext, set: string, op
 const NOTHING = free('');
 
 function nvpair(attributes: Readonly<Record<string, string | undefined>>): Element {
-  const made = new Element('nvpair');
-  for (const [name, value] of Object.entries(attributes)) if (value !== undefined) made.flat.push(name, value);
-  return made;
+  const element = new Element('nvpair');
+  for (const [name, value] of Object.entries(attributes)) if (value !== undefined) element.flat.push(name, value);
+  return element;
 }
 
 /** In other sets, `role` is a parameter or node attribute, whose value must stay as written. */
@@ -165,7 +165,7 @@ export const attributeOf = (set: string, given: readonly Element[] = []): Expect
 /** Parse a set after its keyword. With `omitEmpty`, returns undefined for an empty set. */
 export function readSetContent(
   reader: Reader,
-  reading: ParseContext,
+  context: ParseContext,
   element: string,
   options: PairOptions & { readonly omitEmpty?: boolean } = {},
 ): Element | undefined {
@@ -177,15 +177,15 @@ export function readSetContent(
   }
   const score = reader.next?.endsWith(':') ? reader.take(SCORE, NOTHING) : undefined;
   if (score) set.set('score', numericScore(score[1] as string)?.[1] ?? (score[1] as string));
-  for (const rule of readRules(reader, reading)) set.append(rule);
-  for (const nvpair of readPairs(reader, reading, element, options)) set.append(nvpair);
+  for (const rule of readRules(reader, context)) set.append(rule);
+  for (const nvpair of readPairs(reader, context, element, options)) set.append(nvpair);
   return options.omitEmpty && set.flat.length === 0 && set.children.length === 0 ? undefined : set;
 }
 
 /** Parse attribute sets, and append them to an element. `implicit` is the keyword that the first set may omit. */
 export function readSets(
   reader: Reader,
-  reading: ParseContext,
+  context: ParseContext,
   into: Element,
   words: SetWords,
   options: PairOptions & { readonly implicit?: string } = {},
@@ -193,14 +193,14 @@ export function readSets(
   const names = Object.keys(words);
   const word = reader.keyword(...names);
   if (word === undefined && options.implicit !== undefined) {
-    const set = readSetContent(reader, reading, words[options.implicit] as string, { ...options, omitEmpty: true });
+    const set = readSetContent(reader, context, words[options.implicit] as string, { ...options, omitEmpty: true });
     if (set) into.append(set);
   } else if (word !== undefined) {
-    into.append(readSetContent(reader, reading, words[word] as string, options) as Element);
+    into.append(readSetContent(reader, context, words[word] as string, options) as Element);
   }
   for (;;) {
     const next = reader.keyword(...names);
     if (next === undefined) return;
-    into.append(readSetContent(reader, reading, words[next] as string, options) as Element);
+    into.append(readSetContent(reader, context, words[next] as string, options) as Element);
   }
 }

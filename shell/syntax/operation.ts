@@ -8,43 +8,43 @@ import { IDSPEC, NAME } from './patterns.js';
 import { description, type PrintOptions, pair } from './text.js';
 
 /** Lines for an `operations` element: its id if it has one, then the operations. */
-export function writeOperations(operations: Element, writing: PrintOptions): string[] {
-  const { paint } = writing;
+export function writeOperations(operations: Element, printOptions: PrintOptions): string[] {
+  const { paint } = printOptions;
   const [id, reference] = [operations.get('id'), operations.get('id-ref')];
   let names = id ? pair('$id', id, paint) : '';
   if (reference) names += ` ${pair('$id-ref', reference, paint)}`;
   const lines = names ? [`${paint.keyword('operations')} ${names}`] : [];
   for (const child of operations.children) {
-    if (child.kind === 'element') lines.push(...writeOperation(child, writing));
+    if (child.kind === 'element') lines.push(...writeOperation(child, printOptions));
   }
   return lines;
 }
 
-function writeOperation(op: Element, writing: PrintOptions): string[] {
-  const { paint } = writing;
+function writeOperation(op: Element, printOptions: PrintOptions): string[] {
+  const { paint } = printOptions;
   const words = [`${paint.keyword('op')} ${op.get('name')}`];
   for (const [name, value] of op.attributes()) {
     if (name !== 'name' && name !== 'id') words.push(pair(name, value, paint));
   }
-  return [words.join(' '), ...description(op, paint), ...writeSets(op, OPERATION_SETS, writing)];
+  return [words.join(' '), ...description(op, paint), ...writeSets(op, OPERATION_SETS, printOptions)];
 }
 
 const OPERATION_NAME: Expectation = { title: '<operation>', complete: (sources) => sources.operations() };
 
 /** `operations $id=…`, then any number of `op …`; all go into one `operations` element. */
-export function readOperations(reader: Reader, reading: ParseContext, into: Element): void {
+export function readOperations(reader: Reader, context: ParseContext, into: Element): void {
   const operations = into.child('operations') ?? into.append(new Element('operations'));
   if (reader.keyword('operations')) {
     const idspec = reader.need(IDSPEC, 'Expected $id-ref=<id> or $id=<id>', free('$id=<id>'));
     setOption(reader, operations, (idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
   }
-  while (reader.keyword('op')) operations.append(readOperation(reader, reading));
+  while (reader.keyword('op')) operations.append(readOperation(reader, context));
 }
 
-function readOperation(reader: Reader, reading: ParseContext): Element {
+function readOperation(reader: Reader, context: ParseContext): Element {
   const name = reader.need(NAME, 'Expected identifier', OPERATION_NAME)[0];
   const op = new Element('op', { name });
-  const pairs = readPairs(reader, reading, 'op');
+  const pairs = readPairs(reader, context, 'op');
   // A monitor is recurring, so its default interval comes from the agent's metadata.
   if (name !== 'monitor' && !pairs.some((nvpair) => nvpair.get('name') === 'interval')) {
     pairs.push(new Element('nvpair', { name: 'interval', value: '0s' }));
@@ -52,7 +52,7 @@ function readOperation(reader: Reader, reading: ParseContext): Element {
   let parameters: Element | undefined;
   for (const nvpair of pairs) {
     const attribute = nvpair.get('name') ?? '';
-    if (!reading.vocabulary.opAttributes.has(attribute)) {
+    if (!context.vocabulary.opAttributes.has(attribute)) {
       parameters ??= op.append(new Element('instance_attributes'));
       parameters.append(nvpair);
     } else if (parameters) {
@@ -63,6 +63,6 @@ function readOperation(reader: Reader, reading: ParseContext): Element {
       setOption(reader, op, attribute, value);
     }
   }
-  readSets(reader, reading, op, OPERATION_SETS, { implicit: 'op_params' });
+  readSets(reader, context, op, OPERATION_SETS, { implicit: 'op_params' });
   return op;
 }

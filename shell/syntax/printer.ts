@@ -40,7 +40,7 @@ export class ConfigurationPrinter {
   private readonly cib: Element;
   private readonly byId = new Map<string, ConfiguredObject>();
   private references: ReadonlySet<string> | undefined;
-  private readonly reading: ParseContext;
+  private readonly context: ParseContext;
   private readonly nodes: readonly string[];
   /** Results of the round-trip check, by equivalence key. */
   private readonly known = new Map<string, boolean>();
@@ -58,7 +58,7 @@ export class ConfigurationPrinter {
     this.nodes = this.objects
       .flatMap(({ kind, element }) => (kind === NODE ? [element.get('uname') ?? ''] : []))
       .sort();
-    this.reading = {
+    this.context = {
       vocabulary: vocabularyOf(cib.get('validate-with')),
       provider: () => 'heartbeat',
       nodes: () => this.nodes,
@@ -109,17 +109,17 @@ export class ConfigurationPrinter {
 
   /** Defaults are shown with their section if they would otherwise be read as those of the other one. */
   private inSection({ kind, element }: ConfiguredObject, lines: string[]): string[] {
-    if ((kindOfDefaults(element, this.reading) ?? kind) === kind) return lines;
+    if ((kindOfDefaults(element, this.context) ?? kind) === kind) return lines;
     return [`<${kind.section}>`, ...lines, `</${kind.section}>`];
   }
 
   private parts({ kind, element }: ConfiguredObject, paint: Paint): string[] | undefined {
-    const writing: PrintOptions = {
+    const printOptions: PrintOptions = {
       paint,
       isReferredTo: (id) => this.referredIds.has(id),
       nodeCount: this.nodes.length,
     };
-    return syntaxOf(kind).write(element, writing);
+    return syntaxOf(kind).write(element, printOptions);
   }
 
   /** The ids of parts of objects that other elements refer to. The text must have them. */
@@ -173,7 +173,7 @@ export class ConfigurationPrinter {
 
   private readsBack({ kind, element }: ConfiguredObject, text: string): boolean {
     try {
-      const draft = readObject(splitWords(text), this.reading);
+      const draft = readObject(splitWords(text), this.context);
       if (this.referredIn(draft.element).length < this.referredIn(element).length) return false;
       for (const child of element.children) if (child.kind === 'comment') draft.element.append(child.clone());
       if (kind.element === 'meta_attributes' || kind.element === 'cluster_property_set') {

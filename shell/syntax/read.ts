@@ -21,20 +21,20 @@ import { syntaxOfWord } from './kinds.js';
 import { newMonitor, readMonitor } from './monitor.js';
 
 /** Read `primitive d Dummy …`. @throws SyntaxFault */
-export function readObject(words: readonly Word[], reading: ParseContext): DraftObject {
+export function readObject(words: readonly Word[], context: ParseContext): DraftObject {
   const keyword = words[0]?.text.toLowerCase() ?? '';
-  if (keyword === 'xml') return readXml(words, reading);
+  if (keyword === 'xml') return readXml(words, context);
   const syntax = syntaxOfWord(keyword);
   if (!syntax) throw new SyntaxFault('Unknown command', words, 0, '');
   const reader = new Reader(words);
   reader.any({ title: keyword });
   if (reader.left < syntax.minArguments) reader.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
-  const element = syntax.read(reader, reading);
+  const element = syntax.read(reader, context);
   reader.finish();
   return { kind: syntax.kind, element };
 }
 
-function readXml(words: readonly Word[], reading: ParseContext): DraftObject {
+function readXml(words: readonly Word[], context: ParseContext): DraftObject {
   if (words.length < 2) throw new SyntaxFault('Expected XML data', words, 1);
   const text = words
     .slice(1)
@@ -43,7 +43,7 @@ function readXml(words: readonly Word[], reading: ParseContext): DraftObject {
   try {
     const parsed = parseXml(text);
     const wrapped = ['rsc_defaults', 'op_defaults'].includes(parsed.name) ? parsed.child('meta_attributes') : parsed;
-    const kind = wrapped && (kindOf(wrapped) ?? kindOfDefaults(wrapped, reading));
+    const kind = wrapped && (kindOf(wrapped) ?? kindOfDefaults(wrapped, context));
     if (!kind) throw new CibError('EINVAL', `Element ${parsed.name} not recognized`);
     if (wrapped !== parsed && parsed.elements().length > 1) {
       throw new CibError('EINVAL', `Expected one set in ${parsed.name}: write an xml statement for each`);
@@ -71,30 +71,30 @@ export function kindOfDefaults(
  * @param file the name to use in errors
  * @throws CibError with line and column; its details list the errors in other lines
  */
-export function readText(text: string, reading: ParseContext, file?: string): PlacedDraft[] {
+export function readText(text: string, context: ParseContext, file?: string): PlacedDraft[] {
   const drafts: PlacedDraft[] = [];
   const primitives = new Map<string | undefined, Element>();
   const monitored = new Set<Element>();
   const errors: CibError[] = [];
-  const currentText = reading.currentTexts?.();
+  const currentText = context.currentTexts?.();
   const statements = statementsIn(text);
-  const nodes = (): string[] => [...new Set([...reading.nodes(), ...nodesIn(statements, reading)])].sort();
-  const context = { ...reading, nodes };
+  const nodes = (): string[] => [...new Set([...context.nodes(), ...nodesIn(statements, context)])].sort();
+  const withNewNodes = { ...context, nodes };
   for (const statement of statements) {
     const { line } = statement.line.place(0);
     try {
       const words = wordsOf(statement.line.text);
       if (words[0]?.text.toLowerCase() === 'monitor') {
-        const element = addMonitor(primitives, words, reading);
+        const element = addMonitor(primitives, words, context);
         if (!primitives.has(element.id)) drafts.push({ kind: PRIMITIVE, element, line });
         primitives.set(element.id, element);
         monitored.add(element);
         continue;
       }
-      const { kind, element } = readObject(words, context);
+      const { kind, element } = readObject(words, withNewNodes);
       for (const [at, comment] of statement.comments.entries()) element.insert(new Comment(storedComment(comment)), at);
       // Levels without a target also apply to the nodes that the text adds.
-      const hasNewTargets = kind === FENCING_TOPOLOGY && nodes().length > reading.nodes().length;
+      const hasNewTargets = kind === FENCING_TOPOLOGY && nodes().length > context.nodes().length;
       const isUnchanged = !hasNewTargets && isSameText(statement, currentText?.(kind, idOf(kind, element)));
       drafts.push({ kind, element, line, isUnchanged });
       if (kind === PRIMITIVE) primitives.set(element.id, element);
@@ -137,10 +137,10 @@ function isSameText({ comments, line }: Statement, current: string | undefined):
   return shown.replace(/\\\n\s*/g, '').trim() === [...comments, line.text].join('\n');
 }
 
-function nodesIn(statements: readonly Statement[], reading: ParseContext): string[] {
+function nodesIn(statements: readonly Statement[], context: ParseContext): string[] {
   return statements.flatMap(({ line }) => {
     try {
-      const draft = /^(node|xml)\s/i.test(line.text) ? readObject(wordsOf(line.text), reading) : undefined;
+      const draft = /^(node|xml)\s/i.test(line.text) ? readObject(wordsOf(line.text), context) : undefined;
       return (draft?.kind === NODE && draft.element.get('uname')) || [];
     } catch (error) {
       // `readText` reports the error when it reaches this statement.
@@ -157,14 +157,14 @@ function nodesIn(statements: readonly Statement[], reading: ParseContext): strin
 function addMonitor(
   primitives: ReadonlyMap<string | undefined, Element>,
   words: readonly Word[],
-  reading: ParseContext,
+  context: ParseContext,
 ): Element {
   const reader = new Reader(words);
   reader.any({ title: 'monitor' });
-  const monitor = readMonitor(reader, reading.vocabulary);
+  const monitor = readMonitor(reader, context.vocabulary);
   reader.finish();
   const { resource } = monitor;
-  const element = primitives.get(resource) ?? reading.primitive?.(resource)?.clone();
+  const element = primitives.get(resource) ?? context.primitive?.(resource)?.clone();
   if (!element) throw new CibError('ENXIO', `monitor: primitive ${resource} not found`);
   const op = newMonitor(element, monitor);
   (element.child('operations') ?? element.append(new Element('operations'))).append(op);

@@ -17,7 +17,7 @@ const CLOSING: Record<string, string> = { '(': ')', '[': ']' };
 export function writeResourceSets(
   constraint: Element,
   qualifier: Qualifier,
-  writing: PrintOptions,
+  printOptions: PrintOptions,
   maxPlainResources: number,
 ): string[] {
   const words: string[] = [];
@@ -31,19 +31,19 @@ export function writeResourceSets(
     if (open) words.push(open);
     const qualified = (qualifier === 'action' && set.get('action')) || set.get('role');
     for (const reference of set.elements('resource_ref')) {
-      const name = writing.paint.resource(reference.get('id') ?? '');
+      const name = printOptions.paint.resource(reference.get('id') ?? '');
       words.push(qualified ? `${name}:${qualified}` : name);
       count++;
     }
-    if (open === '[' && sequential) words.push(pair('sequential', 'true', writing.paint));
+    if (open === '[' && sequential) words.push(pair('sequential', 'true', printOptions.paint));
     if (open) words.push(CLOSING[open] as string);
   }
   return plain && count <= maxPlainResources ? [MARK, ...words] : words;
 }
 
 /** Parse words into resource_set elements. A change of role or action starts a new set. */
-export function readResourceSets(words: readonly Word[], qualifier: Qualifier, reading: ParseContext): Element[] {
-  return new SetReader(separateBrackets(words), qualifier, reading).read();
+export function readResourceSets(words: readonly Word[], qualifier: Qualifier, context: ParseContext): Element[] {
+  return new SetReader(separateBrackets(words), qualifier, context).read();
 }
 
 /** Brackets need no blanks around them; a shell may have quoted them together with the ids inside. */
@@ -63,13 +63,13 @@ class SetReader {
   private opened = '';
   private sequential = true;
   private requireAll = true;
-  /** The position of an option that no set has taken yet. */
+  /** The position of an option that has not been applied to a set yet. */
   private unusedOption: number | undefined;
 
   constructor(
     private readonly words: readonly Word[],
     private readonly qualifier: Qualifier,
-    private readonly reading: ParseContext,
+    private readonly context: ParseContext,
   ) {}
 
   read(): Element[] {
@@ -135,7 +135,7 @@ class SetReader {
   }
 
   private qualify(given: string, text: string, at: number): string {
-    const { vocabulary } = this.reading;
+    const { vocabulary } = this.context;
     const known =
       this.qualifier === 'action'
         ? canonical(given, vocabulary.actions)

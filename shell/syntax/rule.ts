@@ -17,12 +17,12 @@ const DATE_PARTS =
   'hours monthdays weekdays yearsdays months weeks years weekyears moon days yeardays minutes seconds'.split(' ');
 const DATE_BOUNDS = ['start', 'end'];
 
-export function writeRule(rule: Element, writing: PrintOptions): string {
-  const { paint } = writing;
+export function writeRule(rule: Element, printOptions: PrintOptions): string {
+  const { paint } = printOptions;
   const id = rule.get('id');
   const reference = rule.get('id-ref');
   const words: string[] = [];
-  if (id && writing.isReferredTo(id)) words.push(pair('$id', id, paint));
+  if (id && printOptions.isReferredTo(id)) words.push(pair('$id', id, paint));
   else if (reference) return pair('$id-ref', reference, paint);
   const role = rule.get('role');
   if (role) words.push(pair('$role', role, paint));
@@ -31,9 +31,9 @@ export function writeRule(rule: Element, writing: PrintOptions): string {
   const join = ` ${paint.keyword(rule.get('boolean-op') || 'and')} `;
   const expressions = [...rule.elements()].flatMap((child) =>
     child.name === 'date_expression'
-      ? [writeDate(child, writing)]
+      ? [writeDate(child, printOptions)]
       : child.name === 'expression'
-        ? [writeExpression(child, writing)]
+        ? [writeExpression(child, printOptions)]
         : [],
   );
   words.push(expressions.join(join));
@@ -86,18 +86,18 @@ const ATTRIBUTE: Expectation = {
 };
 
 /** Any number of `rule …`. */
-export function readRules(reader: Reader, reading: ParseContext): Element[] {
+export function readRules(reader: Reader, context: ParseContext): Element[] {
   const rules: Element[] = [];
-  while (reader.keyword('rule')) rules.push(readRule(reader, reading));
+  while (reader.keyword('rule')) rules.push(readRule(reader, context));
   return rules;
 }
 
-function readRule(reader: Reader, reading: ParseContext): Element {
+function readRule(reader: Reader, context: ParseContext): Element {
   const rule = new Element('rule');
   const idspec = reader.take(IDSPEC, free('$id=<id> | $id-ref=<id>'));
   if (idspec) rule.set((idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
-  const role = reader.take(ROLE, { title: '$role=<role>', complete: () => rolesOf(reading) });
-  if (role) rule.set('role', roleName(role[1] as string, reading.vocabulary));
+  const role = reader.take(ROLE, { title: '$role=<role>', complete: () => rolesOf(context) });
+  if (role) rule.set('role', roleName(role[1] as string, context.vocabulary));
   if (rule.has('id-ref')) return rule;
   if (!OPERATORS.includes(reader.words[reader.at + 1]?.text ?? '')) refuseBareScore(reader);
   const score = reader.take(SCORE, { title: '<score>:', complete: () => [{ text: 'inf:' }, { text: '-inf:' }] });
@@ -106,13 +106,13 @@ function readRule(reader: Reader, reading: ParseContext): Element {
     reader.fail(`Invalid score '${score?.[1]}': expected an integer, inf, -inf or a node attribute`, reader.at - 1);
   }
   let join: string | undefined;
-  const expressions = [readExpression(reader, reading)];
+  const expressions = [readExpression(reader, context)];
   for (;;) {
     const next = reader.take(BOOLEAN, oneOf('and | or', ['and', 'or']))?.[1]?.toLowerCase();
     if (next === undefined) break;
     if (join !== undefined && next !== join) reader.fail(`Mixing bool ops not allowed: ${join} != ${next}`);
     join = next;
-    expressions.push(readExpression(reader, reading));
+    expressions.push(readExpression(reader, context));
   }
   if (join && join !== 'and') rule.set('boolean-op', join);
   for (const expression of expressions) rule.append(expression);
@@ -128,8 +128,8 @@ const NAMED_SCORES = new Map([
 
 /** The attribute a score is kept in: `score`, or `score-attribute` if it names one. */
 export function scoreAttribute(score: string): [name: string, value: string] {
-  const advice = NAMED_SCORES.get(score.toLowerCase());
-  return advice !== undefined ? ['score', advice] : (numericScore(score) ?? ['score-attribute', score]);
+  const named = NAMED_SCORES.get(score.toLowerCase());
+  return named !== undefined ? ['score', named] : (numericScore(score) ?? ['score-attribute', score]);
 }
 
 export function numericScore(score: string): [name: 'score', value: string] | undefined {
@@ -155,7 +155,7 @@ function operatorPattern(types: readonly string[]): RegExp {
   return pattern;
 }
 
-function readExpression(reader: Reader, reading: ParseContext): Element {
+function readExpression(reader: Reader, context: ParseContext): Element {
   if (reader.keyword('date')) return readDate(reader);
   const unary = reader.take(UNARY, oneOf('defined', ['defined', 'not_defined']));
   if (unary) {
@@ -163,7 +163,7 @@ function readExpression(reader: Reader, reading: ParseContext): Element {
     return new Element('expression', { operation: unary[0].toLowerCase(), attribute });
   }
   const attribute = reader.need(NAME, 'Expected identifier', ATTRIBUTE)[0];
-  const operator = operatorPattern(reading.vocabulary.expressionTypes);
+  const operator = operatorPattern(context.vocabulary.expressionTypes);
   const match = reader.need(operator, `Expected ${operator.source}`, oneOf('<operator>', OPERATORS));
   const expression = new Element('expression', { operation: (match[3] as string).toLowerCase(), attribute });
   if (match[2]) expression.set('type', match[2].toLowerCase());

@@ -55,7 +55,7 @@ export function vocabularyOf(schema: string | undefined, modern = false): Vocabu
 export const canonical = (word: string, list: readonly string[]): string | undefined =>
   list.find((known) => known.toLowerCase() === word.toLowerCase());
 
-/** Older schemas know the promoted role only by its older names, newer ones by both. */
+/** Older schemas accept only Master and Slave; newer ones also accept Promoted and Unpromoted. */
 export function roleName(role: string, { promoted, modern }: Vocabulary): string {
   if (modern) return role === 'Master' ? 'Promoted' : role === 'Slave' ? 'Unpromoted' : role;
   if (promoted) return role;

@@ -23,7 +23,10 @@ import { cancelled, commitRequest, conflictPolicy, isInteractive, reviewerFor } 
 import { readShadow, SHADOW, switchCib, withCluster } from './shadow.js';
 
 /** An optional name of a copy, then options. A copy that is named like an option is still a copy. */
-function nameAnd(usage: string, options: readonly string[]): Grammar<CommitWords & { name: string | undefined }> {
+function nameAndOptions(
+  usage: string,
+  options: readonly string[],
+): Grammar<CommitWords & { name: string | undefined }> {
   return {
     usage: `[<shadow>] ${usage}`,
     read(reader, session) {
@@ -47,16 +50,10 @@ export const COMMIT = command({
     'commit trial test failover.test',
     'commit backup replace',
   ],
-  grammar: nameAnd('[merge|replace] [mine|theirs] [force] [confirm [<minutes>]] [comment <text>] [test <file>]', [
-    'merge',
-    'replace',
-    'mine',
-    'theirs',
-    'force',
-    'confirm',
-    'comment',
-    'test',
-  ]),
+  grammar: nameAndOptions(
+    '[merge|replace] [mine|theirs] [force] [confirm [<minutes>]] [comment <text>] [test <file>]',
+    ['merge', 'replace', 'mine', 'theirs', 'force', 'confirm', 'comment', 'test'],
+  ),
   waits: true,
   async run(words, session) {
     if (!words.name && !session.env['CIB_shadow']) throw new CibError('EINVAL', 'There is nothing to commit');
@@ -127,7 +124,7 @@ export const REBASE = command({
   summary: "Rebase a shadow copy on the cluster's current configuration",
   help: "Brings the cluster's changes and its current status into the copy (by default the one in use) and keeps the copy's edits. Conflicts are resolved as in `commit`. The cluster is not changed.",
   examples: ['rebase', 'rebase test theirs'],
-  grammar: nameAnd('[mine|theirs]', ['mine', 'theirs']),
+  grammar: nameAndOptions('[mine|theirs]', ['mine', 'theirs']),
   async run(words, session) {
     const shadow = await readShadow(session, words.name);
     const { name } = shadow.store;

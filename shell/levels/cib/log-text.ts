@@ -6,14 +6,14 @@ import type { LoggedChange, LoggedObject } from './log.js';
 const MARKS = { create: '+', update: '~', delete: '-' } as const;
 
 /** The maximum number of objects listed by name. */
-const NAMED_OBJECTS = 8;
+const MAX_LISTED_OBJECTS = 8;
 
 const objectText = ({ change, id, name = id, renamedFrom }: LoggedObject): string =>
   `${MARKS[change]}${renamedFrom === undefined ? '' : `${renamedFrom}->`}${name}`;
 
 function objectsText(objects: readonly LoggedObject[] = []): string {
-  const more = objects.length - NAMED_OBJECTS;
-  return [...objects.slice(0, NAMED_OBJECTS).map(objectText), ...(more > 0 ? [`and ${more} more`] : [])].join(' ');
+  const more = objects.length - MAX_LISTED_OBJECTS;
+  return [...objects.slice(0, MAX_LISTED_OBJECTS).map(objectText), ...(more > 0 ? [`and ${more} more`] : [])].join(' ');
 }
 
 const firstColumns = ({ revision, time, node, user, client, command }: LoggedChange): string[] => [

@@ -96,7 +96,7 @@ function logged(past: PastChange): LoggedChange {
   };
 }
 
-/** What a change did to the objects that it lists, in crm syntax. */
+/** The diff of a change's objects, in crm syntax. */
 async function linesOf({ objects = [], versions }: PastChange, session: Session): Promise<string[]> {
   const { planOf } = await import('../../plan/plan.js');
   const plan = versions ? await planOf(versions.before, versions.after, await secretNames(session)) : [];

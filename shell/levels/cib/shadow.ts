@@ -7,7 +7,7 @@ import { fromSources } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
 import { runTool } from '../../tool.js';
 
-/** Names that the prompt uses for other things. */
+/** Names with a special meaning in the prompt. */
 const RESERVED = ['live', '@tmp@'];
 
 export const SHADOW = fromSources('<shadow>', (sources) => sources.shadows());

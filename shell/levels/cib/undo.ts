@@ -23,7 +23,7 @@ async function latestChanges(session: Session): Promise<Candidate[]> {
 
 const REVISION: Expectation = { title: '<revision>', find: ({ session }) => latestChanges(session) };
 
-/** Show all that an undo reverts. @returns the number of changes: Pacemaker's archive can hold several as one */
+/** Preview an undo. @returns the number of changes: Pacemaker's archive can hold several as one */
 async function preview(session: Session, revision: string, isShown: boolean): Promise<number> {
   const [{ readJournal }, { undoable, undoEdits }, { planOf, planText }] = await Promise.all([
     import('../../../lib/editing/journal/past.js'),

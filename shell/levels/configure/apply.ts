@@ -79,7 +79,7 @@ export const APPLY = command({
     if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     session.dropWorkspace();
     try {
-      return await applied(session, request);
+      return await applyFile(session, request);
     } finally {
       session.dropWorkspace();
     }
@@ -97,7 +97,7 @@ export const APPLY = command({
   },
 });
 
-async function applied(session: Session, { file, plan, test, selectors }: Apply) {
+async function applyFile(session: Session, { file, plan, test, selectors }: Apply) {
   const workspace = await session.workspace();
   const text = await contentOf(file);
   const xml = /^\s*</.test(text);
@@ -115,10 +115,10 @@ async function applied(session: Session, { file, plan, test, selectors }: Apply)
   const found = await (await import('../../drafts/saved.js')).findSaved(session, file);
   if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
   const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
-  return plan ? planned(session, workspace, changes, gate) : committed(session, workspace, changes, gate);
+  return plan ? planChanges(session, workspace, changes, gate) : commitChanges(session, workspace, changes, gate);
 }
 
-async function planned(
+async function planChanges(
   session: Session,
   workspace: Workspace,
   changes: PlannedChange[],
@@ -137,7 +137,7 @@ async function planned(
     : { value, messages, failed: true };
 }
 
-async function committed(
+async function commitChanges(
   session: Session,
   workspace: Workspace,
   changes: PlannedChange[],

@@ -15,7 +15,7 @@ import { many, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 
-const ALWAYS = ['start', 'stop'];
+const BASIC_OPERATIONS = ['start', 'stop'];
 const PROMOTABLE = ['promote', 'demote'];
 const MIGRATABLE = ['migrate_to', 'migrate_from'];
 
@@ -86,5 +86,5 @@ function setTimeouts(editor: ConfigurationEditor, id: string, metadata: AgentMet
 function neededOperations(primitive: Element): string[] {
   const settings = reachableDefinitions(primitive, 'meta_attributes', 'allow-migrate');
   const migratable = settings.some(({ pair }) => isYes(pair.get('value') ?? ''));
-  return [...ALWAYS, ...(isInPromotable(primitive) ? PROMOTABLE : []), ...(migratable ? MIGRATABLE : [])];
+  return [...BASIC_OPERATIONS, ...(isInPromotable(primitive) ? PROMOTABLE : []), ...(migratable ? MIGRATABLE : [])];
 }

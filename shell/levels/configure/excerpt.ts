@@ -24,9 +24,9 @@ export interface Excerpt {
 export async function excerptOf(session: Session, workspace: Workspace, words: readonly string[]): Promise<Excerpt> {
   const xml = words[0] === 'xml';
   const selectors = xml ? words.slice(1) : words;
-  const reading = await session.parseContextOf(workspace);
+  const context = await session.parseContextOf(workspace);
   const text = xml ? xmlOf(workspace, selectors) : await shownText(session, workspace, selectors);
-  const draftsOf = (version: string) => (xml ? draftsOfXml(version) : readText(version, reading));
+  const draftsOf = (version: string) => (xml ? draftsOfXml(version) : readText(version, context));
   return {
     text,
     xml,

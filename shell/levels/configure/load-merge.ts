@@ -56,7 +56,7 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<voi
     session.say('warning', `${file} was merged with changes made ${since}: ${kept.join(', ')}`);
     session.say('warning', `to load the file as it is: ${line} overwrite`);
   }
-  // Edits on another base include objects that the file does not know.
+  // Edits on an extended base include objects that are not in the file.
   return rememberSaved(session, file, { ...saved, base, staged: edits.base === base ? cib : undefined });
 }
 

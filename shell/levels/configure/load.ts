@@ -151,5 +151,5 @@ export const draftsIn = (
   text: string,
   file: string,
   xml: boolean,
-  reading: Parameters<typeof readText>[1],
-): PlacedDraft[] => (xml ? draftsOfXml(text, { file }) : readText(text, reading, file));
+  context: Parameters<typeof readText>[1],
+): PlacedDraft[] => (xml ? draftsOfXml(text, { file }) : readText(text, context, file));

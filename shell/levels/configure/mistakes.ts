@@ -15,14 +15,14 @@ const isMistake = ({ level, hint, isIncomplete }: CheckFinding): boolean =>
   !isIncomplete && (level === 'error' || hint !== undefined);
 
 /**
- * Report what the last step of the workspace has broken. At the prompt, a statement with a mistake is undone, so that
+ * Report the problems that the last staged edit introduced. At the prompt, a statement with a mistake is undone, so that
  * it can be corrected and entered again. A script only gets warnings: its exit status is up to `commit`.
  * @returns false if the step was undone
  */
 export async function acceptStaged(session: Session, ids: ReadonlySet<string>, isStatement: boolean): Promise<boolean> {
   const { openWorkspace: workspace, options } = session;
-  const isTyped = session.prompter !== undefined;
-  if (!workspace || options.regression || !(isTyped || (session.line > 0 && isStatement))) return true;
+  const isAtPrompt = session.prompter !== undefined;
+  if (!workspace || options.regression || !(isAtPrompt || (session.line > 0 && isStatement))) return true;
   const after = await findingsOn(session, workspace, ids);
   if (after.length === 0) return true;
   workspace.undo();
@@ -31,8 +31,8 @@ export async function acceptStaged(session: Session, ids: ReadonlySet<string>, i
   const found = [...new Map(after.map((each) => [each.text, each])).values()].filter(({ text }) => !known.has(text));
   const mistakes = found.filter(isMistake);
   const { strict } = await checkSettings(session);
-  if (!isTyped || !isStatement || mistakes.length === 0 || options.force || !strict) {
-    for (const finding of isTyped ? found : mistakes) session.say('warning', withHint(finding));
+  if (!isAtPrompt || !isStatement || mistakes.length === 0 || options.force || !strict) {
+    for (const finding of isAtPrompt ? found : mistakes) session.say('warning', withHint(finding));
     return true;
   }
   workspace.undo();
@@ -54,12 +54,12 @@ async function findingsOn(session: Session, workspace: Workspace, ids: ReadonlyS
     ...invalid.map(error),
     ...(await check(workspace, objects, { env, agents: true, ignoreMissing, isLocal })),
     ...objects.flatMap(checkTypos),
-    ...(isLocal ? [] : await Promise.all(objects.map(commandTakenForNode))).flat(),
+    ...(isLocal ? [] : await Promise.all(objects.map(checkNodeNamedAsCommand))).flat(),
   ];
 }
 
 /** In `configure`, `node standby n1` defines a node named standby. */
-async function commandTakenForNode({ kind, element }: ConfiguredObject): Promise<CheckFinding[]> {
+async function checkNodeNamedAsCommand({ kind, element }: ConfiguredObject): Promise<CheckFinding[]> {
   if (kind !== NODE) return [];
   const name = element.get('uname');
   const { NODE: level } = await import('../node/node.js');

@@ -29,7 +29,10 @@ const DEFAULT_CONTEXT: ParseContext = {
   isOperationDefaults: () => false,
 };
 
-const parseContextOf = (session: Session): ParseContext => ({ ...(session.reading ?? DEFAULT_CONTEXT), typed: true });
+const parseContextOf = (session: Session): ParseContext => ({
+  ...(session.parseContext ?? DEFAULT_CONTEXT),
+  typed: true,
+});
 
 interface Statement extends DraftObject {
   /** The arguments. */
@@ -134,7 +137,7 @@ async function putDraft(typed: DraftObject, session: Session): Promise<undefined
 /** Together, these schemas cover every object kind that was ever added or removed. */
 const REFERENCE_SCHEMAS: readonly Version[] = ['1.2', '4.0'];
 
-/** Not every schema knows every kind. @throws CibError `ENOTSUP` */
+/** Check that the schema supports the object type. @throws CibError `ENOTSUP` */
 async function checkSupport({ kind }: DraftObject, workspace: Workspace): Promise<void> {
   const version = versionOf(workspace.cib.get('validate-with'));
   if (version === undefined) return;
@@ -172,7 +175,7 @@ const XML = command({
 });
 
 /** `property` alone lists the properties, as `get_property` does. */
-const orListing = (setting: Command): Command => ({
+const withPropertyListing = (setting: Command): Command => ({
   ...setting,
   ...PROPERTY_LIST,
   edits: (words) => words.length > 0,
@@ -188,6 +191,6 @@ const orListing = (setting: Command): Command => ({
 });
 
 export const OBJECTS: readonly Command[] = [
-  ...OBJECT_COMMANDS.map((each) => (each.name === PROPERTY.name ? orListing(each) : each)),
+  ...OBJECT_COMMANDS.map((each) => (each.name === PROPERTY.name ? withPropertyListing(each) : each)),
   XML,
 ];

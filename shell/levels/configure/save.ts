@@ -62,7 +62,7 @@ function withHoldsReleased(workspace: Workspace): Workspace {
   return Workspace.resumed(withoutHolds(workspace.base, isHeld), cib, [...workspace.changed]);
 }
 
-/** Only the prompt asks: a script that runs on a terminal must not stop for a question. */
+/** Confirm overwriting only at the interactive prompt, so that a script on a terminal does not block. */
 async function mayWrite(session: Session, file: string): Promise<boolean> {
   if (!session.prompter || !statSync(file, { throwIfNoEntry: false })?.isFile()) return true;
   return session.ask(`File ${file} exists. Do you want to overwrite it?`);

@@ -51,7 +51,7 @@ async function simulate(session: Session, options: readonly string[], cib: Eleme
   return runTool(session, 'crm_simulate', args, { input });
 }
 
-async function askScheduler(session: Session, args: readonly string[], cib: Element): Promise<ToolResult> {
+async function simulateAsXml(session: Session, args: readonly string[], cib: Element): Promise<ToolResult> {
   const installed = await (await session.cib()).installedScheduler?.();
   if (!installed) return askTool(session, 'crm_simulate', [...args, ...FROM_STDIN], { input: serializePretty(cib) });
   const { parseXml } = await import('../../../cib/xml/parse.js');
@@ -66,7 +66,7 @@ async function structuredResult(
   cib: Element,
   actions: boolean,
 ): Promise<CommandResult> {
-  const { status, elements, errorOutput } = await askScheduler(session, args, cib);
+  const { status, elements, errorOutput } = await simulateAsXml(session, args, cib);
   for (const line of errorOutput) session.say('warning', line);
   if (status !== 0) throw new CibError('error', `Simulation was unsuccessful (RC=${status}).`);
   return { value: new Elements(actions ? elements.filter(({ name }) => name === 'actions') : elements) };
@@ -78,8 +78,8 @@ export async function simulated(session: Session): Promise<Element> {
   const whole = workspace.cib.cloneShallow();
   for (const child of workspace.cib.elements()) if (child.name !== 'status') whole.append(child.clone());
   const { simulatedStatus } = await import('../cibstatus/draft.js');
-  const pretended = await simulatedStatus(session);
-  const status = pretended ?? (await (await session.cib()).call({ operation: 'query', section: 'status' })).output;
+  const editedStatus = await simulatedStatus(session);
+  const status = editedStatus ?? (await (await session.cib()).call({ operation: 'query', section: 'status' })).output;
   whole.append(status?.clone() ?? new Element('status'));
   return whole;
 }

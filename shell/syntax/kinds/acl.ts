@@ -41,14 +41,14 @@ function writeTarget(word: string, value: string, { paint }: PrintOptions): stri
   return values ? `${paint.keyword(shortcut.name)}:${values}` : paint.keyword(shortcut.name);
 }
 
-function writeChild(child: Element, writing: PrintOptions): string[] {
-  const { paint } = writing;
+function writeChild(child: Element, printOptions: PrintOptions): string[] {
+  const { paint } = printOptions;
   switch (child.name) {
     case 'read':
     case 'write':
     case 'deny': {
       const specs = OLD_SPECS.filter((name) => child.get(name));
-      const words = specs.map((name) => writeTarget(name, child.get(name) as string, writing));
+      const words = specs.map((name) => writeTarget(name, child.get(name) as string, printOptions));
       return [[paint.keyword(child.name), ...words].join(' ')];
     }
     case 'role_ref':
@@ -61,7 +61,7 @@ function writeChild(child: Element, writing: PrintOptions): string[] {
       if (about) words.push(pair('description', about, paint));
       for (const [name, word] of Object.entries(PERMISSION_WORDS)) {
         const value = child.get(name);
-        if (value !== undefined) words.push(writeTarget(word, value, writing));
+        if (value !== undefined) words.push(writeTarget(word, value, printOptions));
       }
       return [words.join(' ')];
     }
@@ -70,10 +70,10 @@ function writeChild(child: Element, writing: PrintOptions): string[] {
   }
 }
 
-const write = (keyword: string, element: Element, writing: PrintOptions): string[] => [
-  `${writing.paint.keyword(keyword)} ${writing.paint.id(element.get('id') ?? '')}`,
-  ...description(element, writing.paint),
-  ...[...element.elements()].flatMap((child) => writeChild(child, writing)),
+const write = (keyword: string, element: Element, printOptions: PrintOptions): string[] => [
+  `${printOptions.paint.keyword(keyword)} ${printOptions.paint.id(element.get('id') ?? '')}`,
+  ...description(element, printOptions.paint),
+  ...[...element.elements()].flatMap((child) => writeChild(child, printOptions)),
 ];
 
 /** The specifications that may still follow `taken`. */
@@ -132,9 +132,9 @@ function readPermissions(reader: Reader): Element[] {
   if (targets.size === 0) reader.fail(`Expected a target after ${kind}, such as xpath:<path> or ref:<id>`);
   const permissions = ['xpath', 'reference', 'object-type']
     .flatMap((name) => targets.get(name)?.map((value) => permission.clone().set(name, value)) ?? [])
-    .flatMap((made) => {
-      const attributes = made.has('object-type') ? targets.get('attribute') : undefined;
-      return attributes?.map((attribute) => made.clone().set('attribute', attribute)) ?? made;
+    .flatMap((element) => {
+      const attributes = element.has('object-type') ? targets.get('attribute') : undefined;
+      return attributes?.map((attribute) => element.clone().set('attribute', attribute)) ?? element;
     });
   for (const further of permissions.slice(1)) further.unset('id');
   return permissions;
@@ -146,13 +146,13 @@ const start = (reader: Reader, element: string): Element =>
 export const ROLE_SYNTAX: ObjectSyntax = {
   kind: ROLE,
   minArguments: 2,
-  write: (element, writing) => write('role', element, writing),
-  read(reader, reading: ParseContext) {
+  write: (element, printOptions) => write('role', element, printOptions),
+  read(reader, context: ParseContext) {
     const role = start(reader, 'acl_role');
-    const about = reading.vocabulary.newAcls ? reader.take(DESCRIPTION, free('description=<text>')) : undefined;
+    const about = context.vocabulary.newAcls ? reader.take(DESCRIPTION, free('description=<text>')) : undefined;
     if (about) role.set('description', about[1] as string);
     while (!reader.done) {
-      for (const rule of reading.vocabulary.newAcls ? readPermissions(reader) : [readOldRule(reader)])
+      for (const rule of context.vocabulary.newAcls ? readPermissions(reader) : [readOldRule(reader)])
         role.append(rule);
     }
     reader.expect(RIGHT);
@@ -163,7 +163,7 @@ export const ROLE_SYNTAX: ObjectSyntax = {
 export const USER_SYNTAX: ObjectSyntax = {
   kind: USER,
   minArguments: 2,
-  write: (element, writing) => write('user', element, writing),
+  write: (element, printOptions) => write('user', element, printOptions),
   read(reader) {
     const user = start(reader, 'acl_user');
     const role = fromSources('role:<role>', (sources) => sources.ids('role').map((id) => `role:${id}`));
@@ -177,10 +177,10 @@ export const USER_SYNTAX: ObjectSyntax = {
   },
 };
 
-const holder = (kind: ObjectKind): ObjectSyntax => ({
+const subjectSyntax = (kind: ObjectKind): ObjectSyntax => ({
   kind,
   minArguments: 2,
-  write: (element, writing) => write(kind.name, element, writing),
+  write: (element, printOptions) => write(kind.name, element, printOptions),
   read(reader) {
     const target = start(reader, kind.name);
     const role = fromSources('<role>', (sources) => sources.ids('role'));
@@ -192,5 +192,5 @@ const holder = (kind: ObjectKind): ObjectSyntax => ({
   },
 });
 
-export const ACL_TARGET_SYNTAX = holder(ACL_TARGET);
-export const ACL_GROUP_SYNTAX = holder(ACL_GROUP);
+export const ACL_TARGET_SYNTAX = subjectSyntax(ACL_TARGET);
+export const ACL_GROUP_SYNTAX = subjectSyntax(ACL_GROUP);

@@ -22,11 +22,11 @@ function writeSelect(select: Element): string {
 }
 
 /** Braces keep sets that belong to a recipient from being read as the alert's own. */
-function writeRecipient(recipient: Element, braces: boolean, writing: PrintOptions): string {
-  const words = [writing.paint.value(quoted(recipient.get('value') ?? ''))];
+function writeRecipient(recipient: Element, braces: boolean, printOptions: PrintOptions): string {
+  const words = [printOptions.paint.value(quoted(recipient.get('value') ?? ''))];
   for (const child of recipient.elements()) {
     const word = wordFor(ALERT_SETS, child.name);
-    if (word !== undefined) words.push(writeSet(word, child, writing));
+    if (word !== undefined) words.push(writeSet(word, child, printOptions));
   }
   return ['to', ...(braces ? ['{', ...words, '}'] : words)].join(' ');
 }
@@ -60,8 +60,8 @@ function readSelect(reader: Reader, alert: Element): void {
 export const ALERT_SYNTAX: ObjectSyntax = {
   kind: ALERT,
   minArguments: 2,
-  write(alert, writing) {
-    const { paint } = writing;
+  write(alert, printOptions) {
+    const { paint } = printOptions;
     const path = paint.value(quoted(alert.get('path') ?? ''));
     const parts = [
       `${paint.keyword('alert')} ${paint.id(alert.get('id') ?? '')} ${path}`,
@@ -70,13 +70,13 @@ export const ALERT_SYNTAX: ObjectSyntax = {
     const braces = needsBraces(alert);
     for (const child of alert.elements()) {
       const word = wordFor(ALERT_SETS, child.name);
-      if (word !== undefined) parts.push(writeSet(word, child, writing));
+      if (word !== undefined) parts.push(writeSet(word, child, printOptions));
       else if (child.name === 'select') parts.push(writeSelect(child));
-      else if (child.name === 'recipient') parts.push(writeRecipient(child, braces, writing));
+      else if (child.name === 'recipient') parts.push(writeRecipient(child, braces, printOptions));
     }
     return parts;
   },
-  read(reader, reading) {
+  read(reader, context) {
     const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
     const alert = new Element('alert', { id, path: reader.need(/(.*)/, 'Expected path', FILE)[0] });
     const about = reader.take(DESCRIPTION, free('description=<text>'));
@@ -94,12 +94,12 @@ export const ALERT_SYNTAX: ObjectSyntax = {
         const text = reader.take(DESCRIPTION, free('description=<text>'));
         if (text) recipient.set('description', text[1] as string);
         const until = ['attributes', 'meta', 'to', 'select', ...(braces ? ['}'] : [])];
-        readArguments(reader, reading, recipient, ALERT_SETS, { until });
+        readArguments(reader, context, recipient, ALERT_SETS, { until });
         if (braces && !reader.keyword('}')) reader.fail('Expected }');
         alert.append(recipient);
       } else if (word !== undefined) {
         reader.back();
-        readArguments(reader, reading, alert, ALERT_SETS, { until: ['attributes', 'meta', 'to', 'select'] });
+        readArguments(reader, context, alert, ALERT_SETS, { until: ['attributes', 'meta', 'to', 'select'] });
       } else reader.fail('Expected to');
     }
     reader.keyword('attributes', 'meta', 'select', 'to');

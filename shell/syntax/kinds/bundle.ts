@@ -14,8 +14,8 @@ const MAPPINGS = ['port-mapping', 'storage-mapping'];
 const ENDS = ['network', 'storage', 'meta', 'primitive'];
 const META = 'meta_attributes';
 
-function writePart(child: Element, writing: PrintOptions): string {
-  const { paint } = writing;
+function writePart(child: Element, printOptions: PrintOptions): string {
+  const { paint } = printOptions;
   const word = child.name === META ? 'meta' : child.name === 'instance_attributes' ? 'params' : child.name;
   let text = paint.keyword(word);
   if (CONTAINERS.includes(child.name) || child.name === 'network') {
@@ -28,16 +28,16 @@ function writePart(child: Element, writing: PrintOptions): string {
       for (const [name, value] of element.attributes()) text += ` ${pair(name, value, paint)}`;
     }
   }
-  return child.name.endsWith('_attributes') ? text + writeSetContent(child, writing) : text;
+  return child.name.endsWith('_attributes') ? text + writeSetContent(child, printOptions) : text;
 }
 
-function readPart(word: string, reader: Reader, reading: ParseContext, bundle: Element): void {
+function readPart(word: string, reader: Reader, context: ParseContext, bundle: Element): void {
   if (word === 'meta') {
-    bundle.append(readSetContent(reader, reading, META, { until: ['network', 'storage', 'primitive'] }) as Element);
+    bundle.append(readSetContent(reader, context, META, { until: ['network', 'storage', 'primitive'] }) as Element);
     return;
   }
   if (word === 'primitive') reader.expect(fromSources('<resource>', (sources) => sources.resources(true)));
-  const pairs = readPairs(reader, reading, word, { until: ENDS });
+  const pairs = readPairs(reader, context, word, { until: ENDS });
   if (word === 'primitive') {
     const [only, ...more] = pairs;
     if (!only || more.length > 0 || only.get('value')) {
@@ -59,19 +59,19 @@ function readPart(word: string, reader: Reader, reading: ParseContext, bundle: E
 export const BUNDLE_SYNTAX: ObjectSyntax = {
   kind: BUNDLE,
   minArguments: 2,
-  write: (bundle, writing) => [
-    `${writing.paint.keyword('bundle')} ${writing.paint.id(bundle.get('id') ?? '')}`,
-    ...description(bundle, writing.paint),
-    ...[...bundle.elements()].map((child) => writePart(child, writing)),
+  write: (bundle, printOptions) => [
+    `${printOptions.paint.keyword('bundle')} ${printOptions.paint.id(bundle.get('id') ?? '')}`,
+    ...description(bundle, printOptions.paint),
+    ...[...bundle.elements()].map((child) => writePart(child, printOptions)),
   ],
-  read(reader, reading) {
+  read(reader, context) {
     const bundle = new Element('bundle', { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
     const about = reader.take(DESCRIPTION, free('description=<text>'));
     if (about) bundle.set('description', about[1] as string);
     for (;;) {
       const word = reader.keyword(...CONTAINERS, 'network', 'storage', 'meta', 'primitive');
       if (word === undefined) return bundle;
-      readPart(word, reader, reading, bundle);
+      readPart(word, reader, context, bundle);
     }
   },
 };

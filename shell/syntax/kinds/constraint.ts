@@ -33,12 +33,12 @@ function subjects(
   constraint: Element,
   attributes: readonly string[],
   qualifier: Qualifier,
-  writing: PrintOptions,
+  printOptions: PrintOptions,
   maxPlainResources = 2,
 ): string[] {
   return constraint.child('resource_set')
-    ? writeResourceSets(constraint, qualifier, writing, maxPlainResources)
-    : attributes.map((attribute) => subject(constraint, attribute, qualifier, writing));
+    ? writeResourceSets(constraint, qualifier, printOptions, maxPlainResources)
+    : attributes.map((attribute) => subject(constraint, attribute, qualifier, printOptions));
 }
 
 /** A constraint's trailing `name=value` option. */
@@ -61,15 +61,15 @@ function parts(
 
 function readSubjects(
   reader: Reader,
-  reading: ParseContext,
+  context: ParseContext,
   constraint: Element,
   attributes: readonly string[],
   qualifier: Qualifier,
 ): void {
-  const wanted = qualified(qualifier === 'role' ? reading.vocabulary.roles : reading.vocabulary.actions);
+  const wanted = qualified(qualifier === 'role' ? context.vocabulary.roles : context.vocabulary.actions);
   const words = reader.words.slice(reader.at, reader.at + reader.left);
   if (reader.left === attributes.length && !words.some(({ text }) => /[()[\]]/.test(text))) {
-    for (const attribute of attributes) readSubject(reader, reading, constraint, attribute, qualifier);
+    for (const attribute of attributes) readSubject(reader, context, constraint, attribute, qualifier);
     reader.expect(wanted);
     return;
   }
@@ -77,7 +77,7 @@ function readSubjects(
   reader.rest();
   // Record the completions first, because parsing an unfinished set fails.
   reader.expect(wanted);
-  const sets = readResourceSets(words, qualifier, reading);
+  const sets = readResourceSets(words, qualifier, context);
   if (sets.length === 0) {
     const usage = attributes.map(() => `<rsc>[:<${qualifier}>]`).join(' ');
     reader.fail(`Expected ${usage} | resource_sets`, first);
@@ -87,14 +87,14 @@ function readSubjects(
 
 function readSubject(
   reader: Reader,
-  reading: ParseContext,
+  context: ParseContext,
   into: Element,
   attribute: string,
   qualifier: Qualifier,
 ): void {
   const [id = '', given = '', ...more] = (reader.next ?? '').split(':');
   if (!reader.next || more.length > 0) reader.fail('Expected value[:value]');
-  const { vocabulary } = reading;
+  const { vocabulary } = context;
   const wanted = qualifier === 'role' ? roleName(given, vocabulary) : given;
   into.set(attribute, id);
   if (wanted) {
@@ -130,18 +130,18 @@ export const COLOCATION_SYNTAX: ObjectSyntax = {
   kind: COLOCATION,
   aliases: ['collocation'],
   minArguments: 2,
-  write(constraint, writing) {
-    const words = subjects(constraint, ['rsc', 'with-rsc'], 'role', writing);
+  write(constraint, printOptions) {
+    const words = subjects(constraint, ['rsc', 'with-rsc'], 'role', printOptions);
     const score = scoreOf(constraint) || constraint.get('kind') || '';
-    return parts('colocation', constraint, score, [...words, ...option(constraint, 'node-attribute')], writing);
+    return parts('colocation', constraint, score, [...words, ...option(constraint, 'node-attribute')], printOptions);
   },
-  read(reader, reading) {
+  read(reader, context) {
     const constraint = start(reader, 'rsc_colocation');
     refuseBareScore(reader);
     constraint.set(...scoreAttribute(reader.need(SCORE, 'Expected <score>:', SCORES)[1] as string));
     const attribute = reader.takeLast(/node-attribute=(.+)/);
     if (attribute) constraint.set('node-attribute', attribute[1] as string);
-    readSubjects(reader, reading, constraint, ['rsc', 'with-rsc'], 'role');
+    readSubjects(reader, context, constraint, ['rsc', 'with-rsc'], 'role');
     reader.expect(NODE_ATTRIBUTE);
     return constraint;
   },
@@ -150,14 +150,14 @@ export const COLOCATION_SYNTAX: ObjectSyntax = {
 export const ORDER_SYNTAX: ObjectSyntax = {
   kind: ORDER,
   minArguments: 2,
-  write(constraint, writing) {
-    const words = subjects(constraint, ['first', 'then'], 'action', writing);
+  write(constraint, printOptions) {
+    const words = subjects(constraint, ['first', 'then'], 'action', printOptions);
     const score = scoreOf(constraint) || constraint.get('kind') || '';
-    return parts('order', constraint, score, [...words, ...option(constraint, 'symmetrical')], writing);
+    return parts('order', constraint, score, [...words, ...option(constraint, 'symmetrical')], printOptions);
   },
-  read(reader, reading) {
+  read(reader, context) {
     const constraint = start(reader, 'rsc_order');
-    const { kinds } = reading.vocabulary;
+    const { kinds } = context.vocabulary;
     // A resource may be named inf.
     if (!/^[a-z]/i.test(reader.next ?? '')) refuseBareScore(reader);
     const kind = reader.take(
@@ -170,7 +170,7 @@ export const ORDER_SYNTAX: ObjectSyntax = {
     if (kind !== undefined) constraint.set('kind', kindOf(kind, kinds) ?? reader.fail(`Invalid kind: ${kind}`));
     const symmetrical = reader.takeLast(/symmetrical=(true|false|yes|no|on|off)/i);
     if (symmetrical) constraint.set('symmetrical', isYes(symmetrical[1] as string) ? 'true' : 'false');
-    readSubjects(reader, reading, constraint, ['first', 'then'], 'action');
+    readSubjects(reader, context, constraint, ['first', 'then'], 'action');
     reader.expect(assignments({ symmetrical: ['true', 'false'] }));
     return constraint;
   },
@@ -190,19 +190,19 @@ const TICKETS = fromSources('<ticket>:', (sources) => sources.tickets().map((nam
 export const TICKET_SYNTAX: ObjectSyntax = {
   kind: TICKET,
   minArguments: 2,
-  write(constraint, writing) {
-    const words = subjects(constraint, ['rsc'], 'role', writing, 1);
-    const { paint } = writing;
+  write(constraint, printOptions) {
+    const words = subjects(constraint, ['rsc'], 'role', printOptions, 1);
+    const { paint } = printOptions;
     const head = [paint.keyword('rsc_ticket'), paint.id(constraint.get('id') ?? '')];
     head.push(`${paint.ticket(constraint.get('ticket') ?? '')}:`, ...words, ...option(constraint, 'loss-policy'));
     return [head.join(' '), ...description(constraint, paint)];
   },
-  read(reader, reading) {
+  read(reader, context) {
     const constraint = start(reader, 'rsc_ticket');
     constraint.set('ticket', reader.need(SCORE, 'Expected <ticket-id>:', TICKETS)[1] as string);
     const policy = reader.takeLast(new RegExp(`loss-policy=(${LOSS_POLICIES.join('|')})`, 'i'));
     if (policy) constraint.set('loss-policy', (policy[1] as string).toLowerCase());
-    readSubjects(reader, reading, constraint, ['rsc'], 'role');
+    readSubjects(reader, context, constraint, ['rsc'], 'role');
     reader.expect(assignments({ 'loss-policy': LOSS_POLICIES }));
     return constraint;
   },

@@ -9,35 +9,35 @@ import { CONTAINER_SETS, writeSets } from '../nvset.js';
 import { DESCRIPTION, NAME, RESOURCE } from '../patterns.js';
 import { description, type PrintOptions } from '../text.js';
 
-function write(keyword: string, container: Element, writing: PrintOptions): string[] {
-  const { paint } = writing;
+function write(keyword: string, container: Element, printOptions: PrintOptions): string[] {
+  const { paint } = printOptions;
   const children = [...container.elements()]
     .filter(({ name }) => name === 'primitive' || name === 'group')
     .map((child) => paint.resource(child.get('id') ?? ''));
   const head = `${paint.keyword(keyword)} ${paint.id(container.get('id') ?? '')} ${children.join(' ')}`;
-  return [head, ...description(container, paint), ...writeSets(container, CONTAINER_SETS, writing)];
+  return [head, ...description(container, paint), ...writeSets(container, CONTAINER_SETS, printOptions)];
 }
 
 const MEMBER = fromSources('<resource>', (sources) => sources.resources(true));
 
-function finish(reader: Reader, reading: ParseContext, container: Element, children: Iterable<string>): Element {
+function finish(reader: Reader, context: ParseContext, container: Element, children: Iterable<string>): Element {
   const about = reader.take(DESCRIPTION, free('description=<text>'));
   if (about) container.set('description', about[1] as string);
-  readArguments(reader, reading, container, CONTAINER_SETS, { implicit: 'params' });
+  readArguments(reader, context, container, CONTAINER_SETS, { implicit: 'params' });
   for (const id of children) container.append(new Element(REFERENCE, { id }));
   return container;
 }
 
-function readClone(element: string, reader: Reader, reading: ParseContext): Element {
+function readClone(element: string, reader: Reader, context: ParseContext): Element {
   const clone = new Element(element, { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
-  return finish(reader, reading, clone, [reader.need(RESOURCE, 'Expected resource', MEMBER)[0]]);
+  return finish(reader, context, clone, [reader.need(RESOURCE, 'Expected resource', MEMBER)[0]]);
 }
 
 export const GROUP_SYNTAX: ObjectSyntax = {
   kind: GROUP,
   minArguments: 2,
-  write: (element, writing) => write('group', element, writing),
-  read(reader, reading) {
+  write: (element, printOptions) => write('group', element, printOptions),
+  read(reader, context) {
     const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
     const children = new Set<string>();
     for (;;) {
@@ -48,21 +48,21 @@ export const GROUP_SYNTAX: ObjectSyntax = {
       if (children.has(next)) reader.fail(`child ${next} listed more than once in group ${id}`);
       children.add(next);
     }
-    return finish(reader, reading, new Element('group', { id }), children);
+    return finish(reader, context, new Element('group', { id }), children);
   },
 };
 
 export const CLONE_SYNTAX: ObjectSyntax = {
   kind: CLONE,
   minArguments: 2,
-  write: (element, writing) => write('clone', element, writing),
-  read: (reader, reading) => readClone('clone', reader, reading),
+  write: (element, printOptions) => write('clone', element, printOptions),
+  read: (reader, context) => readClone('clone', reader, context),
 };
 
 export const MASTER_SYNTAX: ObjectSyntax = {
   kind: MASTER,
   aliases: ['master'],
   minArguments: 2,
-  write: (element, writing) => write('ms', element, writing),
-  read: (reader, reading) => readClone('master', reader, reading),
+  write: (element, printOptions) => write('ms', element, printOptions),
+  read: (reader, context) => readClone('master', reader, context),
 };

@@ -47,7 +47,7 @@ export const FENCING_TOPOLOGY_SYNTAX: ObjectSyntax = {
     }
     return [keyword, ...lists.map(({ target, devices }) => `${target} ${devices}`)];
   },
-  read(reader, reading) {
+  read(reader, context) {
     const levels: Level[] = [];
     const forAllNodes: string[] = [];
     let target: Omit<Level, 'devices'> | undefined;
@@ -67,13 +67,13 @@ export const FENCING_TOPOLOGY_SYNTAX: ObjectSyntax = {
     }
     reader.expect(TARGET);
     reader.expect(DEVICES);
-    if (forAllNodes.length > 0 && reading.nodes().length === 0) {
+    if (forAllNodes.length > 0 && context.nodes().length === 0) {
       reader.fail(
         `No node is configured that ${forAllNodes[0]} could fence: expected <node>: or pattern:<regex> before it`,
         1,
       );
     }
-    const everywhere = reading
+    const everywhere = context
       .nodes()
       .flatMap((node) => forAllNodes.map((devices) => ({ target: { target: node }, counterKey: node, devices })));
     return topologyOf([...everywhere, ...levels]);

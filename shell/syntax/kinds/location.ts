@@ -22,13 +22,13 @@ const SCORE_WORD: Expectation = {
 };
 
 /** The constraint's resource, pattern or resource sets. */
-function subject(location: Element, writing: PrintOptions): string | undefined {
-  const { paint } = writing;
+function subject(location: Element, printOptions: PrintOptions): string | undefined {
+  const { paint } = printOptions;
   const [resource, pattern] = [location.get('rsc'), location.get('rsc-pattern')];
   if (resource !== undefined) return paint.resource(resource);
   if (pattern !== undefined) return paint.resource(`/${pattern}/`);
   if (!location.child('resource_set')) return undefined;
-  return `{ ${writeResourceSets(location, 'role', writing, -1).join(' ')} }`;
+  return `{ ${writeResourceSets(location, 'role', printOptions, -1).join(' ')} }`;
 }
 
 /** The words between `{` and `}`. Spaces around the braces are optional. */
@@ -47,9 +47,9 @@ function wordsInBraces(reader: Reader): Word[] {
 export const LOCATION_SYNTAX: ObjectSyntax = {
   kind: LOCATION,
   minArguments: 2,
-  write(location, writing) {
-    const { paint } = writing;
-    const about = subject(location, writing);
+  write(location, printOptions) {
+    const { paint } = printOptions;
+    const about = subject(location, printOptions);
     if (about === undefined) return undefined;
     let head = `${paint.keyword('location')} ${paint.id(location.get('id') ?? '')} ${about}`;
     for (const name of ['role', 'resource-discovery']) {
@@ -62,22 +62,22 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
     return [
       head,
       ...description(location, paint),
-      ...rules.map((rule) => `${paint.keyword('rule')} ${writeRule(rule, writing)}`),
+      ...rules.map((rule) => `${paint.keyword('rule')} ${writeRule(rule, printOptions)}`),
     ];
   },
-  read(reader, reading) {
+  read(reader, context) {
     const location = new Element('rsc_location', { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
     const pattern = reader.take(/\/(.+)\//, free('/<pattern>/'));
     if (pattern) location.set('rsc-pattern', pattern[1] as string);
     else if (reader.next?.startsWith('{')) {
-      for (const set of readResourceSets(wordsInBraces(reader), 'role', reading)) location.append(set);
+      for (const set of readResourceSets(wordsInBraces(reader), 'role', context)) location.append(set);
     } else {
       const resource = fromSources('<resource>', (sources) => sources.resources());
       location.set('rsc', reader.need(RESOURCE, 'Expected resource', resource)[0]);
     }
     for (let option = reader.take(/\$?([^=]+)=(.*)/, OPTION); option; option = reader.take(/\$?([^=]+)=(.*)/, OPTION)) {
       const [, name = '', value = ''] = option;
-      setOption(reader, location, name, name === 'role' ? roleName(value, reading.vocabulary) : value);
+      setOption(reader, location, name, name === 'role' ? roleName(value, context.vocabulary) : value);
     }
     refuseBareScore(reader);
     const score = reader.take(SCORE, SCORE_WORD);
@@ -94,10 +94,10 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
         )[0],
       );
       const role = reader.take(ROLE, free('role=<role>'));
-      if (role) setOption(reader, location, 'role', roleName(role[1] as string, reading.vocabulary));
+      if (role) setOption(reader, location, 'role', roleName(role[1] as string, context.vocabulary));
       return location;
     }
-    const rules = readRules(reader, reading);
+    const rules = readRules(reader, context);
     for (const rule of rules) location.append(rule);
     if (rules.length === 0) reader.fail('expected <score>: <node> or <rule> [<rule> ...]');
     return location;

@@ -12,15 +12,15 @@ const NAME_AND_TYPE = /([^:]+)(?::(normal|member|ping|remote))?/i;
 export const NODE_SYNTAX: ObjectSyntax = {
   kind: NODE,
   minArguments: 1,
-  write(node, writing) {
-    const { paint } = writing;
+  write(node, printOptions) {
+    const { paint } = printOptions;
     const [id = '', name = '', type] = ['id', 'uname', 'type'].map((attribute) => node.get(attribute));
     const words = [paint.keyword('node')];
     if (id !== name) words.push(isBare(id) ? `${id}:` : `$id="${id}"`);
     words.push(type && type !== 'normal' ? `${paint.id(name)}:${type}` : paint.id(name));
-    return [words.join(' '), ...description(node, paint), ...writeSets(node, NODE_SETS, writing)];
+    return [words.join(' '), ...description(node, paint), ...writeSets(node, NODE_SETS, printOptions)];
   },
-  read(reader, reading) {
+  read(reader, context) {
     const node = new Element('node');
     const id = reader.take(INITIAL_ID, free('<id>:'));
     if (id) node.set('id', (id[1] ?? id[2]) as string);
@@ -33,7 +33,7 @@ export const NODE_SYNTAX: ObjectSyntax = {
     if (type) node.set('type', type.toLowerCase());
     const about = reader.take(DESCRIPTION, free('description=<text>'));
     if (about) node.set('description', about[1] as string);
-    readArguments(reader, reading, node, NODE_SETS, { implicit: 'attributes' });
+    readArguments(reader, context, node, NODE_SETS, { implicit: 'attributes' });
     return node;
   },
 };

@@ -17,16 +17,16 @@ function agentOf(resource: Element): string {
   return [standard, provider, type].filter(Boolean).join(':');
 }
 
-function writePrimitive(keyword: string, resource: Element, writing: PrintOptions): string[] {
-  const { paint } = writing;
+function writePrimitive(keyword: string, resource: Element, printOptions: PrintOptions): string[] {
+  const { paint } = printOptions;
   const template = keyword === 'primitive' ? resource.get('template') : undefined;
   const agent = template ? `@${paint.resource(template)}` : agentOf(resource);
   const parts = [`${paint.keyword(keyword)} ${paint.id(resource.get('id') ?? '')} ${agent}`];
   parts.push(...description(resource, paint));
   for (const child of resource.elements()) {
     const word = wordFor(RESOURCE_SETS, child.name);
-    if (word !== undefined) parts.push(writeSet(word, child, writing));
-    else if (child.name === 'operations') parts.push(...writeOperations(child, writing));
+    if (word !== undefined) parts.push(writeSet(word, child, printOptions));
+    else if (child.name === 'operations') parts.push(...writeOperations(child, printOptions));
   }
   return parts;
 }
@@ -40,14 +40,14 @@ const AGENT: Expectation = {
 };
 
 /** The provider `heartbeat` is not shown, and an edit must keep it even if this host has the agent only elsewhere. */
-function impliedProvider(reading: ParseContext, { id = '' }: Element, type: string): string {
-  const current = reading.primitive?.(id);
+function impliedProvider(context: ParseContext, { id = '' }: Element, type: string): string {
+  const current = context.primitive?.(id);
   return current?.get('type') === type && current.get('provider') === 'heartbeat'
     ? 'heartbeat'
-    : reading.provider(type);
+    : context.provider(type);
 }
 
-function readAgent(reader: Reader, reading: ParseContext, into: Element): void {
+function readAgent(reader: Reader, context: ParseContext, into: Element): void {
   reader.expect(AGENT);
   if (!reader.next) reader.fail('Expected resource type');
   const parts = reader.next.split(':');
@@ -55,7 +55,7 @@ function readAgent(reader: Reader, reading: ParseContext, into: Element): void {
   if (!type || parts.length > 3) reader.fail('Unknown resource type');
   const standard = parts.length > 1 ? (parts[0] as string) : 'ocf';
   const named = parts.length === 3 ? (parts[1] as string) : '';
-  const provider = named || (standard === 'ocf' && parts.length < 3 ? impliedProvider(reading, into, type) : '');
+  const provider = named || (standard === 'ocf' && parts.length < 3 ? impliedProvider(context, into, type) : '');
   if (standard === 'ocf' && !provider) reader.fail('Unknown resource type');
   reader.any(AGENT);
   if (standard) into.set('class', standard);
@@ -63,28 +63,28 @@ function readAgent(reader: Reader, reading: ParseContext, into: Element): void {
   into.set('type', type);
 }
 
-function readPrimitive(element: string, reader: Reader, reading: ParseContext): Element {
+function readPrimitive(element: string, reader: Reader, context: ParseContext): Element {
   const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
   const resource = new Element(element, { id });
   const template = element === 'primitive' ? reader.take(/@(.+)/, free('@<template>')) : undefined;
   if (template) resource.set('template', template[1] as string);
-  else readAgent(reader, reading, resource);
+  else readAgent(reader, context, resource);
   const about = reader.take(DESCRIPTION, free('description=<text>'));
   if (about) resource.set('description', about[1] as string);
-  readArguments(reader, reading, resource, RESOURCE_SETS, { implicit: 'params', operations: true });
+  readArguments(reader, context, resource, RESOURCE_SETS, { implicit: 'params', operations: true });
   return resource;
 }
 
 export const PRIMITIVE_SYNTAX: ObjectSyntax = {
   kind: PRIMITIVE,
   minArguments: 2,
-  write: (element, writing) => writePrimitive('primitive', element, writing),
-  read: (reader, reading) => readPrimitive('primitive', reader, reading),
+  write: (element, printOptions) => writePrimitive('primitive', element, printOptions),
+  read: (reader, context) => readPrimitive('primitive', reader, context),
 };
 
 export const TEMPLATE_SYNTAX: ObjectSyntax = {
   kind: TEMPLATE,
   minArguments: 2,
-  write: (element, writing) => writePrimitive('rsc_template', element, writing),
-  read: (reader, reading) => readPrimitive('template', reader, reading),
+  write: (element, printOptions) => writePrimitive('rsc_template', element, printOptions),
+  read: (reader, context) => readPrimitive('template', reader, context),
 };

@@ -9,28 +9,28 @@ import { IDSPEC, INITIAL_ID } from '../patterns.js';
 import { readRules, writeRule } from '../rule.js';
 import { description, isBare, type PrintOptions } from '../text.js';
 
-function write(keyword: string, set: Element, writing: PrintOptions): string[] {
-  const { paint } = writing;
+function write(keyword: string, set: Element, printOptions: PrintOptions): string[] {
+  const { paint } = printOptions;
   const id = set.get('id') ?? '';
   const name = isBare(id) ? `${paint.id(id)}:` : `${paint.id('$id')}="${paint.value(id)}"`;
   const parts = [`${paint.keyword(keyword)} ${name}`, ...description(set, paint)];
   for (const child of set.elements()) {
-    if (child.name === 'rule') parts.push(`${paint.keyword('rule')} ${writeRule(child, writing)}`);
-    else if (child.name === 'nvpair') parts.push(writePair(child, writing));
+    if (child.name === 'rule') parts.push(`${paint.keyword('rule')} ${writeRule(child, printOptions)}`);
+    else if (child.name === 'nvpair') parts.push(writePair(child, printOptions));
   }
   return parts;
 }
 
-function read(keyword: string, element: string, reader: Reader, reading: ParseContext): Element {
+function read(keyword: string, element: string, reader: Reader, context: ParseContext): Element {
   const set = new Element(element);
   const id = reader.take(INITIAL_ID, free('<id>:'));
   const idspec = id ? undefined : reader.take(IDSPEC, free('$id-ref=<id>'));
   if (id) set.set('id', (id[1] ?? id[2]) as string);
   else if (idspec) set.set((idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
-  for (const rule of readRules(reader, reading)) set.append(rule);
-  const options = reading.typed ? { until: [], nonEmpty: true } : {};
-  for (const nvpair of readPairs(reader, reading, keyword, options)) set.append(nvpair);
-  if (reading.typed) refuseRepeated(reader, set);
+  for (const rule of readRules(reader, context)) set.append(rule);
+  const options = context.typed ? { until: [], nonEmpty: true } : {};
+  for (const nvpair of readPairs(reader, context, keyword, options)) set.append(nvpair);
+  if (context.typed) refuseRepeated(reader, set);
   return set;
 }
 
@@ -49,8 +49,8 @@ function refuseRepeated(reader: Reader, set: Element): void {
 const syntax = (kind: ObjectKind): ObjectSyntax => ({
   kind,
   minArguments: 1,
-  write: (set, writing) => write(kind.name, set, writing),
-  read: (reader, reading) => read(kind.name, kind.element, reader, reading),
+  write: (set, printOptions) => write(kind.name, set, printOptions),
+  read: (reader, context) => read(kind.name, kind.element, reader, context),
 });
 
 export const PROPERTY_SYNTAX = syntax(PROPERTY);

@@ -17,7 +17,7 @@ async function offered(line: string): Promise<string[]> {
   return candidates.filter(({ open }) => !open).map(({ text }) => text);
 }
 
-t.test('every offered ending of these commands runs', async (t) => {
+t.test('every completion of these commands runs', async (t) => {
   const lines = [
     'resource move vip',
     'resource ban vip',

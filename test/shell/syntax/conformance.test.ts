@@ -6,9 +6,9 @@ import { update } from '../../../lib/editing/workspace/update.js';
 import { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { draftsOfXml } from '../../../shell/levels/configure/excerpt.js';
 import { xmlOf } from '../../../shell/levels/configure/xml.js';
+import { parseContextFor } from '../../../shell/syntax/context.js';
 import { showAll } from '../../../shell/syntax/printer.js';
 import { readText } from '../../../shell/syntax/read.js';
-import { parseContextFor } from '../../../shell/syntax/reading.js';
 import { sameMeaning } from '../../../shell/syntax/sameness.js';
 import { conformanceCibs } from '../../cib/conformance.js';
 

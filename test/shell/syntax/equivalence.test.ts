@@ -6,7 +6,7 @@ import { fc } from '../../harness/property.js';
 
 const key = (xml: string) => equivalenceKey(parseXml(xml));
 
-t.test('objects that differ in names and values are alike', async (t) => {
+t.test('objects that differ only in names and values share a key', async (t) => {
   const primitive = (id: string, value: string) =>
     `<primitive id="${id}" class="ocf" provider="heartbeat" type="T"><instance_attributes id="${id}-i"><nvpair id="${id}-i-x" name="x" value="${value}"/></instance_attributes></primitive>`;
   t.equal(key(primitive('a', '1')), key(primitive('b', 'two words')));

@@ -322,7 +322,7 @@ t.test('a value that both sides wrote conflicts with another that one side put b
   ]);
 });
 
-t.test('a monitor that may be either of two earlier ones takes no edit of them', async (t) => {
+t.test('an ambiguously matched monitor does not receive concurrent edits', async (t) => {
   const versions = await versionsOf(
     'primitive a lsb:a op monitor interval=10s op monitor interval=20s timeout=40s',
     'primitive a lsb:a op monitor interval=5s op monitor interval=10s timeout=40s',
@@ -349,7 +349,7 @@ t.test('an undo of a reordering conflicts with a member that was inserted later,
   t.same(await conflictsOf('modgroup g add c'), []);
 });
 
-t.test('a ban of a deleted object does not pass to a new one that is merely of its kind', async (t) => {
+t.test('a ban of a deleted object does not transfer to an unrelated object of the same type', async (t) => {
   const versions = await versionsOf('', 'location ban a -inf: n1', 'delete a; primitive x lsb:x');
   const { cib, conflicts, discarded } = mergeThreeWay(versions, { resolve: () => 'theirs' });
   t.match(conflicts, [{ kind: 'replacement' }]);

@@ -5,9 +5,9 @@ import { diff } from '../../../../cib/patch/diff.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { Workspace } from '../../../../lib/editing/workspace/workspace.js';
 import { declare } from '../../../../shell/plan/declare.js';
+import { parseContextFor } from '../../../../shell/syntax/context.js';
 import { showAll } from '../../../../shell/syntax/printer.js';
 import { readText } from '../../../../shell/syntax/read.js';
-import { parseContextFor } from '../../../../shell/syntax/reading.js';
 import { conformanceCibs } from '../../../cib/conformance.js';
 import { bench } from '../../harness.js';
 
@@ -43,7 +43,7 @@ t.test('apply is idempotent', async (t) => {
   t.equal(saved(), after);
 });
 
-t.test('a part is applied, and the rest is left alone', async (t) => {
+t.test('apply with a selector keeps the other objects', async (t) => {
   const directory = t.testdir();
   const { run, output, saved } = bench(directory);
   const file = join(directory, 'part.xml');

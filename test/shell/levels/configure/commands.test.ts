@@ -164,7 +164,7 @@ t.test('upgrade requires force', async (t) => {
   t.notMatch(saved(), 'pacemaker-3.9"');
 });
 
-t.test('a group keeps constraints on its own members when it is written anew', async (t) => {
+t.test('a group keeps constraints on its own members when it is redefined', async (t) => {
   const { good } = configure(t.testdir());
   const shown = await good('group g b', 'colocation c1 inf: a b', "filter 'sed s/good/fine/' xml g", 'show c1 b');
   t.match(shown, 'colocation c1 inf: a b');

@@ -8,7 +8,7 @@ function configure(directory: string, answers?: boolean[]) {
   return made;
 }
 
-t.test('impact says what will happen because of the edits', async (t) => {
+t.test('impact lists the actions that the edits cause', async (t) => {
   const { run, output } = configure(t.testdir());
   t.ok(await run('property stonith-enabled=false', 'impact'));
   output();

@@ -6,7 +6,7 @@ import { complete } from '../../../../shell/complete/complete.js';
 import { routeOf } from '../../../../shell/terminal/route.js';
 import { bench } from '../../harness.js';
 
-t.test('common slips get an answer, or an error that names them', async (t) => {
+t.test('common typing mistakes are accepted, or named in an error', async (t) => {
   const directory = t.testdir();
   const on = bench(directory);
   const file = join(directory, 'wanted.crm');

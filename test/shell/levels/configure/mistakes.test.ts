@@ -64,7 +64,7 @@ const STAGED: [line: string, printed: string][] = [
   ['monitor a 10s', ''],
 ];
 
-t.test('what a later line may complete is staged', async (t) => {
+t.test('an incomplete statement is staged if a later line can complete it', async (t) => {
   for (const [line, printed] of STAGED) {
     const { run, output, session } = await atPrompt();
     t.same([await run(line), output(), session.openWorkspace?.steps], [true, printed, 1], line);

@@ -51,7 +51,7 @@ t.test('a rename may come with other changes, and fails with them', async (t) =>
   t.equal(bad.shown, (await staged(directory, ...CLONED)).shown);
 });
 
-t.test('whatever else an edit deletes is named', async (t) => {
+t.test('an edit reports the dependent objects that it deletes', async (t) => {
   const directory = t.testdir();
   const replaced = await staged(directory, ...CLONED, "filter 'sed s/db/new/\\;s/a=1/a=2/' db");
   t.notMatch(replaced.said, 'renamed');

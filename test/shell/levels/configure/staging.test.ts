@@ -49,7 +49,7 @@ const lookups = (configuration: Configuration) => ({
   referrers: IDS.map((id) => configuration.referrersOf(id).map((element) => serialize(element))),
 });
 
-t.test('staged commands fail whole, are undone exactly, and keep the indexes current', async (t) => {
+t.test('staged commands fail atomically, are undone exactly, and keep the indexes current', async (t) => {
   const directory = t.testdir();
   const property = fc.asyncProperty(fc.array(COMMAND, { minLength: 60, maxLength: 60 }), async (commands) => {
     const { session, run } = bench(directory);

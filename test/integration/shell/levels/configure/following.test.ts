@@ -62,14 +62,14 @@ t.test('staged edits are rebased, and can still be undone and redone', async (t)
   t.match(await show(), /primitive y .*x=2.*primitive z .*Stopped.*order o c z/s);
 });
 
-t.test('edits that the cluster has got meanwhile are no longer staged', async (t) => {
+t.test('edits that were committed concurrently are no longer staged', async (t) => {
   const { type } = await operator(t);
   await type('set a.x 2');
   await crm('configure set a.x 2');
   t.match(await type('diff'), /^INFO: the cluster now has all staged edits/);
 });
 
-t.test('a conflict is shown once when it arises, and by what predicts the commit', async (t) => {
+t.test('a conflict is shown once when it arises, and again by commands that preview the commit', async (t) => {
   const { type, result } = await operator(t);
   await type('set a.x 2');
   await crm('configure set a.x 3', { CIB_comment: 'more room' });
@@ -121,7 +121,7 @@ t.test('a resolution that was written in the editor stays staged if the commit i
   t.equal(session.conflict, undefined);
 });
 
-t.test('and it stays in a shadow copy', async (t) => {
+t.test('a resolution that was written in the editor is kept in a shadow copy', async (t) => {
   const { type } = await resolvingInEditor(t);
   await crm('cib new s force');
   await copy('configure set a.x 2');

@@ -18,7 +18,7 @@ export const parseContextFor = (
   workspace: Workspace,
   /** Finds the provider of an OCF agent that was named by its type alone. */
   provider: (type: string) => string = () => 'heartbeat',
-  /** Roles get their newer names, where the schema knows them. */
+  /** Use Promoted and Unpromoted if the schema supports them. */
   modern = false,
 ): ParseContext => ({
   vocabulary: vocabularyOf(workspace.cib.get('validate-with'), modern),
