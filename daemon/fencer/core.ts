@@ -416,8 +416,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   private perform(order: Order): void {
-    const { state = 'pending', client = 'unknown' } = this.history.get(order.id)?.action ?? {};
-    if (state === 'pending' || order.action === 'on') this.delegate.perform(order, client);
+    const { state = 'pending', client = 'unknown', action } = this.history.get(order.id)?.action ?? {};
+    if (state === 'pending' || (order.action === 'on' && action === 'reboot')) this.delegate.perform(order, client);
   }
 
   private conclude(operation: Operation, outcome: Outcome): void {
@@ -460,7 +460,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const ticket = this.clients.get(action.id)?.ticket;
     this.clients.delete(action.id);
     this.owned.delete(action.id);
-    this.delegate.cancel(action.id);
+    this.delegate.cancel(action.id, action.action !== 'on');
     if (ticket !== undefined) this.reply(ticket, action);
   }
 

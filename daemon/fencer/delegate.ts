@@ -62,9 +62,13 @@ export class Delegate {
     done({ status: 'noFenceDevice', exitStatus: 1, reason, output: '' });
   }
 
-  /** Drop an operation's fencing that has not begun: it would hit a node that may be back by then. */
-  cancel(operation: string): void {
-    for (const order of this.waiting) if (order.id === operation && order.action !== 'on') this.waiting.delete(order);
-    this.local.cancel(operation, this.host.now());
+  /**
+   * Drops an operation's actions that have not begun: the target may have rejoined, or been fenced, by then.
+   * @param keepsOn spares `on` actions, without which a remapped reboot would leave its target off
+   */
+  cancel(operation: string, keepsOn = true): void {
+    for (const order of this.waiting)
+      if (order.id === operation && !(keepsOn && order.action === 'on')) this.waiting.delete(order);
+    this.local.cancel(operation, keepsOn, this.host.now());
   }
 }

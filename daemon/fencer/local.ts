@@ -165,9 +165,9 @@ export class LocalDevices {
       this.proceed(command, device, { status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, now);
   }
 
-  /** Drop an operation's `off` and `reboot`, unless the agent has begun. */
-  cancel(operation: string, now: number): void {
-    const isObsolete = (command: Command) => command.operation === operation && command.action !== 'on';
+  /** Drops an operation's actions, unless the agent has begun. @param keepsOn spares its `on` actions */
+  cancel(operation: string, keepsOn: boolean, now: number): void {
+    const isObsolete = (command: Command) => command.operation === operation && !(keepsOn && command.action === 'on');
     for (const command of this.commands) if (isObsolete(command)) command.isObsolete = true;
     this.commands = this.commands.filter((command) => !command.isObsolete || command.run !== undefined);
     this.dispatch(now);

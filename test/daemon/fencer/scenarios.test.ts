@@ -84,6 +84,23 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     act: (fencers) => fencers.at(2, () => fencers.ask({ kind: 'confirm', target: 'N3' })),
     events: '2 success',
   },
+  'an unfencing that has timed out in the queue does not undo a later fencing': {
+    devices: { a: { pcmk_reboot_timeout: '60', takes_reboot: '50' }, b: {} },
+    levels: ['a'],
+    request: { action: 'on' },
+    act: (fencers) => {
+      fencers.fence({ target: 'x' });
+      fencers.at(30, () => {
+        fencers.ask({ kind: 'deregister-level', target: { kind: 'name', name: 'n3' }, index: 0 });
+        fencers.ask({
+          kind: 'register-level',
+          level: { target: { kind: 'name', name: 'n3' }, index: 1, devices: ['b'] },
+        });
+        fencers.fence({ action: 'off' });
+      });
+    },
+    events: '0 n1 a reboot x, 24 failed, 30 n1 b off n3, 30 success, 50 success',
+  },
   'concurrent actions up to the limit': {
     devices: { a: { pcmk_action_limit: '2', takes_reboot: '3' } },
     act: (fencers) => ['x', 'y'].map((target) => fencers.fence({ target })),
