@@ -1,3 +1,4 @@
+import { CibError } from '../cib/result/error.js';
 import { ctime } from '../cib/time/ctime.js';
 import { Element } from '../cib/xml/element.js';
 import type { Administration, QuorumStatus, Votes } from '../lib/clients/membership/administration.js';
@@ -89,6 +90,8 @@ async function inspect(engine: Administration, args: Args<keyof typeof OPTIONS>,
     await nodeNames(engine),
     await engine.get('quorum.provider'),
   ];
+  if (!provider && status.members.length === 0)
+    throw new CibError('EINVAL', 'Corosync quorum is not configured: quorum.provider is not set');
   const members: Member[] = [];
   for (const id of status.members) {
     const addresses = await engine.addresses(id);

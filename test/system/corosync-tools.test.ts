@@ -1,9 +1,15 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { administerCorosync } from '../../lib/clients/membership/corosync/administration.js';
+import { openCorosync } from '../../lib/clients/membership/corosync/corosync.js';
+import { connectWithRetry } from '../../lib/clients/retry.js';
 import type { Command } from '../../lib/command/command.js';
+import { systemClock } from '../../lib/os/time/clock.js';
+import { corosyncQuorumtool } from '../../tools/corosync-quorumtool.js';
 import { TOOLS } from '../../tools/registry.js';
-import { startCorosync } from '../harness/corosync.js';
+import { corosyncConfiguration, startCorosync } from '../harness/corosync.js';
 import { invoke } from '../harness/invoke.js';
 import { inNamespace } from '../harness/namespace.js';
 
@@ -42,10 +48,11 @@ async function waitForCorosync(): Promise<void> {
   while (spawnSync('corosync-quorumtool', ['-s']).status !== 0) await new Promise((resolve) => setTimeout(resolve, 50));
 }
 
-if (inNamespace(['corosync', 'corosync-quorumtool']))
+if (inNamespace(['corosync', 'corosync-quorumtool'])) {
   t.test('our tools match upstream on a real Corosync', async (t) => {
-    const corosync = startCorosync(t.testdir());
-    t.teardown(() => corosync.kill('SIGKILL'));
+    const directory = t.testdir();
+    const corosync = startCorosync(directory);
+    t.teardown(() => corosync.kill('SIGKILL') && once(corosync, 'exit'));
     await waitForCorosync();
     for (const line of LINES) {
       const [name = '', ...args] = line.split(' ');
@@ -54,10 +61,32 @@ if (inNamespace(['corosync', 'corosync-quorumtool']))
       t.equal(withoutDate(ours.stdout), withoutDate(stdout), line);
       t.equal(ours.code, status, `${line}: exit status`);
     }
+    const quorumtool = (line: string) => invoke(corosyncQuorumtool, line.split(' '));
+    t.match((await quorumtool('-v 3 -n 1 -s')).stdout, /Total votes: +3/);
+    t.match(await quorumtool('-v 1 -n 9'), { code: 1, stderr: /CS_ERR_NAME_NOT_FOUND/ });
     const engine = await administerCorosync();
     const changed = engine.changed().then(() => engine.quorum());
     await engine.groups();
     spawnSync('corosync-cmapctl', ['-s', 'quorum.expected_votes', 'u32', '9']);
     t.match(await changed, { quorate: false }, 'a monitor wakes only for a change');
+    const file = `${directory}/corosync.conf`;
+    writeFileSync(file, readFileSync(file, 'utf8').replace('token: 1000', 'token: 10'));
+    await t.rejects(engine.reload(), { code: 'EINVAL' });
     engine.close();
+    const membership = await openCorosync(systemClock);
+    membership.close();
+    t.same(membership.self, { id: 1, name: 'node1' }, 'the local node is identified after a failed reload');
   });
+
+  t.test('a Corosync without a quorum provider is an error, not a quorate cluster', async (t) => {
+    const file = `${t.testdir()}/corosync.conf`;
+    writeFileSync(file, corosyncConfiguration(1, `${file}.log`).replace('provider: corosync_votequorum', ''));
+    const corosync = spawn('corosync', ['-f', '-c', file], { stdio: 'ignore' });
+    t.teardown(() => corosync.kill('SIGKILL'));
+    await t.rejects(
+      connectWithRetry(() => openCorosync(systemClock), systemClock),
+      /quorum is not configured/,
+    );
+    t.match(await invoke(corosyncQuorumtool, ['-s']), { code: 1, stderr: /quorum is not configured/ });
+  });
+}

@@ -70,7 +70,7 @@ class CorosyncMembership implements Membership {
   async open(): Promise<void> {
     this.self = await this.list.identify();
     await this.quorum.track();
-    for (const change of this.quorum.take()) this.publish(change);
+    await this.updateView();
     this.watch.add(this.quorum.descriptor, () => this.updateView());
   }
 
@@ -171,7 +171,8 @@ class CorosyncMembership implements Membership {
   private async updateView(): Promise<void> {
     for (const change of this.quorum.take()) {
       // A joining node may be new to the node list. A loss is published without another call to Corosync.
-      if (change.ids.some((id) => !this.view.members.some((member) => member.id === id))) await this.nodes();
+      if (change.ids.some((id) => !this.view.members.some((member) => member.id === id)))
+        await this.serialised(() => this.list.read(change.ids));
       this.publish(change);
     }
   }

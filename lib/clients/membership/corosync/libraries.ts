@@ -23,10 +23,27 @@ const ERRORS: ReadonlyMap<number, ErrorCode> = new Map([
   [CS_NOT_EXIST, 'ENXIO'],
 ]);
 
+/** The names of the `cs_error_t` values that these calls return, without `CS_ERR_`. */
+const ERROR_NAMES: Readonly<Record<number, string>> = {
+  2: 'LIBRARY',
+  5: 'TIMEOUT',
+  6: 'TRY_AGAIN',
+  7: 'INVALID_PARAM',
+  8: 'NO_MEMORY',
+  9: 'BAD_HANDLE',
+  10: 'BUSY',
+  11: 'ACCESS',
+  12: 'NOT_EXIST',
+  13: 'NAME_TOO_LONG',
+  14: 'EXIST',
+  17: 'NAME_NOT_FOUND',
+};
+
 /** @throws CibError for anything but success */
 export function check(status: number, call: string): void {
-  if (status !== CS_OK)
-    throw new CibError(ERRORS.get(status) ?? 'ENOTCONN', `Corosync: ${call} failed with status ${status}`);
+  if (status === CS_OK) return;
+  const reason = status in ERROR_NAMES ? `CS_ERR_${ERROR_NAMES[status]}` : `status ${status}`;
+  throw new CibError(ERRORS.get(status) ?? 'ENOTCONN', `Corosync: ${call} failed with ${reason}`);
 }
 
 /** Pause before a call that Corosync was too busy for is repeated. */

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import { CibError } from '../../../../cib/result/error.js';
 import { CIB_FILE } from '../../../../cib/store/disk.js';
 import { nodeDirectories } from '../../../os/fs/directories.js';
 import type { GroupProcess } from '../administration.js';
@@ -10,7 +11,12 @@ import type { Member } from '../membership.js';
 /** A node without `name:` announces its name by joining a group called after it, which all nodes can list. */
 const NAME_GROUP = 'node-name:';
 
-/** What node names are derived from. */
+interface Entry extends Member {
+  /** False if `name` is only an IP address. */
+  readonly isNamed: boolean;
+}
+
+/** The sources of node names. */
 export interface NameSources {
   value(key: string): Promise<string | undefined>;
   /** The members of all groups in the cluster. */
@@ -27,25 +33,37 @@ export interface NameSources {
  * host name. Until a node has announced its host name, its name in the CIB is used, or failing that its address.
  */
 export class NodeList {
-  /** By id, as of the last `read`. */
-  nodes: readonly Member[] = [];
   /** Nodes that the configuration gives no name, and that have not announced one. */
   readonly unannounced = new Set<number>();
   private readonly announced = new Map<number, string>();
+  /** The last known names. A reload, even a failed one, can drop a node from the list while it is still a member. */
+  private readonly names = new Map<number, string>();
+  private lastEntries = '';
 
   constructor(private readonly sources: NameSources) {}
 
   memberOf(id: number): Member {
-    return this.nodes.find((node) => node.id === id) ?? { id, name: String(id) };
+    return { id, name: this.names.get(id) ?? String(id) };
   }
 
-  /** Find the local node. To be called before any group is joined, so that peers know its name by then. */
+  /**
+   * Find the local node. Call this before joining any group, so that peers know its name by then.
+   * @throws CibError `EINVAL` if Corosync's configuration is unusable
+   */
   async identify(): Promise<Member> {
     const { value, announce, stored, hostname } = this.sources;
-    const id = Number(await value(`nodelist.node.${await value('nodelist.local_node_pos')}.nodeid`));
-    await this.read();
+    // A failed reload deletes `nodelist.local_node_pos`, but not this key.
+    const id = Number(await value('runtime.votequorum.this_node_id'));
+    if (!id)
+      throw new CibError('EINVAL', 'Corosync quorum is not configured: set quorum.provider to corosync_votequorum');
+    await this.read([id]);
+    if (!this.names.has(id))
+      throw new CibError(
+        'EINVAL',
+        `Local node ID ${id} is missing from the nodelist: correct corosync.conf and reload it`,
+      );
     if (this.unannounced.delete(id)) {
-      // Release 0.1.0 named such nodes by address, and constraints refer to them so.
+      // Release 0.1.0 named such nodes by address, and constraints use that name.
       const former = (await stored()).get(id) ?? '';
       this.announced.set(id, isIP(former) ? former : hostname());
     }
@@ -57,19 +75,41 @@ export class NodeList {
     return this.memberOf(id);
   }
 
-  async read(): Promise<readonly Member[]> {
+  /**
+   * @param members the IDs that need a name even if they are not listed
+   * @returns the listed nodes, sorted by ID
+   */
+  async read(members: readonly number[] = []): Promise<readonly Member[]> {
+    const entries = await this.readStableEntries();
+    const named = entries.filter(({ isNamed }) => isNamed).map(({ id, name }) => ({ id, name }));
+    const nodes = [...named, ...(await this.resolve(entries.filter(({ isNamed }) => !isNamed)))];
+    for (const { id, name } of nodes) this.names.set(id, name);
+    const unlisted = members.filter((id) => !this.names.has(id));
+    if (unlisted.length > 0)
+      for (const [id, name] of await this.sources.stored()) if (unlisted.includes(id)) this.names.set(id, name);
+    return nodes.sort((a, b) => a.id - b.id);
+  }
+
+  /** A reload between two keys can pair one node's ID with another's name, so two reads in a row must agree. */
+  private async readStableEntries(): Promise<readonly Entry[]> {
+    for (;;) {
+      const previous = this.lastEntries;
+      const entries = await this.readEntries();
+      this.lastEntries = JSON.stringify(entries);
+      if (this.lastEntries === previous) return entries;
+    }
+  }
+
+  private async readEntries(): Promise<readonly Entry[]> {
     const { value } = this.sources;
-    const named: Member[] = [];
-    const unnamed: Member[] = [];
+    const entries: Entry[] = [];
     for (let position = 0; ; position++) {
       const id = await value(`nodelist.node.${position}.nodeid`);
-      if (id === undefined) break;
+      if (id === undefined) return entries;
       const given = await value(`nodelist.node.${position}.name`);
       const name = given ?? (await value(`nodelist.node.${position}.ring0_addr`)) ?? id;
-      (given === undefined && isIP(name) ? unnamed : named).push({ id: Number(id), name });
+      entries.push({ id: Number(id), name, isNamed: given !== undefined || !isIP(name) });
     }
-    this.nodes = [...named, ...(await this.resolve(unnamed))].sort((a, b) => a.id - b.id);
-    return this.nodes;
   }
 
   private async resolve(unnamed: readonly Member[]): Promise<readonly Member[]> {

@@ -9,11 +9,12 @@ const NODES: readonly Record<string, string>[] = [
   { nodeid: '4', ring0_addr: '10.0.0.4', name: 'four' },
 ];
 
-const listOn = (node: number, processes: GroupProcess[], stored: [number, string][] = []) =>
+const listOn = (node: number, processes: GroupProcess[], stored: [number, string][] = [], nodes = () => NODES) =>
   new NodeList({
     async value(key) {
-      const [, , position, name] = key.split('.');
-      return name === undefined ? String(node - 1) : NODES[Number(position)]?.[name];
+      if (key === 'runtime.votequorum.this_node_id') return String(node);
+      const [, , position, name = ''] = key.split('.');
+      return nodes()[Number(position)]?.[name];
     },
     processes: async () => processes,
     announce: async (group) => processes.push({ group, node, pid: 1 }),
@@ -40,4 +41,26 @@ t.test('the CIB names a peer that has not been seen', async (t) => {
 
 t.test('a node that the CIB names by its address keeps that name', async (t) => {
   t.equal((await listOn(1, [], [[1, '10.0.0.1']]).identify()).name, '10.0.0.1');
+});
+
+t.test('a reload between any two keys does not mix the old and the new list', async (t) => {
+  const before = [1, 2, 3, 4].map((id) => ({ nodeid: String(id), name: `node${id}` }));
+  for (let reloadAt = 0; reloadAt < 20; reloadAt++) {
+    let calls = 0;
+    const list = listOn(1, [], [], () => (calls++ < reloadAt ? before : before.slice(1)));
+    const read = (await list.read()).map(({ id, name }) => `${id}=${name}`).join(' ');
+    t.match(read, /^(1=node1 )?2=node2 3=node3 4=node4$/);
+  }
+});
+
+t.test('a member that a reload has dropped from the list keeps its name', async (t) => {
+  let nodes = NODES;
+  const running = listOn(3, [], [], () => nodes);
+  await running.read();
+  nodes = NODES.slice(0, -1);
+  t.equal((await running.read([4])).length, 3);
+  t.equal(running.memberOf(4).name, 'four');
+  const respawned = listOn(4, [], [[4, 'four']], () => nodes);
+  t.same(await respawned.identify(), { id: 4, name: 'four' }, 'a new process finds it in the CIB');
+  await t.rejects(listOn(4, [], [], () => nodes).identify(), /node ID 4 is missing/);
 });
