@@ -38,6 +38,8 @@ export class DirectorDriver {
   private text = '';
   private modified = 0;
   private configuration: Configuration | undefined;
+  /** Fallback commands run one at a time, so that a `stop` cannot overtake its `start`. */
+  private lastCommand = Promise.resolve();
   private end = () => {};
   /** Resolves when the director has stopped and cleaned up the table. */
   readonly ended = new Promise<void>((resolve) => {
@@ -128,7 +130,7 @@ export class DirectorDriver {
         this.monitor(effect);
         return;
       case 'command':
-        this.run(effect.command, effect.arguments);
+        this.lastCommand = this.lastCommand.then(() => this.run(effect.command, effect.arguments));
         return;
       case 'poll':
         void this.pollFile();
@@ -184,15 +186,15 @@ export class DirectorDriver {
     this.log(`Configuration file '${this.file}' has changed on disk`);
     this.log(reloads ? ' - reread new configuration' : ' - ignore new configuration');
     if (reloads) await this.reload();
-    if (callback !== undefined) this.run(callback, [this.file]);
+    if (callback !== undefined) await this.run(callback, [this.file]);
   }
 
-  private run(command: string, words: readonly string[]): void {
-    const [file = '', ...first] = command.split(/\s+/);
-    void startProgram(file, [...first, ...words], { env: this.env, timeout: COMMAND_TIMEOUT_MS }).ended.then((end) => {
-      if (end.kind !== 'exited' || end.status !== 0)
-        this.log(`${command} ${words.join(' ')} failed: ${end.stderr.trim()}`);
-    });
+  /** As in the Perl program, the command is a shell command line. */
+  private async run(command: string, words: readonly string[]): Promise<void> {
+    const args = ['-c', `${command} "$@"`, 'sh', ...words];
+    const end = await startProgram('/bin/sh', args, { env: this.env, timeout: COMMAND_TIMEOUT_MS }).ended;
+    if (end.kind !== 'exited' || end.status !== 0)
+      this.log(`${command} ${words.join(' ')} failed: ${end.stderr.trim()}`);
   }
 }
 

@@ -93,6 +93,8 @@ export function changeOf(given: Args): TableChange {
   if (given.positional.length > 0) throw invalid(`unexpected argument ${given.positional[0]}`);
   const service = serviceOf(given);
   if (!service) throw invalid('a service is expected: -t, -u or -f');
+  if (kind.endsWith('-service') && given.has('real-server'))
+    throw invalid(`--${kind} does not take --real-server: use -a, -e or -d for a real server`);
   switch (kind) {
     case 'add-service':
     case 'edit-service':
@@ -115,7 +117,7 @@ export function serviceOf(given: Args): ServiceId | undefined {
     const { address, port = 0 } = readEndpoint(text);
     return { protocol, family: isIP(address) as 4 | 6, address, port };
   }
-  if (!/^[1-9]\d*$/.test(text)) throw invalid(`invalid fwmark value \`${text}' specified`);
+  if (!/^[1-9]\d*$/.test(text) || Number(text) >= 2 ** 32) throw invalid(`invalid fwmark value \`${text}' specified`);
   return { protocol, family: given.has('ipv6') ? 6 : 4, address: '', port: Number(text) };
 }
 

@@ -1,4 +1,5 @@
 /** Parses and validates table changes from user input, which may contain host and service names. */
+import { isIP } from 'node:net';
 import { CibError } from '../../cib/result/error.js';
 import { changeOf, readOptions } from '../../lib/ipvs/commands.js';
 import { systemNames } from '../../lib/ipvs/names.js';
@@ -23,7 +24,12 @@ export async function resolved({ given, positional }: Args): Promise<Args> {
 export async function readChange(args: Args): Promise<TableChange> {
   const change = changeOf(await resolved(args));
   if (change.kind === 'add-service' || change.kind === 'edit-service') validateService(change.service);
-  if (change.kind === 'add-server' || change.kind === 'edit-server') validateServer(change.server);
+  if (change.kind === 'add-server' || change.kind === 'edit-server') {
+    const { service, server } = change;
+    validateServer(server);
+    if (isIP(server.address) !== service.family)
+      throw new CibError('EINVAL', `invalid real server ${server.address}: expected an IPv${service.family} address`);
+  }
   return change;
 }
 

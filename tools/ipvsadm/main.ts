@@ -19,6 +19,8 @@ const SECOND = 1000;
 /** The exit statuses of upstream's ipvsadm. */
 const STATUS = { absent: 1, misused: 2, refused: 255 } as const;
 
+const ACTIONS = [...CHANGES, 'list', 'save', 'restore', 'clear', 'zero'];
+
 const group = 'ipvs';
 /** Options without an nftables equivalent. */
 const IPVS_ONLY = {
@@ -94,6 +96,10 @@ async function withNftables(engine: NftablesEngine, args: Args, context: Context
   const foreign = args.last('pe', ...Object.keys(IPVS_ONLY));
   if (foreign)
     throw new CibError('EINVAL', `--${foreign.name} requires IPVS, but this host uses the nftables fallback`);
+  const [action, another] = ACTIONS.filter((name) => args.has(name));
+  if (another) throw new CibError('EINVAL', `--${action} cannot be combined with --${another}`);
+  if (action === 'clear' && serviceOf(await resolved(args)))
+    throw new CibError('EINVAL', '--clear removes all services: use -D to delete one');
   if (args.last(...CHANGES)) await engine.apply([await readChange(args)]);
   else if (args.has('restore')) await engine.apply(await readChanges(await context.stdin()));
   else if (args.has('clear')) await engine.apply(changesBetween(await engine.read(), []));

@@ -4,6 +4,8 @@ import { connect as connectSecurely } from 'node:tls';
 /** Limits the buffer, so that a server that sends endlessly cannot exhaust memory. */
 const MAX_UNREAD_BYTES = 16 * 1024 * 1024;
 
+export const withoutTerminator = (line: string): string => line.replace(/\r?\n$/, '');
+
 interface Server {
   readonly address: string;
   readonly port: number;
@@ -74,13 +76,12 @@ export class Conversation {
     this.socket.destroy();
   }
 
-  /** The next line without its terminator; undefined at the end of the stream. */
+  /** The next line with its terminator; undefined at the end of the stream. */
   async line(): Promise<string | undefined> {
     let end = this.received.indexOf('\n');
     while (end < 0 && (await this.more())) end = this.received.indexOf('\n');
     if (end < 0 && this.received.length === 0) return undefined;
-    const line = this.take(end < 0 ? this.received.length : end + 1);
-    return line.toString().replace(/\r?\n$/, '');
+    return this.take(end < 0 ? this.received.length : end + 1).toString();
   }
 
   /** @throws if the connection closes before `length` bytes have arrived */
@@ -92,8 +93,9 @@ export class Conversation {
 
   /** Read a line that must match a pattern. @throws with the line if it does not */
   async expect(begin: RegExp): Promise<string> {
-    const line = await this.line();
-    if (line === undefined) throw new Error('connection closed without a response');
+    const rawLine = await this.line();
+    if (rawLine === undefined) throw new Error('connection closed without a response');
+    const line = withoutTerminator(rawLine);
     if (!begin.test(line)) throw new Error(line);
     return line;
   }

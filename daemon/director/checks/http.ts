@@ -7,6 +7,7 @@ import { patternOf } from '../configuration/pattern.js';
 
 /** Only this much of a body is matched. */
 const MAX_BODY_BYTES = 1024 * 1024;
+const MAX_HEADER_BYTES = 256 * 1024;
 const MAX_REDIRECTS = 7;
 /** A pattern that starts with `HTTP/` is matched against the status line, as many guides assume. */
 const STATUS_LINE_PATTERN = /^\^?HTTP\\?\//;
@@ -56,6 +57,7 @@ function sendRequest(url: URL, check: Check, signal: AbortSignal): Promise<Incom
     rejectUnauthorized: false,
     // Health endpoints are often shell scripts, which end their lines with a bare LF
     insecureHTTPParser: true,
+    maxHeaderSize: MAX_HEADER_BYTES,
   };
   return new Promise((resolve, reject) => {
     const send = url.protocol === 'https:' && !isProxy ? requestSecurely : request;

@@ -4,7 +4,7 @@ import { endpoint } from '../../../lib/ipvs/table.js';
 import { type Check, payloadOf } from '../configuration/check.js';
 import type { Protocol } from '../configuration/directives.js';
 import { patternOf } from '../configuration/pattern.js';
-import { Conversation } from './conversation.js';
+import { Conversation, withoutTerminator } from './conversation.js';
 
 type LineCheck = (connection: Conversation, check: Check, signal: AbortSignal) => Promise<unknown>;
 
@@ -81,7 +81,7 @@ const simpletcp: LineCheck = async (connection, check) => {
 
 async function find(connection: Conversation, pattern: RegExp): Promise<void> {
   for (let line = await connection.line(); line !== undefined; line = await connection.line())
-    if (pattern.test(line)) return;
+    if (pattern.test(line) || pattern.test(withoutTerminator(line))) return;
   throw new Error('no line of the response matches');
 }
 

@@ -23,8 +23,8 @@ const POSIX_CLASSES: Readonly<Record<string, string>> = {
   '[:xdigit:]': '0-9A-Fa-f',
 };
 
-/** An escape, a whole character class, or `$`. */
-const TOKEN = /\\.|\[(?:\\.|\[:\^?\w+:\]|[^\]\\])*\]|\$/gs;
+/** An escape, a whole character class, `$` or `.`. */
+const TOKEN = /\\.|\[\^?\]?(?:\\.|\[:\^?\w+:\]|[^\]\\])*\]|[$.]/gs;
 
 function translateClass(name: string): string {
   const characters = POSIX_CLASSES[name];
@@ -32,13 +32,20 @@ function translateClass(name: string): string {
   return characters;
 }
 
-const translate = (token: string): string => ESCAPES[token] ?? token.replace(/(?!^)\[:\^?\w+:\]/g, translateClass);
+function translate(token: string, flags: string): string {
+  // In Perl, `.` matches a carriage return, and `]` is literal at the start of a class.
+  if (token === '.' && !flags.includes('s')) return '[^\\n]';
+  return ESCAPES[token] ?? token.replace(/^(\[\^?)\]/, '$1\\]').replace(/(?!^)\[:\^?\w+:\]/g, translateClass);
+}
 
 /** @throws CibError `EINVAL` */
 export function patternOf(receive: string | undefined): RegExp {
   const [, flags = '', pattern = ''] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(receive ?? '') ?? [];
   try {
-    return new RegExp(pattern.replace(TOKEN, translate), flags);
+    return new RegExp(
+      pattern.replace(TOKEN, (token) => translate(token, flags)),
+      flags,
+    );
   } catch {
     throw new CibError('EINVAL', `invalid regular expression '${receive}'`);
   }

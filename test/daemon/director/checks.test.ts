@@ -166,6 +166,7 @@ t.test('a login fails, and nothing else, at a server that hangs, closes or speak
 t.test('HTTP responses of shell scripts', async (t) => {
   const rows: [response: string, up: boolean][] = [
     ['HTTP/1.1 200 OK\nContent-Type: text/plain\n\nsynced\n', true],
+    [`HTTP/1.1 200 OK\r\n${`Set-Cookie: ${'x'.repeat(4000)}\r\n`.repeat(5)}\r\nsynced`, true],
     ['HTTP/1.1 503 Unavailable\n\nnot synced\n', false],
     ['HTTP/1.1 200 OK\r\nContent-Length: 40\r\n\r\nsynced', true],
     ['HTTP/1.1 200 OK\r\nContent-Length: 40\r\n\r\nsyn', false],
@@ -174,7 +175,7 @@ t.test('HTTP responses of shell scripts', async (t) => {
   for (const [response, up] of rows) {
     const server = createServer((socket) => socket.on('error', () => {}).once('data', () => socket.end(response)));
     const result = await served(server, (port) => runCheck({ ...CHECK, port, receive: 'synced' }, true, {}));
-    t.match(result, { up }, JSON.stringify(response));
+    t.match(result, { up }, JSON.stringify(response.slice(0, 80)));
   }
 });
 
@@ -204,4 +205,12 @@ t.test('a UDP socket that cannot connect fails only its check', async (t) => {
   // The kernel refuses to connect to the loopback broadcast address, as to one without a route.
   const check: Check = { ...CHECK, service: 'dns', transport: 'udp', address: '127.255.255.255', port: 53 };
   t.match(await runCheck(check, true, {}), { up: false });
+});
+
+t.test('simpletcp patterns see line terminators, as in Perl', async (t) => {
+  const rows = { '^OK\\r\\n': true, 'OK\\s': true, '^OK.$': true, '^OK$': true, 'OK..': false, '[]O]K': true };
+  for (const [receive, up] of Object.entries(rows)) {
+    const check: Check = { ...CHECK, service: 'simpletcp', receive };
+    t.match(await served(talker(['OK\r\n']), (port) => runCheck({ ...check, port }, true, {})), { up }, receive);
+  }
 });

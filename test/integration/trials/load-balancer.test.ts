@@ -74,6 +74,17 @@ t.test('ipvsadm on nftables', async (t) => {
   };
   for (const [line, expected] of Object.entries(listings)) t.match((await run(line)).stdout, expected, line);
   for (const line of IPVS_ONLY) t.match(await run(line), { code: 2, stderr: /requires IPVS/ }, line);
+  for (const line of [
+    `-D ${server}`,
+    `-C ${web}`,
+    '-L -C',
+    `-S -D ${web}`,
+    '-A -f 4294967296',
+    `-a ${web} -r [::1] -m`,
+  ]) {
+    t.equal((await run(line)).code, 2, line);
+    t.equal((await run('-S')).stdout, saved, 'the table is unchanged');
+  }
   await run('-Z');
   t.notMatch((await run('-L --stats')).stdout, /123456/);
   await run(`-d ${server}`);
@@ -107,4 +118,25 @@ t.test('ldirectord --debug logs to standard output, and cleans up at a signal', 
   t.same(await exited, [0, null]);
   t.same(kernel.commands, ['-A -f 7 -s wrr', '-a -f 7 -r 127.0.0.2:0 -g -w 1', '-D -f 7']);
   t.match((await invoke(ldirectord, ['-v'])).stdout, /\d\.\d/);
+});
+
+t.test('ldirectord runs fallback commands in order, through the shell', async (t) => {
+  const directory = t.testdir({
+    // The slow start would finish last if the commands overlapped.
+    hook: '[ "$2" = stop ] || sleep 0.3; echo "$1" >&2; exit 1',
+    'trial.cf': `virtual=7
+ real=127.0.0.2 gate
+ checktype=external
+ fallbackcommand=sh hook 'two words'
+`,
+  });
+  await new Recorder().install(directory);
+  const env = { ...process.env, PATH: `${directory}:${process.env['PATH']}` };
+  const child = spawn(process.execPath, [MAIN, 'ldirectord', '-d', 'trial.cf', 'start'], { env, cwd: directory });
+  const failures: string[] = [];
+  for await (const line of createInterface(child.stdout)) {
+    const [failure] = /\w+ 7 fwm failed.*/.exec(line) ?? [];
+    if (failure && failures.push(failure) === 2) child.kill();
+  }
+  t.same(failures, ['start 7 fwm failed: two words', 'stop 7 fwm failed: two words']);
 });
