@@ -7,13 +7,13 @@ import { writeDurably } from '../lib/os/fs/write.js';
 import { nodeFile } from '../lib/os/lab.js';
 
 /** In bytes: `TOTEM_PRIVATE_KEY_LEN_MIN`, `_MAX`, and the default. */
-const SIZES = { least: 128, most: 4096, usual: 256 } as const;
+const SIZES = { min: 128, max: 4096, default: 256 } as const;
 const KEY_FILE = '/etc/corosync/authkey';
 
 const checkSize = (text: string): string | undefined =>
-  /^\d+$/.test(text) && Number(text) >= SIZES.least && Number(text) <= SIZES.most
+  /^\d+$/.test(text) && Number(text) >= SIZES.min && Number(text) <= SIZES.max
     ? undefined
-    : `Unsupported key size (supported <${SIZES.least},${SIZES.most}>)`;
+    : `Unsupported key size (supported <${SIZES.min},${SIZES.max}>)`;
 
 export const corosyncKeygen = command({
   name: 'corosync-keygen',
@@ -25,7 +25,7 @@ export const corosyncKeygen = command({
     'less-secure': flag('Has no effect', { short: 'l', hidden: true, deprecated: true }),
   },
   run(args, { env }): CommandResult<undefined> {
-    const size = Number(args.value('size') ?? SIZES.usual);
+    const size = Number(args.value('size') ?? SIZES.default);
     const file = args.value('key-file') ?? nodeFile(env, KEY_FILE);
     const source = args.value('random-file');
     const key = source === undefined ? randomBytes(size) : onFile(source, () => readFrom(source, size));

@@ -52,7 +52,7 @@ export class DirectorDriver {
     private readonly clock: Clock,
     private readonly log: Write,
     private readonly env: Environment,
-    /** Starts, reloads and stops what `execute` names. */
+    /** Starts, reloads and stops the instances that `execute` names. */
     private readonly others: (action: 'start' | 'reload' | 'stop', names: readonly string[]) => void,
   ) {
     this.writer = new TableWriter(engine, ({ message }) => {
@@ -92,8 +92,8 @@ export class DirectorDriver {
     const before = this.configuration?.others ?? [];
     const { others } = configuration;
     [this.text, this.configuration] = [text, configuration];
-    for (const remark of [...configuration.remarks, ...this.engine.remarks(wholeTable(configuration))])
-      this.log(remark);
+    for (const warning of [...configuration.warnings, ...this.engine.warnings(wholeTable(configuration))])
+      this.log(warning);
     await this.writer.read((table) => this.running.post({ kind: 'configured', configuration, table }));
     this.others(
       'stop',

@@ -13,7 +13,7 @@ import {
   countDevice,
   countVotes,
   expectVotes,
-  forgetLost,
+  lowerExpectedVotes,
   noQuorum,
   type Quorum,
   type QuorumOptions,
@@ -126,7 +126,7 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
     this.effects = [];
     for (let timer = this.timers.due(now); timer; timer = this.timers.due(now)) {
       if (timer === 'leave') this.leave();
-      else this.setQuorum(forgetLost(this.settings.quorum, this.quorum));
+      else this.setQuorum(lowerExpectedVotes(this.settings.quorum, this.quorum));
     }
     this.handle(event);
     return this.effects;

@@ -43,30 +43,30 @@ export class Driver {
 
   private constructor(
     { engine, nodes }: Configuration,
-    known: ClientConfiguration,
+    clientConfiguration: ClientConfiguration,
     authkey: Buffer,
-    private readonly world: MembershipHost,
+    private readonly host: MembershipHost,
     private readonly reload: () => void,
   ) {
-    const { clock, random } = world;
+    const { clock, random } = host;
     this.setNodes(nodes);
     this.sessions = new Sessions(engine.self, authkey, random);
     this.stopped = new Promise((resolve) => {
       this.finish = resolve;
     });
     this.machine = new Engine(engine, random(4).readUInt32LE(), clock.monotonic());
-    this.hub = new Hub(known, (event) => this.post(event));
+    this.hub = new Hub(clientConfiguration, (event) => this.post(event));
     this.running = runMachine<EngineEvent, EngineEffect>(this.machine, clock, (effect) => this.execute(effect));
   }
 
   static async start(
     configuration: Configuration,
-    known: ClientConfiguration,
+    clientConfiguration: ClientConfiguration,
     authkey: Buffer,
-    world: MembershipHost,
+    host: MembershipHost,
     reload: () => void = () => {},
   ): Promise<Driver> {
-    const driver = new Driver(configuration, known, authkey, world, reload);
+    const driver = new Driver(configuration, clientConfiguration, authkey, host, reload);
     driver.datagrams = await openDatagrams(configuration.self, (from, data) => driver.receive(from, data));
     return driver;
   }
@@ -88,9 +88,9 @@ export class Driver {
     this.running.post(event);
   }
 
-  configure({ engine, nodes }: Configuration, known: ClientConfiguration): void {
+  configure({ engine, nodes }: Configuration, clientConfiguration: ClientConfiguration): void {
     this.setNodes(nodes);
-    this.hub.known = known;
+    this.hub.clientConfiguration = clientConfiguration;
     this.post({ kind: 'configure', settings: engine });
   }
 
@@ -115,8 +115,8 @@ export class Driver {
       this.byId.set(node.id, { ...node, address });
       this.byAddress.set(addressOf({ ...node, address }), node.id);
     } catch (error) {
-      this.world.log('warning', `[TOTEM ] cannot resolve ${node.name} yet: ${(error as Error).message}`);
-      this.world.clock.after(RESOLVE_RETRY_MS, () => void this.findAddress(node));
+      this.host.log('warning', `[TOTEM ] cannot resolve ${node.name} yet: ${(error as Error).message}`);
+      this.host.clock.after(RESOLVE_RETRY_MS, () => void this.findAddress(node));
     }
   }
 
@@ -124,7 +124,7 @@ export class Driver {
     const node = this.byAddress.get(addressOf(from));
     // Drop packets from unknown senders before decrypting them.
     if (node === undefined || this.ignored.has(node)) return;
-    const { content, reply } = this.sessions.open(node, datagram, this.world.clock.monotonic());
+    const { content, reply } = this.sessions.open(node, datagram, this.host.clock.monotonic());
     if (reply) this.datagrams?.send(from, reply);
     const packet = content && decodePacket(content);
     if (packet) this.post({ kind: 'packet', packet });
@@ -140,7 +140,7 @@ export class Driver {
 
   private execute(effect: EngineEffect): void {
     if (effect.kind === 'send') this.send(effect.to, effect.packet);
-    else if (effect.kind === 'log') this.world.log(effect.level, `[TOTEM ] ${effect.text}`);
+    else if (effect.kind === 'log') this.host.log(effect.level, `[TOTEM ] ${effect.text}`);
     else if (effect.kind === 'stopped') this.finish();
     else if (effect.kind === 'reload') this.reload();
     else {
@@ -152,7 +152,7 @@ export class Driver {
 
   /** Log a view in Corosync's wording, which operators and scripts search for. */
   private report(quorum: Quorum): void {
-    const { log } = this.world;
+    const { log } = this.host;
     const { members, sequence } = quorum.partition;
     const before = this.before?.partition.members ?? [];
     if (sequence !== this.before?.partition.sequence) {

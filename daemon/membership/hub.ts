@@ -25,7 +25,7 @@ export interface ClientConfiguration {
   value(key: string): string | undefined;
 }
 
-interface Attached {
+interface ClientState {
   /** Channels of groups, by the group's name. */
   readonly channels: Map<string, number>;
   /** Groups for which the client's own join has been delivered, and whose messages it receives. */
@@ -35,20 +35,20 @@ interface Attached {
 
 /** Routes requests and events between the engine and its local clients. */
 export class Hub {
-  private readonly clients = new Map<HubClient, Attached>();
+  private readonly clients = new Map<HubClient, ClientState>();
   private view: MembershipView | undefined;
   /** Clients that connected before the first view. */
   private readonly waiting: ((reply: ConnectReply) => void)[] = [];
 
   constructor(
-    public known: ClientConfiguration,
+    public clientConfiguration: ClientConfiguration,
     private readonly post: (event: EngineEvent) => void,
   ) {}
 
   /** @throws CibError */
   request(request: MembershipRequest, client: HubClient): unknown {
-    if (request.kind === 'value') return this.known.value(String(request.key)) ?? null;
-    if (request.kind === 'nodes') return this.known.nodes;
+    if (request.kind === 'value') return this.clientConfiguration.value(String(request.key)) ?? null;
+    if (request.kind === 'nodes') return this.clientConfiguration.nodes;
     if (request.kind === 'connect') return this.connect(client);
     const attached = this.clients.get(client);
     if (!attached) throw new CibError('EINVAL', 'not connected');
@@ -91,11 +91,11 @@ export class Hub {
 
   private connect(client: HubClient): ConnectReply | Promise<ConnectReply> {
     this.clients.set(client, { channels: new Map(), joined: new Set() });
-    if (this.view) return { self: this.known.self, view: this.view };
+    if (this.view) return { self: this.clientConfiguration.self, view: this.view };
     return new Promise((resolve) => this.waiting.push(resolve));
   }
 
-  private join(group: string, channel: number, { pid }: HubClient, { channels }: Attached): void {
+  private join(group: string, channel: number, { pid }: HubClient, { channels }: ClientState): void {
     if (typeof group !== 'string' || group === '' || Buffer.byteLength(group) > MAX_GROUP_NAME_BYTES) {
       throw new CibError('EINVAL', 'invalid group name');
     }
@@ -105,7 +105,7 @@ export class Hub {
     this.post({ kind: 'join', group, pid });
   }
 
-  private leave(group: string | undefined, { pid }: HubClient, { channels, joined }: Attached): void {
+  private leave(group: string | undefined, { pid }: HubClient, { channels, joined }: ClientState): void {
     if (group === undefined) return;
     channels.delete(group);
     joined.delete(group);
@@ -113,7 +113,7 @@ export class Hub {
   }
 
   private publishView({ partition, quorate }: Quorum): void {
-    const { self, nodes } = this.known;
+    const { self, nodes } = this.clientConfiguration;
     const members = partition.members.map((id) => nodes.find((node) => node.id === id) ?? { id, name: `node${id}` });
     const view = { sequence: partition.sequence, members, quorate };
     this.view = view;
@@ -123,7 +123,7 @@ export class Hub {
 
   private publishChange({ group, members, joined, left }: GroupChange): void {
     const isOwn = ({ node, pid }: { node: number; pid: number }, client: HubClient) =>
-      node === this.known.self.id && pid === client.pid;
+      node === this.clientConfiguration.self.id && pid === client.pid;
     for (const [client, attached] of this.clients) {
       const channel = attached.channels.get(group);
       // A client that rejoins receives nothing until its new join is delivered.
@@ -135,5 +135,5 @@ export class Hub {
   }
 }
 
-const groupOf = ({ channels }: Attached, channel: number): string | undefined =>
+const groupOf = ({ channels }: ClientState, channel: number): string | undefined =>
   [...channels].find(([, number]) => number === channel)?.[0];

@@ -18,11 +18,11 @@ const DEFAULT_KEY_BYTES = 256;
 export function readKey(document: Section, file: string, { nodes }: Configuration): Buffer {
   const [given] = valuesAt(document, 'totem.keyfile');
   const [key] = valuesAt(document, 'totem.key');
-  if (given === undefined && key !== undefined) return longEnough(Buffer.from(key), file);
+  if (given === undefined && key !== undefined) return checkLength(Buffer.from(key), file);
   const keyFile = given ?? defaultKeyFile(file);
   const isLocal = nodes.every(({ address }) => address.startsWith('127.') || address === '::1');
   try {
-    return longEnough(readFileSync(keyFile), keyFile);
+    return checkLength(readFileSync(keyFile), keyFile);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (error instanceof CibError) throw error;
@@ -38,19 +38,19 @@ export function readKey(document: Section, file: string, { nodes }: Configuratio
 
 /** Creates the key atomically, so that nodes that start concurrently all use the first one. */
 function makeKey(path: string): void {
-  const own = `${path}.${process.pid}`;
-  rmSync(own, { force: true });
-  writeFileSync(own, randomBytes(DEFAULT_KEY_BYTES), { mode: 0o400, flag: 'wx' });
+  const temporary = `${path}.${process.pid}`;
+  rmSync(temporary, { force: true });
+  writeFileSync(temporary, randomBytes(DEFAULT_KEY_BYTES), { mode: 0o400, flag: 'wx' });
   try {
-    linkSync(own, path);
+    linkSync(temporary, path);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
   } finally {
-    rmSync(own);
+    rmSync(temporary);
   }
 }
 
-function longEnough(key: Buffer, file: string): Buffer {
+function checkLength(key: Buffer, file: string): Buffer {
   if (key.length >= MIN_KEY_BYTES) return key;
   throw invalid(
     file,

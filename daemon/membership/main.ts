@@ -60,7 +60,7 @@ export async function runCorosync(args: readonly string[]): Promise<number> {
 
 interface Settings extends Configuration {
   readonly host: Host;
-  readonly known: ClientConfiguration;
+  readonly clientConfiguration: ClientConfiguration;
   readonly authkey: Buffer;
   /** `system.sched_rr` */
   readonly realTime: boolean;
@@ -89,10 +89,14 @@ function readSettings(file: string, host: Host): Settings {
   const configuration = readConfiguration(document, file, host);
   const map = configurationMap(document);
   const { self, nodes } = configuration;
-  const known = { self, nodes: nodes.map(({ id, name }) => ({ id, name })), value: (key: string) => map.get(key) };
+  const clientConfiguration = {
+    self,
+    nodes: nodes.map(({ id, name }) => ({ id, name })),
+    value: (key: string) => map.get(key),
+  };
   const authkey = readKey(document, file, configuration);
   const realTime = valuesAt(document, 'system.sched_rr').at(-1) !== 'no';
-  return { ...configuration, host, known, map, authkey, realTime, log: logOf(document) };
+  return { ...configuration, host, clientConfiguration, map, authkey, realTime, log: logOf(document) };
 }
 
 function read(file: string): Buffer {
@@ -110,7 +114,7 @@ function logOf(document: Section): Log {
 }
 
 async function run(first: Settings, file: string): Promise<number> {
-  const { log, known, authkey } = first;
+  const { log, self, clientConfiguration, authkey } = first;
   let settings = first;
   if (!(await raisePriority(settings.realTime)))
     log('info', '[MAIN  ] could not set real-time priority: a busy host may delay the token');
@@ -122,7 +126,7 @@ async function run(first: Settings, file: string): Promise<number> {
     };
     const world = { clock: systemClock, log, random: randomBytes };
     log('notice', '[TOTEM ] Initializing transport (UDP/IP Unicast).');
-    const driver: Driver = await Driver.start(settings, known, authkey, world, reload);
+    const driver: Driver = await Driver.start(settings, clientConfiguration, authkey, world, reload);
     const copy = CopyStore.of(process.env);
     if (copy) void followConditions(copy, driver, () => settings);
     const administration = new EngineAdministration({
@@ -159,7 +163,7 @@ async function run(first: Settings, file: string): Promise<number> {
     };
     const close = await serve(service, { path, mode: 0o666, accounts: systemAccounts, log });
     process.on('SIGHUP', reload);
-    log('notice', `[MAIN  ] node ${known.self.id} (${known.self.name}) listening on ${path}`);
+    log('notice', `[MAIN  ] node ${self.id} (${self.name}) listening on ${path}`);
     // Scripts that start Corosync wait for this message.
     log('notice', '[MAIN  ] Completed service synchronization, ready to provide service.');
     void stopped.then(() => {
@@ -182,7 +186,7 @@ async function run(first: Settings, file: string): Promise<number> {
 function reconfigure(driver: Driver, file: string, { host, log }: Settings): Settings | undefined {
   try {
     const settings = readSettings(file, host);
-    driver.configure(settings, settings.known);
+    driver.configure(settings, settings.clientConfiguration);
     log('notice', '[CFG   ] Config reload requested');
     return settings;
   } catch (error) {

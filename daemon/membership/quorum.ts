@@ -116,7 +116,7 @@ export function countVotes(
 }
 
 /** Lower the expected votes to the current total, as `last_man_standing` does after its window. */
-export const forgetLost = (options: QuorumOptions, now: Quorum): Quorum =>
+export const lowerExpectedVotes = (options: QuorumOptions, now: Quorum): Quorum =>
   now.quorate ? decide(options, { ...now, expectedVotes: now.totalVotes }) : now;
 
 /** Set the expected votes, at least to the current total. The operator vouches that no other partition is quorate. */

@@ -28,7 +28,7 @@ export interface Engine {
   /** @throws CibError if any of them fails; others may have been made */
   apply(changes: readonly TableChange[]): Promise<void>;
   /** Warnings about settings that this engine ignores or approximates. */
-  remarks(table: Table): readonly string[];
+  warnings(table: Table): readonly string[];
   /** Set the host up for a table, before any of it is written. @throws CibError */
   prepare?(table: Table): void;
 }

@@ -25,7 +25,7 @@ export function ipvsEngine(program: string, env: Readonly<Record<string, string 
       if (changes.length === 0) return;
       await run(['-R'], changes.map((change) => `${writeCommand(change).join(' ')}\n`).join(''));
     },
-    remarks: () => [],
+    warnings: () => [],
   };
 }
 

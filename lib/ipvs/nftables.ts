@@ -42,8 +42,8 @@ function countingRule(transport: 'tcp' | 'udp', family: 4 | 6, way: Direction): 
   const ip = family === 4 ? 'ip' : 'ip6';
   const [direction, server] =
     way === 'in' ? ['original', `${ip} daddr . th dport`] : ['reply', `${ip} saddr . th sport`];
-  const called = `ct original ${ip} daddr . ct original proto-dst`;
-  return `    meta l4proto ${transport} ct direction ${direction} counter name ${called} . ${server} map @${way}_${transport}${family}`;
+  const virtualAddress = `ct original ${ip} daddr . ct original proto-dst`;
+  return `    meta l4proto ${transport} ct direction ${direction} counter name ${virtualAddress} . ${server} map @${way}_${transport}${family}`;
 }
 
 /** The rules that all services share: dispatch, masquerading, counting and rejection. */
@@ -127,7 +127,7 @@ export function nftablesEngine(filter: PacketFilter): NftablesEngine {
       await filter.run((rules === undefined ? BASE : '') + writeRules(before, after, changes, filter.isLocal));
     },
     prepare: (table) => allowForwarding(table, filter),
-    remarks: (table) => table.flatMap((service) => remarksOn(service, filter.isLocal)),
+    warnings: (table) => table.flatMap((service) => warningsFor(service, filter.isLocal)),
   };
 }
 
@@ -326,17 +326,17 @@ export function readRules(text: string): Table {
 /** Other schedulers fall back to wrr. */
 const SUPPORTED_SCHEDULERS: ReadonlySet<string> = new Set(['rr', 'wrr', 'fo', ...Object.keys(HASHED)]);
 
-function remarksOn(service: VirtualServer, isLocal: PacketFilter['isLocal']): string[] {
+function warningsFor(service: VirtualServer, isLocal: PacketFilter['isLocal']): string[] {
   const name = serviceName(service);
   const { scheduler, servers } = service;
-  const remarks: string[] = [];
+  const warnings: string[] = [];
   if (!SUPPORTED_SCHEDULERS.has(scheduler))
-    remarks.push(`${name}: without IPVS, scheduler ${scheduler} falls back to weighted round robin (wrr)`);
+    warnings.push(`${name}: without IPVS, scheduler ${scheduler} falls back to weighted round robin (wrr)`);
   if (servers.some(({ address, forwarding }) => forwarding !== 'masq' && !isLocal(address)))
-    remarks.push(`${name}: without IPVS, real servers see this host as the source address instead of the client`);
+    warnings.push(`${name}: without IPVS, real servers see this host as the source address instead of the client`);
   if (servers.some(({ upper }) => upper > 0))
-    remarks.push(`${name}: without IPVS, connection thresholds have no effect`);
-  if (service.onePacket) remarks.push(`${name}: without IPVS, ops has no effect`);
-  if (service.flags) remarks.push(`${name}: without IPVS, schedflags has no effect`);
-  return remarks;
+    warnings.push(`${name}: without IPVS, connection thresholds have no effect`);
+  if (service.onePacket) warnings.push(`${name}: without IPVS, ops has no effect`);
+  if (service.flags) warnings.push(`${name}: without IPVS, schedflags has no effect`);
+  return warnings;
 }

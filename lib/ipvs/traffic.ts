@@ -25,10 +25,10 @@ interface Connections {
 function countConnections(list: string): ReadonlyMap<string, Connections> {
   const counts = new Map<string, Connections>();
   for (const line of list.split('\n')) {
-    const [, called, port, server, from] =
+    const [, virtualAddress, port, server, from] =
       / dst=(\S+) sport=\d+ dport=(\d+) .*?src=(\S+) dst=\S+ sport=(\d+) /.exec(line) ?? [];
-    if (called === undefined || server === undefined) continue;
-    const key = [canonical(called), port, canonical(server), from].join(' ');
+    if (virtualAddress === undefined || server === undefined) continue;
+    const key = [canonical(virtualAddress), port, canonical(server), from].join(' ');
     const count = counts.get(key) ?? { active: 0, inactive: 0 };
     counts.set(key, count);
     if (line.includes(' ESTABLISHED ')) count.active++;

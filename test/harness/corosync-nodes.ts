@@ -10,29 +10,28 @@ import { corosyncConfiguration } from './corosync.js';
 
 const ADDRESS = '10.9.8.1';
 const CLONE_NEWNET = 0x40000000;
-/** Milliseconds to wait for what must come. */
+/** The timeout for an expected condition. */
 const WAIT_TIMEOUT_MS = 60_000;
 
 const networkOf = (node: number): string => `node${node}`;
 
 /**
- * Real Corosyncs on one machine: each in a network of its own, as its clients find it by names that
- * are known in one network, and all at one bridge. To be used in a namespace (`inNamespace`), with
- * which all of it goes.
+ * Real Corosync nodes on one bridge. Each has its own network namespace, because clients connect through abstract
+ * sockets. Use it inside `inNamespace`, which cleans everything up.
  */
 export class CorosyncNodes {
   private readonly running = new Map<number, ChildProcess>();
 
   private constructor(
     private readonly file: string,
-    /** Does something in the network of a node. */
+    /** Runs an action in a node's network namespace. */
     private readonly inNetwork: <Result>(node: number, action: () => Promise<Result>) => Promise<Result>,
   ) {}
 
-  /** Settles when all nodes are together. */
+  /** Resolves when all nodes have joined. */
   static async start(count: number, directory: string, token = 1000): Promise<CorosyncNodes> {
     const nodes = Array.from({ length: count }, (_, index) => index + 1);
-    // Each client's connection listens for the end of the process.
+    // Each client connection adds an exit listener.
     process.setMaxListeners(0);
     ip(['link add bridge type bridge', 'link set bridge up']);
     for (const node of nodes) {
@@ -44,7 +43,7 @@ export class CorosyncNodes {
     const file = `${directory}/corosync.conf`;
     writeFileSync(file, corosyncConfiguration(count, `${directory}/corosync.log`, { address: ADDRESS, token }));
     const cluster = new CorosyncNodes(file, await networkSwitch());
-    // Whatever becomes of the test, nothing is left behind.
+    // Clean up even if the test fails.
     process.once('exit', () => {
       for (const child of cluster.running.values()) child.kill('SIGKILL');
     });
@@ -57,14 +56,14 @@ export class CorosyncNodes {
 
   /** Start a node; settles when it serves clients. */
   async run(node: number): Promise<void> {
-    // Each finds its own process id in /run.
+    // Each node needs its own PID file in /run.
     const command = `mount -t tmpfs tmpfs /run && exec corosync -f -c ${this.file}`;
     const child = spawn('ip', ['netns', 'exec', networkOf(node), 'sh', '-c', command], { stdio: 'ignore' });
     this.running.set(node, child);
     (await this.connect(node)).close();
   }
 
-  /** A way in for a process of the node. */
+  /** Open a client connection on a node. */
   async connect(node: number): Promise<Membership> {
     const open = () => this.inNetwork(node, () => openCorosync(systemClock));
     const joinThere =
@@ -73,7 +72,7 @@ export class CorosyncNodes {
         this.inNetwork(node, () => join(...group));
     for (const end = Date.now() + WAIT_TIMEOUT_MS; ; await pause(20)) {
       const membership = await open().catch(() => undefined);
-      // Before that it has no configuration yet.
+      // The view is empty until the first membership has formed.
       if (membership && membership.view.members.length > 0)
         return Object.create(membership, { join: { value: joinThere(membership) } });
       membership?.close();
@@ -113,7 +112,7 @@ function ip(commands: readonly string[], network?: string): void {
   if (status !== 0) throw new Error(`ip ${commands.join('; ')}: ${stderr}`);
 }
 
-/** A thread is in one network at a time, and connections stay in the one that they were made in. */
+/** A thread is in one network namespace at a time. A connection stays in the one where it was opened. */
 async function networkSwitch() {
   const setns = (await loadNative()).load('libc.so.6').func('int setns(int fd, int type)');
   const enter = (file: string) => {

@@ -3,13 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 export interface CorosyncOptions {
-  /** The first node's, the others' follow. */
+  /** The first node's address. The others are consecutive. */
   readonly address?: string;
   /** Milliseconds. */
   readonly token?: number;
 }
 
-/** A corosync.conf for so many nodes, by default on loopback addresses. */
+/** A corosync.conf for the given number of nodes, by default on loopback addresses. */
 export function corosyncConfiguration(nodes: number, log: string, options: CorosyncOptions = {}): string {
   const { address = '127.0.0.1', token = 1000 } = options;
   const network = address.slice(0, address.lastIndexOf('.'));
@@ -44,7 +44,7 @@ logging {
 `;
 }
 
-/** A real Corosync of one node, in the namespace of the test. Its clients can connect once it is there. */
+/** Start a single-node Corosync in the test's namespace, without waiting until it is ready. */
 export function startCorosync(directory: string): ChildProcess {
   const file = `${directory}/corosync.conf`;
   writeFileSync(file, corosyncConfiguration(1, `${directory}/corosync.log`));

@@ -140,7 +140,7 @@ export const BREAKS: readonly Break[] = [
     scenario: 'a node joins again after a partition that only it has seen',
     isQuick: true,
     file: 'lib/clients/membership/absences.js',
-    from: 'return isAcquainted',
+    from: 'return hasGreetedBefore',
     to: 'return false',
     violation: /timed out waiting until all nodes have joined/,
   },

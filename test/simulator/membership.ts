@@ -10,7 +10,7 @@ import type { Host } from './host.js';
 import type { Random } from './random.js';
 import type { Timeline } from './timeline.js';
 
-/** What has its place in the order of a configuration. */
+/** An entry in a configuration's total order. */
 type Entry =
   | { readonly kind: 'join' | 'leave'; readonly group: string; readonly from: GroupMember }
   | { readonly kind: 'message'; readonly group: string; readonly from: GroupMember; readonly message: Buffer };
@@ -18,7 +18,7 @@ type Entry =
 interface Configuration {
   readonly nodes: ReadonlySet<Node>;
   readonly log: Entry[];
-  /** Somebody was lost or found: what is sent waits for the next configuration. */
+  /** The membership is changing, so new messages wait for the next configuration. */
   isOver: boolean;
 }
 
@@ -38,7 +38,7 @@ class Client {
     public view: MembershipView,
   ) {}
 
-  /** All that comes while it is busy it hears at once, before anything that follows from it can happen. */
+  /** Events that arrive while the process is busy are delivered in one batch, before any of their consequences. */
   tell(news: (() => void) | number): void {
     this.told.push(news);
     if (!this.isWaiting) this.wait(this.random.chance(0.1) ? this.random.between(0, 50) : 0);
@@ -62,7 +62,7 @@ const isSame = (a: GroupMember, b: GroupMember): boolean => a.node === b.node &&
 class Node {
   readonly clients = new Set<Client>();
   readonly groups = new Map<string, readonly GroupMember[]>();
-  /** Sent, without a place in the order yet. */
+  /** Sent, but not ordered yet. */
   outbox: Entry[] = [];
   isSending = false;
   /** It has announced its stop, so no peer waits for it. */
@@ -77,7 +77,7 @@ class Node {
     public view: MembershipView,
   ) {}
 
-  /** The order up to a place has reached this node. */
+  /** Deliver the ordered entries up to a position. */
   reach(end: number): void {
     while (this.reached < end) this.deliver(this.configuration.log[this.reached++] as Entry);
   }
@@ -85,7 +85,7 @@ class Node {
   deliver(entry: Entry): void {
     const members = this.groups.get(entry.group) ?? [];
     if (entry.kind === 'message') {
-      // Who joins later, or has left, is not told.
+      // Only current members receive it.
       this.tell(entry.group, members, (listener) => listener.received(Buffer.from(entry.message), entry.from));
       return;
     }
@@ -96,7 +96,7 @@ class Node {
     this.tell(entry.group, next, (listener) => listener.changed(next, joined, left));
   }
 
-  /** A new configuration: who came along from the old one, and who is in the groups now. */
+  /** Install a configuration, given the nodes that came from the old one and the current group members. */
   install(
     view: MembershipView,
     together: ReadonlySet<number>,
@@ -115,7 +115,7 @@ class Node {
     for (const group of new Set([...this.groups.keys(), ...groups.keys()])) {
       const before = this.groups.get(group) ?? [];
       const now = groups.get(group) ?? [];
-      // Who was elsewhere meanwhile has left and comes anew, even if it is back already.
+      // A process from another partition leaves and joins again, even if it is already back.
       const stayed = (member: GroupMember) => together.has(member.node) && before.some((one) => isSame(one, member));
       const joined = now.filter((member) => !stayed(member));
       const left = before.filter((member) => !together.has(member.node));
@@ -136,7 +136,7 @@ class Node {
 }
 
 export interface TwinOptions {
-  /** Milliseconds until a change of who reaches whom leads to a new configuration. */
+  /** Milliseconds from a change of connectivity to the new configuration. */
   readonly detection?: number;
   /** Milliseconds for which nothing is delivered after a node is lost, unless it returns sooner. */
   readonly stall?: number;
@@ -145,17 +145,15 @@ export interface TwinOptions {
    * then of its groups, up to so many milliseconds late.
    */
   readonly synchronisation?: number;
-  /** Longest way of a message, in milliseconds. */
+  /** The maximum message latency, in milliseconds. */
   readonly latency?: number;
-  /** Whether these nodes may act for the cluster: by default a majority of all. */
+  /** Whether these nodes are quorate; by default, a majority is. */
   readonly isQuorate?: (members: readonly Member[]) => boolean;
 }
 
 /**
- * The membership of a whole cluster in one process: quick, ordered, partitionable. It keeps the
- * contract of the real engines (one order in a configuration, virtual synchrony), and within it
- * chance decides: how long a message is on its way, and how much of what was sent before a partition
- * each side still gets.
+ * An in-process fake of a cluster's membership. It keeps the contract of the real engines: total order and virtual
+ * synchrony. Latencies are random, as is the number of pending messages that each side of a split still receives.
  */
 export class MembershipTwin {
   private readonly running = new Map<number, Node>();
@@ -196,7 +194,7 @@ export class MembershipTwin {
     this.rearrange();
   }
 
-  /** The engine of a node ends, or its whole machine. */
+  /** Stop a node's engine, or its whole machine. */
   stop(id: number, isOrderly = false): void {
     const node = this.running.get(id);
     if (!node) return;
@@ -206,7 +204,7 @@ export class MembershipTwin {
     this.rearrange();
   }
 
-  /** From now on only the nodes of one side reach each other; who is named in none is alone. */
+  /** Partition the network. A node that is on no side is isolated. */
   partition(...sides: readonly (readonly number[])[]): void {
     const named = new Set(sides.flat());
     const alone = this.nodes.filter(({ id }) => !named.has(id)).map(({ id }) => [id]);
@@ -246,7 +244,7 @@ export class MembershipTwin {
     this.partition(this.nodes.map(({ id }) => id));
   }
 
-  /** The way in for a process on a node whose engine runs. */
+  /** Open a client connection on a node whose engine runs. */
   connect(id: number, pid: number, process?: Host): Membership {
     const node = this.running.get(id);
     if (!node) throw new Error(`the engine of node ${id} does not run`);
@@ -297,7 +295,7 @@ export class MembershipTwin {
     this.order(node);
   }
 
-  /** What a node has sent gets its place in the order, and reaches each node in its own time. */
+  /** Order a node's pending messages, and deliver them to each node with its own latency. */
   private order(node: Node): void {
     if (node.isSending || node.outbox.length === 0) return;
     node.isSending = true;
@@ -316,14 +314,14 @@ export class MembershipTwin {
     });
   }
 
-  /** After a while, those who reach each other now have found out. */
+  /** Install the new configurations after the detection delay. */
   private rearrange(): void {
     for (const nodes of this.changed())
       for (const { configuration } of nodes)
         if (!this.lag || [...configuration.nodes].some((node) => !nodes.includes(node))) configuration.isOver = true;
     const change = ++this.changes;
     this.timeline.after(Math.max(this.detection * this.random.between(0.8, 1.2), this.remainingStall()), () => {
-      // Otherwise something has changed again: that has to be found out first.
+      // Otherwise connectivity has changed again, and detection restarts.
       if (change !== this.changes) return;
       this.missedSince.clear();
       for (const nodes of this.changed()) this.install(nodes);
@@ -381,8 +379,8 @@ export class MembershipTwin {
   }
 
   /**
-   * Those who leave a configuration together have been told the same of it: all that reached any of
-   * them, perhaps more, and all that they sent themselves.
+   * Nodes that leave a configuration together deliver the same messages: at least those that any of them has received
+   * or sent.
    */
   private finish({ log, nodes }: Configuration, present: readonly Node[]): void {
     const together = present.filter((node) => nodes.has(node));

@@ -13,7 +13,7 @@ import { corosyncConfiguration, startCorosync } from '../harness/corosync.js';
 import { invoke } from '../harness/invoke.js';
 import { inNamespace } from '../harness/namespace.js';
 
-/** Command lines that Corosync's own tools and ours answer alike, in this order. */
+/** Command lines for which our tools must match upstream's, run in this order. */
 const LINES = [
   'corosync-quorumtool',
   'corosync-quorumtool -l',
@@ -41,7 +41,7 @@ const LINES = [
   'corosync-cmapctl -C all',
 ];
 
-/** When it was asked differs. */
+/** The date differs between two runs. */
 const withoutDate = (text: string): string => text.replace(/^Date:.*\n/m, '');
 
 async function waitForCorosync(): Promise<void> {

@@ -93,9 +93,9 @@ export const ipvsadm = command({
 
 /** @throws CibError */
 async function withNftables(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
-  const foreign = args.last('pe', ...Object.keys(IPVS_ONLY));
-  if (foreign)
-    throw new CibError('EINVAL', `--${foreign.name} requires IPVS, but this host uses the nftables fallback`);
+  const unsupported = args.last('pe', ...Object.keys(IPVS_ONLY));
+  if (unsupported)
+    throw new CibError('EINVAL', `--${unsupported.name} requires IPVS, but this host uses the nftables fallback`);
   const [action, another] = ACTIONS.filter((name) => args.has(name));
   if (another) throw new CibError('EINVAL', `--${action} cannot be combined with --${another}`);
   if (action === 'clear' && serviceOf(await resolved(args)))

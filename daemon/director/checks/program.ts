@@ -29,13 +29,13 @@ export function ping({ address, connectTime, attempts }: Check, env: Environment
   const seconds = String(Math.ceil(connectTime / 1000));
   // Exits at the first reply
   const words = ['-n', '-q', '-c', '1', '-W', seconds, address];
-  const all = async (left: number): Promise<string> => {
+  const attempt = async (left: number): Promise<string> => {
     try {
       return await run('ping', words, connectTime + 1000, env);
     } catch (error) {
       if (left <= 1) throw error;
-      return all(left - 1);
+      return attempt(left - 1);
     }
   };
-  return all(attempts);
+  return attempt(attempts);
 }

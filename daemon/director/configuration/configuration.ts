@@ -69,7 +69,7 @@ export interface Configuration {
   /** Other configurations that start and stop with this one. */
   readonly others: readonly string[];
   /** Warnings about deprecated directives. */
-  readonly remarks: readonly string[];
+  readonly warnings: readonly string[];
 }
 
 const SECOND = 1000;
@@ -80,7 +80,7 @@ const DEFAULT = {
 
 type Shared = Given<typeof SHARED>;
 type Global = Given<typeof GLOBAL> & Shared;
-type Own = Given<typeof VIRTUAL> & Shared;
+type PerService = Given<typeof VIRTUAL> & Shared;
 
 /** Collects all errors of a file. */
 class Problems {
@@ -133,13 +133,13 @@ export async function readConfiguration(text: string, names: Names): Promise<Con
     others: sections.global
       .filter(({ name }) => name === 'execute')
       .map(({ value }) => value.replace(/^"(.*)"$/, '$1')),
-    remarks: sections.global.concat(sections.virtual.flatMap(({ lines }) => lines)).flatMap(remarksOn),
+    warnings: sections.global.concat(sections.virtual.flatMap(({ lines }) => lines)).flatMap(warningsFor),
   };
 }
 
 const FALLBACK = /^fallback6?$/;
 
-const remarksOn = ({ name, number }: Line): string[] =>
+const warningsFor = ({ name, number }: Line): string[] =>
   name === 'checkcount'
     ? [`line ${number}: checkcount applies to ping checks only; use failurecount for other checks`]
     : [];
@@ -181,7 +181,7 @@ async function readService(
   names: Names,
   problems: Problems,
 ): Promise<ServiceConfiguration> {
-  const own: Own = await readValues(lines, { ...SHARED, ...VIRTUAL }, problems);
+  const own: PerService = await readValues(lines, { ...SHARED, ...VIRTUAL }, problems);
   const id = await readVirtual(virtual, own.protocol, names);
   const common = checkSettings(id, own, global);
   for (const line of lines.filter(({ name }) => name === 'receive'))
@@ -193,15 +193,15 @@ async function readService(
   for (const line of lines.filter(({ name }) => /^real6?$/.test(name))) {
     const read = await problems.at(line, () => readRealServers(line, id, names));
     for (const { port, request, receive, ...server } of read ?? []) {
-      const asked = { ...common, ...(request !== undefined && { request, receive }) };
+      const settings = { ...common, ...(request !== undefined && { request, receive }) };
       const at = { address: server.address, port: own.checkport ?? (port || defaultPort) };
-      const check = await problems.at(line, () => checkOf(asked, at, id, port));
+      const check = await problems.at(line, () => checkOf(settings, at, id, port));
       if (check) servers.push({ server: { ...server, port: portOf(id, server.forwarding, port) }, check });
     }
   }
   const chosen = lines.findLast(({ name }) => FALLBACK.test(name));
-  const usual = fallbacks.findLast(({ name }) => name.endsWith('6') === (id.family === 6));
-  const line = chosen ?? usual;
+  const inherited = fallbacks.findLast(({ name }) => name.endsWith('6') === (id.family === 6));
+  const line = chosen ?? inherited;
   const either = <Name extends keyof Shared>(name: Name): Shared[Name] => own[name] ?? global[name];
   return {
     virtual: service,
@@ -220,7 +220,7 @@ async function readService(
 }
 
 const settingsOf = (
-  own: Own,
+  own: PerService,
   { protocol }: ServiceId,
 ): Pick<VirtualServer, 'scheduler' | 'persistent' | 'netmask' | 'flags' | 'onePacket'> => ({
   scheduler: own.scheduler ?? DEFAULT.scheduler,
@@ -231,10 +231,10 @@ const settingsOf = (
 });
 
 /** The check settings that a service's servers share. Each of the two timeouts defaults to the other. */
-function checkSettings(id: ServiceId, own: Own, global: Global): Omit<Check, 'address' | 'port' | 'arguments'> {
+function checkSettings(id: ServiceId, own: PerService, global: Global): Omit<Check, 'address' | 'port' | 'arguments'> {
   const { checktimeout, negotiatetimeout } = own;
-  const usual = Object.entries(SERVICE_PORTS).find(([, port]) => port !== 0 && port === id.port)?.[0];
-  const given = usual as keyof typeof SERVICE_PORTS | undefined;
+  const serviceOfPort = Object.entries(SERVICE_PORTS).find(([, port]) => port !== 0 && port === id.port)?.[0];
+  const given = serviceOfPort as keyof typeof SERVICE_PORTS | undefined;
   const type = own.checktype ?? 'negotiate';
   return {
     type: typeof type === 'number' ? 'negotiate' : type,
@@ -260,13 +260,13 @@ function checkSettings(id: ServiceId, own: Own, global: Global): Omit<Check, 'ad
 }
 
 /** Checks use the virtual server's transport, unless `service` overrides it. A firewall mark implies none. */
-function transportOf({ protocol }: ServiceId, { service, checktype }: Own): Check['transport'] {
+function transportOf({ protocol }: ServiceId, { service, checktype }: PerService): Check['transport'] {
   if (service === 'tcp' || service === 'udp') return service;
   const isLookup = protocol === 'fwm' && service === 'dns' && checktype !== 'connect';
   return protocol === 'udp' || isLookup ? 'udp' : 'tcp';
 }
 
-function alertsOf(own: Own, global: Global): Alerts | undefined {
+function alertsOf(own: PerService, global: Global): Alerts | undefined {
   const to = own.emailalert ?? global.emailalert;
   if (to === undefined) return undefined;
   return {

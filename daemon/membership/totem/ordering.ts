@@ -74,7 +74,7 @@ export class Ordering {
    */
   visit(token: Token, source: Source | undefined): Visit {
     this.lastTokenSeq = token.tokenSeq;
-    const { packets, open } = this.answer(token.rtr);
+    const { packets, open } = this.retransmit(token.rtr);
     const allowed = this.allowance(token, source?.backlog ?? 0) - packets.length;
     let seq = token.seq;
     for (let sent = 0; source && !source.isEmpty && sent < allowed; sent++) {
@@ -83,8 +83,8 @@ export class Ordering {
       this.receive(packet);
     }
     const backlog = source?.backlog ?? 0;
-    const aru = this.lower(token, seq);
-    this.count(seq, aru.aru, aru.aruId);
+    const aru = this.updateAru(token, seq);
+    this.updateCounters(seq, aru.aru, aru.aruId);
     const onward: Token = {
       ...token,
       ...aru,
@@ -138,7 +138,7 @@ export class Ordering {
   }
 
   /** Packets to send again, and the requests that this processor cannot answer. */
-  private answer(requests: readonly number[]): { packets: Multicast[]; open: number[] } {
+  private retransmit(requests: readonly number[]): { packets: Multicast[]; open: number[] } {
     const packets: Multicast[] = [];
     const open: number[] = [];
     for (const seq of requests) {
@@ -163,13 +163,13 @@ export class Ordering {
     return allowed;
   }
 
-  private lower(token: Token, seq: number): Pick<Token, 'aru' | 'aruId'> {
+  private updateAru(token: Token, seq: number): Pick<Token, 'aru' | 'aruId'> {
     if (this.aru >= token.aru && token.aruId !== this.self && token.aruId !== 0)
       return { aru: token.aru, aruId: token.aruId };
     return { aru: this.aru, aruId: this.aru === seq ? 0 : this.self };
   }
 
-  private count(seq: number, aru: number, aruId: NodeId): void {
+  private updateCounters(seq: number, aru: number, aruId: NodeId): void {
     this.unchangedAru = aru === this.lastAru && aruId !== 0 ? this.unchangedAru + 1 : 0;
     this.idleVisits = seq === this.lastSeq && aru === seq ? this.idleVisits + 1 : 0;
     this.lastSeq = seq;

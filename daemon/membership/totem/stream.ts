@@ -5,7 +5,7 @@ import type { Multicast } from './packet.js';
 /** Fragments this processor's outgoing messages, and reassembles incoming ones. */
 export class Stream implements Source {
   private early: Outbox;
-  private readonly later: Outbox;
+  private readonly regular: Outbox;
   private assembler = new Assembler();
   /** Whether regular messages may be sent in this configuration, besides early ones. */
   private isOpen = false;
@@ -13,11 +13,11 @@ export class Stream implements Source {
   /** @param size of a payload, in bytes */
   constructor(private readonly size: number) {
     this.early = new Outbox(size);
-    this.later = new Outbox(size);
+    this.regular = new Outbox(size);
   }
 
   add(message: Buffer, early: boolean): void {
-    (early ? this.early : this.later).add(message);
+    (early ? this.early : this.regular).add(message);
   }
 
   open(): void {
@@ -27,7 +27,7 @@ export class Stream implements Source {
   /** Start a new configuration: discard the previous one's early messages and all fragments. */
   restart(): void {
     this.early = new Outbox(this.size);
-    this.later.restart();
+    this.regular.restart();
     this.assembler = new Assembler();
     this.isOpen = false;
   }
@@ -38,7 +38,7 @@ export class Stream implements Source {
 
   /** The queued bytes of regular messages. */
   get bytes(): number {
-    return this.later.bytes;
+    return this.regular.bytes;
   }
 
   get isEmpty(): boolean {
@@ -54,6 +54,6 @@ export class Stream implements Source {
   }
 
   private get current(): Outbox {
-    return this.early.isEmpty && this.isOpen ? this.later : this.early;
+    return this.early.isEmpty && this.isOpen ? this.regular : this.early;
   }
 }

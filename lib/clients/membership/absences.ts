@@ -12,14 +12,14 @@ export interface Split {
 /**
  * Finds partitions that only one side has seen. While Corosync forms a membership, a node can install one of its own
  * and return before the others have installed any without it. It sees them leave and join; they see nothing, and would
- * never resynchronise with it. So members tell those who return how often they have seen them leave.
+ * never resynchronise with it. So each member reports to a returning peer how often it has seen that peer leave.
  */
 export class Absences {
   /** By node: only its latest process can return. */
   private readonly counts = new Map<number, { readonly pid: number; readonly count: number }>();
   /** Nodes that have greeted this process. Their first count may include an earlier process with the same id. */
-  private readonly acquainted = new Set<number>();
-  /** Since the last change of the members. Several of them report each split. */
+  private readonly greetedBy = new Set<number>();
+  /** The splits replayed since the last membership change. Several members report each split. */
   private readonly replayed = new Set<string>();
 
   /** @returns the counts of the members that have returned; undefined if none has */
@@ -38,11 +38,11 @@ export class Absences {
    * @returns whether this member has missed that partition
    */
   greeted(from: GroupMember, count: number | undefined): boolean {
-    const isAcquainted = this.acquainted.has(from.node);
-    this.acquainted.add(from.node);
+    const hasGreetedBefore = this.greetedBy.has(from.node);
+    this.greetedBy.add(from.node);
     if (count === undefined || count <= this.countOf(from)) return false;
     this.counts.set(from.node, { pid: from.pid, count });
-    return isAcquainted;
+    return hasGreetedBefore;
   }
 
   /** @returns the members that were on the other side of a split; none if it has been replayed already */

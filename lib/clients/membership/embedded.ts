@@ -32,11 +32,11 @@ export type MembershipEvent =
     };
 
 /** Bytes before a message: its sender's node and process id, u32 each. */
-const SENDER = 8;
+const SENDER_BYTES = 8;
 
 /** Encode the sender prefix of a message. */
 export function encodeSender({ node, pid }: GroupMember): Buffer {
-  const bytes = Buffer.allocUnsafe(SENDER);
+  const bytes = Buffer.allocUnsafe(SENDER_BYTES);
   bytes.writeUInt32LE(node, 0);
   bytes.writeUInt32LE(pid, 4);
   return bytes;
@@ -55,7 +55,7 @@ interface Joined {
 export async function embeddedMembership(connection: Connection, pid: number): Promise<Membership> {
   const ask = <Reply>(request: MembershipRequest) => connection.request<Reply>(request);
   const groups = new Map<number, Joined>();
-  const views: ((view: MembershipView) => void)[] = [];
+  const viewListeners: ((view: MembershipView) => void)[] = [];
   let lastChannel = 0;
   let current: MembershipView | undefined;
 
@@ -66,14 +66,14 @@ export async function embeddedMembership(connection: Connection, pid: number): P
       return;
     }
     current = event.view;
-    for (const listener of views) listener(event.view);
+    for (const listener of viewListeners) listener(event.view);
   });
   connection.onData((channel, data) => {
     const group = groups.get(channel);
     if (!group) return;
     const from = { node: data.readUInt32LE(0), pid: data.readUInt32LE(4) };
-    if (from.node === self.id && from.pid === pid) group.waiting -= data.length - SENDER;
-    group.listener.received(Buffer.from(data.subarray(SENDER)), from);
+    if (from.node === self.id && from.pid === pid) group.waiting -= data.length - SENDER_BYTES;
+    group.listener.received(Buffer.from(data.subarray(SENDER_BYTES)), from);
   });
   const { self, view } = await ask<ConnectReply>({ kind: 'connect' });
 
@@ -82,7 +82,7 @@ export async function embeddedMembership(connection: Connection, pid: number): P
     get view() {
       return current ?? view;
     },
-    onView: (listener) => void views.push(listener),
+    onView: (listener) => void viewListeners.push(listener),
     onClosed: (listener) => connection.onClosed(listener),
     value: async (key) => (await ask<string | null>({ kind: 'value', key })) ?? undefined,
     nodes: () => ask({ kind: 'nodes' }),

@@ -31,7 +31,7 @@ export class LargeMessages implements GroupListener {
   send(message: Buffer): void {
     this.waiting.push(message);
     this.backlog += message.length;
-    this.proceed();
+    this.flush();
   }
 
   changed(members: readonly GroupMember[], joined: readonly GroupMember[], left: readonly GroupMember[]): void {
@@ -44,26 +44,26 @@ export class LargeMessages implements GroupListener {
   }
 
   received(part: Buffer, from: GroupMember): void {
-    const place = part[0] as number;
+    const flags = part[0] as number;
     const content = part.subarray(1);
-    if (place === (FIRST | LAST)) {
+    if (flags === (FIRST | LAST)) {
       this.listener.received(content, from);
       return;
     }
     const key = memberKey(from);
-    if (place & FIRST) this.incomplete.set(key, []);
+    if (flags & FIRST) this.incomplete.set(key, []);
     const parts = this.incomplete.get(key);
     if (!parts) return;
     parts.push(content);
-    if (!(place & LAST)) return;
+    if (!(flags & LAST)) return;
     this.incomplete.delete(key);
     this.listener.received(Buffer.concat(parts), from);
     if (key !== memberKey(this.self)) return;
     this.inFlight = undefined;
-    this.proceed();
+    this.flush();
   }
 
-  private proceed(): void {
+  private flush(): void {
     while (!this.inFlight) {
       const message = this.waiting.shift();
       if (!message) return;

@@ -165,7 +165,7 @@ export class MessageGroup<Message> {
       this.negotiate(listener);
     }
     if (header && bodyStart === data.length) {
-      this.takeNotice(header, from, listener);
+      this.handleNotice(header, from, listener);
       return;
     }
     let message: Message;
@@ -191,7 +191,7 @@ export class MessageGroup<Message> {
     return known;
   }
 
-  private takeNotice({ returned = {}, split }: Notice, from: GroupMember, listener: MessageListener<Message>): void {
+  private handleNotice({ returned = {}, split }: Notice, from: GroupMember, listener: MessageListener<Message>): void {
     const self = this.members.find(({ node }) => node === this.node);
     if (!self) return;
     if (split && Object.keys(split.returned).length === 0) {

@@ -12,8 +12,8 @@ const CHECK: Check = {
   ...{ virtualHost: undefined, login: '', password: '', database: '', secret: '', command: '', arguments: [] },
 };
 
-/** Listen on a port of the system's choice as long as `use` runs. */
-async function served<Result>(server: Server, use: (port: number) => Promise<Result>): Promise<Result> {
+/** Listen on an ephemeral port while `use` runs. */
+async function withServer<Result>(server: Server, use: (port: number) => Promise<Result>): Promise<Result> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   try {
     return await use((server.address() as AddressInfo).port);
@@ -22,8 +22,8 @@ async function served<Result>(server: Server, use: (port: number) => Promise<Res
   }
 }
 
-/** Answers each line it gets with its next line. */
-const talker = (lines: readonly string[]): Server =>
+/** A server that replies to each received line with the next of `lines`. */
+const scriptedServer = (lines: readonly string[]): Server =>
   createServer((socket) => {
     const left = [...lines];
     const say = () => socket.write(left.shift() ?? '');
@@ -59,7 +59,9 @@ t.test('line-based protocols', async (t) => {
   ];
   for (const [given, answers, up] of rows) {
     const check = { ...CHECK, ...given };
-    const result = await served(talker(answers), (port) => runCheck({ ...check, port }, check.type !== 'connect', {}));
+    const result = await withServer(scriptedServer(answers), (port) =>
+      runCheck({ ...check, port }, check.type !== 'connect', {}),
+    );
     t.equal(result.up, up, `${JSON.stringify(given)} ${result.text}`);
   }
 });
@@ -69,7 +71,7 @@ t.test('HTTP checks', async (t) => {
     [{ request: 'index.html', receive: 'it w[a-z]+' }, true],
     [{ request: 'index.html', receive: 'nothing' }, false],
     [{ request: '/index.html', receive: 'HTTP/1.1 200 OK' }, true],
-    // What a page says is not to be found in its status line
+    // A body pattern is not matched against the status line
     [{ request: 'index.html', receive: 'OK' }, false],
     [{ request: 'index.html', receive: 'grün' }, true],
     [{ request: 'gone' }, false],
@@ -85,20 +87,22 @@ t.test('HTTP checks', async (t) => {
       answer.end(request.url === '/host' ? request.headers.host : 'it works, grün');
     });
   for (const [given, up] of rows) {
-    const result = await served(web(), (port) => runCheck({ ...CHECK, ...given, port }, true, {}));
+    const result = await withServer(web(), (port) => runCheck({ ...CHECK, ...given, port }, true, {}));
     t.equal(result.up, up, `${JSON.stringify(given)} ${result.text}`);
   }
 });
 
 t.test('a refused connection or a timeout fails the check', async (t) => {
-  const port = await served(createServer(), async (free) => free);
+  const port = await withServer(createServer(), async (free) => free);
   t.match(await runCheck({ ...CHECK, port }, true, {}), { up: false });
   const mute = (socket: { on(name: string, call: () => void): void }) => socket.on('error', () => {});
-  const late = await served(createServer(mute), (at) => runCheck({ ...CHECK, port: at, negotiateTime: 50 }, true, {}));
+  const late = await withServer(createServer(mute), (at) =>
+    runCheck({ ...CHECK, port: at, negotiateTime: 50 }, true, {}),
+  );
   t.match(late, { up: false });
 });
 
-t.test("the user's own commands", async (t) => {
+t.test('external checks', async (t) => {
   const external = { ...CHECK, type: 'external' as const, arguments: ['10.0.0.1', '80', '10.0.0.2', '81'] };
   const env = { PATH: process.env['PATH'] };
   t.match(await runCheck({ ...external, command: 'test 10.0.0.1 =' }, false, env), { up: false });
@@ -106,7 +110,7 @@ t.test("the user's own commands", async (t) => {
 });
 
 t.test('UDP checks', async (t) => {
-  /** The question for `a.b` with one record, whose name points at that. */
+  /** A DNS response for `a.b` with one record, whose name is a pointer to the question. */
   const record = (type: string, data: string) =>
     `id\x81\x80\0\x01\0\x01\0\0\0\0\x01a\x01b\0\0\x01\0\x01\xc0\x0c\0${type}\0\x01\0\0\0\0\0\x04${data}`;
   const rows: [given: Partial<Check>, asked: string, answer: string, up: boolean][] = [
@@ -139,7 +143,7 @@ t.test('UDP checks', async (t) => {
   }
 });
 
-t.test('a login fails, and nothing else, at a server that hangs, closes or speaks another protocol', async (t) => {
+t.test('a server that hangs, closes or uses another protocol fails only its login check', async (t) => {
   const replies = [
     '',
     'HTTP/1.1 400 Bad Request\r\n\r\n',
@@ -154,7 +158,7 @@ t.test('a login fails, and nothing else, at a server that hangs, closes or speak
         if (reply !== undefined) socket.end(reply);
       });
       const check = { ...CHECK, service, login: 'u', ...(reply === undefined && { negotiateTime: 50 }) };
-      const result = await served(server, (port) => runCheck({ ...check, port }, true, {}));
+      const result = await withServer(server, (port) => runCheck({ ...check, port }, true, {}));
       t.same(
         [result.up, result.text === 'timed out'],
         [false, reply === undefined],
@@ -174,23 +178,23 @@ t.test('HTTP responses of shell scripts', async (t) => {
   ];
   for (const [response, up] of rows) {
     const server = createServer((socket) => socket.on('error', () => {}).once('data', () => socket.end(response)));
-    const result = await served(server, (port) => runCheck({ ...CHECK, port, receive: 'synced' }, true, {}));
+    const result = await withServer(server, (port) => runCheck({ ...CHECK, port, receive: 'synced' }, true, {}));
     t.match(result, { up }, JSON.stringify(response.slice(0, 80)));
   }
 });
 
 t.test('an HTTP body that stalls fails the check', async (t) => {
-  const server = talker(['', 'HTTP/1.1 200 OK\r\nContent-Length: 40\r\n\r\nsyn']);
-  const result = await served(server, (port) => runCheck({ ...CHECK, port, negotiateTime: 200 }, true, {}));
+  const server = scriptedServer(['', 'HTTP/1.1 200 OK\r\nContent-Length: 40\r\n\r\nsyn']);
+  const result = await withServer(server, (port) => runCheck({ ...CHECK, port, negotiateTime: 200 }, true, {}));
   t.same(result, { up: false, text: 'timed out' });
 });
 
 t.test('FTP uses EPSV, or PASV if the server lacks it', async (t) => {
-  await served(talker(['content\n']), async (data) => {
+  await withServer(scriptedServer(['content\n']), async (data) => {
     for (const passive of [[`229 (|||${data}|)`], ['502 unknown', `227 (127,0,0,1,${data >> 8},${data & 255})`]]) {
-      const server = talker(['220', '230', '200', ...passive, '150'].map((line) => `${line}\r\n`));
+      const server = scriptedServer(['220', '230', '200', ...passive, '150'].map((line) => `${line}\r\n`));
       const check: Check = { ...CHECK, service: 'ftp', request: 'file', receive: 'content' };
-      t.match(await served(server, (port) => runCheck({ ...check, port }, true, {})), { up: true });
+      t.match(await withServer(server, (port) => runCheck({ ...check, port }, true, {})), { up: true });
     }
   });
 });
@@ -198,7 +202,7 @@ t.test('FTP uses EPSV, or PASV if the server lacks it', async (t) => {
 t.test('simpletcp drops a leading slash of the request', async (t) => {
   const echo = createServer((socket) => socket.on('error', () => {}).pipe(socket));
   const check: Check = { ...CHECK, service: 'simpletcp', request: '/ping\\n', receive: '^ping' };
-  t.match(await served(echo, (port) => runCheck({ ...check, port }, true, {})), { up: true });
+  t.match(await withServer(echo, (port) => runCheck({ ...check, port }, true, {})), { up: true });
 });
 
 t.test('a UDP socket that cannot connect fails only its check', async (t) => {
@@ -211,6 +215,10 @@ t.test('simpletcp patterns see line terminators, as in Perl', async (t) => {
   const rows = { '^OK\\r\\n': true, 'OK\\s': true, '^OK.$': true, '^OK$': true, 'OK..': false, '[]O]K': true };
   for (const [receive, up] of Object.entries(rows)) {
     const check: Check = { ...CHECK, service: 'simpletcp', receive };
-    t.match(await served(talker(['OK\r\n']), (port) => runCheck({ ...check, port }, true, {})), { up }, receive);
+    t.match(
+      await withServer(scriptedServer(['OK\r\n']), (port) => runCheck({ ...check, port }, true, {})),
+      { up },
+      receive,
+    );
   }
 });

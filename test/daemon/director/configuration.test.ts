@@ -18,13 +18,13 @@ const names = {
 };
 const read = (...lines: readonly string[]) => readConfiguration(lines.join('\n'), names);
 
-/** The table of a configuration whose servers all work. */
+/** The table of a configuration when all servers are healthy. */
 const tableOf = ({ services }: Configuration): string[] =>
   writeTable(
     services.map(({ virtual, servers }) => ({ ...virtual, servers: servers.map(({ server }) => server) })),
   ).map((words) => words.join(' '));
 
-t.test('virtual servers and real ones', async (t) => {
+t.test('virtual and real servers', async (t) => {
   const rows: [lines: readonly string[], table: readonly string[]][] = [
     [
       ['virtual=10.0.0.1:80', '\treal=10.0.0.2:8080 masq 5 "/a", "b"', '\treal=10.0.0.3->10.0.0.4:80 gate'],
@@ -56,7 +56,7 @@ t.test('virtual servers and real ones', async (t) => {
       ['virtual=10.0.0.1:80', ' real=10.0.0.2:80 gate -w 2'],
       ['-A -t 10.0.0.1:80 -s wrr', '-a -t 10.0.0.1:80 -r 10.0.0.2:80 -g -w 2'],
     ],
-    // As the kernel gives it back
+    // IPv6 addresses are normalised as by the kernel
     [
       ['virtual6=[2001:DB8:0::01]:22', ' service=tcp', ' persistent=5', ' netmask=128'],
       ['-A -t [2001:db8::1]:22 -s wrr -p 5'],
@@ -143,7 +143,7 @@ t.test('every error is reported with its line', async (t) => {
   }
 });
 
-t.test('patterns are those of Perl', async (t) => {
+t.test('patterns follow Perl syntax', async (t) => {
   t.ok(patternOf('(?i)^it works\\z').test('It Works'));
   t.ok(patternOf('\\Aa\\h+b').test('a \tb'));
   t.ok(patternOf('^OK$').test('OK\n'));

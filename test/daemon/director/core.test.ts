@@ -8,7 +8,7 @@ import { FIRST_SEED, seedsOr } from '../../simulator/seeds.js';
 const names = { address: async () => undefined, port: () => undefined };
 const read = (text: string) => readConfiguration(text, names);
 
-/** A director, a kernel that does what it is told, and servers that work or not. */
+/** A director with a fake kernel and fake servers. */
 class Site {
   table: Table = [];
   readonly log: string[] = [];
@@ -32,7 +32,7 @@ class Site {
     return this.director.step({ kind: 'checked', id: effect.id, result }, this.now);
   }
 
-  /** Let everything that is due within so many milliseconds happen. */
+  /** Advance the clock by the given milliseconds. */
   pass(time: number): void {
     const end = this.now + time;
     for (let { deadline } = this.director; deadline !== undefined && deadline <= end; { deadline } = this.director) {
@@ -124,7 +124,7 @@ t.test('the table follows server health under random events', async (t) => {
         configuration = random.pick(configurations);
         site.post({ kind: 'configured', configuration, table: site.table });
       }
-      // The kernel is changed behind its back, and it is told of that
+      // The table changes externally, and the director reads it again
       if (random.chance(0.1)) {
         site.table = [];
         site.post({ kind: 'table', table: [] });

@@ -5,12 +5,12 @@ import { readCommand, writeTable } from '../../../lib/ipvs/commands.js';
 import { changeTable, type Table } from '../../../lib/ipvs/table.js';
 import { ipvsadm } from '../../../tools/ipvsadm/main.js';
 
-/** In the place of `ipvsadm` and the kernel behind it: holds a table, and notes who asked for what. */
+/** A fake of `ipvsadm` and the kernel. It keeps a table and records the commands. */
 export class Recorder {
   table: Table = [];
   readonly commands: string[] = [];
 
-  /** Put a program `ipvsadm` into a folder, which hands everything to this process. */
+  /** Install an `ipvsadm` that forwards its calls to this process. */
   async install(folder: string): Promise<void> {
     const server = createServer((socket) => this.serve(socket));
     server.listen(0, '127.0.0.1').unref();
@@ -58,7 +58,7 @@ exit $status
     return '';
   }
 
-  /** The table, in an order of its own. */
+  /** The table, in canonical order. */
   get text(): string {
     return writeTable(this.table)
       .map((words) => words.join(' '))

@@ -1,11 +1,11 @@
-/** What the engines promise, checked by what they told, without a look inside. */
+/** Black-box checks of the engines' guarantees, based on the events that they delivered. */
 import type { GroupMember } from '../../../lib/clients/membership/membership.js';
 import type { Chapter, Run, Story } from './story.js';
 
-/** Milliseconds after the last fault until all are together. */
+/** The time allowed for all nodes to merge after the last fault, in milliseconds. */
 const WAIT_TIMEOUT_MS = 10_000;
 
-/** Tell a whole story. @returns what is wrong; nothing, if all is well */
+/** Run a simulation. @returns the violations */
 export function judge(story: Story, minutes: number): string[] {
   story.tell(minutes);
   const isWhole = story.settle(WAIT_TIMEOUT_MS);
@@ -16,7 +16,7 @@ export function judge(story: Story, minutes: number): string[] {
   return wrong;
 }
 
-/** What is wrong with what was told. */
+/** The violations in the delivered events. */
 function findViolations(runs: readonly Run[]): string[] {
   return [...runs.flatMap(checkOwn), ...runs.flatMap(checkChanges), ...checkViews(runs), ...checkQuorum(runs)];
 }
@@ -55,7 +55,7 @@ const nameOf = ({ quorum: { partition, quorate } }: Chapter): string =>
 
 const overlap = (a: Chapter, b: Chapter): boolean => a.begin < b.end && b.begin < a.end;
 
-/** In one view there is one order; and who goes on to the next view together was told the same. */
+/** Members of a view share one order. Those that move to the next view together have delivered the same messages. */
 function checkViews(runs: readonly Run[]): string[] {
   const places = new Map<string, Place[]>();
   for (const run of runs) {
@@ -68,7 +68,7 @@ function checkViews(runs: readonly Run[]): string[] {
   const found: string[] = [];
   for (const visits of places.values()) {
     for (const [at, one] of visits.entries()) {
-      // After all nodes have started anew, a name may stand for another view.
+      // A view's name can be reused after all nodes have restarted.
       const others = visits.slice(at + 1).filter(({ chapter }) => overlap(one.chapter, chapter));
       for (const other of others) if (other.run !== one.run) found.push(...checkPair(one, other));
     }
@@ -85,7 +85,7 @@ function checkPair(one: Place, other: Place): string[] {
   if (common.some((index, at) => at > 0 && index < (common[at - 1] as number))) found.push(`${who}: different order`);
   const isFirst = a.quorum.partition.sequence !== one.next?.quorum.partition.sequence;
   if (!one.next || !other.next || nameOf(one.next) !== nameOf(other.next) || !isFirst) return found;
-  // They were apart in between, and know it.
+  // They were partitioned in between, and reported it.
   if (!one.next.companions.has(other.run.node) && !other.next.companions.has(one.run.node)) return found;
   const at = a.lines.findIndex((line, index) => line !== b.lines[index]);
   if (at >= 0 || a.lines.length < b.lines.length)
@@ -94,8 +94,8 @@ function checkPair(one: Place, other: Place): string[] {
 }
 
 /**
- * No two partitions without a common member have quorum at the same time. A partition is over when one of its
- * members has gone on to the next: who still finds out, because packets get lost, can do nothing in it any more.
+ * Two disjoint partitions are never quorate at the same time. A partition ends when one of its members installs the
+ * next one; members that have not noticed yet can no longer act in it.
  */
 function checkQuorum(runs: readonly Run[]): string[] {
   const left = new Map<string, number[]>();
@@ -105,7 +105,7 @@ function checkQuorum(runs: readonly Run[]): string[] {
   const quorate = runs
     .flatMap(({ chapters }) => chapters.filter(({ quorum }) => quorum.quorate))
     .map((chapter) => {
-      // After all nodes have started anew, a name may stand for another view.
+      // A view's name can be reused after all nodes have restarted.
       const ends = (left.get(partitionOf(chapter)) ?? []).filter((end) => end > chapter.begin);
       return { ...chapter, end: Math.min(chapter.end, ...ends) };
     });

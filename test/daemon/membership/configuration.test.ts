@@ -12,7 +12,7 @@ function read(text: string, host: Parameters<typeof readConfiguration>[2] = HOST
   return readConfiguration(document, 'corosync.conf', host);
 }
 
-/** What is said of a text that cannot be used. */
+/** The error message for an invalid configuration. */
 function mistake(...given: Parameters<typeof read>): string | undefined {
   try {
     read(...given);

@@ -5,15 +5,15 @@ import { Network } from '../../simulator/network.js';
 import { Random } from '../../simulator/random.js';
 import { Timeline } from '../../simulator/timeline.js';
 
-/** Milliseconds, as `EmbeddedCluster` has it. */
+/** In milliseconds; the same as in `EmbeddedCluster`. */
 const TOKEN = 1000;
 
-/** Nodes that are together, and how many the others of the last one see. */
+/** A merged cluster, with the member counts that the last node's peers see. */
 class Nodes {
   readonly timeline = new Timeline();
   readonly hosts: readonly Host[];
   seen = 0;
-  /** The fewest that they saw. */
+  /** The lowest member count seen. */
   least = 0;
   private readonly cluster: EmbeddedCluster;
 
@@ -44,7 +44,7 @@ class Nodes {
   }
 }
 
-t.test('a node is lost when it was silent for about as long as token says, and not before', async (t) => {
+t.test('a silent node is lost after about the token timeout, and no sooner', async (t) => {
   for (const count of [2, 3, 5]) {
     for (let seed = 1; seed <= 10; seed++) {
       const nodes = new Nodes(count, seed);

@@ -8,7 +8,7 @@ const nodesAt = (...addresses: readonly string[]): Configuration =>
   ({ nodes: addresses.map((address) => ({ address })) }) as unknown as Configuration;
 const document = parseDocument('totem {\n}\n', 'corosync.conf');
 
-t.test('nodes of one host have a key that nobody else can read', async (t) => {
+t.test('nodes on one host get a key that only its owner can read', async (t) => {
   const folder = t.testdir();
   const read = () => readKey(document, `${folder}/corosync.conf`, nodesAt('127.0.0.1', '::1'));
   const key = read();

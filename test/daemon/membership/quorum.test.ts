@@ -3,7 +3,7 @@ import {
   countDevice,
   countVotes,
   expectVotes,
-  forgetLost,
+  lowerExpectedVotes,
   noQuorum,
   type Quorum,
   type QuorumOptions,
@@ -11,7 +11,7 @@ import {
 } from '../../../daemon/membership/quorum.js';
 import { MAJORITY } from '../../simulator/embedded.js';
 
-/** A cluster that goes from one configuration to the next, seen by its nodes. */
+/** The quorum state of each node across a series of configurations. */
 class Votes {
   private readonly known = new Map<number, Quorum>();
   private sequence = 0;
@@ -19,7 +19,7 @@ class Votes {
   constructor(private readonly options: QuorumOptions) {}
 
   /**
-   * @param deaf members who have spoken, and were lost before they heard the others
+   * @param deaf members that sent their state, but were lost before they received the others'
    * @returns `quorate votes/expected (needed)`
    */
   meet(members: readonly number[], { hasLeft = false, deaf = [] as readonly number[] } = {}): string {
@@ -68,7 +68,7 @@ t.test('a majority has quorum', async (t) => {
   t.equal(five.meet([1, 2, 3, 4, 5, 6]), 'yes 6/6 (4)', 'more votes than expected are expected from then on');
 });
 
-t.test('two_node: one is enough, once both have been there', async (t) => {
+t.test('two_node: one node is quorate once both have been members', async (t) => {
   const two = votes(2, { twoNode: true, waitForAll: true });
   t.equal(two.meet([1]), 'no 1/2 (1)');
   t.equal(two.meet([1, 2]), 'yes 2/2 (1)');
@@ -105,7 +105,7 @@ t.test('last_man_standing: expected votes drop after a loss', async (t) => {
   const five = votes(5, { lastManStanding: true, waitForAll: true });
   five.meet([1, 2, 3, 4, 5]);
   t.equal(five.meet([1, 2, 3]), 'yes 3/5 (3)');
-  t.equal(five.change(forgetLost), 'yes 3/3 (2)');
+  t.equal(five.change(lowerExpectedVotes), 'yes 3/3 (2)');
   t.equal(five.meet([1, 2]), 'yes 2/3 (2)');
   for (const node of [4, 5]) five.restart(node);
   t.equal(five.meet([3, 4, 5]), 'no 3/3 (2)', 'the other two of the last three have it');
@@ -116,9 +116,9 @@ t.test('last_man_standing: a node never makes two partitions quorate', async (t)
     const five = votes(5, { lastManStanding: true, waitForAll: true });
     five.meet([1, 2, 3, 4, 5]);
     five.meet([3, 4, 5]);
-    five.change(forgetLost);
+    five.change(lowerExpectedVotes);
     five.meet([1, 4, 5], { deaf: [5] });
-    t.equal(five.change(forgetLost), 'yes 3/3 (2)');
+    t.equal(five.change(lowerExpectedVotes), 'yes 3/3 (2)');
     t.equal(five.meet([1, 4]), 'yes 2/3 (2)');
     if (isForgetful) five.restart(5);
     t.equal(five.meet([3, 5]), 'no 2/3 (2)', 'node 5 does not know, or has forgotten');
@@ -126,7 +126,7 @@ t.test('last_man_standing: a node never makes two partitions quorate', async (t)
   }
 });
 
-t.test('allow_downscale, the administrator and a device change what counts', async (t) => {
+t.test('allow_downscale, expected votes and a quorum device change the count', async (t) => {
   const three = votes(3, { allowDownscale: true });
   three.meet([1, 2, 3, 4, 5]);
   t.equal(three.meet([1, 2, 3, 4], { hasLeft: true }), 'yes 4/4 (3)', 'who leaves in order is not expected');

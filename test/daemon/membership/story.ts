@@ -1,4 +1,4 @@
-/** Ten minutes in the life of a cluster's engines, in which all goes wrong that can; and what they told. */
+/** Simulates ten minutes of a cluster's engines under random faults, and records their events. */
 import type { EngineEffect } from '../../../daemon/membership/core.js';
 import type { GroupChange } from '../../../daemon/membership/groups.js';
 import type { Quorum, QuorumOptions } from '../../../daemon/membership/quorum.js';
@@ -8,18 +8,18 @@ import { FAIR, Network } from '../../simulator/network.js';
 import { Random } from '../../simulator/random.js';
 import { Timeline } from '../../simulator/timeline.js';
 
-/** What a node tells its processes from one view to the next. */
+/** The events that a node delivers during one view. */
 export interface Chapter {
   quorum: Quorum;
   readonly begin: number;
   end: number;
-  /** Messages in order, each with who was in its group then. */
+  /** Messages in order, each with its group's members at delivery. */
   readonly lines: string[];
-  /** Nodes that have come along from the last view, as what groups are told first says. */
+  /** The nodes that came from the previous view, according to the first group change. */
   readonly companions: Set<number>;
 }
 
-/** One run of a node's engine: when it starts again, that is another. */
+/** One incarnation of a node's engine. */
 export interface Run {
   readonly node: number;
   readonly number: number;
@@ -27,18 +27,18 @@ export interface Run {
   readonly sent: string[];
   readonly chapters: Chapter[];
   readonly groups: Map<string, string>;
-  /** Nodes whose processes are in the group of all. */
+  /** The nodes with a process in the common group. */
   present: readonly number[];
   /** The changes of that group. */
   readonly changes: GroupChange[];
 }
 
 const GROUPS = ['a', 'b', 'c'];
-/** In this one every node has a process, always. */
+/** The common group, in which every node always has a process. */
 const ALL = 'all';
 const EVER = Number.POSITIVE_INFINITY;
 
-/** Ways to decide about quorum that promise that there is never more than one partition that has it. */
+/** Quorum settings that guarantee at most one quorate partition. */
 const POLICIES: readonly Partial<QuorumOptions>[] = [
   {},
   { waitForAll: true },
@@ -74,7 +74,7 @@ export class Story {
     for (const node of this.nodes) this.start(node);
   }
 
-  /** Let some minutes pass. */
+  /** Advance the simulation by some minutes. */
   tell(minutes: number): void {
     const { timeline, random } = this;
     for (const end = timeline.now + minutes * 60_000; timeline.now < end; ) {
@@ -87,26 +87,26 @@ export class Story {
     }
   }
 
-  /** End all faults, and wait until everybody who runs is in one view. @returns whether that came in time */
+  /** End all faults, and wait until all running nodes share a view. @returns false at a timeout */
   settle(timeoutMs: number): boolean {
     const { timeline, network } = this;
     network.heal();
     network.weather = FAIR;
     for (const { host, node } of this.running.values()) {
       host.thaw();
-      // A ring of different timeouts need not hold when packets are lost.
+      // A ring with unequal timeouts may break under packet loss.
       this.cluster.post(node, { kind: 'configure', settings: this.cluster.settings(node) });
     }
     const end = timeline.now + timeoutMs;
     do {
       for (; !this.isWhole; timeline.run(10)) if (timeline.now > end) return false;
-      // What was sent meanwhile arrives; and who was about to be given up is missed only now.
+      // Let pending messages arrive, and pending failure detections complete.
       timeline.run(5000);
     } while (!this.isWhole);
     return true;
   }
 
-  /** Whether messages arrive soon on a ring that loses some packets, and it holds. */
+  /** Whether a ring with some packet loss stays intact and delivers promptly. */
   isSteady(): boolean {
     const views = this.views;
     this.network.weather = { ...FAIR, loss: 0.05 };
@@ -155,7 +155,7 @@ export class Story {
     this.close(run);
   }
 
-  /** Other timeouts than the other nodes may have: somebody has changed corosync.conf, and not told all yet. */
+  /** Timeouts that may differ from the other nodes', as after a partial update of corosync.conf. */
   private configure(node: number): void {
     const settings = this.cluster.settings(node, { token: this.random.between(500, 1500) });
     this.cluster.post(node, { kind: 'configure', settings });
@@ -166,7 +166,7 @@ export class Story {
     if (last) last.end = Math.min(last.end, this.timeline.now);
   }
 
-  /** A process says something, joins a group, or leaves one. */
+  /** A process sends a message, or joins or leaves a group. */
   private act(node: number): void {
     const run = this.running.get(node);
     if (!run?.host.isRunning) return;
@@ -187,7 +187,7 @@ export class Story {
     else if (effect.kind === 'view') {
       const last = run.chapters.at(-1);
       if (last?.quorum.partition === effect.quorum.partition) {
-        // Only what is expected has changed.
+        // Only the expected votes have changed.
         last.quorum = effect.quorum;
         return;
       }
@@ -211,7 +211,7 @@ export class Story {
     }
   }
 
-  /** One of the things that go wrong, or right again. */
+  /** Inject or repair one fault. */
   private disturb(): void {
     const { random, network, nodes } = this;
     const node = random.pick(nodes);

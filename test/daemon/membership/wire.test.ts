@@ -52,7 +52,7 @@ function usedMemory(): number {
   return heapUsed + external;
 }
 
-/** Two nodes that talk: what one says, and how the other answers, until nothing more is to be said. */
+/** Two peers that exchange datagrams until neither has a reply. */
 function pair(key = KEY) {
   const [one, two] = [new Sessions(1, key, randomBytes), new Sessions(2, KEY, randomBytes)];
   const say = (text: string, now = 0) => {
@@ -79,7 +79,7 @@ t.test('only peers that answer the challenge are accepted', async (t) => {
   t.same(two.open(3, one.seal(payload), 0), {}, 'and only from the address of who says it');
   t.same(pair(randomBytes(256)).say('with another key'), []);
 
-  // Somebody listened to an earlier run of the node, and sends all of it again.
+  // An eavesdropper replays an earlier session of the node.
   const earlier = new Sessions(1, KEY, randomBytes);
   for (let time = 100; time < 200; time += 10) {
     const { content, reply } = two.open(1, earlier.seal(payload), time);
@@ -100,7 +100,7 @@ t.test('forged and modified datagrams are rejected', async (t) => {
   let taken = 0;
   let before = 0;
   for (let sent = 0; sent < count; sent++) {
-    // Tap notes each use of the system's random numbers until the event loop turns.
+    // Tap tracks each call for system randomness until the next turn of the event loop.
     if (sent % 1000 === 0) await new Promise((resolve) => setImmediate(resolve));
     if (sent === Math.floor(count / 10)) before = usedMemory();
     const datagram = Buffer.from(random.pick(genuine));

@@ -1,4 +1,4 @@
-/** The ways of ipvsadm 1.31, as they were seen on a kernel with IPVS. */
+/** The behaviour of ipvsadm 1.31, as observed on a kernel with IPVS. */
 import { chmodSync } from 'node:fs';
 import t from 'tap';
 import { readCommand } from '../../../lib/ipvs/commands.js';

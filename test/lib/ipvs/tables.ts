@@ -1,4 +1,4 @@
-/** Tables of a load balancer, made up at random. */
+/** Random virtual server tables. */
 import { portOf, writeTable } from '../../../lib/ipvs/commands.js';
 import type { Forwarding, RealServer, ServiceId, Table, VirtualServer } from '../../../lib/ipvs/table.js';
 import { fc } from '../../harness/property.js';
@@ -48,7 +48,7 @@ export const tables: fc.Arbitrary<Table> = fc.uniqueArray(services, {
   selector: ({ protocol, family, address, port }) => `${protocol} ${family} ${address} ${port}`,
 });
 
-/** The same text for tables that differ but in their order. */
+/** A table as text that does not depend on its order. */
 export const inOrder = (table: Table): string =>
   writeTable(table)
     .map((words) => words.join(' '))

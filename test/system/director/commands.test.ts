@@ -1,4 +1,4 @@
-/** `ipvsadm` and `ldirectord` as people call them, on the engine that this kernel has. */
+/** `ipvsadm` and `ldirectord` end to end, on the engine that this kernel supports. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -45,7 +45,7 @@ else if (inNamespace(['nft'])) {
     for (const [words, status] of Object.entries(statuses)) t.equal(run(`ipvsadm ${words}`).status, status, words);
   });
 
-  t.test('a script that stands for our ipvsadm is not taken for that of IPVS', async (t) => {
+  t.test('a wrapper of our ipvsadm is not mistaken for the upstream program', async (t) => {
     mkdirSync('/run/bin');
     const script = `#!/bin/sh\nmkdir /run/called || exit 0\nexec ${BIN}/ipvsadm "$@"\n`;
     writeFileSync('/run/bin/ipvsadm', script, { mode: 0o755 });

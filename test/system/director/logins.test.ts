@@ -51,7 +51,7 @@ async function eventually(holds: () => boolean | Promise<boolean>) {
   return false;
 }
 
-/** In a PID namespace, with which all that it starts ends. */
+/** Runs in a PID namespace, so that its children exit with it. */
 function background(script: string) {
   const child = spawn('unshare', ['--pid', '--kill-child', 'sh', '-c', script], { stdio: 'ignore' });
   t.teardown(() => child.kill('SIGKILL'));

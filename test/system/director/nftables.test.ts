@@ -6,7 +6,7 @@ import { fc } from '../../harness/property.js';
 import { inOrder, tables } from '../../lib/ipvs/tables.js';
 
 if (inNamespace(['nft'])) {
-  t.test('the packet filter holds the table that it was given, from whatever it held before', async (t) => {
+  t.test('nftables reaches any table from any previous one', async (t) => {
     t.setTimeout(300_000);
     const engine = openNftables(process.env);
     await fc.assert(

@@ -1,4 +1,4 @@
-/** Another ldirectord, such as Debian's, beside ours: the same table after the same events. */
+/** Upstream's ldirectord and ours must have the same table after the same events. */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
@@ -11,9 +11,9 @@ import { inNamespace } from '../../harness/namespace.js';
 const PEER = process.env['METRONOME_LDIRECTORD'];
 const MAIN = fileURLToPath(new URL('../../../main.js', import.meta.url));
 const SERVERS = ['127.0.0.11', '127.0.0.12', '127.0.0.13'];
-/** Milliseconds in which both have seen a change. */
+/** The time for both to detect a change, in milliseconds. */
 const SEEN = 2500;
-/** So many times they may differ afterwards. */
+/** The number of further polls in which they may differ. */
 const LOOKS = 1200;
 /** Pairs that run at a time. */
 const GROUP = 7;
@@ -45,7 +45,7 @@ const CONFIGURATIONS: readonly string[] = [
   `${web}  service=nntp\n  quiescent=yes\n`,
 ];
 
-/** The same web server at each of the addresses, as long as it is on. */
+/** A web server on each address, which can be switched off. */
 class Web {
   private readonly servers = new Map<string, Server>();
 
@@ -94,9 +94,9 @@ class Pair {
     await Promise.all(ends);
   }
 
-  /** What both hold, once they agree; or what each does, if they don't. */
+  /** Both tables, once they agree or the attempts run out. */
   async agreed(): Promise<string | readonly [ours: string, theirs: string]> {
-    // Counted, not measured: who shares a busy machine does not see all time that passes
+    // Count attempts instead of time, because a busy machine delays the directors
     for (let looks = 0; looks < LOOKS; looks++, await sleep(100))
       if (this.ours.text === this.theirs.text && this.ours.commands.length > 0) return this.ours.text;
     return [this.ours.text, this.theirs.text];
@@ -117,7 +117,7 @@ else if (inNamespace(['bash'])) {
   });
 }
 
-/** Let some pairs live through the same events. */
+/** Apply the same events to several pairs. */
 async function compare(t: Test, texts: readonly string[], first: number, web: Web): Promise<void> {
   const pairs = texts.map(() => new Pair());
   await Promise.all(pairs.map((pair, index) => pair.start(`/run/pairs/${first + index}`, texts[index] as string)));

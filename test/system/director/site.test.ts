@@ -1,4 +1,4 @@
-/** A whole site in network namespaces: two directors in a cluster, three web servers, and who calls them. */
+/** A site in network namespaces: two clustered directors, three web servers and a client. */
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -62,7 +62,7 @@ class Site {
     writeFileSync(`${directory}/ldirectord.cf`, CONFIGURATION);
     writeFileSync(`${directory}/corosync.conf`, corosyncConf);
     this.hosts.run('client', [`${BIN}/corosync-keygen`, '-k', `${directory}/authkey`]);
-    // With IPVS, packets come to the servers with the virtual address, which these must have and keep quiet about
+    // With IPVS, the servers need the virtual address, and must not answer ARP for it
     const quiet = 'cd /proc/sys/net/ipv4/conf/all && echo 1 > arp_ignore && echo 2 > arp_announce';
     for (const host of Object.keys(WEB))
       this.hosts.run(host, ['sh', '-c', `${quiet} && ip addr add ${VIRTUAL} dev lo`]);
@@ -108,9 +108,9 @@ class Site {
     this.hosts.run(host, ['sh', '-c', stop, `${this.directory}/${host}/pid`]);
   }
 
-  /** Wait until just these answer the client at the virtual address. @returns who answered last */
+  /** Wait until exactly these servers answer at the virtual address. @returns the servers last seen */
   until(expected: string): string {
-    // Not by fetch, which waits for a connection that nobody takes before it tries the next
+    // Avoid fetch, which waits for an unanswered connection before it opens the next
     const ask = `import { get } from 'node:http';
       import { text } from 'node:stream/consumers';
       import { setTimeout } from 'node:timers/promises';
@@ -137,7 +137,7 @@ if (missing) t.test('a site', { skip: `${missing} is missing` }, async () => {})
 else if (inNamespace(['nft', 'apache2'])) {
   t.test('connections reach healthy servers, even after a director failover', async (t) => {
     t.setTimeout(10 * WAIT_TIMEOUT_MS);
-    // Sockets take short paths
+    // Socket paths have a length limit
     const directory = mkdtempSync(join(tmpdir(), 'site-'));
     chmodSync(directory, 0o755);
     const site = new Site(directory);
@@ -174,7 +174,7 @@ else if (inNamespace(['nft', 'apache2'])) {
   });
 }
 
-/** Repeat what fails until the cluster is there. */
+/** Retry until the cluster is up. */
 async function configured(configure: () => void): Promise<void> {
   for (const end = performance.now() + WAIT_TIMEOUT_MS; ; await sleep(500)) {
     try {

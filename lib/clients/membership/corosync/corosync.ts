@@ -41,8 +41,8 @@ class CorosyncMembership implements Membership {
   private readonly watch: DescriptorWatch;
   private readonly list: NodeList;
   private readonly groups = new Set<CorosyncGroup>();
-  private readonly views: ((view: MembershipView) => void)[] = [];
-  private readonly ends: (() => void)[] = [];
+  private readonly viewListeners: ((view: MembershipView) => void)[] = [];
+  private readonly closeListeners: (() => void)[] = [];
   private veto: ShutdownVeto | undefined;
   private lastCall: Promise<unknown> = Promise.resolve();
   private isClosed = false;
@@ -74,8 +74,8 @@ class CorosyncMembership implements Membership {
     this.watch.add(this.quorum.descriptor, () => this.updateView());
   }
 
-  onView = (listener: (view: MembershipView) => void): void => void this.views.push(listener);
-  onClosed = (listener: () => void): void => void this.ends.push(listener);
+  onView = (listener: (view: MembershipView) => void): void => void this.viewListeners.push(listener);
+  onClosed = (listener: () => void): void => void this.closeListeners.push(listener);
   value = (key: string): Promise<string | undefined> => this.serialised(() => this.map.get(key));
   nodes = (): Promise<readonly Member[]> => this.serialised(() => this.list.read());
 
@@ -114,8 +114,8 @@ class CorosyncMembership implements Membership {
   close = (): void => {
     if (this.isClosed) return;
     this.isClosed = true;
-    this.ends.length = 0;
-    this.views.length = 0;
+    this.closeListeners.length = 0;
+    this.viewListeners.length = 0;
     for (const group of this.groups) this.leave(group);
     // Free the handles only when no thread uses them any more.
     void this.watch.stop().then(() =>
@@ -130,7 +130,7 @@ class CorosyncMembership implements Membership {
   private readonly lost = (error?: unknown): void => {
     // A listener's bug must not be mistaken for the loss of Corosync.
     if (error !== undefined && !(error instanceof CibError)) throw error;
-    for (const listener of this.ends.splice(0)) listener();
+    for (const listener of this.closeListeners.splice(0)) listener();
   };
 
   /** Serialise calls to Corosync: a handle allows only one at a time, and the thread pool also serves file I/O. */
@@ -179,6 +179,6 @@ class CorosyncMembership implements Membership {
 
   private publish({ ids, quorate }: QuorumChange): void {
     this.view = { sequence: this.view.sequence + 1, members: ids.map((id) => this.list.memberOf(id)), quorate };
-    for (const listener of this.views) listener(this.view);
+    for (const listener of this.viewListeners) listener(this.view);
   }
 }

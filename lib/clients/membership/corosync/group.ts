@@ -14,7 +14,7 @@ interface Address {
   readonly pid: number;
 }
 
-/** A closed process group of Corosync's (CPG), over a connection of its own. */
+/** A Corosync closed process group (CPG), with its own connection. */
 export class CorosyncGroup implements Group {
   backlog = 0;
   private readonly waiting: Buffer[] = [];

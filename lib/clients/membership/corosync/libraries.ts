@@ -1,6 +1,6 @@
 /**
- * Corosync's client libraries, as its headers (corosync/cpg.h, quorum.h, cmap.h) declare them. Only what is used
- * here; the numbers in the names of the libraries are those of Corosync 3.
+ * Corosync's client libraries, as its headers (corosync/cpg.h, quorum.h, cmap.h) declare them. Unused calls are
+ * omitted. The library versions are those of Corosync 3.
  */
 import { CibError, type ErrorCode } from '../../../../cib/result/error.js';
 import { declarePolling } from '../../../os/ffi/descriptor-watch.js';
@@ -46,7 +46,7 @@ export function check(status: number, call: string): void {
   throw new CibError(ERRORS.get(status) ?? 'ENOTCONN', `Corosync: ${call} failed with ${reason}`);
 }
 
-/** Pause before a call that Corosync was too busy for is repeated. */
+/** The delay before a call is retried after `CS_TRY_AGAIN`. */
 const RETRY_INTERVAL_MS = 5;
 
 type NativeCall = Libraries['cmapGet'];

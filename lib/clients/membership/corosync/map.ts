@@ -2,7 +2,7 @@ import { check, isMissing, type Libraries, request } from './libraries.js';
 import { decodeValue } from './values.js';
 
 /** Corosync's reply is as long as the buffer offered, and each page of the shared ring that it touches stays resident. */
-const USUAL_VALUE_BYTES = 256;
+const INITIAL_VALUE_BYTES = 256;
 const MAX_VALUE_BYTES = 64 * 1024;
 /** `CS_ERR_INVALID_PARAM`, also for a value that does not fit. */
 const TOO_LONG = 7;
@@ -22,7 +22,7 @@ export class ConfigurationMap {
   }
 
   /** Numbers are returned as decimal strings. */
-  async get(key: string, size = USUAL_VALUE_BYTES): Promise<string | undefined> {
+  async get(key: string, size = INITIAL_VALUE_BYTES): Promise<string | undefined> {
     const value = Buffer.alloc(size);
     const [length, type] = [[size], [0]];
     const status = await request(this.libraries.cmapGet, this.handle, key, value, length, type);

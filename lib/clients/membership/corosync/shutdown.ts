@@ -40,9 +40,9 @@ export interface ShutdownVeto {
 export async function vetoShutdown(libraries: Libraries, watch: DescriptorWatch): Promise<ShutdownVeto> {
   declared ??= declareCalls(libraries);
   const calls = declared;
-  let isAsked = false;
+  let isRequested = false;
   const shutdown = libraries.native.register(() => {
-    isAsked = true;
+    isRequested = true;
   }, 'cfg_shutdown *');
   const [handles, fd] = [[0n], [0]];
   check(calls.initialize(handles, { shutdown }), 'corosync_cfg_initialize');
@@ -51,10 +51,10 @@ export async function vetoShutdown(libraries: Libraries, watch: DescriptorWatch)
   const { track } = calls;
   if (track) check(await request(track, handle, 0), 'corosync_cfg_trackstart');
   watch.add(fd[0] as number, async () => {
-    isAsked = false;
+    isRequested = false;
     const status = calls.dispatch(handle, DISPATCH_ALL);
     if (status !== CS_TRY_AGAIN) check(status, 'corosync_cfg_dispatch');
-    if (isAsked) await request(calls.reply, handle, REFUSE);
+    if (isRequested) await request(calls.reply, handle, REFUSE);
   });
   return {
     async shutDown() {

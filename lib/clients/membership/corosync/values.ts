@@ -5,9 +5,9 @@ const IPV4 = 2;
 const IPV6 = 10;
 
 /** Read a NUL-terminated string from a fixed-size field. */
-export function textAt(bytes: Buffer, from: number, most: number): string {
+export function textAt(bytes: Buffer, from: number, maxBytes: number): string {
   const end = bytes.indexOf(0, from);
-  return bytes.toString('utf8', from, end < 0 ? from + most : Math.min(end, from + most));
+  return bytes.toString('utf8', from, end < 0 ? from + maxBytes : Math.min(end, from + maxBytes));
 }
 
 /** A `sockaddr`, as text; empty if it holds none. */

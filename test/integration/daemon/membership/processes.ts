@@ -1,4 +1,4 @@
-/** Real processes of the embedded engine on one host, in a network of their own where that can be made. */
+/** Real processes of the embedded engine on one host, in a network namespace if possible. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +10,7 @@ import { embeddedMembership } from '../../../../lib/clients/membership/embedded.
 import type { Membership } from '../../../../lib/clients/membership/membership.js';
 
 const COROSYNC = [process.execPath, fileURLToPath(new URL('../../../../main.js', import.meta.url)), 'corosync'];
-/** Milliseconds to wait for what must come; only a machine that is very busy needs them. */
+/** The timeout for an expected condition, long enough for a busy machine. */
 const WAIT_TIMEOUT_MS = 60_000;
 
 export interface ProcessOptions {
@@ -22,18 +22,18 @@ export interface ProcessOptions {
   readonly mtu?: number | undefined;
   /** More lines for the quorum section. */
   readonly quorum?: string;
-  /** The engine, in the place of the one on Node. */
+  /** The engine's command; by default, it runs on Node.js. */
   readonly command?: readonly string[];
 }
 
-/** A network namespace whose nodes have addresses that can be taken from them. */
+/** A network namespace in which a node's address can be removed. */
 class Network {
   private constructor(
     readonly prefix: readonly string[],
     private readonly holder: ChildProcess,
   ) {}
 
-  /** @returns undefined where the system does not let this user */
+  /** @returns undefined if this user may not create one */
   static async make(): Promise<Network | undefined> {
     const holder = spawn('unshare', ['-n', 'sh', '-c', 'ip link set lo up && echo up && exec sleep 100000'], {
       stdio: ['ignore', 'pipe', 'ignore'],
@@ -70,7 +70,7 @@ export class Processes {
   static async start(options: ProcessOptions = {}): Promise<Processes> {
     const nodes = Array.from({ length: options.nodes ?? 3 }, (_, index) => index + 1);
     const processes = new Processes(nodes, await Network.make(), options);
-    // Whatever becomes of the test, nothing is left behind.
+    // Clean up even if the test fails.
     process.once('exit', () => processes.end());
     for (const node of nodes) processes.network?.address('add', node);
     writeFileSync(join(processes.directory, 'corosync.conf'), processes.configuration());
@@ -80,7 +80,7 @@ export class Processes {
     return processes;
   }
 
-  /** Whether nodes can be cut off: not without a network of their own. */
+  /** Whether nodes can be isolated, which needs a network namespace. */
   get canCut(): boolean {
     return this.network !== undefined;
   }

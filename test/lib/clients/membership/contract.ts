@@ -1,14 +1,14 @@
-/** What every engine of membership promises, as tests that run on any of them. */
+/** Contract tests that every membership engine must pass. */
 import t from 'tap';
 import type { GroupMember, Membership } from '../../../../lib/clients/membership/membership.js';
 
-/** Three nodes, 1 to 3, whose engines run and have found each other. */
+/** A running cluster of nodes 1 to 3. */
 export interface TestCluster {
-  /** A process of its own on a node. */
+  /** Connect a new client on a node. */
   connect(node: number): Promise<Membership>;
-  /** Let time pass until something holds; fails, naming it, if it never does. */
+  /** Wait for a condition, or fail with its description. */
   until(what: string, holds: () => boolean): Promise<void>;
-  /** End a node's engine without a word to the others. */
+  /** Kill a node's engine without notifying its peers. */
   kill(node: number): Promise<void>;
   /** Start it again. */
   start(node: number): Promise<void>;
@@ -20,7 +20,7 @@ export interface TestCluster {
 const GROUP = 'contract';
 const nameOf = ({ node, pid }: GroupMember): string => `${node}:${pid}`;
 
-/** A process that writes down what its group tells it. */
+/** A group member that records its events. */
 class Recorder {
   /** `+nodes`, `-nodes` for changes and the text of messages, in order. */
   readonly story: string[] = [];
@@ -78,14 +78,14 @@ async function joinAll(cluster: TestCluster, nodes: readonly number[] = [1, 2, 3
 }
 
 const TESTS: Readonly<Record<string, Test>> = {
-  async 'the first that a process is told is that it has joined'(t, cluster) {
+  async 'the first event of a process is its own join'(t, cluster) {
     const [first, second] = await joinAll(cluster, [1, 2]);
     t.equal(first?.story[0], '+1');
     t.equal(second?.story[0], '+2');
     t.same(first?.members.map(nameOf).sort(), second?.members.map(nameOf).sort(), 'both know the same processes');
   },
 
-  async 'all get the messages of all in one order, and those of each in the order of sending'(t, cluster) {
+  async 'messages are totally ordered, and FIFO for each sender'(t, cluster) {
     const recorders = await joinAll(cluster);
     for (let index = 0; index < 200; index++) for (const { send } of recorders) send(String(index));
     await cluster.until('all messages are there', () => recorders.every(({ messages }) => messages.length === 600));
@@ -111,7 +111,7 @@ const TESTS: Readonly<Record<string, Test>> = {
     );
   },
 
-  async 'who has left is told nothing more, and the others learn it'(t, cluster) {
+  async 'a process that leaves receives nothing more, and its peers are notified'(t, cluster) {
     const [first, second] = await joinAll(cluster, [1, 2]);
     second?.leave();
     await cluster.until('the other knows', () => first?.nodes === '1');
@@ -121,7 +121,7 @@ const TESTS: Readonly<Record<string, Test>> = {
     t.equal(first?.story.at(-2), '-2');
   },
 
-  async 'survivors of a node were told the same before they lost it'(t, cluster) {
+  async 'survivors deliver the same messages before a node loss'(t, cluster) {
     const recorders = await joinAll(cluster);
     const [one, two] = recorders as [Recorder, Recorder, Recorder];
     let sent = 0;
@@ -146,7 +146,7 @@ const TESTS: Readonly<Record<string, Test>> = {
     await cluster.until('it is back', () => one.membership.view.members.length === 3);
   },
 
-  async 'who is cut off has no quorum, and comes back as one who is new'(t, cluster) {
+  async 'an isolated node loses quorum, and rejoins as a new member'(t, cluster) {
     if (!cluster.cut) return;
     const [one, two, three] = (await joinAll(cluster)) as [Recorder, Recorder, Recorder];
     await cluster.cut(3, true);
@@ -164,7 +164,7 @@ const TESTS: Readonly<Record<string, Test>> = {
     t.same(one.membership.view.members, three.membership.view.members);
   },
 
-  async 'when the engine ends, its clients learn it'(t, cluster) {
+  async 'clients are notified when the engine exits'(t, cluster) {
     const [one] = await joinAll(cluster, [1]);
     await cluster.kill(1);
     await cluster.until('it is closed', () => one?.closed === true);
@@ -172,7 +172,7 @@ const TESTS: Readonly<Record<string, Test>> = {
     await cluster.start(1);
   },
 
-  async 'the configuration is known'(t, cluster) {
+  async 'the configuration can be queried'(t, cluster) {
     const membership = await cluster.connect(2);
     t.same(
       (await membership.nodes()).map(({ id }) => id),
@@ -184,7 +184,7 @@ const TESTS: Readonly<Record<string, Test>> = {
   },
 };
 
-/** What was told once all three had joined: before that, stories differ. */
+/** The events since all three joined. Earlier ones differ by member. */
 const afterJoining = ({ story }: Recorder): string[] => story.slice(story.findIndex((line) => line.includes(':')));
 
 /** Nodes that can also hang: from SIGSTOP to SIGCONT. */
@@ -192,7 +192,7 @@ export interface ProcessCluster extends TestCluster {
   freeze(node: number, isFrozen: boolean): Promise<void>;
 }
 
-/** Five nodes lose three members in three ways, and take them in again. */
+/** Five nodes lose three members in three ways, and merge again. */
 export function testLosses(name: string, start: () => Promise<ProcessCluster>): void {
   t.test(
     `${name}: five nodes lose members to a crash, a stop and a cut, and merge again`,
@@ -200,7 +200,7 @@ export function testLosses(name: string, start: () => Promise<ProcessCluster>): 
     async (t) => {
       const cluster = await start();
       const memberships = new Map<number, Membership>();
-      // A client of a node that hangs may hang with it, and all of these are in one process.
+      // A client can block on a frozen node, and all clients share this process.
       for (const node of [1, 2]) memberships.set(node, await cluster.connect(node));
       const isKnown = (members: string, quorate: boolean) =>
         [...memberships.values()].every(

@@ -2,7 +2,7 @@ import t from 'tap';
 import { DeliveryClock } from '../../../../lib/clients/membership/delivery-clock.js';
 import { fc } from '../../../harness/property.js';
 
-/** Sleeps as the clock says. @returns when the timeout expires, if nothing is delivered from `from` to `to` */
+/** Follows the clock's wake-ups. @returns when the timeout expires, if delivery stalls from `from` to `to` */
 function expiry(timeout: number, from: number, to: number, losesEchoes: boolean): number {
   const clock = new DeliveryClock();
   let returnsAt = Infinity;

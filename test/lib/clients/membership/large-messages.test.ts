@@ -6,7 +6,7 @@ import { fc } from '../../../harness/property.js';
 
 const LIMIT = 4;
 
-/** A process of the group, and what it has been told since it joined. */
+/** A group member, and the messages that it has received. */
 interface Process {
   readonly self: GroupMember;
   readonly messages: LargeMessages;
@@ -15,7 +15,7 @@ interface Process {
   readonly since: number;
 }
 
-/** One order for all: parts, joins and departures. */
+/** The total order of fragments, joins and departures. */
 class Order {
   readonly processes: Process[] = [];
   private readonly parts: { readonly part: Buffer; readonly from: GroupMember }[] = [];
@@ -41,7 +41,7 @@ class Order {
   }
 }
 
-t.test('all get the same messages in the same order, whoever joins between the parts of one', async () => {
+t.test('all members receive the same order despite joins between fragments', async () => {
   const step = fc.oneof(
     { weight: 4, arbitrary: fc.record({ sender: fc.nat(9), size: fc.nat(20) }) },
     { weight: 8, arbitrary: fc.constant('deliver' as const) },

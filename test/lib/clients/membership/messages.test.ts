@@ -20,7 +20,7 @@ t.test('a group works at the version of its oldest build', async (t) => {
   t.equal(newer.group.version, 1, 'until a new member has announced its versions');
 });
 
-t.test('incompatible members agree on who stays, and ignore each other', async (t) => {
+t.test('incompatible members agree on one version, and ignore each other', async (t) => {
   const bus = newBus();
   const first = await bus.join(1, { min: 1, max: 1 });
   const second = await bus.join(2, { min: 2, max: 2 });
