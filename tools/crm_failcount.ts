@@ -107,7 +107,7 @@ export const crmFailcount = command({
 /** @throws UsageError with CIB_file, which has no local node */
 function localNode(context: Context): Promise<string> {
   const { CIB_file: file, OCF_RESKEY_CRM_meta_on_node: agentNode } = context.env;
-  if (file !== undefined && agentNode === undefined) throw new UsageError('node name required');
+  if (file && agentNode === undefined) throw new UsageError('node name required');
   return targetNode(undefined, context);
 }
 

@@ -20,6 +20,8 @@ export interface World {
   readonly stdin?: string;
   readonly terminal?: boolean;
   readonly now?: Date;
+  /** The command line of the parent process. */
+  readonly caller?: readonly string[];
   /** Daemons that run; by default there are none. */
   readonly attributes?: Attributes;
   readonly fencer?: Fencer;
@@ -61,6 +63,7 @@ export async function inWorld(
     terminal: world.terminal ?? false,
     now: () => world.now ?? new Date(),
     stdin: async () => world.stdin ?? '',
+    caller: () => world.caller ?? [],
     askPcsd: world.askPcsd,
     pcsdHost: world.pcsdHost,
     write: out,

@@ -1,4 +1,5 @@
 import t from 'tap';
+import { installedApi } from '../../lib/status/xml/older.js';
 import { crmMon } from '../../tools/crm_mon/main.js';
 import { CibFile } from '../harness/cib-file.js';
 
@@ -34,4 +35,22 @@ t.test('a name from the CIB cannot inject a line', async (t) => {
   t.teardown(() => other.remove());
   const { stdout } = await other.run(crmMon, '-1 --include=tickets');
   t.match(stdout, /^ {2}\* t {3}\* node9: OFFLINE {2}x\tgranted$/m);
+});
+
+const skip = (installedApi() ?? 42) >= 42 && 'needs the API schemas of an older Pacemaker';
+t.test('XML for pcs omits attributes that the installed schema rejects', { skip }, async (t) => {
+  const caller = ['/usr/bin/python3', '/usr/sbin/pcs', 'status'];
+  t.match((await run('--output-as=xml')).stdout, 'fencing-enabled=');
+  const { stdout } = await cib.run(crmMon, '--output-as=xml', { caller });
+  t.match(stdout, 'stonith-enabled=');
+  t.notMatch(stdout, 'fencing-enabled=');
+});
+
+t.test('an empty list of sections changes nothing', async (t) => {
+  t.same(await run('-1 -Q --include= --exclude='), await run('-1 -Q'));
+});
+
+t.test('an empty CIB_file or CIB_shadow does not hide a failed connection', async (t) => {
+  const env = { CIB_file: '', CIB_shadow: '', METRONOME_DIR: cib.directory };
+  t.match(await cib.run(crmMon, '-1', { env }), { code: 102, stderr: /Connection to cluster failed/ });
 });

@@ -97,7 +97,7 @@ async function showStatus(mode: Mode, args: Args<Name>, context: Context): Promi
     return { printed: (await import('../../lib/status/simple.js')).simpleStatus(status.cluster) };
   const { cluster, view } = status;
   const apiVersion = mode.format === 'xml' && isPcs(context.caller?.() ?? []) ? installedApi() : undefined;
-  const value = { cluster, view, readable: apiVersion, toJSON: () => asData(statusXml(cluster, view)) };
+  const value: Value = { cluster, view, apiVersion, toJSON: () => asData(statusXml(cluster, view)) };
   if (mode.format !== 'html' && mode.format !== 'legacy-xml') return { value };
   const { renderStatus } = await import('./page.js');
   const text = await renderStatus(status, mode, args, context);

@@ -3,6 +3,7 @@ import { parseInterval } from '../../cib/time/interval.js';
 import type { Context } from '../../lib/command/context.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import type { Name } from './options.js';
+import { isFile } from './status.js';
 
 export interface Mode {
   readonly format: 'text' | 'console' | 'html' | 'xml' | 'legacy-xml' | 'json' | 'none';
@@ -18,21 +19,19 @@ const DEFAULT_INTERVAL_MS = 5000;
 
 /** Derive the mode from the options and the environment. @throws UsageError for conflicting options */
 export function modeOf(args: Args<Name>, context: Context): Mode {
-  const { env, format: named } = context;
   const intervalMs = intervalOf(args);
   const output = args.value('as-html') ?? args.value('output-to' as Name);
   const to = output === '-' ? undefined : output;
   const requested = requestedRunMode(args);
   const common = { to, intervalMs, cgi: args.has('html-cgi') || args.has('web-cgi') };
-  const format = deprecatedFormat(args) ?? named;
+  const format = deprecatedFormat(args) ?? context.format;
   if (format !== 'text' && format !== 'console') {
     // A file can be rewritten, but standard output cannot.
     const mode = requested ?? 'once';
     return checkDaemonOptions({ ...common, format, run: mode === 'update' && to === undefined ? 'once' : mode }, args);
   }
   const explicitText = args.has('disable-ncurses') || args.value('output-as' as Name) === 'text';
-  const file = env['CIB_file'] ?? env['CIB_shadow'] ?? args.value('xml-file');
-  const once = requested === 'once' || requested === 'background' || file !== undefined || to !== undefined;
+  const once = requested === 'once' || requested === 'background' || isFile(args, context) || to !== undefined;
   // The terminal check comes last because it is slow.
   if (!explicitText && !once && context.terminal) return { ...common, format: 'console', run: 'update' };
   const mode = requested ?? 'once';

@@ -5,6 +5,7 @@ import type { Context } from '../../lib/command/context.js';
 import { outputFileMode } from '../../lib/command/output-mode.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
+import { systemClock } from '../../lib/os/time/clock.js';
 import type { Mode } from './mode.js';
 import type { Name } from './options.js';
 import { processTerminal } from './screen.js';
@@ -30,10 +31,7 @@ export function processWatchIo({ format, to }: Mode, args: Args<Name>, { env, pr
       const child = spawn(agent, { env: { ...process.env, ...environment }, stdio: 'ignore' });
       child.on('error', () => {});
     },
-    after(milliseconds, callback) {
-      const timer = setTimeout(callback, milliseconds);
-      return () => clearTimeout(timer);
-    },
+    after: systemClock.after,
     onEnd(callback) {
       for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, callback);
     },

@@ -87,7 +87,7 @@ export function chooseSections(args: Args<Name>, format: Format): SectionSelecti
   let banPrefix: string | undefined;
   const { explicit, implied } = choices(args);
   for (const choice of [...implied, ...explicit]) {
-    for (const name of choice.names) {
+    for (const name of choice.names.filter(Boolean)) {
       if (choice.include && name.startsWith('bans'))
         banPrefix = name.length > 5 && name[4] === ':' ? name.slice(5) : undefined;
       apply(choice, name, sections, format);

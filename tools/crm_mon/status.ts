@@ -87,4 +87,4 @@ export async function collectStatus(
 }
 
 export const isFile = (args: Args<Name>, { env }: Context): boolean =>
-  args.has('xml-file') || env['CIB_file'] !== undefined || env['CIB_shadow'] !== undefined;
+  args.has('xml-file') || Boolean(env['CIB_file'] || env['CIB_shadow']);
