@@ -196,6 +196,5 @@ async function remove({ client, request, place, selection }: Job, log: Log): Pro
 
 async function namesMatching(client: CibClient, place: AttributeLocation, pattern: string): Promise<string[]> {
   const found = await findAttributes(client, place, {});
-  const matches = matcher(pattern);
-  return found.flatMap((pair) => (matches(pair.get('name')) ? [pair.get('name') as string] : []));
+  return [...new Set(found.flatMap((pair) => pair.get('name') ?? []))].filter(matcher(pattern));
 }

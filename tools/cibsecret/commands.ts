@@ -2,7 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import { checksumFileOf, SECRET, type SecretStore } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
-import { getParameter, plainTextIds, removeParameter, setParameter } from './parameter.js';
+import { affectedParameters, getParameter, plainTextIds, removeParameter, setParameter } from './parameter.js';
 import type { Peers } from './peers.js';
 
 /** The context of a subcommand. */
@@ -63,6 +63,7 @@ async function set(job: Job, resource: string, parameter: string, value?: string
     const where = `CIB value <${current}> different for ${resource} rsc parameter ${parameter}`;
     throw new CibError('unpack_error', `${where}; please delete it first`);
   }
+  if (current !== SECRET) await checkSharing(job, resource, parameter);
   await peers.check();
   store.set(resource, parameter, secret);
   await syncToPeers(job, resource, parameter, false);
@@ -70,6 +71,17 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   await setParameter(client, resource, parameter, SECRET);
   for (const id of await plainTextIds(client, resource, parameter))
     job.context.warn(`warning: another value of ${parameter} remains in the CIB, in nvpair ${id}\n`);
+}
+
+/** The executor looks up a secret by the primitive's own id, so one that only shares the placeholder cannot start. */
+async function checkSharing({ client, store, context }: Job, resource: string, parameter: string): Promise<void> {
+  if (!client) return;
+  const commands = (await affectedParameters(client, resource, parameter, context.now().getTime()))
+    .filter(({ id, name }) => (id !== resource || name !== parameter) && store.get(id, name) === undefined)
+    .map(({ id, name }) => `  cibsecret --no-cib set ${id} ${name}`);
+  if (commands.length === 0) return;
+  const reason = `Other resources use parameter ${parameter} of ${resource}, and would fail without their own secret`;
+  throw new CibError('unpack_error', `${reason}. First run:`, {}, [...new Set(commands), '  cibsecret sync']);
 }
 
 async function stash(job: Job, resource: string, parameter: string): Promise<undefined> {

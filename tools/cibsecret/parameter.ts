@@ -1,7 +1,12 @@
+import { withoutInstance } from '../../cib/cluster/find.js';
+import { parameters } from '../../cib/cluster/meta.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
+import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { SECRET } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { RESOURCES } from '../../lib/editing/elements.js';
 import { findResource } from '../../lib/editing/find-resource.js';
 import { unusedId } from '../../lib/editing/settings/assign.js';
 import { isPlainSet } from '../../lib/editing/settings/precedence.js';
@@ -36,6 +41,30 @@ export async function removeParameter(client: CibClient, id: string, name: strin
       section: 'resources',
       input: new Element('nvpair', { id: pair.id ?? '', name }),
     });
+}
+
+/** The parameters of primitives that would become secrets with this one, by inheritance or id-ref. Includes itself. */
+export async function affectedParameters(
+  client: CibClient,
+  id: string,
+  name: string,
+  now: number,
+): Promise<{ id: string; name: string }[]> {
+  const cib = (await client.call({ operation: 'query' })).output as Element;
+  const resource = [...cib.walk()].find((each) => each.id === id && RESOURCES.has(each.name));
+  if (!resource) return [];
+  // Unlike the plain placeholder, this value cannot be confused with an existing secret.
+  const value = `${SECRET}${id}`;
+  const pairs = pairsOf(resource, name);
+  for (const pair of pairs) pair.set('value', value);
+  if (pairs.length === 0)
+    resource.append(new Element(KIND, { id: value }, [new Element('nvpair', { id: `${value}-pair`, name, value })]));
+  const cluster = unpack(cib, { now });
+  return primitivesOf(cluster).flatMap((primitive) =>
+    [undefined, ...cluster.nodes]
+      .flatMap((node) => [...parameters(primitive, node)].filter((entry) => entry[1] === value))
+      .map(([parameter]) => ({ id: primitive.unique ? primitive.id : withoutInstance(primitive.id), name: parameter })),
+  );
 }
 
 async function resourceOf(client: CibClient, id: string): Promise<Element> {

@@ -7,7 +7,7 @@ import { withoutScheduled } from '../../../lib/editing/settings/assign.js';
 import type { ResourceJob } from '../job.js';
 import { changeElement, findConfigured } from './element.js';
 import { endingHolds } from './holds.js';
-import { search } from './search.js';
+import { pairsPath, search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
 
 export async function deleteCommand(job: ResourceJob): Promise<undefined> {
@@ -39,19 +39,24 @@ export async function deleteAttribute(
 /** @returns the error if the deletion failed. @throws CibError `ENOTUNIQ` if several attributes match */
 async function deleteOf(change: AttributeChange, target: Resource, cib: Element): Promise<CibError | undefined> {
   const { client, report, attribute } = change;
-  const { pairId, setId, name } = attribute;
+  const { setId, name } = attribute;
   const id = withoutInstance(target.id);
   const matches = await search(change, id, attribute);
   const [found, ...others] = matches.length > 1 ? withoutScheduled(findConfigured(cib, target), matches) : matches;
   if (others.length > 0) throw new CibError('ENOTUNIQ');
   if (!found) return new CibError('ENXIO');
-  const input = new Element('nvpair', { id: pairId ?? found.id ?? '', name });
+  const selection =
+    found.id === undefined
+      ? { xpath: `${pairsPath(id, attribute)}[@id-ref]` }
+      : { section: 'resources', input: new Element('nvpair', { id: found.id, name }) };
   try {
-    await client.call({ operation: 'delete', section: 'resources', input });
+    await client.call({ operation: 'delete', ...selection });
   } catch (error) {
     if (error instanceof CibError) return error;
     throw error;
   }
-  report.note(`Deleted '${id}' option: id=${found.id}${setId === undefined ? '' : ` set=${setId}`} name=${name}`);
+  report.note(
+    `Deleted '${id}' option: id=${found.id ?? '(null)'}${setId === undefined ? '' : ` set=${setId}`} name=${name}`,
+  );
   return undefined;
 }

@@ -1,5 +1,5 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { isClone, isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, isClone, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Attribute } from '../request.js';
 import { type Searcher, search } from './search.js';
@@ -25,7 +25,8 @@ export async function targetsOf(
   const { attribute, requestedId, report, force } = change;
   if (force) return [resource];
   const { parent } = resource;
-  if (isClone(parent)) {
+  // The clone inside a bundle is implicit, so it cannot hold attributes.
+  if (isClone(parent) && !bundleOf(parent)) {
     if ((await search(change, requestedId, attribute)).length === 1) return [resource];
     report.note(`Performing ${verb} of '${attribute.name}' on '${parent.id}', the parent of '${requestedId}'`);
     return [parent];
