@@ -21,7 +21,7 @@ interface Check {
 }
 
 /** The message for each result of an evaluation; other codes are errors. */
-const SENTENCES: Partial<Record<ErrorCode, (rule: string) => string>> = {
+const MESSAGES: Partial<Record<ErrorCode, (rule: string) => string>> = {
   within_range: (rule) => `Rule ${rule} is still in effect`,
   ok: (rule) => `Rule ${rule} satisfies conditions`,
   after_range: (rule) => `Rule ${rule} is expired`,
@@ -76,7 +76,7 @@ export const crmRule = command({
         clock,
         report: ({ level, source, message }) => context.log(level, source, message),
       });
-      if (!(result.code in SENTENCES)) {
+      if (!(result.code in MESSAGES)) {
         errors.push(`Could not determine whether rule ${rule} is in effect: ${result.reason}`);
       }
       return { rule, code: result.code };
@@ -89,7 +89,7 @@ export const crmRule = command({
   render: {
     text: (checks) =>
       checks
-        .map(({ rule, code }) => SENTENCES[code]?.(rule))
+        .map(({ rule, code }) => MESSAGES[code]?.(rule))
         .flatMap((sentence) => (sentence === undefined ? [] : [`${sentence}\n`]))
         .join(''),
     xml: (checks) =>

@@ -46,7 +46,7 @@ export const ctsExecHelper = command({
   },
   async run(args, context): Promise<CommandResult<string>> {
     if (args.has('is-running')) return isRunning(args, context);
-    const found = listed(args, context);
+    const found = listNames(args, context);
     if (found) return { value: found.map((name) => `${name}\n`).join(''), exit: found.length > 0 ? 'OK' : 'ERROR' };
     const connection = await connectExecutor(args, context);
     const limit = args.value('timeout');
@@ -87,7 +87,7 @@ async function isRunning(args: Options, context: Context): Promise<CommandResult
 }
 
 /** Answer the list calls, which need no executor. */
-function listed(args: Options, { env }: Context): string[] | undefined {
+function listNames(args: Options, { env }: Context): string[] | undefined {
   const [call, standard, type] = [args.value('api-call'), args.value('class'), args.value('type')];
   if (call === 'list_ocf_providers') return type === undefined ? providers(env) : providersOf(type, env);
   if (call !== 'list_agents') return undefined;
@@ -98,13 +98,13 @@ function listed(args: Options, { env }: Context): string[] | undefined {
 async function callAndWait(connection: Connection, args: Options, context: Context): Promise<CommandResult<string>> {
   const wanted = args.value('listen');
   const call = args.value('api-call');
-  const ask = <Reply>(request: ExecutorRequest) => connection.request<Reply>(request);
+  const send = <Reply>(request: ExecutorRequest) => connection.request<Reply>(request);
   const events: ReportedEvent[] = [];
   let callId: number | undefined;
   let settle: (outcome: CommandResult<string>) => void;
   const settled = new Promise<CommandResult<string>>((resolve) => (settle = resolve));
   const checkEvents = () => {
-    const verdict = verdictOn(events, wanted, callId);
+    const verdict = exitStatusOf(events, wanted, callId);
     if (verdict) settle({ exit: verdict });
   };
   connection.onEvent((event) => {
@@ -113,8 +113,8 @@ async function callAndWait(connection: Connection, args: Options, context: Conte
     if (context.verbosity > 0) context.write(`${eventText(event as ReportedEvent)}\n`);
     checkEvents();
   });
-  await ask({ kind: 'listen' });
-  const answer = call === undefined ? undefined : await perform(call, args, ask);
+  await send({ kind: 'listen' });
+  const answer = call === undefined ? undefined : await perform(call, args, send);
   if (typeof answer === 'string') return { value: answer };
   if (args.has('no-wait') || (wanted === undefined && call !== 'exec')) return {};
   // The result may arrive before the reply with its call id.
@@ -124,7 +124,7 @@ async function callAndWait(connection: Connection, args: Options, context: Conte
 }
 
 /** @returns undefined until an event determines the exit status */
-function verdictOn(
+function exitStatusOf(
   events: readonly ReportedEvent[],
   wanted: string | undefined,
   callId: number | undefined,
@@ -139,10 +139,10 @@ function verdictOn(
   return undefined;
 }
 
-type Ask = <Reply>(request: ExecutorRequest) => Promise<Reply>;
+type Send = <Reply>(request: ExecutorRequest) => Promise<Reply>;
 
 /** @returns text to print, or the call id of an action. @throws CibError if the request is refused */
-async function perform(call: string, args: Options, ask: Ask): Promise<string | number | undefined> {
+async function perform(call: string, args: Options, send: Send): Promise<string | number | undefined> {
   const resource = args.value('rsc-id') ?? '';
   const action = args.value('action') ?? '';
   const interval = parseInterval(args.value('interval') ?? '0');
@@ -153,35 +153,35 @@ async function perform(call: string, args: Options, ask: Ask): Promise<string | 
   };
   switch (call) {
     case 'register_rsc':
-      await ask({ kind: 'register', resource, agent });
+      await send({ kind: 'register', resource, agent });
       return undefined;
     case 'unregister_rsc':
-      await ask({ kind: 'forget', resource });
+      await send({ kind: 'forget', resource });
       return undefined;
     case 'get_rsc_info': {
-      const { standard, provider, type } = await agentOf(resource, ask);
+      const { standard, provider, type } = await agentOf(resource, send);
       return `id:${resource} class:${standard} provider:${provider ?? '(none)'} type:${type}\n`;
     }
     case 'metadata':
-      return ask<string>({ kind: 'metadata', agent });
+      return send<string>({ kind: 'metadata', agent });
     case 'cancel':
-      if (!(await ask<boolean>({ kind: 'cancel', resource, action, interval }))) throw new CibError('ENOTSUP');
+      if (!(await send<boolean>({ kind: 'cancel', resource, action, interval }))) throw new CibError('ENOTSUP');
       return undefined;
     default: {
-      const known = await agentOf(resource, ask);
+      const known = await agentOf(resource, send);
       const names = args.values('param-key');
       const parameters = Object.fromEntries(args.values('param-val').map((text, i) => [names[i] ?? '', text]));
       const timeout = Number(args.value('timeout') ?? DEFAULT_TIMEOUT_MS);
       const startDelay = Number(args.value('start-delay') ?? 0);
       const common = { resource, agent: known, action, interval, timeout, startDelay, parameters, userData: '' };
       const options = { everyRun: !args.has('notify-changes'), private: args.has('notify-orig'), lasting: true };
-      return ask<number>({ kind: 'execute', action: common, options });
+      return send<number>({ kind: 'execute', action: common, options });
     }
   }
 }
 
-async function agentOf(resource: string, ask: Ask): Promise<AgentReference> {
-  const agent = await ask<AgentReference | null>({ kind: 'agent', resource });
+async function agentOf(resource: string, send: Send): Promise<AgentReference> {
+  const agent = await send<AgentReference | null>({ kind: 'agent', resource });
   if (!agent) throw new CibError('ENODEV', `Resource '${resource}' is not registered`);
   return agent;
 }

@@ -3,16 +3,16 @@ import type { Administration } from '../clients/membership/administration.js';
 import type { CommandResult } from './command.js';
 import type { Context } from './context.js';
 
-/** Connect to the local membership engine, run `ask` and disconnect. A CibError becomes a failed result. */
+/** Connect to the local membership engine, run `request` and disconnect. A CibError becomes a failed result. */
 export async function withEngine<Value>(
   { env, program }: Context,
-  ask: (engine: Administration) => Promise<CommandResult<Value>>,
+  request: (engine: Administration) => Promise<CommandResult<Value>>,
 ): Promise<CommandResult<Value>> {
   let engine: Administration | undefined;
   try {
     const { openAdministration } = await import('../clients/membership/open.js');
     engine = await openAdministration(env, program);
-    return await ask(engine);
+    return await request(engine);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return { exit: 1, errors: [engine ? error.message : `Cannot reach Corosync: ${error.message}`] };

@@ -8,8 +8,8 @@ import { withTimeout } from '../os/time/timeout.js';
 export async function requestWithTimeout<Client extends { close(): void }, Reply>(
   timeoutMs: number,
   connecting: Promise<Client>,
-  ask: (client: Client) => Promise<Reply>,
+  request: (client: Client) => Promise<Reply>,
 ): Promise<Reply> {
   const client = await connecting;
-  return withTimeout(timeoutMs, ask(client)).finally(() => client.close());
+  return withTimeout(timeoutMs, request(client)).finally(() => client.close());
 }

@@ -1,8 +1,8 @@
 import t from 'tap';
 import type { Member } from '../../lib/clients/membership/membership.js';
-import { AttributesTwin, StatusTwin } from './attributes.js';
+import { FakeAttributes, FakeStatus } from './attributes.js';
 import { Host } from './host.js';
-import { MembershipTwin } from './membership.js';
+import { FakeMembership } from './membership.js';
 import { Random } from './random.js';
 import { FIRST_SEED, simulationSeeds } from './seeds.js';
 import { Timeline } from './timeline.js';
@@ -18,12 +18,12 @@ const LATE_WRITE_SEED = 463_827_690;
 class Story {
   readonly timeline = new Timeline();
   readonly random: Random;
-  readonly status = new StatusTwin(new Map(NODES.map(({ id, name }) => [String(id), name])));
+  readonly status = new FakeStatus(new Map(NODES.map(({ id, name }) => [String(id), name])));
   readonly managers = new Map<
     number,
-    { readonly twin: AttributesTwin; readonly host: Host; readonly close: () => void }
+    { readonly fake: FakeAttributes; readonly host: Host; readonly close: () => void }
   >();
-  private readonly membership: MembershipTwin;
+  private readonly membership: FakeMembership;
   private readonly hosts = new Map<number, Host>();
   /** Nodes whose CIB manager hangs. */
   readonly withHungCib = new Set<number>();
@@ -31,7 +31,7 @@ class Story {
 
   constructor(seed: number) {
     this.random = new Random(seed);
-    this.membership = new MembershipTwin(this.timeline, this.random, NODES, {
+    this.membership = new FakeMembership(this.timeline, this.random, NODES, {
       // Partitions have one pair and others alone: only one side ever changes the CIB that remains.
       isQuorate: (members) => members.length >= 2,
     });
@@ -55,25 +55,25 @@ class Story {
     const host = new Host(this.timeline);
     const pid = ++this.pid;
     const membership = this.membership.connect(id, pid, host);
-    const write = async (change: Parameters<StatusTwin['write']>[0]) => {
+    const write = async (change: Parameters<FakeStatus['write']>[0]) => {
       await new Promise<void>((resolve) => this.timeline.after(this.random.between(0, 20), resolve));
       if (this.withHungCib.has(id)) await new Promise(() => {});
       if (!membership.view.quorate || this.random.chance(0.1)) throw new Error('no quorum');
       this.status.write(change);
     };
-    const twin = await AttributesTwin.start(host, membership, pid, isRespawned, write);
-    this.managers.set(id, { twin, host, close: () => membership.close() });
+    const fake = await FakeAttributes.start(host, membership, pid, isRespawned, write);
+    this.managers.set(id, { fake, host, close: () => membership.close() });
   }
 
   endManager(id: number): void {
     const manager = this.managers.get(id);
-    manager?.twin.stop();
+    manager?.fake.stop();
     manager?.close();
     this.managers.delete(id);
   }
 
   crash(id: number): void {
-    this.managers.get(id)?.twin.stop();
+    this.managers.get(id)?.fake.stop();
     this.managers.get(id)?.host.crash();
     this.managers.delete(id);
     this.hosts.get(id)?.crash();
@@ -98,7 +98,7 @@ class Story {
     const name = random.pick(NAMES);
     const value = random.pick(['1', '2', 'value++', 'value+=5', undefined]);
     const node = random.chance(0.2) ? random.pick([...NODES.map((one) => one.name), 'remote1']) : undefined;
-    this.managers.get(id)?.twin.set(name, value, node, name === 'slow' ? 3000 : 0);
+    this.managers.get(id)?.fake.set(name, value, node, name === 'slow' ? 3000 : 0);
   }
 
   async settle(): Promise<void> {
@@ -120,7 +120,7 @@ t.test(`once faults end, all managers and the CIB hold the same values (${SEEDS}
       await story.timeline.play(story.random.pick([0, 5, 200, 2000]));
     }
     await story.settle();
-    const [one, ...others] = [...story.managers.values()].map(({ twin }) => twin.values(NAMES));
+    const [one, ...others] = [...story.managers.values()].map(({ fake }) => fake.values(NAMES));
     for (const values of others) if (!t.same(values, one, `SEED=${seed}: the same everywhere`)) return;
     // A remote node that nobody has called one has no place in the CIB.
     const written = (one ?? []).filter((line) => !line.includes('[remote1]'));
@@ -135,8 +135,8 @@ t.test(
     for (const id of [1, 2]) await story.boot(id);
     story.bootHost(3);
     await story.timeline.play(5000);
-    const valuesOf = (id: number) => story.managers.get(id)?.twin.values(NAMES);
-    story.managers.get(1)?.twin.set('state', 'leaving', 'node3');
+    const valuesOf = (id: number) => story.managers.get(id)?.fake.values(NAMES);
+    story.managers.get(1)?.fake.set('state', 'leaving', 'node3');
     await story.timeline.play(1000);
     await story.startManager(3, false);
     await story.timeline.play(10_000);
@@ -154,18 +154,18 @@ t.test('deleted attributes are forgotten, but only once they are out of the CIB'
   const story = new Story(1);
   for (const { id } of NODES) await story.boot(id);
   await story.timeline.play(5000);
-  const twin = story.managers.get(2)?.twin;
+  const fake = story.managers.get(2)?.fake;
   const names = Array.from({ length: 500 }, (_, index) => `a${index}`);
-  twin?.set('state', 'kept');
+  fake?.set('state', 'kept');
   for (const name of names)
     for (const value of ['1', undefined]) {
-      twin?.set(name, value);
+      fake?.set(name, value);
       await story.timeline.play(story.random.pick([0, 1, 5, 200]));
     }
   await story.timeline.play(5000);
   t.same(story.status.lines, ['state[node2]=kept']);
-  for (const { twin } of story.managers.values())
-    t.ok(names.filter((name) => twin['driver']['manager'].query(name)).length <= 100);
+  for (const { fake } of story.managers.values())
+    t.ok(names.filter((name) => fake['driver']['manager'].query(name)).length <= 100);
 });
 
 for (const hung of ['attribute manager', 'CIB manager'])
@@ -174,11 +174,11 @@ for (const hung of ['attribute manager', 'CIB manager'])
       const story = new Story(id);
       await story.settle();
       const [other, lost] = NODES.filter((node) => node.id !== id) as [Member, Member];
-      story.managers.get(lost.id)?.twin.set('state', 'stale');
+      story.managers.get(lost.id)?.fake.set('state', 'stale');
       await story.timeline.play(20_000);
       if (hung === 'CIB manager') story.withHungCib.add(id);
       else story.managers.get(id)?.host.freeze();
-      story.managers.get(other.id)?.twin.set('score', '5');
+      story.managers.get(other.id)?.fake.set('score', '5');
       story.crash(lost.id);
       await story.timeline.play(25_000);
       t.same(story.status.lines, [`score[${other.name}]=5`], `node${id}`);
@@ -191,7 +191,7 @@ t.test('a client that waits for the whole cluster is told which node does not co
   story.managers.get(3)?.host.freeze();
   const answer = story.managers
     .get(2)
-    ?.twin.setEverywhere('score', '5')
+    ?.fake.setEverywhere('score', '5')
     .catch((error: Error) => error);
   await story.timeline.play(16_000);
   t.match(await answer, { code: 'ETIME', message: 'Timed out waiting for confirmation from node3' });
@@ -203,7 +203,7 @@ t.test('dampening outlasts the restart of any manager, and the reboot of any oth
   for (const { id } of NODES) {
     const story = new Story(id);
     await story.settle();
-    const set = (value: string) => story.managers.get(2)?.twin.set('slow', value, undefined, DAMPENING_MS);
+    const set = (value: string) => story.managers.get(2)?.fake.set('slow', value, undefined, DAMPENING_MS);
     set('1000');
     await story.timeline.play(DAMPENING_MS + 20_000);
     set('0');
@@ -223,8 +223,8 @@ t.test('a value that keeps changing is written, but short outliers never are', a
   await story.settle();
   const seen = new Set<string>();
   for (let step = 0; step < 20; step++) {
-    story.managers.get(1)?.twin.set('slow', String(step), undefined, DAMPENING_MS);
-    story.managers.get(2)?.twin.set('slow', step % 4 === 3 ? undefined : 'outlier', undefined, DAMPENING_MS);
+    story.managers.get(1)?.fake.set('slow', String(step), undefined, DAMPENING_MS);
+    story.managers.get(2)?.fake.set('slow', step % 4 === 3 ? undefined : 'outlier', undefined, DAMPENING_MS);
     await story.timeline.play(25_000);
     for (const line of story.status.lines) seen.add(line);
   }

@@ -5,7 +5,7 @@ import type { Membership } from '../../lib/clients/membership/membership.js';
 import type { Host } from './host.js';
 
 /** The status section of a CIB that all nodes see at once, as far as attributes are in it. */
-export class StatusTwin {
+export class FakeStatus {
   private readonly values = new Map<string, WrittenValue>();
 
   /** @param names of the nodes, by id */
@@ -30,7 +30,7 @@ export class StatusTwin {
 }
 
 /** The attribute manager of a simulated node. */
-export class AttributesTwin {
+export class FakeAttributes {
   private constructor(private readonly driver: AttributesDriver) {}
 
   static async start(
@@ -39,9 +39,9 @@ export class AttributesTwin {
     pid: number,
     isRespawned: boolean,
     write: (write: Write) => Promise<void>,
-  ): Promise<AttributesTwin> {
+  ): Promise<FakeAttributes> {
     const { clock } = host;
-    return new AttributesTwin(
+    return new FakeAttributes(
       await AttributesDriver.start({
         ...{
           membership,

@@ -7,7 +7,7 @@ import { Disk } from '../daemon/cib/disk.js';
 import { DISK_FAULTS, DiskHealth } from './disk-health.js';
 import { EmbeddedCluster } from './embedded.js';
 import { Host } from './host.js';
-import { MembershipTwin } from './membership.js';
+import { FakeMembership } from './membership.js';
 import { Network } from './network.js';
 import { Random } from './random.js';
 import { type SimulatedCib, startCib } from './replicated-cib.js';
@@ -43,8 +43,8 @@ interface Engines {
 }
 
 /** In the place of a real Corosync: quick, and as free as the contract allows. */
-function twin(timeline: Timeline, random: Random): Engines {
-  const membership = new MembershipTwin(timeline, random, NODES);
+function fake(timeline: Timeline, random: Random): Engines {
+  const membership = new FakeMembership(timeline, random, NODES);
   return {
     start: (id, host) => membership.start(id, host),
     stop: (id) => membership.stop(id),
@@ -98,7 +98,7 @@ export class CibStory {
 
   constructor(seed: number) {
     this.random = new Random(seed);
-    this.engines = this.random.pick([twin, embedded])(this.timeline, this.random);
+    this.engines = this.random.pick([fake, embedded])(this.timeline, this.random);
     for (const { id } of NODES) {
       const disk = new Disk();
       disk.put('/var/lib/pacemaker/cib/cib.xml', START);

@@ -13,7 +13,7 @@ import { schedule } from '../../lib/scheduler/schedule.js';
 import { type Fault, Reality, simulatedExecutor } from './agents.js';
 import { SharedCib } from './cib.js';
 import { Host } from './host.js';
-import { MembershipTwin } from './membership.js';
+import { FakeMembership } from './membership.js';
 import { Random } from './random.js';
 import { Timeline } from './timeline.js';
 
@@ -39,7 +39,7 @@ export interface ClusterOptions {
 export class SimulatedCluster {
   readonly timeline = new Timeline();
   readonly random: Random;
-  readonly membership: MembershipTwin;
+  readonly membership: FakeMembership;
   readonly members: readonly Member[];
   readonly reality = new Reality();
   readonly cib: SharedCib;
@@ -60,7 +60,7 @@ export class SimulatedCluster {
     const { seed, nodes, cib } = options;
     this.random = new Random(seed);
     this.members = Array.from({ length: nodes }, (_, at) => ({ id: at + 1, name: `node${at + 1}` }));
-    this.membership = new MembershipTwin(this.timeline, this.random, this.members);
+    this.membership = new FakeMembership(this.timeline, this.random, this.members);
     this.outside = new Host(this.timeline);
     this.cib = new SharedCib(cib, this.random, () => this.outside.clock.now());
   }

@@ -1,8 +1,8 @@
 import t from 'tap';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
-import { FencerTwin, PowerTwin } from './fencer.js';
+import { FakeFencer, FakePower } from './fencer.js';
 import { Host } from './host.js';
-import { MembershipTwin } from './membership.js';
+import { FakeMembership } from './membership.js';
 import { Random } from './random.js';
 import { FIRST_SEED, simulationSeeds } from './seeds.js';
 import { Timeline } from './timeline.js';
@@ -20,19 +20,19 @@ const DEVICES = ['left', 'right', 'other'].map((id) => ({
 class Story {
   readonly timeline = new Timeline();
   readonly random: Random;
-  readonly power: PowerTwin;
-  readonly running = new Map<string, { readonly twin: FencerTwin; readonly host: Host }>();
+  readonly power: FakePower;
+  readonly running = new Map<string, { readonly fake: FakeFencer; readonly host: Host }>();
   /** What was asked for and has not been answered, by the node that was asked. */
   readonly open = new Map<object, string>();
   readonly wrong: string[] = [];
-  private readonly membership: MembershipTwin;
+  private readonly membership: FakeMembership;
   private readonly hasLevels: boolean;
   private pid = 100;
 
   constructor(seed: number) {
     this.random = new Random(seed);
-    this.membership = new MembershipTwin(this.timeline, this.random, NODES);
-    this.power = new PowerTwin(this.random, { failing: 0.2, late: 0.1 }, (target) => this.crash(target));
+    this.membership = new FakeMembership(this.timeline, this.random, NODES);
+    this.power = new FakePower(this.random, { failing: 0.2, late: 0.1 }, (target) => this.crash(target));
     this.hasLevels = this.random.chance(0.5);
   }
 
@@ -41,15 +41,15 @@ class Story {
     if (!node || this.running.has(name)) return;
     const host = new Host(this.timeline);
     this.membership.start(node.id, host);
-    const twin = await FencerTwin.start(host, this.membership.connect(node.id, ++this.pid), this.random, this.power);
-    this.running.set(name, { twin, host });
+    const fake = await FakeFencer.start(host, this.membership.connect(node.id, ++this.pid), this.random, this.power);
+    this.running.set(name, { fake, host });
     const targets = this.hasLevels ? NAMES : [];
     const levels = targets.flatMap((target) => [
       { target: { kind: 'name', name: target } as const, index: 1, devices: ['left', 'right'] },
       { target: { kind: 'name', name: target } as const, index: 2, devices: ['other'] },
     ]);
-    twin.configure(DEVICES, levels);
-    twin.client('watcher').onEvent((event) => {
+    fake.configure(DEVICES, levels);
+    fake.client('watcher').onEvent((event) => {
       if (event.kind === 'fenced') this.check(event.action);
     });
   }
@@ -66,7 +66,7 @@ class Story {
     const node = this.running.get(name);
     if (!node) return;
     this.running.delete(name);
-    node.twin.stop();
+    node.fake.stop();
     node.host.crash();
     for (const [request, asked] of this.open) if (asked === name) this.open.delete(request);
     this.membership.stop(NODES.find((one) => one.name === name)?.id ?? 0);
@@ -85,7 +85,7 @@ class Story {
 
   private fence(node: string, target: string): void {
     const request = {};
-    const client = this.running.get(node)?.twin.client(`client${this.random.below(3)}`);
+    const client = this.running.get(node)?.fake.client(`client${this.random.below(3)}`);
     if (!client) return;
     this.open.set(request, node);
     const action = this.random.pick(['off', 'reboot'] as const);
@@ -108,7 +108,7 @@ t.test(`a node counts as fenced only if it was, and all histories agree (${SEEDS
     await story.timeline.play(400_000);
     if (!t.same(story.wrong, [], `SEED=${seed}: fenced is fenced`)) return;
     if (!t.equal(story.open.size, 0, `SEED=${seed}: every request is answered`)) return;
-    const histories = await Promise.all([...story.running.values()].map(({ twin }) => twin.client('').history()));
+    const histories = await Promise.all([...story.running.values()].map(({ fake }) => fake.client('').history()));
     const [one = [], ...others] = histories.map((actions) => actions.map(({ id, state }) => `${id} ${state}`).sort());
     for (const other of others) if (!t.same(other, one, `SEED=${seed}: the same history`)) return;
     if (

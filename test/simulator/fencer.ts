@@ -29,7 +29,7 @@ export interface Faults {
 }
 
 /** The fence device of all nodes: what was really switched, and when. */
-export class PowerTwin {
+export class FakePower {
   readonly switched: { readonly target: string; readonly action: string; readonly at: number }[] = [];
   /** Milliseconds between switching and answering, where a scenario sets them. */
   answerDelay: number | undefined;
@@ -80,16 +80,16 @@ export class PowerTwin {
 }
 
 /** The fencer of a simulated node. */
-export class FencerTwin {
+export class FakeFencer {
   private constructor(readonly driver: FencerDriver) {}
 
   static async start(
     host: Host,
     membership: Membership,
     random: Random,
-    power: PowerTwin,
+    power: FakePower,
     more: Partial<FencerHost> = {},
-  ): Promise<FencerTwin> {
+  ): Promise<FakeFencer> {
     const driver = await FencerDriver.start({
       ...{ membership, clock: host.clock, log: () => {}, panic: () => {} },
       random: () => random.next(),
@@ -98,7 +98,7 @@ export class FencerTwin {
       describe: async () => TRAITS,
       ...more,
     });
-    return new FencerTwin(driver);
+    return new FakeFencer(driver);
   }
 
   configure(

@@ -3,7 +3,7 @@ import type { Membership } from '../../lib/clients/membership/membership.js';
 import { Disk } from '../daemon/cib/disk.js';
 import { cibWith } from '../harness/cib.js';
 import { Host } from './host.js';
-import { MembershipTwin } from './membership.js';
+import { FakeMembership } from './membership.js';
 import { Random } from './random.js';
 import { startCib } from './replicated-cib.js';
 import { Timeline } from './timeline.js';
@@ -32,12 +32,12 @@ function counted(membership: Membership, sent: number[]): Membership {
 t.test('a node that comes without a CIB gets a large one at once, and others send it once', async (t) => {
   const timeline = new Timeline();
   const random = new Random(1);
-  const twin = new MembershipTwin(timeline, random, NODES);
+  const fake = new FakeMembership(timeline, random, NODES);
   const sent: number[] = [];
   const start = async (id: number, disk: Disk) => {
     const host = new Host(timeline);
-    twin.start(id, host);
-    const starting = startCib(host, random, disk, 'boot', counted(twin.connect(id, id), sent), id, () => {});
+    fake.start(id, host);
+    const starting = startCib(host, random, disk, 'boot', counted(fake.connect(id, id), sent), id, () => {});
     await timeline.play(2000);
     return starting;
   };

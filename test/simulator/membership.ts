@@ -135,7 +135,7 @@ class Node {
   }
 }
 
-export interface TwinOptions {
+export interface FakeMembershipOptions {
   /** Milliseconds from a change of connectivity to the new configuration. */
   readonly detection?: number;
   /** Milliseconds for which nothing is delivered after a node is lost, unless it returns sooner. */
@@ -155,7 +155,7 @@ export interface TwinOptions {
  * An in-process fake of a cluster's membership. It keeps the contract of the real engines: total order and virtual
  * synchrony. Latencies are random, as is the number of pending messages that each side of a split still receives.
  */
-export class MembershipTwin {
+export class FakeMembership {
   private readonly running = new Map<number, Node>();
   /** Which nodes reach each other. */
   private sides: readonly ReadonlySet<number>[];
@@ -173,7 +173,7 @@ export class MembershipTwin {
     private readonly timeline: Timeline,
     private readonly random: Random,
     private readonly nodes: readonly Member[],
-    { detection = 500, stall = 0, latency = 2, synchronisation, isQuorate }: TwinOptions = {},
+    { detection = 500, stall = 0, latency = 2, synchronisation, isQuorate }: FakeMembershipOptions = {},
   ) {
     this.sides = [new Set(nodes.map(({ id }) => id))];
     this.detection = detection;

@@ -14,7 +14,7 @@ import { type CheckedRole, type Part, recordedState, servingParts } from './role
 /** For how long a role is kept without confirmation. An upgrade waits as long for a node to rejoin. */
 export const MAX_HOLD_MS = 300_000;
 
-const ENDING: Readonly<Record<CheckedRole, readonly string[]>> = {
+const ACTIONS_ENDING_ROLE: Readonly<Record<CheckedRole, readonly string[]>> = {
   started: ['stop', 'migrate_to'],
   promoted: ['stop', 'migrate_to', 'demote'],
   unpromoted: ['stop', 'migrate_to', 'promote'],
@@ -77,7 +77,7 @@ export class RoleMemory {
 
   private isCurrent(parts: readonly Part[], since: number, now: number): boolean {
     const hasEnded = ({ id, node, role }: Part): boolean =>
-      ENDING[role].some((action) => (this.operations.get(`${node} ${id}_${action}_0`) ?? -1) >= since);
+      ACTIONS_ENDING_ROLE[role].some((action) => (this.operations.get(`${node} ${id}_${action}_0`) ?? -1) >= since);
     return since > this.disconnectedAt && now - since < MAX_HOLD_MS && !parts.some(hasEnded);
   }
 

@@ -21,7 +21,7 @@ const versionText = (root: Element | undefined): string | undefined => root && v
 
 export class CibMirror {
   private current: MirroredCib | undefined;
-  /** What `current` was parsed from, until it is patched. */
+  /** The XML text of `current`, until it is patched. */
   private text: string | undefined;
   /** Undefined unless it holds every change since the last read. */
   private queue: Patchset[] | undefined;

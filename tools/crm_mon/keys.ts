@@ -68,7 +68,7 @@ function change(key: string, screen: Screen): Screen | undefined {
       show.timing && key === 't' ? new Set([...screen.sections, 'operations' as const]) : screen.sections;
     return { ...screen, show, sections };
   }
-  if (key === 'R') return { ...screen, show: { ...screen.show, ...flipped(screen.show) } };
+  if (key === 'R') return { ...screen, show: { ...screen.show, ...toggledDetails(screen.show) } };
   if (key === 'D') return { ...screen, sections: summaryToggled(screen.sections) };
   if (key !== 'm') return undefined;
   const fencing = (screen.fencing + 1) % FENCING.length;
@@ -76,7 +76,7 @@ function change(key: string, screen: Screen): Screen | undefined {
   return { ...screen, fencing, sections: new Set([...others, ...(FENCING[fencing] ?? [])]) };
 }
 
-const flipped = (show: Show): Show =>
+const toggledDetails = (show: Show): Show =>
   Object.fromEntries(Object.keys(DETAIL).map((name) => [name, show[name as keyof Show] !== true]));
 
 function toggled(sections: ReadonlySet<Section>, section: Section): Set<Section> {
@@ -93,7 +93,7 @@ function summaryToggled(sections: ReadonlySet<Section>): Set<Section> {
 }
 
 /** The options that have a key, in the order of the help. */
-const LISTED: readonly Name[] = [
+const OPTIONS_WITH_KEYS: readonly Name[] = [
   'tickets',
   'failcounts',
   'group-by-node',
@@ -110,7 +110,7 @@ const LISTED: readonly Name[] = [
 
 /** The key help, with the enabled options marked. */
 export function helpText(screen: Screen): string {
-  const lines = LISTED.map((name) => {
+  const lines = OPTIONS_WITH_KEYS.map((name) => {
     const option: { readonly short?: string; readonly help: string } = OPTIONS[name];
     return `${isOn(option.short ?? '', screen) ? '*' : ' '} ${option.short}: \t${option.help}`;
   });

@@ -1,4 +1,4 @@
-/** What crm_mon learns from daemons other than the CIB manager. The status is shown even if they are down or hang. */
+/** Status data from daemons other than the CIB manager. The status is shown even if they are down or hang. */
 import { CibError } from '../../cib/result/error.js';
 import { connectLauncher, type LauncherState } from '../../lib/clients/launcher/launcher.js';
 import type { Context } from '../../lib/command/context.js';
@@ -12,8 +12,8 @@ function unavailable(error: unknown): undefined {
 }
 
 export async function launcherState({ env, program }: Context): Promise<LauncherState | undefined> {
-  const asking = requestWithTimeout(REPLY_TIMEOUT_MS, connectLauncher(env, program), (client) => client.status());
-  return (await asking.catch(unavailable))?.state;
+  const reply = requestWithTimeout(REPLY_TIMEOUT_MS, connectLauncher(env, program), (client) => client.status());
+  return (await reply.catch(unavailable))?.state;
 }
 
 export async function liveFacts(

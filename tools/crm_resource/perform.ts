@@ -27,12 +27,12 @@ export async function perform(args: Args<Name>, context: Context): Promise<Comma
     else if (error instanceof Fault) ({ exit, reason } = error);
     else throw error;
   }
-  const errors = [...report.errors, ...closingLines(exit, reason, context.program)];
+  const errors = [...report.errors, ...finalErrorLines(exit, reason, context.program)];
   return { value: report, errors, ...(exit === undefined ? {} : { exit }) };
 }
 
 /** The final error message: the reason and, except for a usage error, the description of the exit status. */
-function closingLines(exit: Exit, reason: string | undefined, program: string): string[] {
+function finalErrorLines(exit: Exit, reason: string | undefined, program: string): string[] {
   const { number, description } = exitCode(exit);
   if (number === EXIT.USAGE.number || number === EXIT.OK.number) {
     return reason === undefined ? [] : [`${program}: ${reason}`];

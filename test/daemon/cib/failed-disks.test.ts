@@ -6,7 +6,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { TIMEOUTS_GROUP } from '../../../daemon/cib/wire.js';
 import { DiskHealth } from '../../simulator/disk-health.js';
 import { Host } from '../../simulator/host.js';
-import { MembershipTwin } from '../../simulator/membership.js';
+import { FakeMembership } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
 import { type SimulatedCib, startCib } from '../../simulator/replicated-cib.js';
 import { Timeline } from '../../simulator/timeline.js';
@@ -31,7 +31,7 @@ class Pair {
   readonly timeline = new Timeline();
   readonly nodes = [new Node(), new Node()] as const;
   private readonly random = new Random(1);
-  private readonly membership = new MembershipTwin(this.timeline, this.random, NODES);
+  private readonly membership = new FakeMembership(this.timeline, this.random, NODES);
   private pid = 0;
 
   async boot(): Promise<this> {

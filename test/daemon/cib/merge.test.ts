@@ -6,7 +6,7 @@ import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { loadMerge } from '../../../daemon/cib/rollback.js';
 import { Host } from '../../simulator/host.js';
-import { MembershipTwin } from '../../simulator/membership.js';
+import { FakeMembership } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
 import { type SimulatedCib, startCib } from '../../simulator/replicated-cib.js';
 import { FIRST_SEED } from '../../simulator/seeds.js';
@@ -23,7 +23,7 @@ const SHORT_TRIAL_MS = 60_000;
 class Replicas {
   readonly timeline = new Timeline();
   private readonly random = new Random(FIRST_SEED);
-  private readonly membership = new MembershipTwin(
+  private readonly membership = new FakeMembership(
     this.timeline,
     this.random,
     IDS.map((id) => ({ id, name: `node${id}` })),

@@ -3,7 +3,7 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { Membership } from '../../../lib/clients/membership/membership.js';
 import { Host } from '../../simulator/host.js';
-import { MembershipTwin } from '../../simulator/membership.js';
+import { FakeMembership } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
 import { type SimulatedCib, startCib } from '../../simulator/replicated-cib.js';
 import { FIRST_SEED } from '../../simulator/seeds.js';
@@ -26,7 +26,7 @@ class Cluster {
   readonly requested: string[] = [];
   private readonly timeline = new Timeline();
   private readonly random = new Random(FIRST_SEED);
-  private readonly membership = new MembershipTwin(
+  private readonly membership = new FakeMembership(
     this.timeline,
     this.random,
     IDS.map((id) => ({ id, name: `node${id}` })),

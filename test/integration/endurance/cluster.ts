@@ -14,8 +14,8 @@ import { fencerOver } from '../../../lib/clients/fencer/live.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { connectTo, executorDriver, Reality } from '../../simulator/agents.js';
-import { FencerTwin, PowerTwin } from '../../simulator/fencer.js';
-import { MembershipTwin } from '../../simulator/membership.js';
+import { FakeFencer, FakePower } from '../../simulator/fencer.js';
+import { FakeMembership } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
 import { type SimulatedCib, startCib } from '../../simulator/replicated-cib.js';
 import { cibClient } from '../../simulator/stack/cib-client.js';
@@ -40,7 +40,7 @@ export interface Daemons {
   readonly disk: Disk;
   readonly cib: SimulatedCib;
   readonly attributes: AttributesDriver;
-  readonly fencer: FencerTwin;
+  readonly fencer: FakeFencer;
   readonly executor: ExecutorDriver;
   readonly scheduler: SchedulerService;
   readonly controller: ControllerDriver;
@@ -53,8 +53,8 @@ export class Cluster {
   readonly random = new Random(1);
   readonly host = new Process(this.timeline);
   readonly reality = new Reality();
-  readonly power = new PowerTwin(this.random, { failing: 0, late: 0 }, () => {});
-  readonly membership = new MembershipTwin(this.timeline, this.random, MEMBERS);
+  readonly power = new FakePower(this.random, { failing: 0, late: 0 }, () => {});
+  readonly membership = new FakeMembership(this.timeline, this.random, MEMBERS);
   nodes: readonly Daemons[] = [];
 
   static async start(): Promise<Cluster> {
@@ -118,7 +118,7 @@ export class Cluster {
       findRemote: async () => undefined,
       write: async (write) => void (await status.call(writeRequest(write))),
     });
-    const fencer = await FencerTwin.start(host, membership.connect(id, 3), random, this.power);
+    const fencer = await FakeFencer.start(host, membership.connect(id, 3), random, this.power);
     fencer.configure([{ id: 'power', agent: 'fence_power', parameters: { pcmk_host_check: 'none' } }], []);
     const executor = executorDriver(name, host, { random, reality, fault: () => false });
     const scheduler = new SchedulerService(new SavedInputs('/nonexistent'), log);

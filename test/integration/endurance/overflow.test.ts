@@ -5,7 +5,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { NO_TERM, readKey, writeKey } from '../../../daemon/controller/transition/key.js';
 import { nextSerial } from '../../../lib/os/serial.js';
 import { systemClock } from '../../../lib/os/time/clock.js';
-import { MembershipTwin } from '../../simulator/membership.js';
+import { FakeMembership } from '../../simulator/membership.js';
 import { startCib } from '../../simulator/replicated-cib.js';
 import { Timeline } from '../../simulator/timeline.js';
 import { Cluster, MEMBERS } from './cluster.js';
@@ -65,7 +65,7 @@ t.test('num_updates starts again after 2^31, in the middle of a transition', asy
 
   await cluster.ask(node, { operation: 'modify', input: new Element('group', { id: 'g', description: 'later' }) });
   await timeline.play(500);
-  const alone = new MembershipTwin(timeline, random, MEMBERS.slice(0, 1));
+  const alone = new FakeMembership(timeline, random, MEMBERS.slice(0, 1));
   alone.start(1, host);
   const cib = await cluster.finish(
     startCib(

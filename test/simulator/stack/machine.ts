@@ -23,7 +23,7 @@ import { graphXml } from '../../../lib/scheduler/graph/graph-xml.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
 import type { Disk } from '../../daemon/cib/disk.js';
 import { executorDriver } from '../agents.js';
-import { FencerTwin, TRAITS } from '../fencer.js';
+import { FakeFencer, TRAITS } from '../fencer.js';
 import { startCib } from '../replicated-cib.js';
 import { cibClient } from './cib-client.js';
 import { SBD_WATCHDOG_TIMEOUT_MS } from './configuration.js';
@@ -212,7 +212,7 @@ export class Machine {
     const traits = fencing === 'disk' ? { ...TRAITS, unfences: true, onTarget: ['on'] } : TRAITS;
     await this.requireCib(process, 'pacemaker-fenced');
     const membership = this.membership(process, pid);
-    const fencer = await FencerTwin.start(process, membership, site.random, site.power, {
+    const fencer = await FakeFencer.start(process, membership, site.random, site.power, {
       async describe() {
         if (fenceAgentMs.metadata > 0)
           await new Promise<void>((done) => process.after(site.random.between(0, fenceAgentMs.metadata), done));

@@ -4,8 +4,8 @@ import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { type Fault, Reality } from '../agents.js';
-import { PowerTwin } from '../fencer.js';
-import { MembershipTwin } from '../membership.js';
+import { FakePower } from '../fencer.js';
+import { FakeMembership } from '../membership.js';
 import type { Random } from '../random.js';
 import { Timeline } from '../timeline.js';
 import { CONTAINER, type Configuration, configure, GUEST, REMOTE } from './configuration.js';
@@ -34,7 +34,7 @@ export class Site {
   readonly hosts: readonly Member[];
   /** Corosync's nodelist. */
   readonly nodelist: Member[];
-  readonly membership: MembershipTwin;
+  readonly membership: FakeMembership;
   readonly machines = new Map<number, Machine>();
   readonly reality = new Reality();
   readonly outlets = new Outlets();
@@ -55,7 +55,7 @@ export class Site {
   /** The hosts that have power, but have not finished a slow boot. */
   readonly booting = new Set<string>();
   readonly switchFaults = { failing: 0, late: 0, slow: 0, hanging: 0 };
-  readonly power: PowerTwin;
+  readonly power: FakePower;
   readonly log: string[] = [];
   /** By node, how many milliseconds its clock is ahead. */
   readonly clockOffsets = new Map<string, number>();
@@ -97,13 +97,13 @@ export class Site {
     this.qdevice = features.hasQdevice ? new Qdevice(this) : undefined;
     this.scores = new AgentScores(this);
     this.oldNodes = new Set(features.oldNodes);
-    this.membership = new MembershipTwin(this.timeline, this.random, this.nodelist, {
+    this.membership = new FakeMembership(this.timeline, this.random, this.nodelist, {
       detection: this.random.pick([500, 1500, 3500]),
       stall: stallOf(features.timings),
       synchronisation: this.random.pick([5, 100, 1500]),
       isQuorate: (members) => this.isQuorate(members),
     });
-    this.power = new PowerTwin(this.random, this.switchFaults, (name) => this.onFenced(name));
+    this.power = new FakePower(this.random, this.switchFaults, (name) => this.onFenced(name));
     this.power.maxSwitchingMs = features.fenceAgentMs.switching;
     this.power.switch = (device, action, target) => this.outlets.switch(device, action, target);
     this.reality.onChange(() => this.followContainer());

@@ -29,7 +29,7 @@ t.test('operation results in a patchset', (t) => {
   ]);
   t.match(events(operation(1, 0)), [{ description: 'Error occurred', exit: 1 }]);
   t.match(events(operation(1, 0, 2)), [{ status: 2, description: 'Timed out' }]);
-  t.same(events(operation(7, 7)), [], 'what was expected not to run is no news');
+  t.same(events(operation(7, 7)), [], 'an expected "not running" is not reported');
   t.same(events('<nvpair id="a"/>'), []);
   const modified = parseXml(
     `<diff format="2"><change operation="modify" path="/cib/status/node_state[@id='2']/lrm"><change-result>${operation(0, 0).replace('on_node="n1"', '')}</change-result></change></diff>`,
@@ -39,7 +39,7 @@ t.test('operation results in a patchset', (t) => {
 });
 
 /** A watch with a fake cluster, clock and file. */
-function bench(line: string) {
+function fakeWatch(line: string) {
   const args = parseArgs(allOptions(crmMon), line.split(' ')) as Args<Name>;
   const state = {
     cib: parseXml(cibOf({ resources: primitive('x'), nodes: ['n1'] })),
@@ -82,7 +82,7 @@ function bench(line: string) {
     },
     async close() {},
   } as unknown as LiveClient;
-  const outlet: WatchIo = {
+  const io: WatchIo = {
     connect: async () => {
       if (state.lost) throw new CibError('ENOTCONN');
       return client;
@@ -103,13 +103,13 @@ function bench(line: string) {
     },
   };
   const mode = modeOf(args, whole);
-  const watch = new Watch(mode, displayOptionsOf(args, mode.format === 'html' ? 'html' : 'text'), args, whole, outlet);
+  const watch = new Watch(mode, displayOptionsOf(args, mode.format === 'html' ? 'html' : 'text'), args, whole, io);
   /** Waits for a matching page. */
-  const page = (fits: (text: string) => boolean): Promise<string> =>
+  const page = (matches: (text: string) => boolean): Promise<string> =>
     new Promise((resolve) => {
       state.wrote = () => {
         const text = state.pages.at(-1) ?? '';
-        if (fits(text)) resolve(text);
+        if (matches(text)) resolve(text);
       };
       state.wrote();
     });
@@ -119,7 +119,7 @@ function bench(line: string) {
 const PATCH: Notification = { patch: parseXml('<diff format="2"/>'), user: 'u', client: 'c' };
 
 t.test('the file is written at each change', async (t) => {
-  const { state, watch, page } = bench('--output-to=f --interval=60s');
+  const { state, watch, page } = fakeWatch('--output-to=f --interval=60s');
   const ended = watch.run();
   t.match(state.pages[0], 'Not connected to CIB: Waiting for initial connection');
   t.match(await page((text) => text.includes('Online')), 'Online: [ n1 ]');
@@ -128,7 +128,7 @@ t.test('the file is written at each change', async (t) => {
   t.match(
     state.timers.map(({ wait }) => wait),
     [2000],
-    'after others may have come',
+    'the refresh is debounced',
   );
   state.timers[0]?.callback();
   await page((text) => text.includes('n2'));
@@ -138,11 +138,11 @@ t.test('the file is written at each change', async (t) => {
   await page((text) => text.includes('Not connected to CIB: Transport endpoint is not connected'));
   state.end();
   await ended;
-  t.pass('it ends when it is told to');
+  t.pass('it exits on a signal');
 });
 
 t.test('the external agent', async (t) => {
-  const { state, watch, page } = bench('--output-as=html --output-to=f -E agent -e me --interval=60s');
+  const { state, watch, page } = fakeWatch('--output-as=html --output-to=f -E agent -e me --interval=60s');
   const ended = watch.run();
   const html = await page((text) => text.includes('n1:'));
   t.match(html, '<meta http-equiv="refresh" content="60">', 'browsers load it again');
@@ -164,7 +164,7 @@ t.test('the external agent', async (t) => {
 });
 
 t.test('an XML file does not keep the last status when the cluster is gone', async (t) => {
-  const { state, watch, page } = bench('--daemonize --output-as=xml --output-to=f --interval=60s');
+  const { state, watch, page } = fakeWatch('--daemonize --output-as=xml --output-to=f --interval=60s');
   const ended = watch.run();
   await page((text) => text.includes('<nodes>'));
   state.now += 100_000;
@@ -176,7 +176,7 @@ t.test('an XML file does not keep the last status when the cluster is gone', asy
 });
 
 t.test('a failed write is retried, and an interval of 0 is the default', async (t) => {
-  const { state, watch, page } = bench('--output-to=f --interval=0');
+  const { state, watch, page } = fakeWatch('--output-to=f --interval=0');
   state.isDiskFull = true;
   const ended = watch.run();
   await page((text) => text.includes('Online'));

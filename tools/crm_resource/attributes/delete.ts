@@ -6,14 +6,14 @@ import { Element } from '../../../cib/xml/element.js';
 import { withoutScheduled } from '../../../lib/editing/settings/assign.js';
 import type { ResourceJob } from '../job.js';
 import { changeElement, findConfigured } from './element.js';
-import { endingHolds } from './holds.js';
+import { changeAndReleaseHolds } from './holds.js';
 import { pairsPath, search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
 
 export async function deleteCommand(job: ResourceJob): Promise<undefined> {
   const { request, resource } = job;
   const { attribute, force } = request;
-  if (attribute.set !== 'element') return endingHolds(job, (each) => deleteAttribute(each, resource));
+  if (attribute.set !== 'element') return changeAndReleaseHolds(job, (each) => deleteAttribute(each, resource));
   if (attribute.pairId === undefined && !force) {
     await search(job, topResource(resource).id, { name: attribute.name });
   }
@@ -32,12 +32,12 @@ export async function deleteAttribute(
   if (pairId === undefined && !force) await search(job, topResource(resource).id, { name });
   const targets = attribute.set === 'meta_attributes' ? await targetsOf(resource, change, 'delete') : [resource];
   let failure: CibError | undefined;
-  for (const target of targets) failure = await deleteOf(change, target, job.cib);
+  for (const target of targets) failure = await deleteFrom(change, target, job.cib);
   if (failure) throw failure;
 }
 
 /** @returns the error if the deletion failed. @throws CibError `ENOTUNIQ` if several attributes match */
-async function deleteOf(change: AttributeChange, target: Resource, cib: Element): Promise<CibError | undefined> {
+async function deleteFrom(change: AttributeChange, target: Resource, cib: Element): Promise<CibError | undefined> {
   const { client, report, attribute } = change;
   const { setId, name } = attribute;
   const id = withoutInstance(target.id);

@@ -8,7 +8,10 @@ import { findConfigured } from './element.js';
  * Perform a change of an attribute. If that ends a hold, the release and the change are written together, so that the
  * resource cannot start in between.
  */
-export async function endingHolds(job: ResourceJob, change: (job: ResourceJob) => Promise<void>): Promise<undefined> {
+export async function changeAndReleaseHolds(
+  job: ResourceJob,
+  change: (job: ResourceJob) => Promise<void>,
+): Promise<undefined> {
   const { cib: base, resource, request, context } = job;
   const { set, name, pairId } = request.attribute;
   const owner = pairId === undefined ? findConfigured(base, resource) : undefined;

@@ -8,7 +8,7 @@ import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import type { ResourceJob } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
 import { changeElement, configured, findConfigured } from './element.js';
-import { endingHolds } from './holds.js';
+import { changeAndReleaseHolds } from './holds.js';
 import { search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
 
@@ -45,7 +45,7 @@ export async function setCommand(job: ResourceJob): Promise<undefined> {
     const { unpackConstraints } = await import('../../../lib/scheduler/constraints/constraints.js');
     unpackConstraints(cluster);
   }
-  await endingHolds(job, (each) => setAttribute(each, resource, newValue));
+  await changeAndReleaseHolds(job, (each) => setAttribute(each, resource, newValue));
   await warnOfOverrides(job, newValue);
 }
 

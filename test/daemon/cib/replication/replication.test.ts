@@ -7,7 +7,7 @@ import type { ReplicaMessage } from '../../../../daemon/cib/replication/message.
 import { Replication } from '../../../../daemon/cib/replication/replication.js';
 import type { Group, Member, Membership, MembershipView } from '../../../../lib/clients/membership/membership.js';
 import { Host } from '../../../simulator/host.js';
-import { MembershipTwin } from '../../../simulator/membership.js';
+import { FakeMembership } from '../../../simulator/membership.js';
 import { Random } from '../../../simulator/random.js';
 import { FIRST_SEED } from '../../../simulator/seeds.js';
 import { Timeline } from '../../../simulator/timeline.js';
@@ -186,7 +186,7 @@ class Story {
   private readonly timeline = new Timeline();
   private readonly random: Random;
   private readonly nodes: readonly Member[];
-  private readonly twin: MembershipTwin;
+  private readonly fake: FakeMembership;
   private readonly disks: ReadonlyMap<number, Disk>;
   private readonly hosts = new Map<number, Host>();
   private readonly replicas = new Map<number, Replica>();
@@ -202,13 +202,13 @@ class Story {
     this.disks = new Map(this.nodes.map(({ id }) => [id, { ...EMPTY }]));
     // Where messages take longer than changes of who is there, many are delivered to others than they were meant for.
     const [detection, latency] = [this.random.pick([20, 500]), this.random.pick([2, 200])];
-    this.twin = new MembershipTwin(this.timeline, this.random, this.nodes, { detection, latency });
+    this.fake = new FakeMembership(this.timeline, this.random, this.nodes, { detection, latency });
   }
 
   private start(id: number): void {
     const host = new Host(this.timeline);
     this.hosts.set(id, host);
-    this.twin.start(id, host);
+    this.fake.start(id, host);
     this.expect(id);
   }
 
@@ -223,7 +223,7 @@ class Story {
       this.expected.delete(id);
       const disk = this.disks.get(id)!;
       disk.isFull = false;
-      const membership = this.twin.connect(id, ++this.pid);
+      const membership = this.fake.connect(id, ++this.pid);
       this.replicas.set(
         id,
         new Replica(this.hosts.get(id)!, disk, membership, this.random, this.pid, this.nodes.length),
@@ -235,7 +235,7 @@ class Story {
     this.kill(id);
     this.expected.delete(id);
     this.hosts.get(id)?.crash();
-    this.twin.stop(id);
+    this.fake.stop(id);
     this.hosts.delete(id);
   }
 
@@ -265,7 +265,7 @@ class Story {
       }
       await this.run(this.random.chance(0.5) ? this.random.between(0, 5) : this.random.between(0, 1500));
     }
-    this.twin.heal();
+    this.fake.heal();
     for (const host of this.hosts.values()) host.thaw();
     for (const disk of this.disks.values()) disk.isFull = false;
     for (const { id } of this.nodes) if (!this.hosts.has(id)) this.start(id);
@@ -286,8 +286,8 @@ class Story {
     else if (what < 0.85) {
       host?.freeze();
       this.timeline.after(this.random.between(1, 2000), () => host?.thaw());
-    } else if (what < 0.93) this.twin.partition(...this.split());
-    else this.twin.heal();
+    } else if (what < 0.93) this.fake.partition(...this.split());
+    else this.fake.heal();
   }
 
   private split(): number[][] {

@@ -17,18 +17,18 @@ const NODES = ['host', 'beta'];
 const CIB = '/var/lib/pacemaker/cib/cib.xml';
 const DROP_IN = '/etc/systemd/system/pacemaker.service.d/stack.conf';
 
-/** Whoever drives the migration is gone. */
+/** The migration command was killed. */
 export class Interrupted extends Error {}
 
 /** A cluster of two nodes on which both stacks are installed, as a migration sees it. */
-export class ClusterTwin {
+export class FakeStacks {
   readonly cib: CibFile;
-  readonly said: string[] = [];
-  /** Where the commands of the daemons are that run, by node. */
+  readonly messages: string[] = [];
+  /** The command directory of the running stack, by node. */
   readonly runs = new Map(NODES.map((node) => [node, PACEMAKER.directory]));
-  /** A transient attribute of each node, without which nobody would be promoted: it ends with the daemons. */
+  /** Each node's transient promotion score, which is lost when the daemons stop. */
   readonly scores = new Map(NODES.map((node) => [node, `score of ${node}`]));
-  /** The database of a node ends with it. */
+  /** The nodes whose database is running. */
   private readonly databases = new Set(NODES);
   private readonly cluster: FakeCluster;
   /** How many more changes are made before the migration is interrupted. */
@@ -62,7 +62,7 @@ export class ClusterTwin {
     }
   }
 
-  /** What was done, on which node. */
+  /** The commands that ran, with their nodes. */
   get log(): readonly string[] {
     return this.cluster.log.map((line) => line.replace(/sh -c .*(divert --\w+).*/s, '$1'));
   }
@@ -72,7 +72,7 @@ export class ClusterTwin {
     return code === 0 ? stdout.trim() : undefined;
   }
 
-  /** A node starts anew, with the daemons that its service has. */
+  /** Restart a node with the stack that its service selects. */
   restart(node: string): void {
     this.cluster.node(node).down = false;
     this.databases.delete(node);
@@ -99,8 +99,8 @@ export class ClusterTwin {
       services: servicesBy(runner),
       hosts: sshHosts(context, runner, servicesBy(runner)),
       interruption: new Interruption(),
-      note: (text: string): void => void this.said.push(text),
-      warn: (text: string): void => void this.said.push(text),
+      note: (text: string): void => void this.messages.push(text),
+      warn: (text: string): void => void this.messages.push(text),
     } as Setup;
   }
 
@@ -153,7 +153,7 @@ export class ClusterTwin {
     this.hasMixed ||= new Set(this.runs.values()).size > 1;
   }
 
-  /** What a command of a stack does: it speaks to its own daemons only. */
+  /** Run a stack's command, which can reach only that stack's daemons. */
   private async tool(
     host: string,
     directory: string,
