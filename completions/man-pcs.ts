@@ -40,7 +40,7 @@ export function pcsdManPage(): string {
     '.SH ENVIRONMENT',
     ...definitions({
       PCSD_PORT: `TCP port to listen on, unless --port is given. The default is ${PORT}.`,
-      PCSD_BIND_ADDR: 'Address to listen on. The default is all addresses.',
+      PCSD_BIND_ADDR: 'Addresses to listen on, separated by commas. The default is all addresses.',
       PCSD_PUBLIC_DIR: 'Directory from which to serve pcs-web-ui.',
       PCSD_VERSION: 'Version to report to pcs, for clusters in which other nodes run an older pcsd.',
     }),

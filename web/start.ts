@@ -1,15 +1,16 @@
 import { hostname } from 'node:os';
-import { parseKnownHosts } from '../lib/clients/pcsd/known-hosts.js';
 import { ask, problemOf } from '../lib/clients/pcsd/request.js';
-import { startCluster } from '../lib/pcsd/cluster.js';
-import { PATHS, type PcsdHost, type Ran } from '../lib/pcsd/host.js';
+import { nodeNamesOf, startCluster } from '../lib/pcsd/cluster.js';
+import { knownHostsOf, type PcsdHost, type Ran } from '../lib/pcsd/host.js';
 
 const START_TIMEOUT_SECONDS = 60;
 
 /** Starts the cluster on this host, or on another through its pcsd, which may be upstream's. */
 export async function startNode(node: string | undefined, host: PcsdHost): Promise<Ran> {
   if (node === undefined || node === hostname()) return startCluster(host);
-  const { known_hosts: hosts } = parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8'));
+  // The request uses pcsd's token, and the user's permissions were checked only for this cluster.
+  if (!nodeNamesOf(host).includes(node)) return { status: 1, output: `${node} is not a node of this cluster` };
+  const { known_hosts: hosts } = knownHostsOf(host);
   const known = Object.hasOwn(hosts, node) ? hosts[node] : undefined;
   const [destination] = known?.dest_list ?? [];
   if (!known || !destination)

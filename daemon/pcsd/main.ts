@@ -31,9 +31,14 @@ const startWith =
     const { env } = process;
     const host = systemHost(env, systemClock.now, log);
     const areas = { ...AREAS, ...extraAreas() };
-    const server = servePcsd(host, checkWithPam, await certificateOf(host), areas);
-    server.listen(port ?? Number(env['PCSD_PORT'] || PORT), env['PCSD_BIND_ADDR'] || undefined);
-    await once(server, 'listening');
+    const certificate = await certificateOf(host);
+    const addresses = env['PCSD_BIND_ADDR']?.match(/[^,\s]+/g) ?? [undefined];
+    // Without `ipv6Only`, `::` would conflict with a listed IPv4 address.
+    const options = { port: port ?? Number(env['PCSD_PORT'] || PORT), ipv6Only: addresses.length > 1 };
+    const servers = addresses.map((address) =>
+      servePcsd(host, checkWithPam, certificate, areas).listen({ ...options, host: address }),
+    );
+    await Promise.all(servers.map((server) => once(server, 'listening')));
     const local = isLab(env)
       ? undefined
       : await serveLocalUsers(LOCAL_SOCKET, host, areas).catch((error: Error) =>
@@ -42,8 +47,10 @@ const startWith =
     log('notice', 'pcsd is accepting connections');
     return () => {
       local?.close();
-      server.closeAllConnections();
-      server.close();
+      for (const server of servers) {
+        server.closeAllConnections();
+        server.close();
+      }
     };
   };
 

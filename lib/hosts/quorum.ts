@@ -3,11 +3,11 @@
 import { CibError } from '../../cib/result/error.js';
 import { whileBusy } from '../corosync/busy.js';
 import { parseLeniently } from '../corosync/document.js';
+import { hasQuorum, parseQuorumStatus, type QuorumView, type Tally, withoutNodes } from '../corosync/tally.js';
 import { HostError } from '../os/processes/host-error.js';
 import { ifReachable, onEach } from './fanout.js';
 import type { HostEngine } from './hosts.js';
 import { refuseUnlessForced } from './refusal.js';
-import { hasQuorum, parseQuorumStatus, type QuorumView, type Tally, withoutNodes } from './votes.js';
 
 /** Corosync runs on the node, but does not report its votes. */
 export class UnknownVotes extends HostError {}

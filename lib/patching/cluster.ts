@@ -7,12 +7,12 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
+import { essentialMembers, type VotingMember } from '../corosync/tally.js';
 import { scheduleConfigured } from '../editing/impact/predict.js';
 import { namesInConfiguration } from '../hosts/members.js';
 import { viewOf } from '../hosts/quorum.js';
 import type { Host } from '../hosts/runner.js';
 import { must, type Setup } from '../hosts/setup.js';
-import { essentialMembers, type VotingMember } from '../hosts/votes.js';
 import { membersOf } from './nodes.js';
 import { type PatchRecord, RECORD, recordXml } from './record.js';
 

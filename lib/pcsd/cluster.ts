@@ -1,12 +1,17 @@
+import { CibError } from '../../cib/result/error.js';
 import { wipe } from '../clients/node/wipe.js';
 import { skipStartDelay } from '../clients/sbd/node.js';
 import { logDirectories, parseLeniently, type Section } from '../corosync/document.js';
 import { COMPONENTS, unitsToStart, unitsToStop } from '../corosync/stack.js';
+import { hasQuorum, parseQuorumStatus, withoutNodes } from '../corosync/tally.js';
+import { votersIn } from '../corosync/votes.js';
 import { accessTo, PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
 
 /** Controls the cluster services on this host. */
 
-const configurationOf = (host: PcsdHost): Section => parseLeniently(host.read(PATHS.corosync)?.toString('utf8'));
+export const configurationOf = (host: PcsdHost): Section => parseLeniently(host.read(PATHS.corosync)?.toString('utf8'));
+
+export const nodeNamesOf = (host: PcsdHost): string[] => votersIn(configurationOf(host)).map(({ name }) => name);
 
 const failed = (service: string, verb: string, { output }: Ran): Ran => ({
   status: 1,
@@ -33,6 +38,16 @@ export async function startCluster(host: PcsdHost): Promise<Ran> {
   await skipStartDelay(accessTo(host));
   const done = await controlAll(host, unitsToStart(configurationOf(host)), 'start');
   return done.status === 0 ? { status: 0, output: 'Starting Cluster...\n' } : done;
+}
+
+/** @throws CibError `EBUSY` if stopping this node may leave the others without quorum */
+export async function refuseQuorumLoss(host: PcsdHost): Promise<void> {
+  if (!(await host.state('corosync')).running) return;
+  const { output } = await host.run('corosync-quorumtool', ['-p', '-s']);
+  const view = parseQuorumStatus(output, configurationOf(host));
+  if (view && (!view.isQuorate || view.members.length === 1 || hasQuorum(withoutNodes(view, [view.self])))) return;
+  const subject = view ? 'Stopping' : 'Unable to determine whether stopping';
+  throw new CibError('EBUSY', `${subject} the node will cause a loss of the quorum, use --force to override`);
 }
 
 /** Pacemaker must stop before Corosync, while there is quorum. @param component stop only this one */

@@ -87,12 +87,9 @@ export function finishStaging(host: PcsdHost, files: Items<FileRequest>, install
   return new Map(
     checked.map(([id, found]) => {
       const staged = stagingPath(found.destination);
-      const content = host.read(staged);
-      const done = !content
-        ? result('not_found')
-        : install
-          ? put(host, { ...found, content }, true)
-          : result('deleted');
+      if (!host.read(staged)) return [id, result('not_found')];
+      // Another client may have overwritten the staged file, so the content comes from the request.
+      const done = install ? put(host, found, true) : result('deleted');
       host.remove(staged);
       return [id, done];
     }),

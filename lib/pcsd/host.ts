@@ -1,5 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import { NODE_PATHS, type NodeAccess, type NodeUnit } from '../clients/node/access.js';
+import { type KnownHosts, parseKnownHosts } from '../clients/pcsd/known-hosts.js';
 import type { Log } from '../os/logging/log.js';
 
 /**
@@ -64,6 +65,9 @@ export const PATHS = {
   key: '/var/lib/pcsd/pcsd.key',
   tokens: '/var/lib/pcsd/pcs_users.conf',
 } as const;
+
+export const knownHostsOf = (host: PcsdHost): KnownHosts =>
+  parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8'));
 
 export const accessTo = (host: PcsdHost): NodeAccess => ({
   read: async (path) => host.read(path),

@@ -11,13 +11,15 @@ interface Caller {
 
 export const KNOWN_HOSTS_PATH: string = '/var/lib/pcsd/known-hosts';
 
-/** root shares pcsd's file; other users have their own. */
+const LOCATION = 'PCS_SETTINGS_pcsd_known_hosts_location';
+
+/** root shares pcsd's file, which is synchronized between the nodes. Other users have their own. */
+export const usesPcsdFile = ({ env }: Caller): boolean =>
+  env[LOCATION] !== undefined || process.getuid?.() === 0 || isLab(env);
+
 export function knownHostsFile({ env }: Caller): string {
-  const given = env['PCS_SETTINGS_pcsd_known_hosts_location'];
-  if (given !== undefined) return given;
-  return process.getuid?.() === 0 || isLab(env)
-    ? nodeFile(env, KNOWN_HOSTS_PATH)
-    : join(env['HOME'] ?? homedir(), '.pcs', 'known-hosts');
+  if (usesPcsdFile({ env })) return env[LOCATION] ?? nodeFile(env, KNOWN_HOSTS_PATH);
+  return join(env['HOME'] ?? homedir(), '.pcs', 'known-hosts');
 }
 
 export function readKnownHosts(caller: Caller): KnownHosts {

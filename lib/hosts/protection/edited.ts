@@ -2,6 +2,7 @@
 
 import { CibError } from '../../../cib/result/error.js';
 import { addSection, parseLeniently, setAt, valuesAt, writeDocument } from '../../corosync/document.js';
+import type { QuorumView } from '../../corosync/tally.js';
 import { quorumOption, votersIn, votesIn } from '../../corosync/votes.js';
 import { deleteDevice, deleteNodes, ensured, nodeSections, setValues } from '../corosync/edit.js';
 import { quorumSectionError } from '../corosync/voters.js';
@@ -11,7 +12,6 @@ import { namesIn } from '../members.js';
 import { viewsOf } from '../quorum.js';
 import { refuseUnlessForced } from '../refusal.js';
 import { currentCib } from '../running.js';
-import type { QuorumView } from '../votes.js';
 import { UNFENCED, writesConfiguration } from './effects.js';
 import { findingLines, guardProtection, newFindings } from './guard.js';
 import { readSetupToJudge } from './read.js';

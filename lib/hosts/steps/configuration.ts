@@ -2,13 +2,13 @@
 
 import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently, type Section } from '../../corosync/document.js';
+import { hasQuorum, matchesConfiguration, type QuorumView, withConfiguration } from '../../corosync/tally.js';
 import type { Step } from '../driver.js';
 import { everywhere, ifReachable, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { writesConfiguration } from '../protection/effects.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewsOf } from '../quorum.js';
 import { nodesRunning } from '../running.js';
-import { hasQuorum, matchesConfiguration, type QuorumView, withConfiguration } from '../votes.js';
 
 /** Describes the harm of a reload: a partition loses quorum, or gains it beside another. */
 export function lossByLoading(views: ReadonlyMap<string, QuorumView>, text: string): string | undefined {

@@ -5,6 +5,7 @@ import { isFencingPolicy } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, parseLeniently } from '../../corosync/document.js';
 import { hasDevice, QDEVICE } from '../../corosync/stack.js';
+import { type QuorumView, withConfiguration, withoutDevice } from '../../corosync/tally.js';
 import { nodeSections } from '../corosync/edit.js';
 import { type Step, waitAtMost, waitUntil } from '../driver.js';
 import { everywhere, ifReachable, nodesWhere } from '../fanout.js';
@@ -12,7 +13,6 @@ import type { HostEngine, ServiceVerb } from '../hosts.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewOf, viewsOf } from '../quorum.js';
 import { refuseUnlessForced } from '../refusal.js';
 import { currentCib } from '../running.js';
-import { type QuorumView, withConfiguration, withoutDevice } from '../votes.js';
 import { configurationStep, lossByLoading } from './configuration.js';
 import { withRaceDelays } from './race.js';
 

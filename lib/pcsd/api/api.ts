@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import type { User } from '../access.js';
+import { SUPERUSER, type User } from '../access.js';
 import type { Answer, Exchange } from '../exchange.js';
 import { BadRequest } from '../files.js';
 import type { PcsdHost } from '../host.js';
+import { groupsOf } from '../login.js';
 import { userOf } from '../remote.js';
 import { type CommandOutcome, failed, runCommand } from './run.js';
 
@@ -123,7 +124,12 @@ async function task({ host, query }: Exchange, user: User, path: string, data: D
     return problem(400, 'Request body is missing, has wrong format or wrong/missing headers.');
   }
   const created: Task = { user: user.name, command: { command_name: name, params, options }, ident: randomUUID() };
-  const running = runTask(host, user, name, params as Readonly<Record<string, unknown>>).then((outcome) => {
+  const running = runTask(
+    host,
+    effectiveUser(user, options as Data),
+    name,
+    params as Readonly<Record<string, unknown>>,
+  ).then((outcome) => {
     created.outcome = outcome;
   });
   if (path === 'task/run') {
@@ -134,6 +140,13 @@ async function task({ host, query }: Exchange, user: User, path: string, data: D
   const [oldest] = tasks.keys();
   if (tasks.size > MAX_TASKS && oldest !== undefined) tasks.delete(oldest);
   return answer(200, { task_ident: created.ident });
+}
+
+/** Only hacluster may run a task as another user. */
+function effectiveUser(user: User, options: Data | null): User {
+  const { effective_username: name, effective_groups: groups } = options ?? {};
+  if (user.name !== SUPERUSER || !name) return user;
+  return { name: String(name), groups: Array.isArray(groups) ? groups.map(String) : groupsOf(String(name)) };
 }
 
 /** Never rejects: a task may have no waiting client, so errors become its outcome. */

@@ -9,6 +9,8 @@ import { unfence } from './scsi.js';
 interface Line {
   readonly words: readonly string[];
   readonly options?: readonly string[];
+  /** These arguments also require the `grant` permission. */
+  readonly needsGrant?: boolean;
 }
 
 export interface PcsLine {
@@ -241,10 +243,11 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
       options: forceOptions(given),
     }),
   },
-  'cluster_property.set_properties': write((given) => ({
-    words: ['property', 'set', ...given.pairs('cluster_properties')],
-    options: forceOptions(given),
-  })),
+  'cluster_property.set_properties': write((given) => {
+    const pairs = given.pairs('cluster_properties');
+    const needsGrant = pairs.some((pair) => /^enable-acl=/i.test(pair));
+    return { words: ['property', 'set', ...pairs], options: forceOptions(given), needsGrant };
+  }),
   'constraint.colocation.create_with_set': write(setConstraintLine('colocation')),
   'constraint.order.create_with_set': write(setConstraintLine('order')),
   'constraint.ticket.create': write((given) => {

@@ -46,6 +46,8 @@ export const failed = (text: string, code?: string): CommandOutcome => ({
   ...{ isDone: false, reports: [report('ERROR', text, code)], result: null },
 });
 
+const NOT_AUTHORIZED = failed('Current user is not authorized for this operation', 'NOT_AUTHORIZED');
+
 /** Runs an API command as a user. @returns undefined for an unknown command @throws BadRequest */
 export async function runCommand(
   host: PcsdHost,
@@ -55,9 +57,8 @@ export async function runCommand(
 ): Promise<CommandOutcome | undefined> {
   const command = Object.hasOwn(API_COMMANDS, name) ? API_COMMANDS[name] : undefined;
   if (!command) return undefined;
-  if (!isAllowed(user, command.needs, host.read(PATHS.settings)?.toString('utf8'))) {
-    return failed('Current user is not authorized for this operation', 'NOT_AUTHORIZED');
-  }
+  const settings = host.read(PATHS.settings)?.toString('utf8');
+  if (!isAllowed(user, command.needs, settings)) return NOT_AUTHORIZED;
   const parameters = new Parameters(given);
   host.log('info', `${user.name}: ${name}`);
   if ('run' in command) {
@@ -69,8 +70,9 @@ export async function runCommand(
       throw error;
     }
   }
-  const { words, options = [] } = command.line(parameters);
+  const { words, options = [], needsGrant } = command.line(parameters);
   parameters.end();
+  if (needsGrant && !isAllowed(user, 'grant', settings)) return NOT_AUTHORIZED;
   const { status, output, answer = output } = await runPcs(host, user, [...options, '--', ...words]);
   const isDone = status === 0;
   const result = isDone && command.result ? command.result(answer) : null;

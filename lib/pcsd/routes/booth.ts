@@ -11,7 +11,7 @@ function boothFiles(form: Form, host: PcsdHost): Answer {
   if (!isFileName(name)) return refused('Invalid booth name');
   const text = host.read(`${PATHS.booth}/${name}.conf`)?.toString('utf8');
   if (text === undefined) return refused(`Config doesn't exist`);
-  const key = /^\s*authfile\s*=\s*["']?(.+?)["']?\s*$/m.exec(text)?.[1];
+  const key = [...text.matchAll(/^\s*authfile\s*=\s*["']?([^"'\n]+)/gm)].at(-1)?.[1]?.trim();
   const keyName = key?.startsWith(`${PATHS.booth}/`) ? key.slice(PATHS.booth.length + 1) : '';
   const data = isFileName(keyName) ? host.read(`${PATHS.booth}/${keyName}`)?.toString('base64') : undefined;
   const authfile = data === undefined ? { name: null, data: null } : { name: keyName, data };

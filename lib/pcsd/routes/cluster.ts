@@ -1,9 +1,17 @@
+import { hostname } from 'node:os';
 import { mayBeRunning, processCommand, swapCommand } from '../../os/cluster-lock.js';
-import { destroyCluster, disableCluster, enableCluster, startCluster, stopCluster } from '../cluster.js';
+import {
+  destroyCluster,
+  disableCluster,
+  enableCluster,
+  refuseQuorumLoss,
+  startCluster,
+  stopCluster,
+} from '../cluster.js';
 import type { Answer } from '../exchange.js';
 import { BadRequest, type ItemResult, result } from '../files.js';
-import { PATHS, type PcsdHost, type ServiceName } from '../host.js';
-import { type Form, itemsOf, json, type Routes, ran, refused, results } from './route.js';
+import { PATHS, type PcsdHost, type Ran, type ServiceName } from '../host.js';
+import { type Form, itemsOf, json, ok, type Route, type Routes, refused, results } from './route.js';
 
 /** Routes that query and control the cluster services on this host. */
 
@@ -78,17 +86,30 @@ async function clusterLock(form: Form, host: PcsdHost): Promise<Answer> {
   return status === 0 && answer !== undefined ? json(answer.trim()) : refused(output);
 }
 
+/** Upstream's pcsd forwards a request with `name` or `all`. Ignoring them would act on the wrong node. */
+const localOnly =
+  (action: (host: PcsdHost, form: Form) => Promise<Ran>): Route['run'] =>
+  async (form, host) => {
+    const name = form.get('name') ?? hostname();
+    if (form.get('all') === '1' || ![hostname(), hostname().split('.')[0]].includes(name))
+      return refused("Forwarding is not supported: send the request to each node, without 'name' and 'all'");
+    const { status, output } = await action(host, form);
+    return status === 0 ? ok(output) : refused(output);
+  };
+
+async function stop(host: PcsdHost, form: Form): Promise<Ran> {
+  if (!form.has('force')) await refuseQuorumLoss(host);
+  return stopCluster(host, form.get('component')?.toLowerCase());
+}
+
 export const CLUSTER_ROUTES: Routes = {
   check_host: { needs: 'read', run: (_, host) => checkHost(host) },
-  cluster_destroy: { needs: 'full', run: async (form, host) => ran(await destroyCluster(host, form.get('reason'))) },
-  cluster_disable: { needs: 'write', run: async (_, host) => ran(await disableCluster(host)) },
-  cluster_enable: { needs: 'write', run: async (_, host) => ran(await enableCluster(host)) },
+  cluster_destroy: { needs: 'full', run: localOnly((host, form) => destroyCluster(host, form.get('reason'))) },
+  cluster_disable: { needs: 'write', run: localOnly(disableCluster) },
+  cluster_enable: { needs: 'write', run: localOnly(enableCluster) },
   cluster_lock: { needs: 'full', run: clusterLock },
-  cluster_start: { needs: 'write', run: async (_, host) => ran(await startCluster(host)) },
-  cluster_stop: {
-    needs: 'write',
-    run: async (form, host) => ran(await stopCluster(host, form.get('component')?.toLowerCase())),
-  },
+  cluster_start: { needs: 'write', run: localOnly(startCluster) },
+  cluster_stop: { needs: 'write', run: localOnly(stop) },
   get_sw_versions: { needs: 'read', run: (_, host) => versions(host) },
   manage_services: { needs: 'write', run: manageServices },
   status: { needs: 'read', run: (_, host) => hostStatus(host) },

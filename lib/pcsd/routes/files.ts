@@ -1,15 +1,10 @@
 import { installSharedFiles, isSharedPath } from '../../clients/node/shared-files.js';
-import {
-  changedHosts,
-  isKnownHost,
-  type KnownHost,
-  knownHostsText,
-  parseKnownHosts,
-} from '../../clients/pcsd/known-hosts.js';
+import { changedHosts, isKnownHost, type KnownHost, knownHostsText } from '../../clients/pcsd/known-hosts.js';
 import { keyPairProblem } from '../certificate.js';
+import { nodeNamesOf } from '../cluster.js';
 import type { Answer } from '../exchange.js';
 import { BadRequest, finishStaging, putFiles, removeFiles, stageFiles } from '../files.js';
-import { accessTo, PATHS, type PcsdHost } from '../host.js';
+import { accessTo, knownHostsOf, PATHS, type PcsdHost } from '../host.js';
 import { dataOf, type Form, itemsOf, json, ok, type Routes, refused, results } from './route.js';
 
 /** Routes that distribute keys, configurations, certificates and known hosts. */
@@ -19,11 +14,19 @@ function changeKnownHosts(form: Form, host: PcsdHost): Answer {
   const hosts = Object.entries(added ?? {}) as [string, KnownHost][];
   if (added === null || removed === null || !hosts.every(([, each]) => isKnownHost(each)))
     throw new BadRequest('Incorrect format of request data');
-  // Older clients send the names alone.
+  // Clients send a list of names, or an object keyed by them.
   const names = Array.isArray(removed) ? removed.map(String) : Object.keys(removed as object);
-  const before = parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8'));
+  const before = knownHostsOf(host);
   host.write(PATHS.knownHosts, knownHostsText(changedHosts(before, Object.fromEntries(hosts), names)), 0o600);
   return ok();
+}
+
+/** The tokens for other clusters are not exported. */
+function clusterKnownHosts(host: PcsdHost): Answer {
+  const nodes = nodeNamesOf(host);
+  return json(
+    Object.fromEntries(Object.entries(knownHostsOf(host).known_hosts).filter(([name]) => nodes.includes(name))),
+  );
 }
 
 /** Restores this node from an archive of `pcs config backup`. */
@@ -43,10 +46,7 @@ async function putSharedFile(form: Form, host: PcsdHost): Promise<Answer> {
 
 export const FILE_ROUTES: Routes = {
   config_restore: { needs: 'full', run: restore },
-  get_cluster_known_hosts: {
-    needs: 'full',
-    run: (_, host) => json(parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8')).known_hosts),
-  },
+  get_cluster_known_hosts: { needs: 'full', run: (_, host) => clusterKnownHosts(host) },
   known_hosts_change: { needs: 'full', run: changeKnownHosts },
   // A file is staged on all hosts before any of them installs it.
   stage_files: { needs: 'full', run: (form, host) => results('files', stageFiles(host, itemsOf(form))) },

@@ -19,7 +19,6 @@ export type Routes = Readonly<Record<string, Route>>;
 export const ok = (body = ''): Answer => ({ status: 200, body });
 export const json = (value: unknown): Answer => ok(JSON.stringify(value));
 export const refused = (body: string): Answer => ({ status: 400, body });
-export const ran = ({ status, output }: Ran): Answer => ({ status: status === 0 ? 200 : 400, body: output });
 
 /** Runs `pcs` under a user's ACLs. */
 export const runPcs = (host: PcsdHost, { name }: User, args: readonly string[]): Promise<Ran> =>

@@ -1,7 +1,11 @@
 /** The effect of API commands on a CIB file. */
+
 import t from 'tap';
+import { answerApi } from '../../../lib/pcsd/api/api.js';
 import { runCommand } from '../../../lib/pcsd/api/run.js';
+import type { Exchange } from '../../../lib/pcsd/exchange.js';
 import type { PcsdHost } from '../../../lib/pcsd/host.js';
+import { PATHS } from '../../../lib/pcsd/host.js';
 import { primitive } from '../../harness/cib.js';
 import { CibFile } from '../../harness/cib-file.js';
 import { FakeHost } from '../../harness/pcsd-host.js';
@@ -71,4 +75,30 @@ t.test('a missing parameter does not select a default target or action', async (
   await t.rejects(call('node.standby_unstandby_list', { standby: true, node_names: [] }), /node_names/);
   await t.rejects(call('node.maintenance_unmaintenance_all', {}), /'maintenance' is missing/);
   await t.rejects(call('fencing_topology.add_level', level('rack', 'n1')), /target_type/);
+});
+
+t.test('a task runs as its effective user, whom only hacluster can choose', async (t) => {
+  const fake = new FakeHost();
+  const runs = t.capture(fake, 'run', fake.run);
+  const usersOf = async (name: string, effective_groups: readonly string[]) => {
+    const options = { effective_username: 'ann', effective_groups };
+    const body = async () => JSON.stringify({ command_name: 'fencing_topology.verify', params: {}, options });
+    const exchange = { host: fake, request: {}, body } as unknown as Exchange;
+    await answerApi(exchange, 'v2/task/run', { name, groups: ['haclient'] });
+    return runs.args().map((args) => args[2]?.user);
+  };
+  t.same(await usersOf('hacluster', ['haclient']), ['ann']);
+  t.same(await usersOf('hacluster', ['users']), []);
+  t.same(await usersOf('bob', ['haclient']), ['bob']);
+});
+
+t.test('setting enable-acl needs the grant permission', async (t) => {
+  const permissions = { local_cluster: [{ type: 'user', name: 'ann', allow: ['write'] }] };
+  host.write(PATHS.settings, JSON.stringify({ permissions }), 0o644);
+  const set = (name: string) =>
+    runCommand(host, { name: 'ann', groups: ['haclient'] }, 'cluster_property.set_properties', {
+      cluster_properties: { [name]: 'false' },
+    });
+  t.equal((await set('enable-acl'))?.reports[0]?.message.code, 'NOT_AUTHORIZED');
+  t.ok((await set('maintenance-mode'))?.isDone);
 });

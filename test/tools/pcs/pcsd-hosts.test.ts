@@ -1,11 +1,13 @@
 /** Commands that exchange files with the pcsd of other hosts. */
+
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import t from 'tap';
 import { selfSigned } from '../../../lib/pcsd/certificate.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
+import { startNode } from '../../../web/start.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 import { serveHosts } from '../../harness/pcsd-servers.js';
@@ -57,4 +59,24 @@ t.test('an unresponsive host times out, and an offline host can be skipped', asy
   t.match(await pcs('pcsd sync-certificates --skip-offline', both), { code: 0, stderr: /Warning: .*n3/ });
   t.equal(n1.files.get(PATHS.certificate), certificate);
   t.match(await pcs('pcsd sync-certificates', both), { code: 1 });
+});
+
+t.test('the last authfile of a booth configuration counts', async (t) => {
+  writeFileSync(at('booth.conf'), `authfile = ${at('key')}\nauthfile = ${at('secret')}\n`);
+  await pcs('booth sync', { env });
+  t.equal(n1.files.get(`${PATHS.booth}/secret`), 'secret');
+});
+
+t.test("the web UI starts only this cluster's nodes with pcsd's tokens", async (t) => {
+  n1.files.set(PATHS.knownHosts, readFileSync(at('known-hosts'), 'utf8'));
+  n1.files.set(PATHS.corosync, corosync('n1'));
+  t.same([(await startNode('n2', n1)).status, n2.running.size], [1, 0]);
+  n1.files.set(PATHS.corosync, corosync('n1', 'n2'));
+  t.same([(await startNode('n2', n1)).status, n2.running.size], [0, 2]);
+});
+
+t.test('host deauth removes tokens from all nodes, and names those that keep them', async (t) => {
+  const both = { env: { ...env, PCS_SETTINGS_corosync_conf_file: at('two') } };
+  t.match(await pcs('host deauth n1 n2', both), { code: 0, stderr: /Warning: .*n3/ });
+  t.same(Object.keys(JSON.parse(n1.files.get(PATHS.knownHosts) ?? '').known_hosts), ['n3']);
 });

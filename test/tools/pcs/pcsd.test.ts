@@ -10,6 +10,7 @@ import t from 'tap';
 import { AREAS } from '../../../daemon/pcsd/areas.js';
 import { requestListener } from '../../../daemon/pcsd/server.js';
 import { selfSigned } from '../../../lib/pcsd/certificate.js';
+import { PATHS } from '../../../lib/pcsd/host.js';
 import type { LogIn } from '../../../lib/pcsd/login.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
@@ -62,7 +63,8 @@ t.test('pcs client local-auth', async (t) => {
   // The real log-in needs the account on this machine.
   const logIn: LogIn = async (name, password) =>
     password === 'right' ? { kind: 'accepted', user: { name, groups: ['haclient'] } } : { kind: 'refused' };
-  const server = createServer({ cert: own.certificate, key: own.key }, requestListener(new FakeHost(), logIn, AREAS));
+  const host = new FakeHost();
+  const server = createServer({ cert: own.certificate, key: own.key }, requestListener(host, logIn, AREAS));
   t.teardown(() => server.close());
   server.listen(0, 'localhost');
   await once(server, 'listening');
@@ -77,4 +79,8 @@ t.test('pcs client local-auth', async (t) => {
   t.match(await pcs(`${line} right --request-timeout=60`, { env }), { code: 0 });
   t.match(await pcs(line.replace(/ -p$/, ''), { env, stdin: 'right\r\n' }), { code: 0 });
   t.match(await pcs('pcsd status localhost', { env }), { stdout: '  localhost: Online\n' });
+  writeFileSync(at('corosync.conf'), 'nodelist {\nnode {\nname: localhost\n}\n}\n');
+  const login = `host auth localhost addr=localhost:${(server.address() as AddressInfo).port} -u hacluster -p right`;
+  t.match(await pcs(login, { env: { ...env, PCS_SETTINGS_corosync_conf_file: at('corosync.conf') } }), { code: 0 });
+  t.notOk(host.files.has(PATHS.knownHosts), "a user's own tokens do not replace the cluster's");
 });

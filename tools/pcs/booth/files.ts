@@ -103,7 +103,7 @@ export function write(path: string, role: string, content: string | Uint8Array, 
 
 /** @throws Refused if the configuration cannot be read */
 export const authfileOf = (files: BoothFiles): string | undefined =>
-  readBooth(files).find(({ key }) => key === 'authfile')?.value;
+  readBooth(files).findLast(({ key }) => key === 'authfile')?.value;
 
 /** pcs manages only keys in booth's directory. Warns and returns false for any other key. */
 export function checkKeyDirectory({ reports }: PcsContext, { config }: BoothFiles, key: string): boolean {

@@ -1,6 +1,7 @@
 /** Whether a node that was started has joined the running cluster. Until its links are up, it is its own DC. */
+
+import type { QuorumView } from '../../../lib/corosync/tally.js';
 import { onEach } from '../../../lib/hosts/fanout.js';
-import type { QuorumView } from '../../../lib/hosts/votes.js';
 
 export interface NodeQueries {
   /** What pcsd answers to `pacemaker_node_status`. */

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { changedHosts, type KnownHost } from '../../../lib/clients/pcsd/known-hosts.js';
-import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
+import { readKnownHosts, usesPcsdFile } from '../../../lib/clients/pcsd/known-hosts-file.js';
 import { ask, type Destination, problemOf } from '../../../lib/clients/pcsd/request.js';
 import { readWhole } from '../../../lib/os/fs/read.js';
 import { isTerminal, writeAll } from '../../../lib/os/stdio.js';
@@ -10,7 +10,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair } from '../cli/words.js';
 import { membersOf } from '../corosync/facts.js';
-import { hasConfiguration, localNodeNames, readCorosync } from '../corosync/file.js';
+import { localNodeNames, readCorosync } from '../corosync/file.js';
 import { listed } from '../output/text.js';
 import { isPort } from '../validation/values.js';
 import { askHosts, demand, requestTimeoutOf } from './client.js';
@@ -97,14 +97,16 @@ async function logIn(context: PcsContext, hosts: ReadonlyMap<string, Destination
   return added;
 }
 
+/** The nodes whose known-hosts files follow the caller's. */
+function syncTargets(context: PcsContext): string[] {
+  const { known_hosts: known } = readKnownHosts(context);
+  return usesPcsdFile(context) ? localNodeNames(context).filter((name) => Object.hasOwn(known, name)) : [];
+}
+
 /** Sends new known-hosts entries to the nodes of this cluster. */
 export async function shareKnownHosts(context: PcsContext, added: Readonly<Record<string, KnownHost>>): Promise<void> {
-  if (!hasConfiguration(context)) return;
-  const { known_hosts: known } = readKnownHosts(context);
-  const members = localNodeNames(context);
   const change = { known_hosts_add: added, known_hosts_remove: {} };
-  const reachable = members.filter((name) => Object.hasOwn(known, name));
-  await demand(context, reachable, 'known_hosts_change', { data_json: JSON.stringify(change) });
+  await demand(context, syncTargets(context), 'known_hosts_change', { data_json: JSON.stringify(change) });
 }
 
 /** From -u and -p, or else from stdin or a prompt. */
@@ -190,11 +192,17 @@ export async function authLocally([port = String(PORT), ...others]: readonly str
   writeKnownHosts(context, changedHosts(readKnownHosts(context), added, []));
 }
 
-/** `pcs host deauth` */
-export function deauth(words: readonly string[], context: PcsContext): void {
-  const hosts = readKnownHosts(context);
-  const known = Object.keys(hosts.known_hosts);
+/** `pcs host deauth`. It must succeed although a node is down, or has a new certificate. */
+export async function deauth(words: readonly string[], context: PcsContext): Promise<void> {
+  const known = Object.keys(readKnownHosts(context).known_hosts);
   const unknown = words.filter((name) => !known.includes(name));
   if (unknown.length > 0) throw new Refused(`Following hosts were not found: ${listed(unknown)}`);
-  writeKnownHosts(context, changedHosts(hosts, {}, words.length > 0 ? words : known));
+  const removed = words.length > 0 ? words : known;
+  const form = { data_json: JSON.stringify({ known_hosts_add: {}, known_hosts_remove: removed }) };
+  // The requests need the tokens, so the local file changes last.
+  const replies = await askHosts(context, syncTargets(context), 'known_hosts_change', form);
+  writeKnownHosts(context, changedHosts(readKnownHosts(context), {}, removed));
+  const failed = [...replies].filter(([name, reply]) => problemOf(name, reply) !== undefined).map(([name]) => name);
+  if (failed.length > 0)
+    context.reports.warning(`Unable to remove the tokens through pcsd on ${listed(failed)}; run this command there`);
 }

@@ -15,7 +15,7 @@ export const HOST: Noun = {
     },
     deauth: {
       syntax: '[<host name>]...',
-      help: 'Delete the stored tokens for hosts (default: all).',
+      help: 'Delete the stored tokens for hosts (default: all). Run as root, this also deletes them on the authenticated nodes of this cluster.',
       options: ['request-timeout'],
       run: deauth,
     },

@@ -178,3 +178,39 @@ t.test('a malformed known-hosts change is a client error', async (t) => {
   for (const change of [{ known_hosts_add: null }, { known_hosts_remove: null }, { known_hosts_add: broken }])
     t.equal((await ask('known_hosts_change', { data_json: JSON.stringify(change) }, 'token=super'))[0], 400);
 });
+
+t.test('a stop that may cost the other nodes their quorum needs force', async (t) => {
+  const stop = async (status: string, form = {}) => {
+    host.running.add('corosync');
+    Object.assign(host, { run: async () => ({ status: 0, output: status }) });
+    return [(await ask('cluster_stop', form, 'token=super'))[0], host.running.has('corosync')];
+  };
+  const two = 'Node ID: 1\nQuorate: Yes\nHighest expected: 3\n 1 1 NR n1\n 2 1 NR n2\n';
+  t.same(await stop(two), [400, true]);
+  t.same(await stop('unreadable'), [400, true]);
+  t.same(await stop(two, { force: '1' }), [200, false]);
+  t.same(await stop(`${two} 3 1 NR n3\n`), [200, false]);
+  t.equal((await ask('cluster_stop', {}, 'token=super'))[0], 200, 'already stopped');
+});
+
+t.test('a request for another node or all nodes is not applied to this one', async (t) => {
+  host.files.set(PATHS.corosync, 'totem {\n}\n');
+  host.running.add('pacemaker');
+  for (const verb of ['start', 'enable', 'disable', 'stop', 'destroy'])
+    for (const form of ['name=elsewhere', 'all=1'])
+      t.equal((await ask(`cluster_${verb}`, form, 'token=super'))[0], 400, `${verb} ${form}`);
+  t.same([...host.running], ['pacemaker']);
+});
+
+t.test('a client installs its own file, although another has staged one since', async (t) => {
+  const form = (data: string) => ({ data_json: JSON.stringify({ a: { type: 'booth_config', name: 'b', data } }) });
+  for (const data of ['mine', 'theirs']) await ask('stage_files', form(data), 'token=super');
+  await ask('take_files', form('mine'), 'token=super');
+  t.equal(host.files.get(`${PATHS.booth}/b`), 'mine');
+});
+
+t.test("only the tokens for this cluster's nodes are exported", async (t) => {
+  host.files.set(PATHS.corosync, 'nodelist {\nnode {\nname: n1\n}\n}\n');
+  host.files.set(PATHS.knownHosts, JSON.stringify({ known_hosts: { n1: {}, foreign: {} } }));
+  t.same(await ask('get_cluster_known_hosts', {}, 'token=super'), [200, '{"n1":{}}']);
+});

@@ -1,8 +1,8 @@
 /** Pure functions on the running votes: would the remaining nodes have quorum after a change? */
 
-import type { Section } from '../corosync/document.js';
-import { isQuorate } from '../corosync/quorum.js';
-import { afterAllJoined, quorumOption, tieBreakersOf, totalVotes, votersIn, votesIn } from '../corosync/votes.js';
+import type { Section } from './document.js';
+import { isQuorate } from './quorum.js';
+import { afterAllJoined, quorumOption, tieBreakersOf, totalVotes, votersIn, votesIn } from './votes.js';
 
 export interface VotingMember {
   readonly id: number;
