@@ -6,7 +6,7 @@ import type { LiveClient } from '../lib/clients/cib/client.js';
 import { READING_STATES } from '../lib/clients/cib/guard.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
 import type { Cancel, Clock } from '../lib/os/time/clock.js';
-import { type ClusterAccess, withTimeout } from './access.js';
+import { type ClusterAccess, readCib, withTimeout } from './access.js';
 import { viewOf } from './view/cluster.js';
 import { difference } from './view/difference.js';
 import type { State, Update } from './view/update.js';
@@ -109,10 +109,9 @@ export class Feed {
 
   private async readView(): Promise<ClusterView> {
     const client = (this.client ??= await this.connect());
-    const { output } = await withTimeout(client.call({ operation: 'query' }), this.clock);
-    if (!output) throw new CibError('EACCES', 'permission denied: cannot read the CIB');
+    const cib = await withTimeout(readCib(client), this.clock);
     const trial = await withTimeout(pendingTrial(client), this.clock);
-    const { root } = await upgradeConfigured(output);
+    const { root } = await upgradeConfigured(cib);
     return viewOf(unpack(root, { now: this.clock.now() }), await this.fencing(client), trial);
   }
 

@@ -114,7 +114,7 @@ class Site {
   };
 
   private loggedIn(request: IncomingMessage): User | undefined {
-    const user = this.sessions.find(this.cookie.in(request), this.options.clock.now());
+    const user = this.sessions.find(this.cookie.secretOf(request), this.options.clock.now());
     return user && this.options.refresh(user);
   }
 
@@ -151,13 +151,16 @@ class Site {
     }
     if (result.kind === 'refused')
       return failure(403, 'Invalid user name or password, or the user is not in the haclient group.');
-    return { user: result.user, cookie: this.cookie.holding(this.sessions.begin(result.user, clock.now())) };
+    return {
+      user: result.user,
+      cookie: this.cookie.header(exchange.request, this.sessions.begin(result.user, clock.now())),
+    };
   }
 
   /** @returns the cookie that clears the session */
   private logOut(request: IncomingMessage): string {
-    this.sessions.end(this.cookie.in(request));
-    return this.cookie.empty;
+    this.sessions.end(this.cookie.secretOf(request));
+    return `${this.cookie.header(request, '')}; Max-Age=0`;
   }
 
   /** Shared with pcs-web-ui. */
@@ -193,23 +196,23 @@ export function siteOf(options: SiteOptions): Areas {
 
 /** Scripts cannot read this cookie, and cross-site requests do not send it. */
 class SessionCookie {
-  private readonly name: string;
-  private readonly attributes: string;
+  constructor(private readonly secure: boolean) {}
 
-  constructor(secure: boolean) {
-    // With this prefix, browsers accept the cookie only from this host and over TLS.
-    this.name = secure ? '__Host-session' : 'session';
-    this.attributes = `Path=/; HttpOnly; SameSite=Strict${secure ? '; Secure' : ''}`;
+  /**
+   * Browsers share a host's cookies between its ports, so the name of a loopback site's cookie includes the port. They
+   * accept a `__Host-` cookie only from this host and over TLS.
+   */
+  private nameFor({ headers }: IncomingMessage): string {
+    return this.secure ? '__Host-session' : `session-${/:(\d+)$/.exec(headers.host ?? '')?.[1] ?? 80}`;
   }
 
-  holding = (secret: string): string => `${this.name}=${secret}; ${this.attributes}`;
-
-  get empty(): string {
-    return `${this.holding('')}; Max-Age=0`;
+  /** The value of a `Set-Cookie` header. */
+  header(request: IncomingMessage, secret: string): string {
+    return `${this.nameFor(request)}=${secret}; Path=/; HttpOnly; SameSite=Strict${this.secure ? '; Secure' : ''}`;
   }
 
-  in({ headers }: IncomingMessage): string {
-    return new RegExp(`(?:^|;\\s*)${this.name}=([\\w-]+)`).exec(headers.cookie ?? '')?.[1] ?? '';
+  secretOf(request: IncomingMessage): string {
+    return new RegExp(`(?:^|;\\s*)${this.nameFor(request)}=([\\w-]+)`).exec(request.headers.cookie ?? '')?.[1] ?? '';
   }
 }
 

@@ -1,12 +1,12 @@
+import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { pipeline } from 'node:stream/promises';
-import { type KnownHosts, parseKnownHosts } from '../lib/clients/pcsd/known-hosts.js';
 import { connectPinned } from '../lib/clients/pcsd/pinning.js';
 import { STOP_TIMEOUT_SECONDS } from '../lib/corosync/stack.js';
 import type { User } from '../lib/pcsd/access.js';
 import type { Answer, Exchange } from '../lib/pcsd/exchange.js';
-import { PATHS, type PcsdHost } from '../lib/pcsd/host.js';
-import { failure } from './reply.js';
+import { knownHostsOf, type PcsdHost } from '../lib/pcsd/host.js';
+import { failure, SECURITY_HEADERS } from './reply.js';
 
 /** Forwards requests to another cluster's pcsd, with the token from `pcs host auth` and the user's identity. */
 
@@ -17,10 +17,17 @@ const FORWARDED_HEADERS = ['accept', 'accept-encoding', 'content-type', 'last-ev
 const SLOW_PATH = /^\/page\/(?:apply|health|incidents|plan|rehearse|start)$/;
 const SLOW_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
 
-const knownTo = (host: PcsdHost): KnownHosts['known_hosts'] =>
-  parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8')).known_hosts;
+const pickHeaders = (headers: IncomingHttpHeaders, names: readonly string[]): IncomingHttpHeaders =>
+  Object.fromEntries(Object.entries(headers).filter(([name]) => names.includes(name)));
 
-export const hostsKnownTo = (host: PcsdHost): string[] => Object.keys(knownTo(host)).sort();
+/** Another cluster must not set cookies or serve scripts under this site's origin. */
+const responseHeaders = (headers: IncomingHttpHeaders): OutgoingHttpHeaders => ({
+  ...pickHeaders(headers, ['cache-control', 'content-encoding', 'x-accel-buffering']),
+  ...SECURITY_HEADERS,
+  'Content-Type': headers['content-type'] === 'text/event-stream' ? 'text/event-stream' : 'application/json',
+});
+
+export const hostsKnownTo = (host: PcsdHost): string[] => Object.keys(knownHostsOf(host).known_hosts).sort();
 
 /** @param exchange its path is `HOST/page/…` */
 export async function forward(
@@ -30,14 +37,12 @@ export async function forward(
 ): Promise<Answer | undefined> {
   const { request, response, host, path } = exchange;
   const [, to = '', rest = ''] = /^([^/]+)(\/page\/\w+)$/.exec(path) ?? [];
-  const hosts = knownTo(host);
+  const hosts = knownHostsOf(host).known_hosts;
   const known = Object.hasOwn(hosts, to) ? hosts[to] : undefined;
   const [destination] = known?.dest_list ?? [];
   if (!known || !destination) return failure(404, `Not authenticated to ${to}; run: pcs host auth ${to}`);
   const body = request.method === 'POST' ? await exchange.body() : '';
-  const headers = Object.fromEntries(
-    FORWARDED_HEADERS.flatMap((each) => (request.headers[each] ? [[each, request.headers[each]]] : [])),
-  );
+  const headers = pickHeaders(request.headers, FORWARDED_HEADERS);
   const cookies = [
     `token=${known.token}`,
     `CIB_user=${name}`,
@@ -61,7 +66,7 @@ export async function forward(
     }).setTimeout(SLOW_PATH.test(rest) ? SLOW_TIMEOUT_MS : CONNECT_TIMEOUT_MS);
     sent.on('response', (answer) => {
       sent.setTimeout(0);
-      response.writeHead(answer.statusCode ?? 502, answer.headers);
+      response.writeHead(answer.statusCode ?? 502, responseHeaders(answer.headers));
       // An event stream must not outlive the session.
       answer.on('data', () => isAuthorized() || response.destroy());
       pipeline(answer, response).catch(() => {});

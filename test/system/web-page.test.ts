@@ -58,6 +58,24 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     await page.getByRole('link', { name: 'Status' }).click();
   });
 
+  await t.test('the parameter form keeps its input during other changes, and sends only edited fields', async (t) => {
+    const parameters = [{ name: 'a' }, { name: 'lines' }, { name: 'inherited', required: true }];
+    const agent = { name: 'x:y', parameters: parameters.map((each) => ({ short: '', values: [], ...each })) };
+    await page.route(/page\/agent\?/, (route) => route.fulfill({ json: agent }));
+    const json = { agent: 'x:y', parameters: { a: '1', lines: 'x\ny' } };
+    await page.route(/page\/configured/, (route) => route.fulfill({ json }));
+    await page.getByRole('link', { name: 'website', exact: true }).click();
+    const field = page.getByLabel('a', { exact: true });
+    await field.fill('2');
+    await Promise.all([page.waitForResponse(/page\/configured/), pcs('property set batch-limit=7')]);
+    t.equal(await field.inputValue(), '2');
+    await field.press('Enter');
+    t.equal(await page.locator('dialog .command').innerText(), 'pcs resource update website a=2');
+    await page.getByRole('dialog').getByRole('button').first().click();
+    await page.unrouteAll();
+    await page.getByRole('link', { name: 'Status' }).click();
+  });
+
   await t.test('a failover is seen as it happens', async (t) => {
     const place = placeOf(page, 'website');
     const node = (await place.getAttribute('data-node')) ?? '';
@@ -87,6 +105,19 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     await page.goto(first);
     await page.reload();
     await page.getByLabel('Password').waitFor();
+    await page.goto(await link());
+    await page.getByRole('button', { name: 'Log out' }).waitFor();
+  });
+
+  await t.test('another cluster may have the same node names, and its failure does not end the session', async (t) => {
+    const json = await (await page.request.get(new URL('/page/state', first).href)).json();
+    json.view.summary[0].name = 'staging';
+    await page.route(/page\/hosts/, (route) => route.fulfill({ json: ['other'] }));
+    await page.route(/via\/other\/page\/state/, (route) => route.fulfill({ json }));
+    await page.getByRole('link', { name: 'Clusters' }).click();
+    await page.getByRole('button', { name: 'staging' }).click();
+    t.match(await page.getByRole('alert').innerText(), /No response from the server/);
+    await page.waitForRequest(/via\/other\/page\/events/);
   });
 });
 

@@ -53,3 +53,11 @@ t.test('a crowded lane keeps its failures', async (t) => {
   const { rows, hidden } = laneOf([...Array.from({ length: 20 }, () => step(false)), step(true)]);
   t.same([rows.length, hidden, rows[0]?.[0]?.failed], [5, 16, true]);
 });
+
+t.test('a constraint with sets shows its score and node', async (t) => {
+  const constraints = `
+    <rsc_location id="l" node="n1" score="5">${set('ab')}</rsc_location>
+    <rsc_colocation id="c" score="-INFINITY">${set('c')}${set('d')}</rsc_colocation>`;
+  const texts = constraintViews(parseXml(cibWith({ constraints }))).map(({ text }) => text);
+  t.same(texts, ['a b: each prefers n1 (5)', 'c with d: anti-colocated']);
+});

@@ -4,6 +4,7 @@ import { localDaemons } from '../../lib/command/daemons.js';
 import { quoteWords } from '../../lib/command/quote.js';
 import { ON_BEHALF } from '../../lib/pcsd/host.js';
 import { capture, type Embedder } from '../../tools/embedded.js';
+import { CommandLineError } from '../../tools/pcs/cli/errors.js';
 import { translateLegacyLine } from '../../tools/pcs/cli/older-lines.js';
 import type { OptionName } from '../../tools/pcs/cli/options.js';
 import { parseLine } from '../../tools/pcs/cli/parse.js';
@@ -28,7 +29,9 @@ export interface CommandOutput {
  * @throws CibError with its messages if it fails, or `EPERM` if the web UI does not allow it
  */
 export async function runOn(file: string, words: readonly string[], now: () => number): Promise<CommandOutput> {
-  await check(words);
+  await check(words).catch((error: unknown) => {
+    throw error instanceof CommandLineError ? new CibError('EINVAL', error.message) : error;
+  });
   return run(['-f', file, ...words], undefined, now);
 }
 

@@ -2,9 +2,13 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Edits } from '../../lib/editing/commit/conflicts.js';
 
+const elementsIn = (cib: Element, section: string): Element[] => [
+  ...(cib.child('configuration')?.child(section)?.walk() ?? []),
+];
+
 /**
  * For users without pcsd's `grant` permission. An ACL permission may still be deleted with the element that it names.
- * @throws CibError `EACCES` if the edits change the ACLs
+ * @throws CibError `EACCES` if the edits change, enable or disable the ACLs
  */
 export function refuseAclChanges({ base, cib }: Edits): void {
   const idsOf = (root: Element): string[] =>
@@ -13,7 +17,10 @@ export function refuseAclChanges({ base, cib }: Edits): void {
   const deleted = new Set(idsOf(base).filter((id) => !remaining.has(id)));
   const aclsOf = (root: Element): string =>
     JSON.stringify(
-      [...(root.child('configuration')?.child('acls')?.walk() ?? [])]
+      [
+        ...elementsIn(root, 'acls'),
+        ...elementsIn(root, 'crm_config').filter((pair) => pair.get('name') === 'enable-acl'),
+      ]
         .filter((element) => !deleted.has(element.get('reference') ?? ''))
         .map((element) => [element.name, ...element.attributes()]),
     );

@@ -1,3 +1,11 @@
+import { findResource, withoutInstance } from '../../cib/cluster/find.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { within } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { unpack } from '../../cib/cluster/unpack.js';
+import { CibError } from '../../cib/result/error.js';
+import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { Element } from '../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
@@ -18,16 +26,24 @@ interface Operation {
 const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>> = {
   cleanup: (resource) => ({
     words: ['resource', 'cleanup', resource],
-    predict: predictAfter((cib) => clearFailures(resource, undefined).apply(cib)),
+    predict: predictAfter((cib, cluster) => {
+      const ids = [...within(requireResource(cluster, resource))].map(({ id }) => withoutInstance(id));
+      for (const id of new Set(ids)) clearFailures(id, undefined).apply(cib);
+    }),
   }),
   fence: (node) => ({
     words: ['stonith', 'fence', node],
-    predict: predictAfter((cib) => requestFencing(cib, node)),
+    predict: predictAfter((cib, cluster) =>
+      requestFencing(cib, findNode(cluster, node)?.name ?? notFound(`node ${node}`)),
+    ),
   }),
   restart: (resource) => ({
     words: ['resource', 'restart', resource],
     async predict(...args) {
-      const impact = await predictAfter((copy) => setMeta(resource, 'target-role', 'Stopped').apply(copy))(...args);
+      const impact = await predictAfter((cib, cluster) => {
+        requireResource(cluster, resource);
+        setMeta(resource, 'target-role', 'Stopped').apply(cib);
+      })(...args);
       const effects = impact.effects.map((effect) =>
         effect.what === 'Stop' ? { ...effect, what: 'Restart' } : effect,
       );
@@ -39,11 +55,19 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>
 export const operationOf = ({ name, subject }: ChangeRequest & { kind: 'operation' }): Operation =>
   OPERATIONS[name](subject);
 
+function notFound(subject: string): never {
+  throw new CibError('ENXIO', `${subject} not found`);
+}
+
+/** A cloned primitive is found by its first instance. */
+const requireResource = (cluster: Cluster, id: string): Resource =>
+  findResource(cluster, id) ?? findResource(cluster, `${id}:0`) ?? notFound(`resource ${id}`);
+
 const predictAfter =
-  (edit: (copy: Element) => unknown): Operation['predict'] =>
-  (cib, now, installed) => {
+  (edit: (copy: Element, cluster: Cluster) => void): Operation['predict'] =>
+  async (cib, now, installed) => {
     const copy = cib.clone();
-    edit(copy);
+    edit(copy, unpack((await upgradeConfigured(cib.clone())).root, { now }));
     return predict(cib, copy, now, installed);
   };
 

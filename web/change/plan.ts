@@ -1,7 +1,7 @@
 /** Previews a change under a user's ACLs, and applies it if its outcome is still the previewed one. */
 
+import { MASK } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { quoteWords } from '../../lib/command/quote.js';
 import { configuredSecrets } from '../../lib/editing/crm-conf.js';
@@ -9,7 +9,10 @@ import { editedCopy } from '../../lib/editing/impact/preview.js';
 import { readJournal, revisionOf } from '../../lib/editing/journal/past.js';
 import { undoEdits } from '../../lib/editing/journal/undo.js';
 import { maskedLine } from '../../lib/editing/secrets.js';
+import { Configuration } from '../../lib/editing/workspace/configuration.js';
+import { restoreSecrets } from '../../lib/editing/workspace/hidden.js';
 import { splitWords } from '../../shell/grammar/words.js';
+import { readCib } from '../access.js';
 import { run, runOn } from './commands.js';
 import { refuseAclChanges } from './grant.js';
 import { checkOperation, operationOf } from './operations.js';
@@ -34,8 +37,9 @@ export interface Consent {
   readonly force?: boolean;
 }
 
-/** Misleading in a preview: nothing has been created yet, and the effects show whether the resource moves. */
-const MOVE_NOTICE = /^Warning: A move constraint has been created/;
+/** The commands run on a file. These warnings would mislead, because the review and the commit use the cluster. */
+const MISLEADING_WARNING =
+  /^A move constraint has been created|^Validation for node existence|the command does not run on a live cluster/;
 
 const NOTHING = { remarks: [], changes: [], effects: [], interrupts: false, digest: '' };
 
@@ -126,18 +130,15 @@ async function draftOf(
       const output = printed.output.split('\n').filter(Boolean);
       const secret = configuredSecrets();
       remarks.push(
-        ...printed.remarks.filter((remark) => !MOVE_NOTICE.test(remark)),
+        ...printed.remarks.filter((remark) => !MISLEADING_WARNING.test(remark)),
         ...output.map((each) => maskedLine(each, secret)),
       );
     }
   });
+  // The forms show secrets masked, also within a longer value.
+  if (request.lines.some((line) => MASK.test(line)))
+    restoreSecrets(new Configuration(base), cib.child('configuration') ?? cib);
   return { commands, remarks, edits: { base, cib } };
-}
-
-async function readCib(client: LiveClient): Promise<Element> {
-  const { output } = await client.call({ operation: 'query' });
-  if (!output) throw new CibError('EACCES', 'permission denied: cannot read the configuration');
-  return output;
 }
 
 /** The message, followed by one line for each detail. */

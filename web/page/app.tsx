@@ -23,12 +23,18 @@ export function App({ first }: { readonly first: Visit }) {
   const [visit, setVisit] = useState(first);
   const [notice, setNotice] = useState('');
   useEffect(() => {
-    const key = takeKey();
-    if (key === undefined || visit.user !== undefined) return;
-    logIn<Visit>({ key }).then(setVisit, () => {
-      setNotice('This login link has already been used. For a new one, run: crm lab page');
-    });
-  }, []);
+    const followLink = (): void => {
+      const key = takeKey();
+      if (key === undefined || visit.user !== undefined) return;
+      logIn<Visit>({ key }).then(setVisit, () => {
+        setNotice("This login link has already been used. For a new one, run 'crm lab page' or 'crm web' again.");
+      });
+    };
+    followLink();
+    // A link that differs only in its fragment does not reload the page.
+    addEventListener('hashchange', followLink);
+    return () => removeEventListener('hashchange', followLink);
+  }, [visit.user]);
   const { user, update } = visit;
   if (user === undefined || !update) return <Login notice={notice} done={setVisit} />;
   const leave = (why: string): void => {

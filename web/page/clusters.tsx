@@ -87,7 +87,9 @@ async function loadClusters(): Promise<ClusterState[]> {
   const shown = new Map<string, ClusterState>();
   for (const answer of answers) {
     const key =
-      answer.state.kind === 'view' ? JSON.stringify(answer.state.view.nodes.map(({ id }) => id)) : `${answer.host}`;
+      answer.state.kind === 'view'
+        ? JSON.stringify([answer.state.view.summary[0]?.name, ...answer.state.view.nodes.map(({ id }) => id)])
+        : `${answer.host}`;
     // An unreachable node already appears in its cluster's status.
     if (!shown.has(key) && (answer.state.kind === 'view' || !isNode(answer.host))) shown.set(key, answer);
   }

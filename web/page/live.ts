@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { withDifference } from '../view/difference.js';
 import type { Update } from '../view/update.js';
 import type { ClusterView } from '../view/view.js';
-import { address } from './request.js';
+import { address, hasSession } from './request.js';
 
 /** The latest known state of the cluster. */
 export interface Live {
@@ -16,6 +16,7 @@ export interface Live {
 
 /** The view is marked as stale after this time. The server sends a heartbeat every five seconds. */
 const SILENCE_TIMEOUT_MS = 12_000;
+const RETRY_INTERVAL_MS = 2000;
 
 const withoutWarning = ({ view, version }: Live): Live => ({ view, ...(version !== undefined && { version }) });
 
@@ -33,8 +34,11 @@ export function useLive(first: Update, onSessionEnd: () => void): Live {
     let version = live.version;
     let events: EventSource | undefined;
     let silence: ReturnType<typeof setTimeout> | undefined;
+    let retry: ReturnType<typeof setTimeout> | undefined;
     const markStale = (): void =>
-      setLive((before) => ({ ...before, trouble: 'No response from the server: the status may be out of date.' }));
+      setLive((before) =>
+        before.isLost ? before : { ...before, trouble: 'No response from the server: the status may be out of date.' },
+      );
     const resetTimeout = (): void => {
       clearTimeout(silence);
       silence = setTimeout(markStale, SILENCE_TIMEOUT_MS);
@@ -52,27 +56,32 @@ export function useLive(first: Update, onSessionEnd: () => void): Live {
         setLive((before) => applyUpdate(before, update));
       };
       events.onerror = () => {
-        // The browser reconnects automatically, unless the server refused the request.
-        if (events?.readyState === EventSource.CLOSED) onSessionEnd();
-        else markStale();
+        markStale();
+        // The browser reconnects automatically, unless it got an error response.
+        if (events?.readyState !== EventSource.CLOSED) return;
+        retry = setTimeout(open, RETRY_INTERVAL_MS);
+        void hasSession().then((isValid) => isValid || onSessionEnd());
       };
       events.onopen = () => {
         resetTimeout();
         setLive(withoutWarning);
       };
     };
+    const close = (): void => {
+      clearTimeout(silence);
+      clearTimeout(retry);
+      events?.close();
+    };
     // Browsers limit the connections per host, so hidden tabs disconnect.
     const onVisibilityChange = (): void => {
-      clearTimeout(silence);
-      events?.close();
+      close();
       if (document.visibilityState === 'visible') open();
     };
     onVisibilityChange();
     document.addEventListener('visibilitychange', onVisibilityChange);
     return () => {
       document.removeEventListener('visibilitychange', onVisibilityChange);
-      clearTimeout(silence);
-      events?.close();
+      close();
     };
   }, []);
   return live;

@@ -80,5 +80,6 @@ const Field = ({ parameter, value }: FieldProps) => (
 export const changedIn = (form: FormData, before: Readonly<Record<string, string>>): string[] =>
   [...form].flatMap(([field, value]) => {
     const name = field.startsWith(FIELD_PREFIX) ? field.slice(FIELD_PREFIX.length) : undefined;
-    return name === undefined || value === (before[name] ?? '') ? [] : [`${name}=${value}`];
+    // An input field drops line breaks.
+    return name === undefined || value === (before[name] ?? '').replace(/[\r\n]/g, '') ? [] : [`${name}=${value}`];
   });

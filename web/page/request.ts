@@ -43,6 +43,12 @@ export const post = <Answer>(path: string, body: unknown): Promise<Answer> => se
 /** The session belongs to this server, whichever cluster is selected. */
 export const logIn = <Answer>(form: unknown): Promise<Answer> => send(`${pathTo(undefined)}/login`, form);
 export const logOut = (): Promise<unknown> => send(`${pathTo(undefined)}/logout`, {});
+/** A server that cannot be reached may still have the session. */
+export const hasSession = (): Promise<boolean> =>
+  fetch(`${pathTo(undefined)}/hosts`).then(
+    ({ status }) => status !== 401,
+    () => true,
+  );
 export const otherHosts = (): Promise<string[]> =>
   fetch(`${pathTo(undefined)}/hosts`).then((answer) => answerOf(answer));
 export const stateAt = (host: string | undefined): Promise<State> =>

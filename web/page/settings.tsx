@@ -31,7 +31,8 @@ export function Settings({ resource, revision }: Props) {
   return (
     <section>
       <h3>Parameters</h3>
-      <form key={`${resource} ${revision}`} class="fields" onSubmit={submit}>
+      {/* Not validated, because a required parameter may come from a template or another set. */}
+      <form key={JSON.stringify([resource, found.parameters])} noValidate class="fields" onSubmit={submit}>
         <ParameterFields parameters={agent.parameters} values={found.parameters} />
         <button type="submit">Preview changes</button>
       </form>

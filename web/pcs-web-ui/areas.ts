@@ -2,6 +2,7 @@
  * Serves upstream's pcs-web-ui, if it is installed. It can show the cluster and run the commands of pcsd's API. Other
  * changes need the built-in web UI.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { unpack } from '../../cib/cluster/unpack.js';
@@ -10,11 +11,13 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { effectivePermissions, type User } from '../../lib/pcsd/access.js';
 import { answerApi } from '../../lib/pcsd/api/api.js';
+import { configurationOf } from '../../lib/pcsd/cluster.js';
 import type { Areas } from '../../lib/pcsd/exchange.js';
 import { type Answer, type Area, type Exchange, MAX_LOGIN_BYTES } from '../../lib/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../../lib/pcsd/host.js';
+import { readCib } from '../access.js';
 import { run } from '../change/commands.js';
-import { clusterStatus } from './status.js';
+import { clusterStatus, unknownStatus } from './status.js';
 
 /** The sessions and cluster access that it shares with the built-in web UI. */
 export interface SiteServices {
@@ -49,7 +52,11 @@ export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(ex
     (area: (exchange: Exchange, user: User) => Promise<Answer>): Area =>
     async (exchange) => {
       const user = services.userOf(exchange);
-      return user && isAjax(exchange) ? area(exchange, user) : UNAUTHORIZED;
+      if (!user || !isAjax(exchange)) return UNAUTHORIZED;
+      return area(exchange, user).catch((error: unknown) => {
+        if (error instanceof CibError) return { status: error.code === 'EACCES' ? 403 : 400, body: error.message };
+        throw error;
+      });
     };
 
   const ui: Area = async (exchange) => {
@@ -66,35 +73,39 @@ export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(ex
     return fileIn(directory, path);
   };
 
-  const statusFor = async (user: User) => {
-    const client = await services.cib(user);
-    try {
-      const { output } = await client.call({ operation: 'query' });
-      if (!output) throw new CibError('EACCES');
-      const { root } = await upgradeConfigured(output);
-      return clusterStatus(unpack(root, { now: services.now() }), user.name);
-    } finally {
-      await client.close();
-    }
-  };
-
   return {
     ui,
-    'imported-cluster-list': guarded(async (_, user) =>
-      json({ cluster_list: [{ name: (await statusFor(user)).cluster_name }] }),
-    ),
+    'imported-cluster-list': guarded(async ({ host }, user) => {
+      const { cluster_name: name, status } = await statusFor(services, host, user);
+      const isUnconfigured = status === 'unknown' && name === '';
+      return json({ cluster_list: isUnconfigured ? [] : [{ name }] });
+    }),
     managec: guarded(async (exchange, user) => {
       const name = exchange.path.split('/').slice(1).join('/');
       const command = /^api\/v1\/([\w-]+)$/.exec(name)?.[1];
       if (command !== undefined) return answerApi(exchange, `v1/${command}/v1`, user);
       if (name === 'get_permissions') return json(permissionsFor(exchange.host));
-      if (name === 'cluster_status') return json(await statusFor(user));
+      if (name === 'cluster_status') return json(await statusFor(services, exchange.host, user));
       if (name === 'get_cluster_properties_definition') {
         return { ...json(null), body: (await run(['property', name], undefined, services.now)).output };
       }
       return { status: 404, body: 'Use the built-in web UI at / for this action' };
     }),
   };
+}
+
+async function statusFor(services: SiteServices, host: PcsdHost, user: User) {
+  let client: LiveClient | undefined;
+  try {
+    client = await services.cib(user);
+    const { root } = await upgradeConfigured(await readCib(client));
+    return clusterStatus(unpack(root, { now: services.now() }), user.name);
+  } catch (error) {
+    if (error instanceof CibError && error.code === 'ENOTCONN') return unknownStatus(configurationOf(host));
+    throw error;
+  } finally {
+    await client?.close();
+  }
 }
 
 const named = (code: string, label: string, description = '') => ({ code, label, description });

@@ -1,6 +1,8 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { isTrue } from '../../cib/options/boolean.js';
+import { type Section, valuesAt } from '../../lib/corosync/document.js';
+import { votersIn } from '../../lib/corosync/votes.js';
 import { constraintsIn } from './constraints.js';
 import { groupsIn, pairsIn, resourcesOf } from './resources.js';
 
@@ -36,6 +38,21 @@ export function clusterStatus(cluster: Cluster, user: string) {
     pacemaker_online: named((node) => node.online && !node.standby),
     pacemaker_standby: named((node) => node.online && node.standby),
     pacemaker_offline: named(({ online }) => !online),
+  };
+}
+
+/** The response while the cluster is stopped on this host. It may still run on the other nodes. */
+export function unknownStatus(corosync: Section) {
+  const unknown = { status: 'unknown', error_list: [], warning_list: [] };
+  return {
+    ...unknown,
+    cluster_name: valuesAt(corosync, 'totem.cluster_name').at(-1) ?? '',
+    warning_list: [{ message: 'The cluster is not running on this host' }],
+    quorate: false,
+    node_list: votersIn(corosync).map(({ name }) => ({ ...unknown, name })),
+    resource_list: [],
+    pcsd_capabilities: [],
+    available_features: [],
   };
 }
 

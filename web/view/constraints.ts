@@ -41,12 +41,24 @@ export function constraintViews(cib: Element): ConstraintView[] {
   const found = constraintsIn(cib, skipEvaluation);
   return [
     ...found.location.map(location),
-    ...withSets('location', found.location_set, ', ', () => ({ note: 'has a location constraint' })),
+    ...withSets(
+      'location',
+      found.location_set,
+      ', ',
+      (_, attributes) => ({ note: preferenceText(attributes) }),
+      (attributes) => `: each ${preferenceText(attributes)}`,
+    ),
     ...found.colocation.map(colocation),
-    ...withSets('colocation', found.colocation_set, ' with ', (sets, { score }) => ({
-      // A set depends on the one after it.
-      links: setLinks(sets.toReversed(), colocationLabel(score)),
-    })),
+    ...withSets(
+      'colocation',
+      found.colocation_set,
+      ' with ',
+      (sets, { score }) => ({
+        // A set depends on the one after it.
+        links: setLinks(sets.toReversed(), colocationLabel(score)),
+      }),
+      ({ score }) => `: ${isNegative(score) ? 'anti-colocated' : 'colocated'}${strength(score)}`,
+    ),
     ...found.order.map(order),
     ...withSets('order', found.order_set, ', then ', (sets, { kind }) => ({
       links: setLinks(sets, kind === 'Serialize' ? SERIALIZED : 'starts after'),
@@ -65,12 +77,14 @@ export function constraintViews(cib: Element): ConstraintView[] {
 }
 
 function location({ resource_id, resource_pattern, role, attributes }: Constraints['location'][number]) {
-  const { node, score, rules, constraint_id } = attributes;
   const subject = named(resource_id ?? `resources matching ${resource_pattern}`, role);
-  const where =
-    rules.length > 0 ? rules.map(ruleText).join('; ') : `${isNegative(score) ? 'avoids' : 'prefers'} ${node}`;
-  const note = where + strength(score);
-  return view('location', constraint_id, `${subject} ${note}`, [resource_id], { note });
+  const note = preferenceText(attributes);
+  return view('location', attributes.constraint_id, `${subject} ${note}`, [resource_id], { note });
+}
+
+function preferenceText({ node, score, rules }: Constraints['location'][number]['attributes']): string {
+  if (rules.length > 0) return rules.map(ruleText).join('; ');
+  return `${isNegative(score) ? 'avoids' : 'prefers'} ${node}${strength(score)}`;
 }
 
 function ruleText({ options, as_string }: Constraints['location'][number]['attributes']['rules'][number]): string {

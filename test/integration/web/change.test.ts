@@ -25,8 +25,8 @@ const CIB = cibWith({
 }).replace('<cib ', '<cib have-quorum="1" dc-uuid="1" ');
 
 /** A CIB file instead of a live cluster. */
-async function cluster(t: Tap): Promise<LiveClient> {
-  const file = `${t.testdir({ 'cib.xml': CIB })}/cib.xml`;
+async function cluster(t: Tap, cib = CIB): Promise<LiveClient> {
+  const file = `${t.testdir({ 'cib.xml': cib })}/cib.xml`;
   return (await openCib({ CIB_file: file }, 'test')) as LiveClient;
 }
 type Tap = Pick<typeof t, 'testdir' | 'teardown'>;
@@ -57,6 +57,8 @@ const CASES: readonly (readonly [line: string, effects: readonly string[], probl
   ["resource meta g priority='5'", []],
   ['resource disable nosuch', [], /nosuch/],
   ['resource nonsense', [], /./],
+  ['resource disable g --bogus', [], /--bogus not recognized/],
+  ['resource meta g password=******', [], /matches no single stored value/],
   ["resource disable 'g", [], /quotation/],
   ['cluster destroy', [], /not available in the web UI/],
   ['cluster cib-push /etc/passwd', [], /not available in the web UI/],
@@ -211,8 +213,52 @@ t.test("changing ACLs needs pcsd's grant permission", async (t) => {
   const writer = { ...planner, mayGrant: false };
   const request = commands('acl role create r write id b');
   t.match((await plan(client, request, writer)).problem, /grant permission/);
+  for (const line of ['acl enable', 'property set enable-acl=false'])
+    t.match((await plan(client, commands(line), writer)).problem, /grant permission/, line);
   const consent = { digest: (await plan(client, request, planner)).digest, force: true };
   await t.rejects(applyChange(client, request, consent, writer), /grant permission/);
   t.ok((await applyChange(client, request, consent, planner)).revision);
   t.equal((await plan(client, commands('resource delete b'), writer)).problem, undefined);
+});
+
+t.test('editing a value with a masked part keeps the stored secret', async (t) => {
+  const client = await cluster(t);
+  await apply(client, commands('resource update a options=user=x,password=s3cr,vers=2 --force'), true);
+  await apply(client, commands('resource update a options=user=x,password=******,vers=3 --force'), true);
+  t.ok((await client.queryText({ operation: 'query' }))?.includes('user=x,password=s3cr,vers=3'));
+});
+
+t.test('a preview omits the warnings that apply only to a CIB file', async (t) => {
+  const lines = ['resource delete b', 'resource move-with-constraint a n1', 'constraint location a avoids n2'];
+  const { problem, remarks } = await plan(await cluster(t), commands(...lines), planner);
+  t.same([problem, remarks], [undefined, ['Removing references:', "Resource 'b' from:", "Group: 'g'"]]);
+});
+
+t.test("the preview of a group's cleanup includes its members", async (t) => {
+  const failures = pairs('instance_attributes', 'counts', { 'fail-count-a#start_0': 'INFINITY' });
+  const failed = state(1).replace(
+    '/>',
+    `><transient_attributes id="1">${failures}</transient_attributes></node_state>`,
+  );
+  const cib = CIB.replace('Stopped', 'Started')
+    .replace(state(1) + state(2), failed)
+    .replace('<node id="2" uname="n2"/>', '');
+  const { effects } = await plan(await cluster(t, cib), { kind: 'operation', name: 'cleanup', subject: 'g' }, planner);
+  t.same(
+    effects.map(({ what, subject }) => `${what} ${subject}`),
+    ['Start a', 'Start b'],
+  );
+});
+
+t.test('the preview of an operation on a missing target is an error', async (t) => {
+  const client = await cluster(t);
+  for (const name of ['cleanup', 'restart', 'fence'] as const)
+    t.match(
+      (await plan(client, { kind: 'operation', name, subject: 'gone' }, planner)).problem,
+      /gone not found/,
+      name,
+    );
+  t.match((await plan(client, { kind: 'operation', name: 'fence', subject: 'N2' }, planner)).effects, [
+    { subject: 'n2' },
+  ]);
 });

@@ -1,12 +1,16 @@
 /** The requests and response formats of pcs-web-ui. */
+
 import t from 'tap';
 import { unpack } from '../../../cib/cluster/unpack.js';
+import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import type { Answer, Exchange } from '../../../lib/pcsd/exchange.js';
+import { PATHS } from '../../../lib/pcsd/host.js';
 import { pcsWebUi, type SiteServices } from '../../../web/pcs-web-ui/areas.js';
 import { clusterStatus } from '../../../web/pcs-web-ui/status.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
+import { FakeHost } from '../../harness/pcsd-host.js';
 
 const NOW = Date.UTC(2026, 0, 1);
 const CIB = cibWith({
@@ -84,4 +88,22 @@ t.test('the status requires a session', async (t) => {
   for (const path of ['', 'paris/nodes', '../index.html', '../../../../etc/passwd']) {
     t.match(String((await ask('ui', path, {})).body), 'pcs', path);
   }
+});
+
+t.test('a stopped cluster is listed, and a user without access to the CIB gets a 403', async (t) => {
+  const host = new FakeHost();
+  host.files.set(PATHS.corosync, 'totem {\ncluster_name: paris\n}\nnodelist {\nnode {\nname: n1\n}\n}\n');
+  const get = async (code: 'ENOTCONN' | 'EACCES', name: string, path = '') => {
+    const services = { userOf: () => ({ name: 'alice' }), cib: () => Promise.reject(new CibError(code)) };
+    const exchange = { host, path, request: { headers: { 'x-requested-with': 'XMLHttpRequest' } } };
+    return pcsWebUi(services as unknown as SiteServices)[name]?.(exchange as unknown as Exchange);
+  };
+  t.equal((await get('ENOTCONN', 'imported-cluster-list'))?.body, '{"cluster_list":[{"name":"paris"}]}');
+  t.match(JSON.parse(String((await get('ENOTCONN', 'managec', 'paris/cluster_status'))?.body)), {
+    status: 'unknown',
+    node_list: [{ name: 'n1', status: 'unknown' }],
+  });
+  t.equal((await get('EACCES', 'managec', 'paris/cluster_status'))?.status, 403);
+  host.files.clear();
+  t.equal((await get('ENOTCONN', 'imported-cluster-list'))?.body, '{"cluster_list":[]}');
 });

@@ -96,7 +96,7 @@ const post = (path: string, body: unknown, headers: Record<string, string> = {})
 async function logIn(user = 'hacluster'): Promise<{ cookie: string; body: { user: string; update: Update } }> {
   const response = await post('login', { user, password: 'right' });
   const cookie = response.headers.get('set-cookie') ?? '';
-  t.match(cookie, /^session=[\w-]{43}; Path=\/; HttpOnly; SameSite=Strict$/);
+  t.match(cookie, /^session-\d+=[\w-]{43}; Path=\/; HttpOnly; SameSite=Strict$/);
   return { cookie: cookie.split(';')[0] as string, body: (await response.json()) as { user: string; update: Update } };
 }
 
@@ -108,7 +108,7 @@ async function stateIn(cookie = ''): Promise<{ user?: string }> {
 
 t.test('requests without a session are refused', async (t) => {
   t.same(await stateIn(), {});
-  t.same(await stateIn('session=guessed'), {});
+  t.same(await stateIn(`session-${new URL(origin).port}=guessed`), {});
   for (const path of ['events', 'logout', 'nonsense', 'constructor']) {
     t.equal((await fetch(`${origin}/page/${path}`)).status, 401, path);
     t.equal((await post(path, {})).status, 401, path);
@@ -205,6 +205,8 @@ t.test('another cluster is seen through one of its hosts, as the same user', asy
   const known = (token: string) => ({ dest_list: [{ addr: '127.0.0.1', port }], token });
   host.files.set(PATHS.knownHosts, JSON.stringify({ known_hosts: { other: known('secret'), stale: known('old') } }));
   const { cookie } = await logIn('alice');
+  const forwarded = await post('../via/other/page/logout', {}, { cookie });
+  t.same([forwarded.status, forwarded.headers.get('set-cookie')], [200, null], 'it cannot set our cookies');
   const see = (path: string, headers = { cookie }) => fetch(`${origin}/via/${path}`, { headers });
   t.same(await (await fetch(`${origin}/page/hosts`, { headers: { cookie } })).json(), ['other', 'stale']);
   asked.length = 0;
@@ -288,4 +290,19 @@ t.test('a session and its event stream end when the account is removed', async (
   removed.add('leaver');
   t.equal((await post('start', { node: 'node2' }, { cookie })).status, 401);
   for await (const chunk of events.body ?? []) if (!t.notMatch(Buffer.from(chunk).toString(), /event: beat/)) break;
+});
+
+t.test('two sites on one host keep separate sessions, although browsers share their cookies', async (t) => {
+  const other = createServer(requestListener(host, async () => ({ kind: 'refused' }), siteOf(options)));
+  await once(other.listen(0, '127.0.0.1'), 'listening');
+  const first = { origin, ...(await logIn()) };
+  t.teardown(() => {
+    origin = first.origin;
+    other.close().closeAllConnections();
+  });
+  origin = `http://127.0.0.1:${(other.address() as AddressInfo).port}`;
+  const cookies = `${first.cookie}; ${(await logIn('second')).cookie}`;
+  t.equal((await stateIn(cookies)).user, 'second');
+  origin = first.origin;
+  t.equal((await stateIn(cookies)).user, 'hacluster');
 });
