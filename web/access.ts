@@ -15,17 +15,17 @@ export interface ClusterAccess {
 }
 
 /** A daemon that does not respond within this time is considered hung. */
-const ANSWER_TIMEOUT_MS = 5000;
+const REPLY_TIMEOUT_MS = 5000;
 
 /** @throws CibError `ETIME` */
-export function withTimeout<Answer>(
-  answer: Promise<Answer>,
+export function withTimeout<Result>(
+  request: Promise<Result>,
   clock: Clock,
-  timeoutMs = ANSWER_TIMEOUT_MS,
-): Promise<Answer> {
+  timeoutMs = REPLY_TIMEOUT_MS,
+): Promise<Result> {
   return new Promise((resolve, reject) => {
     const cancel = clock.after(timeoutMs, () => reject(new CibError('ETIME', 'the cluster is not responding')));
-    answer.then(resolve, reject).finally(cancel);
+    request.then(resolve, reject).finally(cancel);
   });
 }
 

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import type { Answer } from '../lib/pcsd/exchange.js';
+import type { HttpResponse } from '../lib/pcsd/exchange.js';
 import { reply } from './reply.js';
 
 /** A static file. Its name contains a content hash, so browsers can cache it indefinitely. */
 interface Asset {
   readonly path: string;
-  readonly answer: Answer;
+  readonly response: HttpResponse;
 }
 
 const TYPES: Readonly<Record<string, string>> = { js: 'text/javascript', css: 'text/css', svg: 'image/svg+xml' };
@@ -13,19 +13,19 @@ const TYPES: Readonly<Record<string, string>> = { js: 'text/javascript', css: 't
 /** The HTML document and its static files. */
 export class Document {
   private readonly assets: ReadonlyMap<string, Asset>;
-  private readonly byPath: ReadonlyMap<string, Answer>;
+  private readonly byPath: ReadonlyMap<string, HttpResponse>;
 
   constructor(files: ReadonlyMap<string, string>) {
     this.assets = new Map([...files].map(([name, text]) => [name, assetOf(name, text)]));
-    this.byPath = new Map([...this.assets.values()].map(({ path, answer }) => [path, answer]));
+    this.byPath = new Map([...this.assets.values()].map(({ path, response }) => [path, response]));
   }
 
-  file(path: string): Answer | undefined {
+  file(path: string): HttpResponse | undefined {
     return this.byPath.get(path);
   }
 
   /** @param state the initial state, embedded to save a request */
-  with(state: unknown): Answer {
+  render(state: unknown): HttpResponse {
     if (this.assets.size === 0)
       return reply(503, 'text/plain', 'This build does not include the web UI: run npm run build.\n');
     const path = (name: string): string => `/page/${this.assets.get(name)?.path}`;
@@ -57,6 +57,6 @@ function assetOf(name: string, body: string): Asset {
   const digest = createHash('sha256').update(body).digest('hex').slice(0, 12);
   const [stem, extension = ''] = name.split('.');
   const headers = { 'Cache-Control': 'public, max-age=31536000, immutable' };
-  const answer = reply(200, TYPES[extension] ?? 'text/plain', body, headers);
-  return { path: `${stem}-${digest}.${extension}`, answer };
+  const response = reply(200, TYPES[extension] ?? 'text/plain', body, headers);
+  return { path: `${stem}-${digest}.${extension}`, response };
 }

@@ -14,7 +14,7 @@ import type { ClusterView, TrialView } from './view/view.js';
 
 /** Changes come in bursts. */
 const DEBOUNCE_MS = 25;
-/** Refreshes take at most one part in this many of the time. */
+/** Limits refreshing to 1/N of the elapsed time. */
 const DUTY_CYCLE_DIVISOR = 4;
 /** How long the connection stays open after the last listener leaves. */
 const IDLE_TIMEOUT_MS = 60_000;
@@ -92,7 +92,7 @@ export class Feed {
 
   private async refreshOnce(): Promise<void> {
     this.isStale = false;
-    const begun = this.clock.monotonic();
+    const startedAt = this.clock.monotonic();
     try {
       this.publish(await this.readView());
     } catch (error) {
@@ -104,7 +104,7 @@ export class Feed {
       const message = error.code === 'ENOTCONN' ? 'the cluster is not running on this host' : error.message;
       this.notify((this.state = { kind: 'lost', message }));
     }
-    this.lastRefreshMs = this.clock.monotonic() - begun;
+    this.lastRefreshMs = this.clock.monotonic() - startedAt;
   }
 
   private async readView(): Promise<ClusterView> {

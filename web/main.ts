@@ -68,7 +68,7 @@ export const runPcsd = (args: readonly string[]): Promise<number> =>
       refresh: ({ name }) => administratorNamed(name),
       actsAs: ({ name }) => name,
       start: startNode,
-      may: (user, need, host) => isAllowed(user, need, host.read(PATHS.settings)?.toString('utf8')),
+      may: (user, level, host) => isAllowed(user, level, host.read(PATHS.settings)?.toString('utf8')),
     }),
   );
 
@@ -78,11 +78,11 @@ interface LoopbackSite extends Pick<SiteOptions, 'start'> {
   takeKey(key: string): boolean;
 }
 
-/** The page with the rights of this process, on loopback, for the holder of a login link. */
+/** Serves the web UI on loopback. A login link grants this process's rights. */
 async function serveOnLoopback(port: number, { host, takeKey, start }: LoopbackSite): Promise<Server> {
   const account = systemAccounts().byUid(process.getuid?.() ?? 0);
   const user = { name: account?.name ?? 'you', groups: [] };
-  const areas = siteOf({
+  const handlers = siteOf({
     ...commonOptions(),
     secure: false,
     identify: async ({ key }) => (takeKey(String(key)) ? { kind: 'accepted', user } : { kind: 'refused' }),
@@ -91,7 +91,7 @@ async function serveOnLoopback(port: number, { host, takeKey, start }: LoopbackS
     may: () => true,
     start,
   });
-  const server = createServer(requestListener(host, async () => ({ kind: 'refused' }), areas));
+  const server = createServer(requestListener(host, async () => ({ kind: 'refused' }), handlers));
   server.listen(port, '127.0.0.1');
   await once(server, 'listening');
   return server;

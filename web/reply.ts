@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { gzipSync } from 'node:zlib';
-import type { Answer } from '../lib/pcsd/exchange.js';
+import type { HttpResponse } from '../lib/pcsd/exchange.js';
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -20,24 +20,25 @@ export const SECURITY_HEADERS: Headers = {
   'X-Frame-Options': 'DENY',
 };
 
-export const reply = (status: number, type: string, body: string, headers: Headers = {}): Answer => ({
+export const reply = (status: number, type: string, body: string, headers: Headers = {}): HttpResponse => ({
   status,
   body,
   headers: { ...SECURITY_HEADERS, 'Content-Type': `${type}; charset=utf-8`, Vary: 'Accept-Encoding', ...headers },
 });
 
-export const json = (value: unknown, headers: Headers = {}): Answer =>
+export const json = (value: unknown, headers: Headers = {}): HttpResponse =>
   reply(200, 'application/json', JSON.stringify(value), headers);
 
 /** An error response, with a message for the user. */
-export const failure = (status: number, message: string, headers: Headers = {}): Answer =>
+export const failure = (status: number, message: string, headers: Headers = {}): HttpResponse =>
   reply(status, 'application/json', JSON.stringify({ message }), headers);
 
 const MIN_GZIP_BYTES = 1024;
 
 /** Compresses a response if the browser accepts gzip. */
-export function compressed({ headers: requestHeaders }: IncomingMessage, answer: Answer): Answer {
-  if (answer.body.length < MIN_GZIP_BYTES || !/\bgzip\b/.test(String(requestHeaders['accept-encoding']))) return answer;
-  const headers = { ...answer.headers, 'Content-Encoding': 'gzip' };
-  return { ...answer, body: gzipSync(answer.body, { level: 5 }), headers };
+export function compressed({ headers: requestHeaders }: IncomingMessage, response: HttpResponse): HttpResponse {
+  if (response.body.length < MIN_GZIP_BYTES || !/\bgzip\b/.test(String(requestHeaders['accept-encoding'])))
+    return response;
+  const headers = { ...response.headers, 'Content-Encoding': 'gzip' };
+  return { ...response, body: gzipSync(response.body, { level: 5 }), headers };
 }

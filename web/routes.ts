@@ -4,11 +4,11 @@ import { isBound } from '../lib/clients/cib/guard.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
 import { dismissNotices } from '../lib/editing/journal/dropped.js';
 import type { Clock } from '../lib/os/time/clock.js';
-import type { Need } from '../lib/pcsd/access.js';
-import type { Answer, Exchange } from '../lib/pcsd/exchange.js';
-import type { PcsdHost, Ran } from '../lib/pcsd/host.js';
+import type { AccessLevel } from '../lib/pcsd/access.js';
+import type { Exchange, HttpResponse } from '../lib/pcsd/exchange.js';
+import type { PcsdHost, ProgramResult } from '../lib/pcsd/host.js';
 import type { ClusterAccess } from './access.js';
-import { applyChange, type Consent, commandsOf, type Planner, plan, textOf } from './change/plan.js';
+import { type Approval, applyChange, commandsOf, type Planner, plan, textOf } from './change/plan.js';
 import type { Previews } from './change/previews.js';
 import { type ChangeRequest, isChangeRequest, isRevision } from './change/request.js';
 import { streamEvents } from './events.js';
@@ -32,14 +32,14 @@ export interface RouteContext {
   readonly previews: Previews;
   readonly clock: Clock;
   /** Checks the session and a pcsd permission as they are now. */
-  may(need: Need): boolean;
-  start(node: string | undefined, host: PcsdHost): Promise<Ran>;
+  may(level: AccessLevel): boolean;
+  start(node: string | undefined, host: PcsdHost): Promise<ProgramResult>;
 }
 
 /** GET requires the read permission, and POST the write permission. */
 export interface Route {
   readonly method: 'GET' | 'POST';
-  run(context: RouteContext): Promise<Answer | undefined> | Answer | undefined;
+  run(context: RouteContext): Promise<HttpResponse | undefined> | HttpResponse | undefined;
 }
 
 /** A route that reads the CIB under the user's ACLs. */
@@ -54,8 +54,8 @@ const queryRoute = (
 async function withClient(
   { access, as }: RouteContext,
   command: string,
-  use: (client: LiveClient) => Promise<Answer>,
-): Promise<Answer> {
+  use: (client: LiveClient) => Promise<HttpResponse>,
+): Promise<HttpResponse> {
   let client: LiveClient | undefined;
   try {
     client = await access.cib(as, command);
@@ -70,15 +70,15 @@ async function withClient(
 
 /** A route that takes a change request. */
 const changeRoute = (
-  use: (client: LiveClient, request: ChangeRequest, consent: Consent, context: RouteContext) => Promise<Answer>,
+  use: (client: LiveClient, request: ChangeRequest, approval: Approval, context: RouteContext) => Promise<HttpResponse>,
 ): Route => ({
   method: 'POST',
   async run(context) {
     const { request, digest, force } = (await jsonBodyOf(context.exchange)) as Readonly<Record<string, unknown>>;
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
-    const consent = { digest: String(digest), force: force === true };
+    const approval = { digest: String(digest), force: force === true };
     // The commands are recorded in the history.
-    return withClient(context, commandsOf(request).join('; '), (client) => use(client, request, consent, context));
+    return withClient(context, commandsOf(request).join('; '), (client) => use(client, request, approval, context));
   },
 });
 
@@ -155,8 +155,8 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   confirm: revisionRoute('crm cib confirm', confirm),
   dismiss: revisionRoute('crm cib dismiss', dismissNotices),
   plan: changeRoute(async (client, request, _, context) => json(await plan(client, request, plannerOf(context)))),
-  apply: changeRoute(async (client, request, consent, context) =>
-    json(await applyChange(client, request, consent, plannerOf(context))),
+  apply: changeRoute(async (client, request, approval, context) =>
+    json(await applyChange(client, request, approval, plannerOf(context))),
   ),
 };
 

@@ -2,17 +2,17 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { Clock } from '../lib/os/time/clock.js';
-import { type Need, SUPERUSER, type User } from '../lib/pcsd/access.js';
-import type { Areas } from '../lib/pcsd/exchange.js';
-import { type Answer, type Area, type Exchange, MAX_LOGIN_BYTES } from '../lib/pcsd/exchange.js';
-import type { PcsdHost, Ran } from '../lib/pcsd/host.js';
+import { type AccessLevel, SUPERUSER, type User } from '../lib/pcsd/access.js';
+import type { Handlers } from '../lib/pcsd/exchange.js';
+import { type Exchange, type Handler, type HttpResponse, MAX_LOGIN_BYTES } from '../lib/pcsd/exchange.js';
+import type { PcsdHost, ProgramResult } from '../lib/pcsd/host.js';
 import type { LogInResult } from '../lib/pcsd/login.js';
 import { claimedUser, userOf } from '../lib/pcsd/remote.js';
 import type { ClusterAccess } from './access.js';
 import { Previews } from './change/previews.js';
 import { Document } from './document.js';
 import { ClusterFeeds } from './feeds.js';
-import { pcsWebUi, type SiteServices } from './pcs-web-ui/areas.js';
+import { pcsWebUi, type SiteServices } from './pcs-web-ui/handlers.js';
 import { compressed, failure, json } from './reply.js';
 import { jsonBodyOf, ROUTES } from './routes.js';
 import { Sessions } from './sessions.js';
@@ -34,9 +34,9 @@ export interface SiteOptions {
   /** The user whose ACLs apply; undefined for this process's own rights. */
   actsAs(user: User): string | undefined;
   /** Checks a pcsd permission. The CIB's ACLs apply in addition. */
-  may(user: User, need: Need, host: PcsdHost): boolean;
+  may(user: User, level: AccessLevel, host: PcsdHost): boolean;
   /** Start the cluster's services on a node; on this host, if none is named. */
-  start(node: string | undefined, host: PcsdHost): Promise<Ran>;
+  start(node: string | undefined, host: PcsdHost): Promise<ProgramResult>;
 }
 
 export interface LogInForm {
@@ -47,7 +47,7 @@ export interface LogInForm {
 }
 
 /** The authenticated sender of a request. */
-interface Visitor {
+interface Caller {
   readonly user: User;
   /** The request comes from another host or the Unix socket, not from a browser session. */
   readonly isForwarded: boolean;
@@ -67,30 +67,30 @@ class Site {
   }
 
   /** The HTML document, with the initial state. */
-  readonly root = async ({ request, host }: Exchange): Promise<Answer> =>
-    this.document.with(await this.initialState(this.loggedIn(request), host));
+  readonly root = async ({ request, host }: Exchange): Promise<HttpResponse> =>
+    this.document.render(await this.initialState(this.loggedIn(request), host));
 
   /** The requests under `/page`. */
-  readonly page = async (exchange: Exchange): Promise<Answer | undefined> => {
+  readonly page = async (exchange: Exchange): Promise<HttpResponse | undefined> => {
     const { request, path, host } = exchange;
     const file = this.document.file(path);
     if (file) return file;
-    const visitor = this.visitorOf(exchange);
-    if (request.method === 'POST' && !visitor?.isForwarded && !isSameOrigin(request)) return CROSS_ORIGIN;
+    const caller = this.callerOf(exchange);
+    if (request.method === 'POST' && !caller?.isForwarded && !isSameOrigin(request)) return CROSS_ORIGIN;
     if (path === 'login' && request.method === 'POST') return this.logIn(exchange);
-    if (!visitor) return UNAUTHORIZED;
+    if (!caller) return UNAUTHORIZED;
     if (path === 'logout' && request.method === 'POST') {
       return json({}, { 'Set-Cookie': this.logOut(request) });
     }
     const route = Object.hasOwn(ROUTES, path) ? ROUTES[path] : undefined;
     if (!route || route.method !== request.method) return failure(404, 'Page not found.');
     const { access, clock, actsAs, start } = this.options;
-    const { user } = visitor;
+    const { user } = caller;
     // Only hacluster's token can act as another user. Any other would lend its owner's rights to the caller.
-    if (visitor.isForwarded && ![undefined, SUPERUSER, user.name].includes(claimedUser(exchange))) return WRONG_TOKEN;
-    const may = (need: Need): boolean => {
-      const current = this.visitorOf(exchange);
-      return current !== undefined && this.options.may(current.user, need, host);
+    if (caller.isForwarded && ![undefined, SUPERUSER, user.name].includes(claimedUser(exchange))) return WRONG_TOKEN;
+    const may = (level: AccessLevel): boolean => {
+      const current = this.callerOf(exchange);
+      return current !== undefined && this.options.may(current.user, level, host);
     };
     if (!may(route.method === 'GET' ? 'read' : 'write')) return failure(403, 'Permission denied.');
     return route.run({
@@ -106,7 +106,7 @@ class Site {
   };
 
   /** Forwards a request to another cluster. */
-  readonly via = async (exchange: Exchange): Promise<Answer | undefined> => {
+  readonly via = async (exchange: Exchange): Promise<HttpResponse | undefined> => {
     const user = this.loggedIn(exchange.request);
     if (!user) return UNAUTHORIZED;
     if (exchange.request.method === 'POST' && !isSameOrigin(exchange.request)) return CROSS_ORIGIN;
@@ -118,7 +118,7 @@ class Site {
     return user && this.options.refresh(user);
   }
 
-  private visitorOf(exchange: Exchange): Visitor | undefined {
+  private callerOf(exchange: Exchange): Caller | undefined {
     const user = this.loggedIn(exchange.request);
     if (user) return { user, isForwarded: false };
     const other = userOf(exchange);
@@ -131,7 +131,7 @@ class Site {
     return { user: user.name, update: await this.feeds.of(this.options.actsAs(user)).current() };
   }
 
-  private async logIn(exchange: Exchange): Promise<Answer> {
+  private async logIn(exchange: Exchange): Promise<HttpResponse> {
     const result = await this.startSession((await jsonBodyOf(exchange, MAX_LOGIN_BYTES)) as LogInForm, exchange);
     return 'status' in result
       ? result
@@ -142,7 +142,7 @@ class Site {
   private async startSession(
     form: LogInForm,
     exchange: Exchange,
-  ): Promise<{ readonly user: User; readonly cookie: string } | Answer> {
+  ): Promise<{ readonly user: User; readonly cookie: string } | HttpResponse> {
     const { identify, clock } = this.options;
     const result = await identify(form, exchange);
     if (result.kind === 'later') {
@@ -183,13 +183,13 @@ const WRONG_TOKEN = failure(403, "This host was authenticated as another user. R
 const CROSS_ORIGIN = failure(403, 'Cross-origin request refused.');
 
 /** `/` is the document, `/page` its requests, and `/via/HOST/page` those for another cluster. */
-export function siteOf(options: SiteOptions): Areas {
+export function siteOf(options: SiteOptions): Handlers {
   const { root, page, via, services } = new Site(options);
   const withCompression =
-    (area: Area): Area =>
+    (handler: Handler): Handler =>
     async (exchange) => {
-      const answer = await area(exchange);
-      return answer && compressed(exchange.request, answer);
+      const reply = await handler(exchange);
+      return reply && compressed(exchange.request, reply);
     };
   return { '': withCompression(root), page: withCompression(page), via, ...pcsWebUi(services, options.pcsWebUi) };
 }

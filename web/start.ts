@@ -1,12 +1,12 @@
 import { hostname } from 'node:os';
-import { ask, problemOf } from '../lib/clients/pcsd/request.js';
+import { errorMessageOf, requestPcsd } from '../lib/clients/pcsd/request.js';
 import { nodeNamesOf, startCluster } from '../lib/pcsd/cluster.js';
-import { knownHostsOf, type PcsdHost, type Ran } from '../lib/pcsd/host.js';
+import { knownHostsOf, type PcsdHost, type ProgramResult } from '../lib/pcsd/host.js';
 
 const START_TIMEOUT_SECONDS = 60;
 
 /** Starts the cluster on this host, or on another through its pcsd, which may be upstream's. */
-export async function startNode(node: string | undefined, host: PcsdHost): Promise<Ran> {
+export async function startNode(node: string | undefined, host: PcsdHost): Promise<ProgramResult> {
   if (node === undefined || node === hostname()) return startCluster(host);
   // The request uses pcsd's token, and the user's permissions were checked only for this cluster.
   if (!nodeNamesOf(host).includes(node)) return { status: 1, output: `${node} is not a node of this cluster` };
@@ -15,7 +15,7 @@ export async function startNode(node: string | undefined, host: PcsdHost): Promi
   const [destination] = known?.dest_list ?? [];
   if (!known || !destination)
     return { status: 1, output: `Not authenticated to ${node}. On this host, run: pcs host auth ${node}` };
-  const reply = await ask(destination, 'cluster_start', {}, { ...known, seconds: START_TIMEOUT_SECONDS });
-  const problem = problemOf(node, reply);
+  const reply = await requestPcsd(destination, 'cluster_start', {}, { ...known, seconds: START_TIMEOUT_SECONDS });
+  const problem = errorMessageOf(node, reply);
   return { status: problem === undefined ? 0 : 1, output: problem ?? '' };
 }

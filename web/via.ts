@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream/promises';
 import { connectPinned } from '../lib/clients/pcsd/pinning.js';
 import { STOP_TIMEOUT_SECONDS } from '../lib/corosync/stack.js';
 import type { User } from '../lib/pcsd/access.js';
-import type { Answer, Exchange } from '../lib/pcsd/exchange.js';
+import type { Exchange, HttpResponse } from '../lib/pcsd/exchange.js';
 import { knownHostsOf, type PcsdHost } from '../lib/pcsd/host.js';
 import { failure, SECURITY_HEADERS } from './reply.js';
 
@@ -34,7 +34,7 @@ export async function forward(
   exchange: Exchange,
   { name, groups }: User,
   isAuthorized: () => boolean,
-): Promise<Answer | undefined> {
+): Promise<HttpResponse | undefined> {
   const { request, response, host, path } = exchange;
   const [, to = '', rest = ''] = /^([^/]+)(\/page\/\w+)$/.exec(path) ?? [];
   const hosts = knownHostsOf(host).known_hosts;
@@ -64,12 +64,12 @@ export async function forward(
       headers: { ...headers, Cookie: cookies.join('; '), 'Content-Length': Buffer.byteLength(body) },
       createConnection: () => connection.socket,
     }).setTimeout(SLOW_PATH.test(rest) ? SLOW_TIMEOUT_MS : CONNECT_TIMEOUT_MS);
-    sent.on('response', (answer) => {
+    sent.on('response', (reply) => {
       sent.setTimeout(0);
-      response.writeHead(answer.statusCode ?? 502, responseHeaders(answer.headers));
+      response.writeHead(reply.statusCode ?? 502, responseHeaders(reply.headers));
       // An event stream must not outlive the session.
-      answer.on('data', () => isAuthorized() || response.destroy());
-      pipeline(answer, response).catch(() => {});
+      reply.on('data', () => isAuthorized() || response.destroy());
+      pipeline(reply, response).catch(() => {});
       resolve(undefined);
     });
     sent.on('timeout', () => sent.destroy(new Error('no response')));

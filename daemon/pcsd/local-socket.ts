@@ -8,7 +8,7 @@ import { loadCredentials } from '../../lib/os/net/credentials.js';
 import type { Listener } from '../../lib/os/net/socket-listener.js';
 import { bindSocket } from '../../lib/os/net/sockets.js';
 import { ADMINISTRATORS, SUPERUSER, type User } from '../../lib/pcsd/access.js';
-import type { Areas } from '../../lib/pcsd/exchange.js';
+import type { Handlers } from '../../lib/pcsd/exchange.js';
 import type { PcsdHost } from '../../lib/pcsd/host.js';
 import type { LogIn } from '../../lib/pcsd/login.js';
 import { MAX_CONNECTIONS_PER_ADDRESS, REQUEST_TIMEOUTS, requestListener } from './server.js';
@@ -26,7 +26,7 @@ function administratorOf(uid: number, accounts: Accounts): User | undefined {
 }
 
 /** Only root and the members of haclient can connect. @throws the system's error */
-export async function serveLocalUsers(path: string, host: PcsdHost, areas: Areas): Promise<Listener> {
+export async function serveLocalUsers(path: string, host: PcsdHost, handlers: Handlers): Promise<Listener> {
   const group = systemAccounts().groupByName(ADMINISTRATORS);
   if (!group) throw new Error(`the group ${ADMINISTRATORS} does not exist`);
   const credentialsOf = await loadCredentials();
@@ -34,7 +34,7 @@ export async function serveLocalUsers(path: string, host: PcsdHost, areas: Areas
     const peer = credentialsOf(socket);
     return peer && administratorOf(peer.uid, systemAccounts());
   };
-  const server = createServer(requestListener(host, refuseLogin, areas, identify));
+  const server = createServer(requestListener(host, refuseLogin, handlers, identify));
   Object.assign(server, REQUEST_TIMEOUTS, { maxConnections: MAX_CONNECTIONS_PER_ADDRESS });
   await bindSocket(path, 0o660, async () => {
     await once(server.listen(path), 'listening');

@@ -5,13 +5,13 @@ import { runDaemon, type Start } from '../../lib/os/processes/lifetime.js';
 import { writeAll } from '../../lib/os/stdio.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { type Certificate, selfSigned } from '../../lib/pcsd/certificate.js';
-import type { Areas } from '../../lib/pcsd/exchange.js';
+import type { Handlers } from '../../lib/pcsd/exchange.js';
 import { PATHS, type PcsdHost, PORT } from '../../lib/pcsd/host.js';
 import { checkWithPam, LOGIN, runLogin } from '../../lib/pcsd/passwords.js';
 import { systemHost } from '../../lib/pcsd/system.js';
 import { versionText } from '../../lib/pcsd/version.js';
-import { AREAS } from './areas.js';
 import { PCSD_CAPABILITIES } from './capabilities.js';
+import { HANDLERS } from './handlers.js';
 import { LOCAL_SOCKET, serveLocalUsers } from './local-socket.js';
 import { servePcsd } from './server.js';
 
@@ -26,22 +26,22 @@ async function certificateOf(host: PcsdHost): Promise<Certificate> {
 }
 
 const startWith =
-  (extraAreas: () => Areas): Start =>
+  (extraHandlers: () => Handlers): Start =>
   async ({ log, port }) => {
     const { env } = process;
     const host = systemHost(env, systemClock.now, log);
-    const areas = { ...AREAS, ...extraAreas() };
+    const handlers = { ...HANDLERS, ...extraHandlers() };
     const certificate = await certificateOf(host);
     const addresses = env['PCSD_BIND_ADDR']?.match(/[^,\s]+/g) ?? [undefined];
     // Without `ipv6Only`, `::` would conflict with a listed IPv4 address.
     const options = { port: port ?? Number(env['PCSD_PORT'] || PORT), ipv6Only: addresses.length > 1 };
     const servers = addresses.map((address) =>
-      servePcsd(host, checkWithPam, certificate, areas).listen({ ...options, host: address }),
+      servePcsd(host, checkWithPam, certificate, handlers).listen({ ...options, host: address }),
     );
     await Promise.all(servers.map((server) => once(server, 'listening')));
     const local = isLab(env)
       ? undefined
-      : await serveLocalUsers(LOCAL_SOCKET, host, areas).catch((error: Error) =>
+      : await serveLocalUsers(LOCAL_SOCKET, host, handlers).catch((error: Error) =>
           log('warning', `Cannot listen on ${LOCAL_SOCKET}, which Cockpit needs: ${error.message}`),
         );
     log('notice', 'pcsd is accepting connections');
@@ -54,10 +54,10 @@ const startWith =
     };
   };
 
-/** The entry point of `pcsd`. @param extraAreas additional request handlers @returns the exit status */
-export async function runPcsd(args: readonly string[], extraAreas: () => Areas = () => ({})): Promise<number> {
+/** The entry point of `pcsd`. @param extraHandlers additional request handlers @returns the exit status */
+export async function runPcsd(args: readonly string[], extraHandlers: () => Handlers = () => ({})): Promise<number> {
   if (args[0] === LOGIN) return runLogin();
-  if (!args.includes('--version')) return runDaemon('pcsd', args, startWith(extraAreas));
+  if (!args.includes('--version')) return runDaemon('pcsd', args, startWith(extraHandlers));
   writeAll(1, versionText(args.includes('--full'), PCSD_CAPABILITIES));
   return 0;
 }

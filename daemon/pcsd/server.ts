@@ -3,11 +3,11 @@ import { createServer, type Server } from 'node:https';
 import type { Socket } from 'node:net';
 import type { User } from '../../lib/pcsd/access.js';
 import type { Certificate } from '../../lib/pcsd/certificate.js';
-import type { Answer, Areas } from '../../lib/pcsd/exchange.js';
+import type { Handlers, HttpResponse } from '../../lib/pcsd/exchange.js';
 import type { PcsdHost } from '../../lib/pcsd/host.js';
 import { createLogin, type LogIn } from '../../lib/pcsd/login.js';
 import type { CheckPassword } from '../../lib/pcsd/passwords.js';
-import { AREAS } from './areas.js';
+import { HANDLERS } from './handlers.js';
 
 /** The largest requests contain configuration files. */
 const MAX_REQUEST_BYTES = 4 * 1024 * 1024;
@@ -34,12 +34,12 @@ export function servePcsd(
   host: PcsdHost,
   checkPassword: CheckPassword,
   { certificate, key }: Certificate,
-  areas: Areas = AREAS,
+  handlers: Handlers = HANDLERS,
 ): Server {
   const logIn = createLogin(host, checkPassword);
   const server = createServer(
     { cert: certificate, key, minVersion: 'TLSv1.2', handshakeTimeout: HANDSHAKE_TIMEOUT_MS },
-    requestListener(host, logIn, areas),
+    requestListener(host, logIn, handlers),
   );
   Object.assign(server, REQUEST_TIMEOUTS, { maxConnections: 2000 });
   limitPerAddress(server);
@@ -69,24 +69,24 @@ type IdentifyPeer = (socket: Socket) => User | undefined;
 interface Service {
   readonly host: PcsdHost;
   readonly logIn: LogIn;
-  readonly areas: Areas;
+  readonly handlers: Handlers;
   readonly identify: IdentifyPeer | undefined;
 }
 
 /** The request listener for TLS, plain HTTP and the Unix socket. */
 export const requestListener =
-  (host: PcsdHost, logIn: LogIn, areas: Areas, identify?: IdentifyPeer): RequestListener =>
+  (host: PcsdHost, logIn: LogIn, handlers: Handlers, identify?: IdentifyPeer): RequestListener =>
   (request, response) => {
-    respond(request, response, { host, logIn, areas, identify })
-      .catch((error: Error): Answer => {
+    respond(request, response, { host, logIn, handlers, identify })
+      .catch((error: Error): HttpResponse => {
         if (error instanceof TooLarge) return { status: 413, body: 'Too large', headers: { Connection: 'close' } };
         host.log('error', `${request.url}: ${error.stack}`);
         return { status: 500, body: 'Internal error' };
       })
-      .then((answer) => answer && send(response, answer));
+      .then((reply) => reply && send(response, reply));
   };
 
-function send(response: ServerResponse, { status, body, headers }: Answer): void {
+function send(response: ServerResponse, { status, body, headers }: HttpResponse): void {
   if (response.headersSent) return void response.destroy();
   response.writeHead(status, { ...HEADERS, ...headers, 'Content-Length': Buffer.byteLength(body) });
   response.end(body);
@@ -95,13 +95,13 @@ function send(response: ServerResponse, { status, body, headers }: Answer): void
 async function respond(
   request: IncomingMessage,
   response: ServerResponse,
-  { host, logIn, areas, identify }: Service,
-): Promise<Answer | undefined> {
+  { host, logIn, handlers, identify }: Service,
+): Promise<HttpResponse | undefined> {
   const [pathname = '', ...query] = (request.url ?? '').split('?');
   const [, name = '', path = ''] = /^\/([^/]*)(?:\/(.*))?$/.exec(pathname) ?? [];
-  const area = Object.hasOwn(areas, name) ? areas[name] : undefined;
-  if (!area) return { status: 404, body: 'Not found' };
-  return area({
+  const handler = Object.hasOwn(handlers, name) ? handlers[name] : undefined;
+  if (!handler) return { status: 404, body: 'Not found' };
+  return handler({
     ...{ request, response, path, host, logIn },
     query: new URLSearchParams(query.join('?')),
     address: request.socket.remoteAddress ?? '',

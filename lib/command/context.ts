@@ -1,6 +1,6 @@
 import type { Sleep } from '../clients/cib/changes.js';
 import type { CibClient } from '../clients/cib/client.js';
-import type { ask } from '../clients/pcsd/request.js';
+import type { requestPcsd } from '../clients/pcsd/request.js';
 import type { PcsdHost } from '../pcsd/host.js';
 import type { Daemons } from './daemons.js';
 
@@ -22,7 +22,7 @@ export interface Context extends Daemons {
   /** Default: sleep in real time. */
   sleep?: Sleep;
   /** Sends a request to pcsd; over HTTPS, if this is absent. */
-  readonly askPcsd?: typeof ask | undefined;
+  readonly requestPcsd?: typeof requestPcsd | undefined;
   /** This host as pcsd's handlers see it; the real one, if this is absent. */
   readonly pcsdHost?: PcsdHost | undefined;
   /** Replaces the progress line; an empty text erases it. Absent unless standard error is a terminal. */

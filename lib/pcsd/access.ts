@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 /** pcsd's tokens and permissions. A user receives a token by logging in with a password. */
 
 /** The permission that a request requires. `write` implies `read`, and `full` implies all others. */
-export type Need = 'read' | 'write' | 'grant' | 'full';
+export type AccessLevel = 'read' | 'write' | 'grant' | 'full';
 
 export interface User {
   readonly name: string;
@@ -30,7 +30,7 @@ export const newToken = (username: string, now: number): Token => ({
 
 /** @returns no tokens if the file is corrupt, so that their users must log in again */
 export function parseTokens(text: string): Token[] {
-  const entries = parsed(text);
+  const entries = parseJson(text);
   const isToken = (entry: unknown): entry is Token => {
     const { token, username } = (entry ?? {}) as Partial<Token>;
     return typeof token === 'string' && token !== '' && typeof username === 'string';
@@ -47,14 +47,14 @@ export interface Permission {
 const DEFAULT: readonly Permission[] = [{ type: 'group', name: ADMINISTRATORS, allow: ['read', 'write', 'grant'] }];
 
 /** @param settings the text of `pcs_settings.conf`, if it exists. A corrupt file admits only hacluster. */
-export function isAllowed({ name, groups }: User, need: Need, settings: string | undefined): boolean {
+export function isAllowed({ name, groups }: User, level: AccessLevel, settings: string | undefined): boolean {
   if (name === SUPERUSER) return true;
   // A token outlives the membership that was checked at login.
   if (!groups.includes(ADMINISTRATORS)) return false;
   const allowed = effectivePermissions(settings)
     .filter((entry) => (entry.type === 'user' ? entry.name === name : groups.includes(entry.name)))
     .flatMap(({ allow }) => allow);
-  return allowed.includes('full') || allowed.includes(need) || (need === 'read' && allowed.includes('write'));
+  return allowed.includes('full') || allowed.includes(level) || (level === 'read' && allowed.includes('write'));
 }
 
 /** The permissions in `pcs_settings.conf`, or the default if the file does not exist. */
@@ -62,12 +62,12 @@ export const effectivePermissions = (settings: string | undefined): readonly Per
   settings === undefined ? DEFAULT : permissionsIn(settings);
 
 function permissionsIn(text: string): readonly Permission[] {
-  const settings = parsed(text) as { permissions?: { local_cluster?: unknown } } | undefined;
+  const settings = parseJson(text) as { permissions?: { local_cluster?: unknown } } | undefined;
   const found = settings?.permissions?.local_cluster;
   return Array.isArray(found) ? found.filter((entry): entry is Permission => Array.isArray(entry?.allow)) : [];
 }
 
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

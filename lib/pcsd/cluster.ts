@@ -5,7 +5,7 @@ import { logDirectories, parseLeniently, type Section } from '../corosync/docume
 import { COMPONENTS, unitsToStart, unitsToStop } from '../corosync/stack.js';
 import { hasQuorum, parseQuorumStatus, withoutNodes } from '../corosync/tally.js';
 import { votersIn } from '../corosync/votes.js';
-import { accessTo, PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
+import { accessTo, PATHS, type PcsdHost, type ProgramResult, type ServiceName } from './host.js';
 
 /** Controls the cluster services on this host. */
 
@@ -13,7 +13,7 @@ export const configurationOf = (host: PcsdHost): Section => parseLeniently(host.
 
 export const nodeNamesOf = (host: PcsdHost): string[] => votersIn(configurationOf(host)).map(({ name }) => name);
 
-const failed = (service: string, verb: string, { output }: Ran): Ran => ({
+const failed = (service: string, verb: string, { output }: ProgramResult): ProgramResult => ({
   status: 1,
   output: `Unable to ${verb} ${service}: ${output.trim()}\n`,
 });
@@ -30,7 +30,7 @@ async function controlAll(
   return { status: 0, output: '' };
 }
 
-export async function startCluster(host: PcsdHost): Promise<Ran> {
+export async function startCluster(host: PcsdHost): Promise<ProgramResult> {
   if (!host.read(PATHS.corosync)?.length) {
     return { status: 1, output: 'Error: cluster is not currently configured on this node\n' };
   }
@@ -51,7 +51,7 @@ export async function refuseQuorumLoss(host: PcsdHost): Promise<void> {
 }
 
 /** Pacemaker must stop before Corosync, while there is quorum. @param component stop only this one */
-export async function stopCluster(host: PcsdHost, component?: string): Promise<Ran> {
+export async function stopCluster(host: PcsdHost, component?: string): Promise<ProgramResult> {
   const only = COMPONENTS.find((each) => each === component);
   const running = await unitsToStop(async (unit) => host.needsStop?.(unit) ?? (await host.state(unit)).running, only);
   const done = await controlAll(host, running, 'stop');
@@ -61,7 +61,7 @@ export async function stopCluster(host: PcsdHost, component?: string): Promise<R
 
 const setAtBoot =
   (verb: 'enable' | 'disable', output: string) =>
-  async (host: PcsdHost): Promise<Ran> => {
+  async (host: PcsdHost): Promise<ProgramResult> => {
     const done = await controlAll(host, unitsToStart(configurationOf(host)), verb);
     return done.status === 0 ? { status: 0, output } : done;
   };
@@ -69,7 +69,7 @@ const setAtBoot =
 export const enableCluster = setAtBoot('enable', 'Cluster Enabled');
 export const disableCluster = setAtBoot('disable', 'Cluster Disabled');
 
-export async function destroyCluster(host: PcsdHost, reason: string | undefined): Promise<Ran> {
+export async function destroyCluster(host: PcsdHost, reason: string | undefined): Promise<ProgramResult> {
   const stopped = await stopCluster(host);
   if (stopped.status !== 0) return stopped;
   const copy = await wipe(accessTo(host), reason === 'join' ? reason : 'leave', host.now());

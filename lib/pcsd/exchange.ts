@@ -3,7 +3,7 @@ import type { User } from './access.js';
 import type { PcsdHost } from './host.js';
 import type { LogIn } from './login.js';
 
-export interface Answer {
+export interface HttpResponse {
   readonly status: number;
   readonly body: string | Uint8Array;
   /** These extend or override the default headers. */
@@ -31,7 +31,7 @@ export interface Exchange {
 }
 
 /** A request handler. @returns undefined if it writes the response itself */
-export type Area = (exchange: Exchange) => Promise<Answer | undefined>;
+export type Handler = (exchange: Exchange) => Promise<HttpResponse | undefined>;
 
 /** Request handlers by the first path segment. */
-export type Areas = Readonly<Record<string, Area>>;
+export type Handlers = Readonly<Record<string, Handler>>;

@@ -19,12 +19,11 @@ export interface ServiceState {
 }
 
 /** A program's exit status and output. */
-export interface Ran {
+export interface ProgramResult {
   readonly status: number;
   /** stdout, followed by stderr. */
   readonly output: string;
-  /** Only stdout. */
-  readonly answer?: string;
+  readonly stdout?: string;
 }
 
 export interface RunOptions {
@@ -49,9 +48,9 @@ export interface PcsdHost {
   state(service: ServiceName): Promise<ServiceState>;
   /** Whether the service is running, starting or stopping. Defaults to `state().running`. */
   needsStop?(service: ServiceName): Promise<boolean>;
-  control(service: ServiceName, verb: 'start' | 'stop' | 'enable' | 'disable'): Promise<Ran>;
+  control(service: ServiceName, verb: 'start' | 'stop' | 'enable' | 'disable'): Promise<ProgramResult>;
   /** Runs a program without a shell. */
-  run(program: string, args: readonly string[], options?: RunOptions): Promise<Ran>;
+  run(program: string, args: readonly string[], options?: RunOptions): Promise<ProgramResult>;
   /** Undefined if the version cannot be determined. */
   version(service: 'corosync' | 'pacemaker' | 'pcsd'): Promise<string | undefined>;
   now(): number;
@@ -76,11 +75,11 @@ export const accessTo = (host: PcsdHost): NodeAccess => ({
   isPresent: async (path, kind) => host.kind(path) === (kind === 'disk' ? 'device' : 'other'),
   remove: async (paths) => paths.map((path) => host.remove(path)),
   async script(text, args, input = '') {
-    const { status, output, answer = '' } = await host.run('sh', ['-ec', text, ...args], { input });
-    if (status !== 0) throw new CibError('EIO', `${args[0]} failed: ${output.slice(answer.length).trim()}`);
-    return answer;
+    const { status, output, stdout = '' } = await host.run('sh', ['-ec', text, ...args], { input });
+    if (status !== 0) throw new CibError('EIO', `${args[0]} failed: ${output.slice(stdout.length).trim()}`);
+    return stdout;
   },
-  run: (name = '', ...args) => host.run(name, args).then(({ status, answer }) => (status === 0 ? answer : undefined)),
+  run: (name = '', ...args) => host.run(name, args).then(({ status, stdout }) => (status === 0 ? stdout : undefined)),
   state: (unit) => host.state(unit),
   // A lab's services cannot be disabled. Without corosync.conf, none of them starts.
   disable: async (unit) => (await host.state(unit)).enabled && host.control(unit, 'disable'),

@@ -43,19 +43,19 @@ async function authenticate(user: string, password: string): Promise<boolean> {
   // PAM frees the answers.
   const calloc = libc.func('void *calloc(size_t count, size_t size)');
   const strdup = libc.func('void *strdup(const char *text)');
-  const answer = native.register((count: number, messages: unknown, responses: unknown) => {
+  const callback = native.register((count: number, messages: unknown, responses: unknown) => {
     if (count !== 1) return CONVERSATION_ERROR;
     const message = native.decode(native.decode(messages, 'void *'), 'pam_message') as { msg_style: number };
-    const made = calloc(1, native.sizeof(response)) as unknown;
+    const reply = calloc(1, native.sizeof(response)) as unknown;
     if (message.msg_style === PROMPT_ECHO_OFF) {
-      native.encode(made, response, { resp: strdup(password), resp_retcode: 0 });
+      native.encode(reply, response, { resp: strdup(password), resp_retcode: 0 });
     }
-    native.encode(responses, 'void *', made);
+    native.encode(responses, 'void *', reply);
     return 0;
   }, native.pointer(converse));
   const service = SERVICES.find((name) => existsSync(`/etc/pam.d/${name}`)) ?? 'other';
   const handle: [unknown] = [null];
-  if (start(service, user, { conv: answer, appdata_ptr: null }, handle) !== 0) return false;
+  if (start(service, user, { conv: callback, appdata_ptr: null }, handle) !== 0) return false;
   const steps = ['pam_authenticate', 'pam_acct_mgmt'].map((name) => pam.func(`int ${name}(void *handle, int flags)`));
   return steps.every((step) => step(handle[0], 0) === 0);
 }

@@ -1,17 +1,17 @@
 import { isUtf8 } from 'node:buffer';
 import { isAllowed, newToken, parseTokens, SUPERUSER, type User } from './access.js';
-import { type Answer, type Exchange, MAX_LOGIN_BYTES } from './exchange.js';
+import { type Exchange, type HttpResponse, MAX_LOGIN_BYTES } from './exchange.js';
 import { PATHS, type PcsdHost } from './host.js';
 import { groupsOf } from './login.js';
-import { carryOut } from './routes/route.js';
+import { runRoute } from './routes/route.js';
 import { ROUTES } from './routes/table.js';
 
 /** `/remote/NAME`: the requests of `pcs` and of other hosts. */
 
-const UNAUTHORIZED: Answer = { status: 401, body: '{"notauthorized":"true"}' };
-const FORBIDDEN: Answer = { status: 403, body: 'Permission denied' };
+const UNAUTHORIZED: HttpResponse = { status: 401, body: '{"notauthorized":"true"}' };
+const FORBIDDEN: HttpResponse = { status: 403, body: 'Permission denied' };
 
-export async function remote(exchange: Exchange): Promise<Answer> {
+export async function remote(exchange: Exchange): Promise<HttpResponse> {
   const { path, query, host } = exchange;
   const isLogin = path === 'auth';
   const user = isLogin ? undefined : userOf(exchange);
@@ -22,7 +22,7 @@ export async function remote(exchange: Exchange): Promise<Answer> {
   if (!route) return { status: 404, body: '{"error": "Unknown Request"}' };
   if (!isAllowed(user, route.needs, host.read(PATHS.settings)?.toString('utf8'))) return FORBIDDEN;
   host.log('info', `${user.name}: ${path}`);
-  return carryOut(route, form, host, user);
+  return runRoute(route, form, host, user);
 }
 
 /** Percent-decodes text into bytes. */
@@ -70,7 +70,10 @@ export function userOf(exchange: Exchange): User | undefined {
 }
 
 /** Responds with a new token, or with an empty body if the login fails. */
-async function issueToken({ host, logIn, address }: Exchange, form: ReadonlyMap<string, string>): Promise<Answer> {
+async function issueToken(
+  { host, logIn, address }: Exchange,
+  form: ReadonlyMap<string, string>,
+): Promise<HttpResponse> {
   const result = await logIn(form.get('username') ?? '', form.get('password') ?? '', address);
   if (result.kind === 'refused') return { status: 200, body: '' };
   if (result.kind === 'later') {

@@ -24,15 +24,15 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
   const spawn = async (program: string, args: readonly string[], { input, user }: RunOptions = {}) => {
     const problem = labRestriction(env, program);
     if (problem !== undefined) return { status: 127, stdout: '', stderr: problem };
-    const own = { ...env, LC_ALL: 'C', ...(user !== undefined && { CIB_user: user, [ON_BEHALF]: 'true' }) };
-    const end = await startProgram(program, args, { env: own, timeout: COMMAND_TIMEOUT_MS, input }).ended;
+    const childEnv = { ...env, LC_ALL: 'C', ...(user !== undefined && { CIB_user: user, [ON_BEHALF]: 'true' }) };
+    const end = await startProgram(program, args, { env: childEnv, timeout: COMMAND_TIMEOUT_MS, input }).ended;
     if (end.kind === 'exited') return end;
     const reason = end.kind === 'refused' ? `${program}: ${end.code}` : `${program}: ${end.kind}`;
     return { status: 127, stdout: end.stdout, stderr: `${end.stderr}${reason}` };
   };
   const run: PcsdHost['run'] = async (program, args, options) => {
     const { status, stdout, stderr } = await spawn(program, args, options);
-    return { status, output: `${stdout}${stderr}`, answer: stdout };
+    return { status, output: `${stdout}${stderr}`, stdout };
   };
   const withFileErrors = <T>(action: () => T): T => {
     try {
@@ -41,22 +41,22 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
       throw fromFileError(error as Error);
     }
   };
-  const at = (path: string): string => nodeFile(env, path);
-  const exists = (path: string): boolean => existsSync(at(path));
+  const resolve = (path: string): string => nodeFile(env, path);
+  const exists = (path: string): boolean => existsSync(resolve(path));
   return {
-    read: (path) => (exists(path) ? withFileErrors(() => readFileSync(at(path))) : undefined),
+    read: (path) => (exists(path) ? withFileErrors(() => readFileSync(resolve(path))) : undefined),
     write: (path, content, mode, owner) =>
       withFileErrors(() => {
-        const place = at(path);
-        const created = mkdirSync(dirname(place), { recursive: true, mode: 0o750 });
-        writeDurably(place, content, mode);
+        const file = resolve(path);
+        const created = mkdirSync(dirname(file), { recursive: true, mode: 0o750 });
+        writeDurably(file, content, mode);
         const account = owner === undefined || isLab(env) ? undefined : systemAccounts().byName(owner);
-        if (account) chownSync(place, account.uid, account.gid);
-        if (account && created) chownSync(dirname(place), 0, account.gid);
+        if (account) chownSync(file, account.uid, account.gid);
+        if (account && created) chownSync(dirname(file), 0, account.gid);
       }),
-    remove: (path) => withFileErrors(() => rmSync(at(path), { force: true, recursive: true })),
-    kind: (path) => (exists(path) ? (statSync(at(path)).isBlockDevice() ? 'device' : 'other') : undefined),
-    list: (directory) => (exists(directory) ? withFileErrors(() => namesIn(at(directory))) : []),
+    remove: (path) => withFileErrors(() => rmSync(resolve(path), { force: true, recursive: true })),
+    kind: (path) => (exists(path) ? (statSync(resolve(path)).isBlockDevice() ? 'device' : 'other') : undefined),
+    list: (directory) => (exists(directory) ? withFileErrors(() => namesIn(resolve(directory))) : []),
     ...servicesOf(servicesBy({ run: (_, [program = '', ...args]) => spawn(program, args) })),
     run,
     async version(service) {

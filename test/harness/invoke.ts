@@ -27,7 +27,7 @@ export interface World {
   readonly fencer?: Fencer;
   /** Makes the connection to the CIB fail. */
   readonly cibError?: CibError | undefined;
-  readonly askPcsd?: Context['askPcsd'];
+  readonly requestPcsd?: Context['requestPcsd'];
   readonly pcsdHost?: Context['pcsdHost'];
   /** Connect to the daemons of the lab node that `env` names. */
   readonly isLive?: boolean;
@@ -64,7 +64,7 @@ export async function inWorld(
     now: () => world.now ?? new Date(),
     stdin: async () => world.stdin ?? '',
     caller: () => world.caller ?? [],
-    askPcsd: world.askPcsd,
+    requestPcsd: world.requestPcsd,
     pcsdHost: world.pcsdHost,
     write: out,
     warn: err,

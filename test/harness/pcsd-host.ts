@@ -34,7 +34,7 @@ export class FakeHost implements PcsdHost {
   };
   /** The lock is always free, and a running Corosync is alone. */
   readonly run: PcsdHost['run'] = async (program, args) => {
-    if (args[2] === 'swap-lock') return { status: 0, output: '', answer: args[4] ?? '' };
+    if (args[2] === 'swap-lock') return { status: 0, output: '', stdout: args[4] ?? '' };
     if (args[2] === 'private-directory' || args[2] === 'delete-certificate') return { status: 0, output: '' };
     const reportsVotes = program === 'corosync-quorumtool' && this.running.has('corosync');
     return reportsVotes ? { status: 0, output: ALONE } : { status: 1, output: '' };

@@ -36,7 +36,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
   const first = await link();
   await page.goto(first);
 
-  await t.test('a resource is made, after what that would do was shown', async (t) => {
+  await t.test('a resource is created after a preview', async (t) => {
     await page.getByRole('link', { name: '+ New resource' }).click();
     await page.getByLabel('Agent').fill('ocf:metronome:Dummy');
     await page.getByLabel('Name').fill('website');
@@ -76,7 +76,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     await page.getByRole('link', { name: 'Status' }).click();
   });
 
-  await t.test('a failover is seen as it happens', async (t) => {
+  await t.test('a failover is shown live', async (t) => {
     const place = placeOf(page, 'website');
     const node = (await place.getAttribute('data-node')) ?? '';
     await page.evaluate(() => Object.assign(globalThis, { isSamePage: true }));
@@ -86,7 +86,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     t.ok(await page.evaluate(() => 'isSamePage' in globalThis), 'without a reload');
   });
 
-  await t.test('a change is taken back', async (t) => {
+  await t.test('a change is undone', async (t) => {
     await page.getByRole('link', { name: 'History' }).click();
     const change = page.getByRole('listitem').filter({ hasText: 'pcs resource create website' });
     t.match(await change.innerText(), /· created primitive website\n/);
@@ -98,7 +98,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     await placeOf(page, 'website').waitFor({ state: 'detached' });
   });
 
-  await t.test('who has logged out needs a new link', async (t) => {
+  await t.test('logging in again needs a new link', async (t) => {
     t.same(messages, [], 'no messages in the console');
     await page.getByRole('button', { name: 'Log out' }).click();
     await page.getByLabel('Password').waitFor();

@@ -108,7 +108,7 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
       t.equal(await overlaps(page.locator('.vertex')), 0, 'no two resources overlap');
       await page.locator('.vertex.running', { hasText: /^databasespromoted on node\d/ }).waitFor();
       t.equal(await page.locator('.edge', { hasText: 'after promote' }).count(), 1, 'two constraints share an arrow');
-      // Trouble comes first. The page may still show the chains that were recovered.
+      // Components with an outage come first. The page may still show the chains that were recovered.
       if (count > 5) await page.locator('.component:first-child', { hasText: 'server-21' }).waitFor();
       const states = count === 5 ? ['running', 'off'] : ['running', 'off', 'stopped'];
       await inBothThemes(

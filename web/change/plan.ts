@@ -18,7 +18,7 @@ import { refuseAclChanges } from './grant.js';
 import { checkOperation, operationOf } from './operations.js';
 import type { Draft, Previews } from './previews.js';
 import type { Applied, ChangeRequest, Plan } from './request.js';
-import { commitAgreed, digestOf, OutcomeChanged, review } from './review.js';
+import { commitApproved, digestOf, OutcomeChanged, review } from './review.js';
 
 type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
 
@@ -30,7 +30,7 @@ export interface Planner {
 }
 
 /** The user's approval of a preview. */
-export interface Consent {
+export interface Approval {
   /** The digest of the previewed plan. */
   readonly digest: string;
   /** Apply despite verification errors. */
@@ -41,7 +41,7 @@ export interface Consent {
 const MISLEADING_WARNING =
   /^A move constraint has been created|^Validation for node existence|the command does not run on a live cluster/;
 
-const NOTHING = { remarks: [], changes: [], effects: [], interrupts: false, digest: '' };
+const EMPTY_PLAN = { remarks: [], changes: [], effects: [], interrupts: false, digest: '' };
 
 export function commandsOf(request: ChangeRequest): string[] {
   if (request.kind === 'undo') return [`crm cib undo ${request.revision}`];
@@ -56,7 +56,7 @@ export async function plan(client: LiveClient, request: ChangeRequest, planner: 
     return await planDraft(client, await draftOf(client, request, planner.now), planner);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    return { ...NOTHING, commands: commandsOf(request), problem: textOf(error) };
+    return { ...EMPTY_PLAN, commands: commandsOf(request), problem: textOf(error) };
   }
 }
 
@@ -67,7 +67,7 @@ export async function plan(client: LiveClient, request: ChangeRequest, planner: 
 export async function applyChange(
   client: LiveClient,
   request: ChangeRequest,
-  { digest, force }: Consent,
+  { digest, force }: Approval,
   planner: Planner,
 ): Promise<Applied> {
   const { previews, now } = planner;
@@ -91,7 +91,7 @@ export async function applyChange(
     throw new CibError('EINVAL', 'Verification failed; nothing was changed', {}, findings);
   }
   try {
-    const version = await commitAgreed(client, draft.edits, reviewed, now);
+    const version = await commitApproved(client, draft.edits, reviewed, now);
     return { revision: version ? revisionOf(version) : '' };
   } catch (error) {
     if (error instanceof OutcomeChanged) return { plan: await planDraft(client, draft, planner) };
@@ -110,7 +110,7 @@ async function planOperation(client: LiveClient, request: OperationRequest, now:
   const cib = await readCib(client);
   await checkOperation(client, cib, request);
   const impact = await operationOf(request).predict(cib, now(), await client.installedScheduler?.());
-  return { ...NOTHING, commands: commandsOf(request), ...impact, digest: digestOf(impact) };
+  return { ...EMPTY_PLAN, commands: commandsOf(request), ...impact, digest: digestOf(impact) };
 }
 
 async function draftOf(

@@ -7,15 +7,15 @@ import type { Edits } from '../../lib/editing/commit/conflicts.js';
 /** A request, as edits of the configuration that it was previewed on. */
 export interface Draft {
   readonly commands: readonly string[];
-  /** What the commands printed. */
+  /** The commands' output and warnings. */
   readonly remarks: readonly string[];
   readonly edits: Edits;
 }
 
-/** Each holds the configuration twice. A preview that was evicted is made and shown again. */
+/** Each preview holds two copies of the configuration. An evicted one is recalculated. */
 const MAX_PREVIEWS = 16;
 
-/** The latest previews, by the digest of their plan, so that what is applied is what was shown. */
+/** The latest previews, by the digest of their plan, so that exactly the previewed edits are applied. */
 export class Previews {
   /** As text, which takes a fraction of the memory of a tree. */
   private readonly drafts = new Map<string, Omit<Draft, 'edits'> & { readonly base: string; readonly cib: string }>();

@@ -87,10 +87,10 @@ export async function review(client: CibClient, draft: Draft, now: () => number)
 }
 
 /** @returns undefined if there was nothing to write @throws OutcomeChanged with nothing changed */
-export async function commitAgreed(
+export async function commitApproved(
   client: CibClient,
   edits: Edits,
-  agreed: Outcome,
+  approved: Outcome,
   now: () => number,
 ): Promise<Version | undefined> {
   const expect =
@@ -98,7 +98,7 @@ export async function commitAgreed(
     (found: unknown): void => {
       if (digestOf(found) !== digestOf(wanted)) throw new OutcomeChanged();
     };
-  const reviewer = { ...reviewerAt(now), verified: expect(agreed.verdict), planned: expect(agreed.impact) };
+  const reviewer = { ...reviewerAt(now), verified: expect(approved.verdict), planned: expect(approved.impact) };
   return commitReviewed(client, edits, { reviewer });
 }
 

@@ -5,7 +5,7 @@ import { Login } from './login.js';
 import { logIn, selectHost } from './request.js';
 
 /** The logged-in user and the initial cluster state; empty before login. */
-export interface Visit {
+export interface SessionState {
   readonly user?: string;
   readonly update?: State;
   /** The host through which another cluster is shown. */
@@ -19,14 +19,14 @@ function takeKey(): string | undefined {
   return key;
 }
 
-export function App({ first }: { readonly first: Visit }) {
-  const [visit, setVisit] = useState(first);
+export function App({ initial }: { readonly initial: SessionState }) {
+  const [session, setSession] = useState(initial);
   const [notice, setNotice] = useState('');
   useEffect(() => {
     const followLink = (): void => {
       const key = takeKey();
-      if (key === undefined || visit.user !== undefined) return;
-      logIn<Visit>({ key }).then(setVisit, () => {
+      if (key === undefined || session.user !== undefined) return;
+      logIn<SessionState>({ key }).then(setSession, () => {
         setNotice("This login link has already been used. For a new one, run 'crm lab page' or 'crm web' again.");
       });
     };
@@ -34,18 +34,18 @@ export function App({ first }: { readonly first: Visit }) {
     // A link that differs only in its fragment does not reload the page.
     addEventListener('hashchange', followLink);
     return () => removeEventListener('hashchange', followLink);
-  }, [visit.user]);
-  const { user, update } = visit;
-  if (user === undefined || !update) return <Login notice={notice} done={setVisit} />;
-  const leave = (why: string): void => {
-    setNotice(why);
+  }, [session.user]);
+  const { user, update } = session;
+  if (user === undefined || !update) return <Login notice={notice} onLogin={setSession} />;
+  const onLogout = (reason: string): void => {
+    setNotice(reason);
     selectHost(undefined);
-    setVisit({});
+    setSession({});
   };
   const open = (host: string | undefined, state: State): void => {
     selectHost(host);
-    setVisit({ user, update: state, ...(host !== undefined && { host }) });
+    setSession({ user, update: state, ...(host !== undefined && { host }) });
     location.hash = '#/cluster';
   };
-  return <ClusterPage key={visit.host ?? ''} user={user} first={update} leave={leave} open={open} />;
+  return <ClusterPage key={session.host ?? ''} user={user} initial={update} onLogout={onLogout} open={open} />;
 }

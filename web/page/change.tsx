@@ -44,7 +44,7 @@ export function ChangeDialog({ request, close }: Props) {
     }
     setBusy(false);
   };
-  const isNothing = plan && plan.changes.length === 0 && request.kind !== 'operation';
+  const isEmpty = plan && plan.changes.length === 0 && request.kind !== 'operation';
   return (
     <dialog ref={dialog} class="change" onClose={() => close()}>
       <h2>{plan?.problem === undefined ? 'Change preview' : 'Cannot apply this change'}</h2>
@@ -55,7 +55,7 @@ export function ChangeDialog({ request, close }: Props) {
       ))}
       {notice !== '' && <p class="problem lines">{notice}</p>}
       {!plan && notice === '' && <p class="soft">Calculating the transition …</p>}
-      {plan && <PlanText plan={plan} isNothing={isNothing === true} />}
+      {plan && <PlanText plan={plan} isEmpty={isEmpty === true} />}
       {plan?.needsForce && (
         <label>
           <input type="checkbox" checked={force} onChange={() => setForce(!force)} /> Apply despite the errors
@@ -63,9 +63,9 @@ export function ChangeDialog({ request, close }: Props) {
       )}
       <footer>
         <button type="button" onClick={() => dialog.current?.close()}>
-          {plan?.problem === undefined && !isNothing ? 'Cancel' : 'Close'}
+          {plan?.problem === undefined && !isEmpty ? 'Cancel' : 'Close'}
         </button>
-        {plan && plan.problem === undefined && !isNothing && (
+        {plan && plan.problem === undefined && !isEmpty && (
           <button
             type="button"
             class={plan.interrupts || plan.needsForce ? 'danger' : 'primary'}
@@ -80,7 +80,7 @@ export function ChangeDialog({ request, close }: Props) {
   );
 }
 
-function PlanText({ plan, isNothing }: { readonly plan: Plan; readonly isNothing: boolean }) {
+function PlanText({ plan, isEmpty }: { readonly plan: Plan; readonly isEmpty: boolean }) {
   const { problem, remarks, errors = [], warnings = [], changes, effects, unknown, stalled } = plan;
   if (problem !== undefined) return <p class="problem lines">{problem}</p>;
   return (
@@ -96,7 +96,7 @@ function PlanText({ plan, isNothing }: { readonly plan: Plan; readonly isNothing
           <b>Warning:</b> {text}
         </p>
       ))}
-      {isNothing ? <p>Nothing would be changed.</p> : <Effects effects={effects} />}
+      {isEmpty ? <p>Nothing would be changed.</p> : <Effects effects={effects} />}
       {unknown !== undefined && <p class="problem">Further impact is unknown: {unknown}</p>}
       {stalled !== undefined && <p class="problem">{stalled}</p>}
       {changes.length > 0 && (

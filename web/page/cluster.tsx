@@ -13,9 +13,9 @@ import { Incidents } from './incidents.js';
 import { Constraints, Fencing } from './lists.js';
 import { useLive } from './live.js';
 import { NodePanel } from './node.js';
-import { type PagePlace, TABS, usePlace } from './place.js';
 import { logOut } from './request.js';
 import { ResourcePanel } from './resource.js';
+import { type PageRoute, TABS, useRoute } from './route.js';
 import { StartButton } from './start.js';
 import { ThemeButton } from './theme-button.js';
 import { Trials } from './trial.js';
@@ -23,15 +23,15 @@ import { Verdict } from './verdict.js';
 
 interface Props {
   readonly user: string;
-  readonly first: State;
-  leave(why: string): void;
+  readonly initial: State;
+  onLogout(reason: string): void;
   /** Switches to another cluster. */
   open(host: string | undefined, state: State): void;
 }
 
-export function ClusterPage({ user, first, leave, open }: Props) {
-  const { view, trouble } = useLive(first, () => leave('Your session has expired. Log in again.'));
-  const place = usePlace();
+export function ClusterPage({ user, initial, onLogout, open }: Props) {
+  const { view, warning } = useLive(initial, () => onLogout('Your session has expired. Log in again.'));
+  const route = useRoute();
   const [request, setRequest] = useState<ChangeRequest>();
   const [done, setDone] = useState<string>();
   const closed = (revision?: string): void => {
@@ -53,7 +53,7 @@ export function ClusterPage({ user, first, leave, open }: Props) {
         <strong class="cluster">{name}</strong>
         <nav aria-label="Main navigation">
           {Object.entries(TABS).map(([tab, label]) => (
-            <a key={tab} href={`#/${tab}`} aria-current={tab === place.tab ? 'page' : undefined}>
+            <a key={tab} href={`#/${tab}`} aria-current={tab === route.tab ? 'page' : undefined}>
               {label}
             </a>
           ))}
@@ -63,23 +63,23 @@ export function ClusterPage({ user, first, leave, open }: Props) {
         <button
           type="button"
           title={`Logged in as ${user}`}
-          onClick={() => logOut().then(() => leave('You have logged out.'))}
+          onClick={() => logOut().then(() => onLogout('You have logged out.'))}
         >
           Log out
         </button>
       </header>
-      {trouble !== undefined && (
+      {warning !== undefined && (
         <p class="trouble" role="alert">
-          {trouble}
+          {warning}
         </p>
       )}
-      {place.tab === 'clusters' && <Clusters open={open} />}
-      {!view && place.tab !== 'clusters' && (
+      {route.tab === 'clusters' && <Clusters open={open} />}
+      {!view && route.tab !== 'clusters' && (
         <main>
           <StartButton />
         </main>
       )}
-      {view && place.tab !== 'clusters' && <Body view={view} place={place} isStale={trouble !== undefined} />}
+      {view && route.tab !== 'clusters' && <Body view={view} route={route} isStale={warning !== undefined} />}
       {request && <ChangeDialog request={request} close={closed} />}
       {done !== undefined && <Done revision={done} propose={propose} close={() => setDone(undefined)} />}
     </Changes.Provider>
@@ -88,11 +88,11 @@ export function ClusterPage({ user, first, leave, open }: Props) {
 
 interface BodyProps {
   readonly view: ClusterView;
-  readonly place: PagePlace;
+  readonly route: PageRoute;
   readonly isStale: boolean;
 }
 
-function Body({ view, place: { tab, subject }, isStale }: BodyProps) {
+function Body({ view, route: { tab, subject }, isStale }: BodyProps) {
   const resource = view.resources.find(({ id }) => subject?.kind === 'resource' && subject.id === id);
   const node = view.nodes.find(({ id }) => subject?.kind === 'node' && subject.id === id);
   return (

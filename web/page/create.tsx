@@ -3,7 +3,7 @@ import { quoteWords } from '../../lib/command/quote.js';
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
 import { Panel } from './panel.js';
-import { changedIn, ParameterFields, useAgent } from './parameters.js';
+import { changedParameters, ParameterFields, useAgent } from './parameters.js';
 import { get } from './request.js';
 
 /** The form for a new resource or fence device. */
@@ -21,12 +21,19 @@ export function CreatePanel({ view }: { readonly view: ClusterView }) {
     const form = new FormData(event.currentTarget as HTMLFormElement);
     const [id, place] = [String(form.get('id')), String(form.get('place') ?? '')];
     const type = isFencing ? name.slice('stonith:'.length) : name;
-    const words = [isFencing ? 'stonith' : 'resource', 'create', id, type, ...changedIn(form, {}), ...wordsFor(place)];
+    const words = [
+      isFencing ? 'stonith' : 'resource',
+      'create',
+      id,
+      type,
+      ...changedParameters(form, {}),
+      ...wordsFor(place),
+    ];
     run(quoteWords(words));
   };
   const groups = view.resources.filter(({ takesMembers }) => takesMembers).map(({ id }) => id);
   return (
-    <Panel title="New resource" about="You can review the impact before the resource is created.">
+    <Panel title="New resource" subtitle="You can review the impact before the resource is created.">
       <form class="fields" onSubmit={submit}>
         <label>
           Agent
@@ -55,7 +62,7 @@ export function CreatePanel({ view }: { readonly view: ClusterView }) {
             <ParameterFields parameters={agent.parameters} values={{}} />
           </>
         )}
-        {!isFencing && <PlaceField groups={groups} canPromote={typeof agent === 'object' && agent.promotable} />}
+        {!isFencing && <PlacementField groups={groups} canPromote={typeof agent === 'object' && agent.promotable} />}
         <button type="submit" class="primary">
           Preview changes
         </button>
@@ -64,12 +71,12 @@ export function CreatePanel({ view }: { readonly view: ClusterView }) {
   );
 }
 
-interface PlaceProps {
+interface PlacementProps {
   readonly groups: readonly string[];
   readonly canPromote: boolean;
 }
 
-const PlaceField = ({ groups, canPromote }: PlaceProps) => (
+const PlacementField = ({ groups, canPromote }: PlacementProps) => (
   <label>
     Runs
     <select name="place">

@@ -1,7 +1,7 @@
 import type { Effect } from '../../lib/editing/impact/impact.js';
 
 /** A longer list begins with its total. */
-const MAX_UNCOUNTED = 5;
+const SUMMARY_THRESHOLD = 5;
 
 /** The predicted actions, with service interruptions first. */
 export function Effects({ effects }: { readonly effects: readonly Effect[] }) {
@@ -9,7 +9,7 @@ export function Effects({ effects }: { readonly effects: readonly Effect[] }) {
   const sorted = [...effects].sort((a, b) => Number(b.interrupts) - Number(a.interrupts));
   return (
     <>
-      {effects.length > MAX_UNCOUNTED && <p>{totalOf(sorted)}</p>}
+      {effects.length > SUMMARY_THRESHOLD && <p>{totalOf(sorted)}</p>}
       <ul class="effects">
         {sorted.map((effect) => (
           <li key={`${effect.what} ${effect.subject}`} class={effect.interrupts ? 'interrupts' : ''}>

@@ -2,7 +2,7 @@ import { Graph, layout } from '@dagrejs/dagre';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Component, componentsOf, type Edge, type Vertex } from '../view/graph.js';
 import type { ClusterView } from '../view/view.js';
-import { linkTo } from './place.js';
+import { linkTo } from './route.js';
 
 /** Pixels. A box's size does not depend on its state, so a failover moves nothing. */
 const BOX = { minWidth: 150, maxWidth: 260, padding: 10, title: 22, line: 16, character: 8.5 };

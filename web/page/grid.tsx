@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { ClusterView, NodeView, Place, ResourceView } from '../view/view.js';
 import { shortNames } from './names.js';
-import { linkTo } from './place.js';
+import { linkTo } from './route.js';
 
 /** With more resources than this, healthy groups and clones start collapsed. */
 const COLLAPSE_THRESHOLD = 20;
@@ -12,10 +12,10 @@ export function Grid({ view: { nodes, resources } }: { readonly view: ClusterVie
   /** The rows that the user has collapsed or expanded. */
   const [folds, setFolds] = useState<ReadonlyMap<string, boolean>>(new Map());
   const names = useMemo(() => shortNames(nodes), [nodes]);
-  const isMany = resources.length > COLLAPSE_THRESHOLD;
+  const isLarge = resources.length > COLLAPSE_THRESHOLD;
   const parents = new Set(resources.map(({ parent }) => parent));
   const isFolded = ({ id, state }: ResourceView): boolean =>
-    folds.get(id) ?? (isMany && (state === 'running' || state === 'off'));
+    folds.get(id) ?? (isLarge && (state === 'running' || state === 'off'));
   const folded = new Set<string | undefined>();
   const shown = resources.filter((resource) => {
     if (search !== '') return matchesSearch(resource, search);
@@ -32,7 +32,7 @@ export function Grid({ view: { nodes, resources } }: { readonly view: ClusterVie
               <a class="button new" href="#/new">
                 + New resource
               </a>
-              {isMany && <Filter value={search} change={setSearch} />}
+              {isLarge && <Filter value={search} change={setSearch} />}
             </th>
             {nodes.map((node) => (
               <NodeHead key={node.id} node={node} name={names.get(node.id)} />

@@ -81,14 +81,14 @@ function IncidentCard({ incident, nodes, isFirst }: CardProps) {
               </option>
             ))}
           </select>
-          <Account interruption={selected} />
+          <InterruptionDetails interruption={selected} />
         </section>
       )}
     </details>
   );
 }
 
-const Account = ({ interruption }: { readonly interruption: Interruption }) => (
+const InterruptionDetails = ({ interruption }: { readonly interruption: Interruption }) => (
   <dl>
     {Object.entries(sectionsOf(interruption))
       .filter(([, lines]) => lines.length > 0)

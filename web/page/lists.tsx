@@ -3,7 +3,7 @@ import { useCommands } from './change.js';
 import { ConstraintForm } from './constraint-form.js';
 import { ConstraintGraph } from './graph.js';
 import { Pairs } from './node.js';
-import { linkTo } from './place.js';
+import { linkTo } from './route.js';
 
 /** Constraints, tickets and cluster options. */
 export function Constraints({ view }: { readonly view: ClusterView }) {

@@ -9,45 +9,45 @@ export interface Live {
   readonly view: ClusterView | undefined;
   readonly version?: string;
   /** Why the view is missing or may be stale. */
-  readonly trouble?: string;
+  readonly warning?: string;
   /** The server cannot connect to the cluster. */
   readonly isLost?: boolean;
 }
 
 /** The view is marked as stale after this time. The server sends a heartbeat every five seconds. */
-const SILENCE_TIMEOUT_MS = 12_000;
+const STALE_TIMEOUT_MS = 12_000;
 const RETRY_INTERVAL_MS = 2000;
 
 const withoutWarning = ({ view, version }: Live): Live => ({ view, ...(version !== undefined && { version }) });
 
 export function applyUpdate(live: Live, update: Update): Live {
   if (update.kind === 'lost')
-    return { ...live, isLost: true, trouble: `Cluster status unavailable: ${update.message}` };
+    return { ...live, isLost: true, warning: `Cluster status unavailable: ${update.message}` };
   if (update.kind === 'view') return { view: update.view, version: update.version };
   return { view: live.view && withDifference(live.view, update.change), version: update.version };
 }
 
 /** Follows the cluster while the page is visible. */
-export function useLive(first: Update, onSessionEnd: () => void): Live {
-  const [live, setLive] = useState<Live>(() => applyUpdate({ view: undefined }, first));
+export function useLive(initial: Update, onSessionEnd: () => void): Live {
+  const [live, setLive] = useState<Live>(() => applyUpdate({ view: undefined }, initial));
   useEffect(() => {
     let version = live.version;
     let events: EventSource | undefined;
-    let silence: ReturnType<typeof setTimeout> | undefined;
+    let staleTimer: ReturnType<typeof setTimeout> | undefined;
     let retry: ReturnType<typeof setTimeout> | undefined;
     const markStale = (): void =>
       setLive((before) =>
-        before.isLost ? before : { ...before, trouble: 'No response from the server: the status may be out of date.' },
+        before.isLost ? before : { ...before, warning: 'No response from the server: the status may be out of date.' },
       );
     const resetTimeout = (): void => {
-      clearTimeout(silence);
-      silence = setTimeout(markStale, SILENCE_TIMEOUT_MS);
+      clearTimeout(staleTimer);
+      staleTimer = setTimeout(markStale, STALE_TIMEOUT_MS);
     };
     const open = (): void => {
       events = new EventSource(address(`events?since=${version ?? ''}`));
       events.addEventListener('beat', () => {
         resetTimeout();
-        setLive((before) => (before.isLost || !before.trouble ? before : withoutWarning(before)));
+        setLive((before) => (before.isLost || !before.warning ? before : withoutWarning(before)));
       });
       events.onmessage = ({ data }) => {
         resetTimeout();
@@ -68,7 +68,7 @@ export function useLive(first: Update, onSessionEnd: () => void): Live {
       };
     };
     const close = (): void => {
-      clearTimeout(silence);
+      clearTimeout(staleTimer);
       clearTimeout(retry);
       events?.close();
     };

@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
-import type { Visit } from './app.js';
+import type { SessionState } from './app.js';
 import { logIn } from './request.js';
 
 interface Props {
   readonly notice: string;
-  done(visit: Visit): void;
+  onLogin(session: SessionState): void;
 }
 
-export function Login({ notice, done }: Props) {
+export function Login({ notice, onLogin }: Props) {
   const [problem, setProblem] = useState('');
   const [busy, setBusy] = useState(false);
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -15,7 +15,7 @@ export function Login({ notice, done }: Props) {
     const form = new FormData(event.currentTarget as HTMLFormElement);
     setBusy(true);
     try {
-      done(await logIn<Visit>(Object.fromEntries(form)));
+      onLogin(await logIn<SessionState>(Object.fromEntries(form)));
     } catch (error) {
       setProblem((error as Error).message);
       setBusy(false);

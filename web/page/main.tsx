@@ -9,5 +9,5 @@ import './pictures.css';
 
 applyTheme();
 const page = document.getElementById('page') as HTMLElement;
-const first = JSON.parse(document.getElementById('state')?.textContent ?? '{}');
-render(<App first={first} />, page);
+const initial = JSON.parse(document.getElementById('state')?.textContent ?? '{}');
+render(<App initial={initial} />, page);

@@ -3,7 +3,7 @@ import { quoteWords } from '../../lib/command/quote.js';
 import type { ClusterView, NodeView, Pair } from '../view/view.js';
 import { Changes, useCommands } from './change.js';
 import { Panel } from './panel.js';
-import { linkTo } from './place.js';
+import { linkTo } from './route.js';
 import { StartButton } from './start.js';
 
 interface Props {
@@ -15,13 +15,13 @@ export function NodePanel({ view, node }: Props) {
   const { id, kind, state, text, isDc, standby, maintenance, attributes, utilization } = node;
   const run = useCommands();
   const propose = useContext(Changes);
-  const here = view.resources.filter(
+  const active = view.resources.filter(
     (each) => each.agent !== undefined && each.places.some((place) => place.node === id),
   );
   return (
     <Panel
       title={id}
-      about={[text, ...(kind === 'cluster' ? [] : [`${kind} node`]), ...(isDc ? ['DC'] : [])].join(', ')}
+      subtitle={[text, ...(kind === 'cluster' ? [] : [`${kind} node`]), ...(isDc ? ['DC'] : [])].join(', ')}
     >
       <div class="actions">
         {kind === 'cluster' && state === 'offline' && <StartButton node={id} />}
@@ -37,11 +37,11 @@ export function NodePanel({ view, node }: Props) {
       </div>
       <section>
         <h3>Active resources</h3>
-        {here.length === 0 ? (
+        {active.length === 0 ? (
           <p class="soft">None.</p>
         ) : (
           <ul class="plain">
-            {here.map((resource) => (
+            {active.map((resource) => (
               <li key={resource.id}>
                 <a href={linkTo('resource', resource.id)}>{resource.id}</a>{' '}
                 <span class="soft">{resource.places.find((place) => place.node === id)?.text}</span>

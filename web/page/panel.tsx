@@ -3,12 +3,12 @@ import { useEffect, useRef } from 'preact/hooks';
 
 interface Props {
   readonly title: string;
-  readonly about: string;
+  readonly subtitle: string;
   readonly children: ComponentChildren;
 }
 
 /** The side panel. Escape closes it. */
-export function Panel({ title, about, children }: Props) {
+export function Panel({ title, subtitle, children }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     const before = document.activeElement as HTMLElement | null;
@@ -25,7 +25,7 @@ export function Panel({ title, about, children }: Props) {
           ✕
         </a>
       </header>
-      <p class="soft">{about}</p>
+      <p class="soft">{subtitle}</p>
       {children}
     </aside>
   );
@@ -34,17 +34,17 @@ export function Panel({ title, about, children }: Props) {
 interface ChoiceProps {
   readonly label: string;
   readonly nodes: readonly string[];
-  chosen(node: string): void;
+  onSelect(node: string): void;
 }
 
 /** A drop-down menu of nodes. */
-export const NodeChoice = ({ label, nodes, chosen }: ChoiceProps) => (
+export const NodeChoice = ({ label, nodes, onSelect }: ChoiceProps) => (
   <select
     aria-label={label}
     value=""
     onChange={(event) => {
       const choice = event.currentTarget;
-      if (choice.value !== '') chosen(choice.value);
+      if (choice.value !== '') onSelect(choice.value);
       choice.value = '';
     }}
   >

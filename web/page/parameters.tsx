@@ -77,7 +77,7 @@ const Field = ({ parameter, value }: FieldProps) => (
 );
 
 /** The changed parameters, as `name=value`. */
-export const changedIn = (form: FormData, before: Readonly<Record<string, string>>): string[] =>
+export const changedParameters = (form: FormData, before: Readonly<Record<string, string>>): string[] =>
   [...form].flatMap(([field, value]) => {
     const name = field.startsWith(FIELD_PREFIX) ? field.slice(FIELD_PREFIX.length) : undefined;
     // An input field drops line breaks.

@@ -1,7 +1,7 @@
 import type { State } from '../view/update.js';
 
 /** An error response, with a message for the user. */
-export class Refusal extends Error {
+export class RequestError extends Error {
   constructor(
     readonly status: number,
     message: string,
@@ -10,10 +10,10 @@ export class Refusal extends Error {
   }
 }
 
-async function answerOf<Answer>(response: Response): Promise<Answer> {
+async function bodyOf<Body>(response: Response): Promise<Body> {
   const answer = await response.json();
-  if (!response.ok) throw new Refusal(response.status, answer.message);
-  return answer as Answer;
+  if (!response.ok) throw new RequestError(response.status, answer.message);
+  return answer as Body;
 }
 
 /** The base path for the local cluster, or for another host's cluster. */
@@ -27,10 +27,10 @@ export function selectHost(host: string | undefined): void {
 
 export const address = (path: string): string => `${pathTo(current)}/${path}`;
 
-export const get = async <Answer>(path: string): Promise<Answer> => answerOf(await fetch(address(path)));
+export const get = async <Body>(path: string): Promise<Body> => bodyOf(await fetch(address(path)));
 
-const send = async <Answer>(url: string, body: unknown): Promise<Answer> =>
-  answerOf(
+const send = async <Body>(url: string, body: unknown): Promise<Body> =>
+  bodyOf(
     await fetch(url, {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
@@ -38,10 +38,10 @@ const send = async <Answer>(url: string, body: unknown): Promise<Answer> =>
     }),
   );
 
-export const post = <Answer>(path: string, body: unknown): Promise<Answer> => send(address(path), body);
+export const post = <Body>(path: string, body: unknown): Promise<Body> => send(address(path), body);
 
 /** The session belongs to this server, whichever cluster is selected. */
-export const logIn = <Answer>(form: unknown): Promise<Answer> => send(`${pathTo(undefined)}/login`, form);
+export const logIn = <Body>(form: unknown): Promise<Body> => send(`${pathTo(undefined)}/login`, form);
 export const logOut = (): Promise<unknown> => send(`${pathTo(undefined)}/logout`, {});
 /** A server that cannot be reached may still have the session. */
 export const hasSession = (): Promise<boolean> =>
@@ -49,7 +49,6 @@ export const hasSession = (): Promise<boolean> =>
     ({ status }) => status !== 401,
     () => true,
   );
-export const otherHosts = (): Promise<string[]> =>
-  fetch(`${pathTo(undefined)}/hosts`).then((answer) => answerOf(answer));
+export const otherHosts = (): Promise<string[]> => fetch(`${pathTo(undefined)}/hosts`).then((answer) => bodyOf(answer));
 export const stateAt = (host: string | undefined): Promise<State> =>
-  fetch(`${pathTo(host)}/state`).then((answer) => answerOf(answer));
+  fetch(`${pathTo(host)}/state`).then((answer) => bodyOf(answer));

@@ -16,7 +16,7 @@ export function ResourcePanel({ view, resource }: Props) {
   const failures = view.failures.filter((failure) => failure.resource === id || failure.resource === resource.child);
   const constraints = view.constraints.filter(({ resources }) => resources.includes(id));
   return (
-    <Panel title={id} about={[agent ?? kind, ...flags].join(', ')}>
+    <Panel title={id} subtitle={[agent ?? kind, ...flags].join(', ')}>
       {description !== undefined && <p>{description}</p>}
       <Actions view={view} resource={resource} hasFailed={failures.length > 0 || state === 'failed'} />
       {failures.length > 0 && <Failures failures={failures} />}
@@ -68,9 +68,9 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
       <NodeChoice
         label="Move to …"
         nodes={nodes}
-        chosen={(node) => run(`resource move-with-constraint ${id} ${node}`)}
+        onSelect={(node) => run(`resource move-with-constraint ${id} ${node}`)}
       />
-      <NodeChoice label="Ban from …" nodes={nodes} chosen={(node) => run(`resource ban ${id} ${node}`)} />
+      <NodeChoice label="Ban from …" nodes={nodes} onSelect={(node) => run(`resource ban ${id} ${node}`)} />
       {isMoved && (
         <button type="button" onClick={() => run(`resource clear ${id}`)}>
           Clear move and ban constraints

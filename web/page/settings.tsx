@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { quoteWords } from '../../lib/command/quote.js';
 import type { Configured } from '../queries/configured.js';
 import { useCommands } from './change.js';
-import { changedIn, ParameterFields, useAgent } from './parameters.js';
+import { changedParameters, ParameterFields, useAgent } from './parameters.js';
 import { get } from './request.js';
 
 interface Props {
@@ -25,7 +25,7 @@ export function Settings({ resource, revision }: Props) {
   const noun = agent.name.startsWith('stonith:') ? 'stonith' : 'resource';
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    const changed = changedIn(new FormData(event.currentTarget as HTMLFormElement), found.parameters);
+    const changed = changedParameters(new FormData(event.currentTarget as HTMLFormElement), found.parameters);
     if (changed.length > 0) run(quoteWords([noun, 'update', resource, ...changed]));
   };
   return (

@@ -7,7 +7,7 @@ const MAX_LABELS = 6;
 
 interface Props {
   readonly incident: Incident;
-  /** They get a lane even if nothing happened on them. */
+  /** These nodes get a lane even if they have no steps. */
   readonly nodes: readonly string[];
 }
 

@@ -1,6 +1,6 @@
 import { type Problem, problemsOf } from '../view/problems.js';
 import type { ClusterView } from '../view/view.js';
-import { linkTo } from './place.js';
+import { linkTo } from './route.js';
 
 const MAX_LISTED = 5;
 

@@ -42,7 +42,7 @@ export function Why({ resource, view }: Props) {
         ))}
       </ul>
       {nodes.map((account) => (
-        <Account key={account.node} account={account} />
+        <NodeScores key={account.node} account={account} />
       ))}
       <Remedy explanation={found} />
     </section>
@@ -53,7 +53,7 @@ const INFINITY = 1_000_000;
 const scoreText = (score: number): string =>
   Math.abs(score) >= INFINITY ? (score > 0 ? 'must' : 'never') : score > 0 ? `+${score}` : String(score);
 
-function Account({ account }: { readonly account: NodeAccount }) {
+function NodeScores({ account }: { readonly account: NodeAccount }) {
   const { node, score, chosen, contributions, unavailable } = account;
   const state =
     unavailable.length > 0 ? unavailable.join(', ') : score === undefined ? 'not allowed' : scoreText(score);

@@ -8,20 +8,20 @@ import { agentText } from '../../lib/status/primitive.js';
 
 type Status = 'running' | 'partially running' | 'disabled' | 'failed' | 'blocked';
 
-interface ShownResource {
+interface ResourceEntry {
   readonly id: string;
   readonly status: Status;
-  readonly member?: ShownResource;
+  readonly member?: ResourceEntry;
   readonly promotable?: boolean;
-  readonly members?: readonly ShownResource[];
+  readonly members?: readonly ResourceEntry[];
 }
 
 /** pcs-web-ui does not support bundles. */
-export const resourcesOf = (resources: readonly Resource[]): ShownResource[] =>
-  resources.flatMap((resource) => shown([resource], null));
+export const resourcesOf = (resources: readonly Resource[]): ResourceEntry[] =>
+  resources.flatMap((resource) => entriesOf([resource], null));
 
 /** @param instances of one configured resource */
-function shown(instances: readonly Resource[], parent: string | null): ShownResource[] {
+function entriesOf(instances: readonly Resource[], parent: string | null): ResourceEntry[] {
   const [first] = instances;
   if (!first) return [];
   const id = first.xml.id ?? first.id;
@@ -33,7 +33,7 @@ function shown(instances: readonly Resource[], parent: string | null): ShownReso
   if (isPrimitive(first)) return [{ ...base, ...primitive(first, instances.filter(isPrimitive)) }];
   if (isGroup(first)) {
     const members = first.children.flatMap((_, at) =>
-      shown(
+      entriesOf(
         instances.flatMap(({ children }) => children[at] ?? []),
         id,
       ),
@@ -41,12 +41,12 @@ function shown(instances: readonly Resource[], parent: string | null): ShownReso
     return [{ ...base, members, status: statusOf(base.disabled, members) }];
   }
   if (!isClone(first)) return [];
-  const [member] = shown(instancesOf(first), id);
+  const [member] = entriesOf(instancesOf(first), id);
   if (!member) return [];
   return [{ ...base, member, promotable: first.promotable, status: statusOf(base.disabled, [member]) }];
 }
 
-function statusOf(disabled: boolean, [first, ...others]: readonly ShownResource[]): Status {
+function statusOf(disabled: boolean, [first, ...others]: readonly ResourceEntry[]): Status {
   if (disabled) return 'disabled';
   if (first && first.status !== 'running') return first.status;
   return others.every(({ status }) => status === 'running') ? 'running' : 'partially running';

@@ -12,8 +12,8 @@ export async function healthOf(
   scope: 'cib' | 'nodes',
 ): Promise<HealthFinding[]> {
   const args = ['-o', 'json', 'cluster', 'health', ...(scope === 'cib' ? ['--cib-only'] : [])];
-  const { answer = '', output } = await host.run('crm', args, user === undefined ? {} : { user });
-  const { result } = (answer.startsWith('{') ? JSON.parse(answer) : {}) as { result?: HealthFinding[] };
+  const { stdout = '', output } = await host.run('crm', args, user === undefined ? {} : { user });
+  const { result } = (stdout.startsWith('{') ? JSON.parse(stdout) : {}) as { result?: HealthFinding[] };
   if (!result) throw new CibError('EIO', `The health check failed: ${output.trim()}`);
   return result;
 }

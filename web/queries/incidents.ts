@@ -23,14 +23,14 @@ export function incidentsOf(host: PcsdHost): Promise<IncidentList> {
   return list;
 }
 
-interface Answer {
+interface CrmOutput {
   readonly result?: Incident[];
   readonly messages?: readonly { readonly level: string; readonly text: string }[];
 }
 
 async function collect(host: PcsdHost): Promise<IncidentList> {
-  const { answer = '', output } = await host.run('crm', ['-o', 'json', 'history', 'incidents']);
-  const { result, messages = [] } = (answer.startsWith('{') ? JSON.parse(answer) : {}) as Answer;
+  const { stdout = '', output } = await host.run('crm', ['-o', 'json', 'history', 'incidents']);
+  const { result, messages = [] } = (stdout.startsWith('{') ? JSON.parse(stdout) : {}) as CrmOutput;
   if (!result) throw new CibError('EIO', `Could not collect the logs: ${output.trim()}`);
   const warnings = messages.filter(({ level }) => level === 'warning').map(({ text }) => text);
   return { incidents: unplannedFirst(result.toReversed()).slice(0, MAX_INCIDENTS), warnings };

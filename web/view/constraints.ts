@@ -19,16 +19,16 @@ const SERIALIZED = 'is serialized with';
 
 type Kind = ConstraintView['kind'];
 
-type Drawn = Pick<ConstraintView, 'links' | 'note'>;
+type GraphData = Pick<ConstraintView, 'links' | 'note'>;
 
 const view = (
   kind: Kind,
   id: string,
   text: string,
   resources: readonly (string | null)[],
-  drawn: Drawn,
+  graphData: GraphData,
 ): ConstraintView => ({
-  ...drawn,
+  ...graphData,
   id,
   kind,
   text,
@@ -57,14 +57,20 @@ export function constraintViews(cib: Element): ConstraintView[] {
         // A set depends on the one after it.
         links: setLinks(sets.toReversed(), colocationLabel(score)),
       }),
-      ({ score }) => `: ${isNegative(score) ? 'anti-colocated' : 'colocated'}${strength(score)}`,
+      ({ score }) => `: ${isNegative(score) ? 'anti-colocated' : 'colocated'}${scoreSuffix(score)}`,
     ),
     ...found.order.map(order),
     ...withSets('order', found.order_set, ', then ', (sets, { kind }) => ({
       links: setLinks(sets, kind === 'Serialize' ? SERIALIZED : 'starts after'),
     })),
     ...found.ticket.map(({ resource_id, role, attributes: { ticket, constraint_id } }) =>
-      view('ticket', constraint_id, `${named(resource_id, role)} needs ticket ${ticket}`, [resource_id], needs(ticket)),
+      view(
+        'ticket',
+        constraint_id,
+        `${withRole(resource_id, role)} needs ticket ${ticket}`,
+        [resource_id],
+        needs(ticket),
+      ),
     ),
     ...withSets(
       'ticket',
@@ -77,29 +83,29 @@ export function constraintViews(cib: Element): ConstraintView[] {
 }
 
 function location({ resource_id, resource_pattern, role, attributes }: Constraints['location'][number]) {
-  const subject = named(resource_id ?? `resources matching ${resource_pattern}`, role);
+  const subject = withRole(resource_id ?? `resources matching ${resource_pattern}`, role);
   const note = preferenceText(attributes);
   return view('location', attributes.constraint_id, `${subject} ${note}`, [resource_id], { note });
 }
 
 function preferenceText({ node, score, rules }: Constraints['location'][number]['attributes']): string {
   if (rules.length > 0) return rules.map(ruleText).join('; ');
-  return `${isNegative(score) ? 'avoids' : 'prefers'} ${node}${strength(score)}`;
+  return `${isNegative(score) ? 'avoids' : 'prefers'} ${node}${scoreSuffix(score)}`;
 }
 
 function ruleText({ options, as_string }: Constraints['location'][number]['attributes']['rules'][number]): string {
   const { score = null, 'score-attribute': attribute } = options;
   if (attribute !== undefined) return `scores nodes by ${attribute} where ${as_string}`;
-  return `${isNegative(score) ? 'avoids' : 'prefers'} nodes where ${as_string}${strength(score)}`;
+  return `${isNegative(score) ? 'avoids' : 'prefers'} nodes where ${as_string}${scoreSuffix(score)}`;
 }
 
 function colocation(constraint: Constraints['colocation'][number]) {
   const { resource_id: first, with_resource_id: second, attributes } = constraint;
   const { score, constraint_id } = attributes;
   const how = isNegative(score) ? 'is anti-colocated with' : 'is colocated with';
-  const text = `${named(first, constraint.resource_role)} ${how} ${named(second, constraint.with_resource_role)}`;
+  const text = `${withRole(first, constraint.resource_role)} ${how} ${withRole(second, constraint.with_resource_role)}`;
   const links = [{ from: second, to: first, label: colocationLabel(score, constraint.with_resource_role) }];
-  return view('colocation', constraint_id, text + strength(score), [first, second], { links });
+  return view('colocation', constraint_id, text + scoreSuffix(score), [first, second], { links });
 }
 
 function order({ attributes, ...constraint }: Constraints['order'][number]) {
@@ -123,7 +129,7 @@ const withSets = <Attributes extends { readonly constraint_id: string }>(
   kind: Kind,
   constraints: readonly WithSets<Attributes>[],
   between: string,
-  draw: (sets: readonly SetOfResources[], attributes: Attributes) => Drawn,
+  draw: (sets: readonly SetOfResources[], attributes: Attributes) => GraphData,
   more: (attributes: Attributes) => string = () => '',
 ): ConstraintView[] =>
   constraints.map(({ attributes, resource_sets: sets }) => {
@@ -137,10 +143,10 @@ const withSets = <Attributes extends { readonly constraint_id: string }>(
     );
   });
 
-const needs = (ticket: string): Drawn => ({ note: `needs ticket ${ticket}` });
+const needs = (ticket: string): GraphData => ({ note: `needs ticket ${ticket}` });
 
 const colocationLabel = (score: string | null, role: string | null = null): string =>
-  `runs ${isNegative(score) ? 'apart from' : 'with'}${role === null ? '' : ` ${role.toLowerCase()}`}${strength(score)}`;
+  `runs ${isNegative(score) ? 'apart from' : 'with'}${role === null ? '' : ` ${role.toLowerCase()}`}${scoreSuffix(score)}`;
 
 /** Each member of a sequential set depends on the one before it, and each set on the one before it. */
 function setLinks(sets: readonly SetOfResources[], label: string): ConstraintLink[] {
@@ -152,9 +158,9 @@ function setLinks(sets: readonly SetOfResources[], label: string): ConstraintLin
   );
 }
 
-const setText = ({ resources_ids, role }: SetOfResources): string => named(resources_ids.join(' '), role);
-const named = (id: string, role: string | null): string => (role === null ? id : `${id} (${role.toLowerCase()})`);
+const setText = ({ resources_ids, role }: SetOfResources): string => withRole(resources_ids.join(' '), role);
+const withRole = (id: string, role: string | null): string => (role === null ? id : `${id} (${role.toLowerCase()})`);
 
 /** Infinite scores are omitted. */
-const strength = (score: string | null): string =>
+const scoreSuffix = (score: string | null): string =>
   score === null || /INFINITY$/i.test(score) ? '' : ` (${withoutSign(score)})`;

@@ -9,7 +9,7 @@ export interface Vertex {
   readonly lines: readonly string[];
 }
 
-/** It reads as a sentence: `from`, `label`, `to`. All constraints between the two share it. */
+/** All constraints between two resources. `from`, `label` and `to` form a sentence. */
 export interface Edge {
   readonly from: string;
   readonly to: string;
@@ -33,13 +33,13 @@ const STATES: Readonly<Record<ResourceState, string>> = {
   off: 'disabled',
 };
 
-type Shown = Pick<ClusterView, 'resources' | 'constraints'>;
+type GraphInput = Pick<ClusterView, 'resources' | 'constraints'>;
 
-const TROUBLE: ReadonlySet<ResourceState | undefined> = new Set(['failed', 'unknown', 'stopped'] as const);
-const hasTrouble = ({ vertices }: Component): number => Number(vertices.some(({ state }) => TROUBLE.has(state)));
+const DOWN_STATES: ReadonlySet<ResourceState | undefined> = new Set(['failed', 'unknown', 'stopped'] as const);
+const hasOutage = ({ vertices }: Component): number => Number(vertices.some(({ state }) => DOWN_STATES.has(state)));
 
-/** Those with a resource that is down come first, then the largest. */
-export function componentsOf(view: Shown): Component[] {
+/** Components with a resource that is down come first, then the largest. */
+export function componentsOf(view: GraphInput): Component[] {
   const vertices = verticesOf(view);
   const edges = edgesOf(view, vertices);
   const neighbours = new Map([...vertices.keys()].map((id): [string, string[]] => [id, []]));
@@ -59,10 +59,10 @@ export function componentsOf(view: Shown): Component[] {
       edges: edges.filter(({ from }) => ids.has(from)),
     });
   }
-  return components.sort((a, b) => hasTrouble(b) - hasTrouble(a) || b.vertices.length - a.vertices.length);
+  return components.sort((a, b) => hasOutage(b) - hasOutage(a) || b.vertices.length - a.vertices.length);
 }
 
-function verticesOf({ resources, constraints }: Shown): Map<string, Vertex> {
+function verticesOf({ resources, constraints }: GraphInput): Map<string, Vertex> {
   const rows = new Map(resources.flatMap((row) => [row.id, row.child ?? row.id].map((id) => [id, row] as const)));
   const notes = new Map<string, string[]>();
   for (const { resources: ids, note } of constraints) {
@@ -81,7 +81,7 @@ function verticesOf({ resources, constraints }: Shown): Map<string, Vertex> {
   return new Map([...notes].map(([id, all]) => [id, vertexOf(id, all)]));
 }
 
-function edgesOf({ resources, constraints }: Shown, vertices: ReadonlyMap<string, Vertex>): Edge[] {
+function edgesOf({ resources, constraints }: GraphInput, vertices: ReadonlyMap<string, Vertex>): Edge[] {
   const edges = new Map<string, Edge>();
   const add = ({ from, to, label }: ConstraintLink, title: string): void => {
     const key = `${from} ${to}`;

@@ -26,7 +26,7 @@ const encoded = (value: string | Uint8Array): string =>
   typeof value === 'string' ? encodeURIComponent(value) : Buffer.from(value).toString('hex').replace(/../g, '%$&');
 
 /** Sends nothing to a host whose certificate differs from the pinned ones. */
-export async function ask(
+export async function requestPcsd(
   { addr, port }: Destination,
   action: string,
   form: Form,
@@ -102,4 +102,4 @@ export function errorOf(name: string, reply: Reply): CibError | undefined {
   return onHost(body.trim() || `HTTP error: ${status}`);
 }
 
-export const problemOf = (name: string, reply: Reply): string | undefined => errorOf(name, reply)?.message;
+export const errorMessageOf = (name: string, reply: Reply): string | undefined => errorOf(name, reply)?.message;

@@ -2,7 +2,7 @@
 
 import { CibError } from '../../../cib/result/error.js';
 import { readKnownHosts } from '../../clients/pcsd/known-hosts-file.js';
-import { ask, errorOf } from '../../clients/pcsd/request.js';
+import { errorOf, requestPcsd } from '../../clients/pcsd/request.js';
 import type { SetupContext } from '../../hosts/context.js';
 import { reasonOn } from '../../os/processes/host-error.js';
 import { crmOnPeers } from '../../os/processes/subdaemon.js';
@@ -35,7 +35,7 @@ async function throughPcsd(context: SetupContext, node: string, isDrill: boolean
   const destination = known?.dest_list[0];
   if (!destination) return undefined;
   const form = { node, ...(isDrill && { drill: '1' }) };
-  const reply = await ask(destination, 'health_facts', form, { ...known, seconds: TIMEOUT_SECONDS });
+  const reply = await requestPcsd(destination, 'health_facts', form, { ...known, seconds: TIMEOUT_SECONDS });
   const error = errorOf(node, reply);
   if (error) throw error;
   return reply.kind === 'answered' ? reply.body : undefined;

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { SUPERUSER, type User } from '../access.js';
-import type { Answer, Exchange } from '../exchange.js';
+import type { Exchange, HttpResponse } from '../exchange.js';
 import { BadRequest } from '../files.js';
 import type { PcsdHost } from '../host.js';
 import { groupsOf } from '../login.js';
@@ -9,17 +9,17 @@ import { type CommandOutcome, failed, runCommand } from './run.js';
 
 /** The JSON API: `/api/v1/COMMAND/v1` and `/api/v2/task/…`. */
 
-const answer = (status: number, value: unknown): Answer => ({
+const jsonResponse = (status: number, value: unknown): HttpResponse => ({
   ...{ status, body: JSON.stringify(value), headers: { 'Content-Type': 'application/json' } },
 });
 
-export const api = (exchange: Exchange): Promise<Answer> => answerApi(exchange, exchange.path, userOf(exchange));
+export const api = (exchange: Exchange): Promise<HttpResponse> => handleApi(exchange, exchange.path, userOf(exchange));
 
 /** @param path relative to the API's root, such as `v1/acl-create-role/v1` */
-export async function answerApi(exchange: Exchange, path: string, user: User | undefined): Promise<Answer> {
+export async function handleApi(exchange: Exchange, path: string, user: User | undefined): Promise<HttpResponse> {
   const [version = '', ...rest] = path.split('/');
-  if (version !== 'v1' && version !== 'v2') return answer(404, { error: 'Not found' });
-  if (!user) return answer(401, { notauthorized: 'true' });
+  if (version !== 'v1' && version !== 'v2') return jsonResponse(404, { error: 'Not found' });
+  if (!user) return jsonResponse(401, { notauthorized: 'true' });
   const text = exchange.request.method === 'GET' ? '{}' : await exchange.body();
   let given: unknown;
   try {
@@ -29,7 +29,7 @@ export async function answerApi(exchange: Exchange, path: string, user: User | u
   }
   const isObject = typeof given === 'object' && given !== null && !Array.isArray(given);
   const data = isObject ? (given as Readonly<Record<string, unknown>>) : undefined;
-  return version === 'v1' ? answerCommand(exchange.host, user, rest, data) : task(exchange, user, rest.join('/'), data);
+  return version === 'v1' ? handleCommand(exchange.host, user, rest, data) : task(exchange, user, rest.join('/'), data);
 }
 
 /** Paths that do not follow from the command's name. A second version replaces the first. */
@@ -60,15 +60,20 @@ function nameOf([path = '', version]: readonly string[]): string {
 type Data = Readonly<Record<string, unknown>> | undefined;
 
 /** @param path name and version: `acl-create-role`, `v1` */
-export async function answerCommand(host: PcsdHost, user: User, path: readonly string[], data: Data): Promise<Answer> {
-  const respond = (status: string, text: string | null, done?: CommandOutcome): Answer =>
-    answer(200, { status, status_msg: text, report_list: done?.reports ?? [], data: done?.result ?? null });
+export async function handleCommand(
+  host: PcsdHost,
+  user: User,
+  path: readonly string[],
+  data: Data,
+): Promise<HttpResponse> {
+  const respond = (status: string, text: string | null, outcome?: CommandOutcome): HttpResponse =>
+    jsonResponse(200, { status, status_msg: text, report_list: outcome?.reports ?? [], data: outcome?.result ?? null });
   if (!data) return respond('input_error', 'Input is not valid JSON object');
   try {
-    const done = await runCommand(host, user, nameOf(path), data);
-    if (!done) return respond('unknown_cmd', `Unknown command '${path.join('/')}'`);
-    if (done.reports[0]?.message.code === 'NOT_AUTHORIZED') return respond('not_authorized', 'Not authorized');
-    return respond(done.isDone ? 'success' : 'error', null, done);
+    const outcome = await runCommand(host, user, nameOf(path), data);
+    if (!outcome) return respond('unknown_cmd', `Unknown command '${path.join('/')}'`);
+    if (outcome.reports[0]?.message.code === 'NOT_AUTHORIZED') return respond('not_authorized', 'Not authorized');
+    return respond(outcome.succeeded ? 'success' : 'error', null, outcome);
   } catch (error) {
     if (error instanceof BadRequest) return respond('input_error', error.message);
     throw error;
@@ -91,26 +96,30 @@ const taskData = ({ ident, command, outcome }: Task) => ({
   command,
   reports: outcome?.reports ?? [],
   state: outcome ? 'FINISHED' : 'EXECUTED',
-  task_finish_type: outcome ? (outcome.isDone ? 'SUCCESS' : 'FAIL') : 'UNFINISHED',
+  task_finish_type: outcome ? (outcome.succeeded ? 'SUCCESS' : 'FAIL') : 'UNFINISHED',
   kill_reason: null,
   result: outcome?.result ?? null,
 });
 
-const problem = (status: number, text: string): Answer =>
-  answer(status, { http_code: status, http_error: status === 404 ? 'Not Found' : 'Bad Request', error_message: text });
+const errorResponse = (status: number, text: string): HttpResponse =>
+  jsonResponse(status, {
+    http_code: status,
+    http_error: status === 404 ? 'Not Found' : 'Bad Request',
+    error_message: text,
+  });
 
-const NO_TASK = problem(404, 'Task with this identifier does not exist.');
+const NO_TASK = errorResponse(404, 'Task with this identifier does not exist.');
 
-async function task({ host, query }: Exchange, user: User, path: string, data: Data): Promise<Answer> {
+async function task({ host, query }: Exchange, user: User, path: string, data: Data): Promise<HttpResponse> {
   const find = (ident: unknown): Task | undefined => {
     const found = tasks.get(String(ident));
     return found?.user === user.name ? found : undefined;
   };
   if (path === 'task/result') {
     const ident = query.get('task_ident');
-    if (ident === null) return problem(400, 'URL argument "task_ident" is missing.');
+    if (ident === null) return errorResponse(400, 'URL argument "task_ident" is missing.');
     const found = find(ident);
-    return found ? answer(200, taskData(found)) : NO_TASK;
+    return found ? jsonResponse(200, taskData(found)) : NO_TASK;
   }
   // Killing the command would not undo its changes, so it runs to completion and its result is discarded.
   if (path === 'task/kill') {
@@ -118,10 +127,10 @@ async function task({ host, query }: Exchange, user: User, path: string, data: D
     if (found) tasks.delete(found.ident);
     return found ? { status: 200, body: '' } : NO_TASK;
   }
-  if (path !== 'task/create' && path !== 'task/run') return answer(404, { error: 'Not found' });
+  if (path !== 'task/create' && path !== 'task/run') return jsonResponse(404, { error: 'Not found' });
   const { command_name: name, params, options } = data ?? {};
   if (typeof name !== 'string' || typeof params !== 'object' || params === null || typeof options !== 'object') {
-    return problem(400, 'Request body is missing, has wrong format or wrong/missing headers.');
+    return errorResponse(400, 'Request body is missing, has wrong format or wrong/missing headers.');
   }
   const created: Task = { user: user.name, command: { command_name: name, params, options }, ident: randomUUID() };
   const running = runTask(
@@ -134,12 +143,12 @@ async function task({ host, query }: Exchange, user: User, path: string, data: D
   });
   if (path === 'task/run') {
     await running;
-    return answer(200, taskData(created));
+    return jsonResponse(200, taskData(created));
   }
   tasks.set(created.ident, created);
   const [oldest] = tasks.keys();
   if (tasks.size > MAX_TASKS && oldest !== undefined) tasks.delete(oldest);
-  return answer(200, { task_ident: created.ident });
+  return jsonResponse(200, { task_ident: created.ident });
 }
 
 /** Only hacluster may run a task as another user. */

@@ -1,4 +1,4 @@
-import type { Need } from '../access.js';
+import type { AccessLevel } from '../access.js';
 import { BadRequest } from '../files.js';
 import type { PcsdHost } from '../host.js';
 import type { Parameters } from './parameters.js';
@@ -14,18 +14,18 @@ interface Line {
 }
 
 export interface PcsLine {
-  readonly needs: Need;
+  readonly needs: AccessLevel;
   /** @throws BadRequest */
-  line(given: Parameters): Line;
+  line(params: Parameters): Line;
   /** Converts the output of `pcs` to the result. Without it, the result is null. */
   result?(output: string): unknown;
 }
 
 /** A command without an equivalent in `pcs`. */
-export interface OwnCommand {
-  readonly needs: Need;
+export interface NativeCommand {
+  readonly needs: AccessLevel;
   /** @throws BadRequest before anything is done, CibError if it cannot be done */
-  run(given: Parameters, host: PcsdHost): Promise<void>;
+  run(params: Parameters, host: PcsdHost): Promise<void>;
 }
 
 const write = (line: PcsLine['line']): PcsLine => ({ needs: 'write', line });
@@ -41,25 +41,25 @@ const optional = (name: string, value: string | undefined): string[] =>
 const linesOf = (output: string): string[] => output.split('\n').filter(Boolean);
 
 /** `wait` is a boolean or a timeout. */
-function waitOption(given: Parameters): string[] {
+function waitOption(params: Parameters): string[] {
   try {
-    return option('wait', given.flag('wait'));
+    return option('wait', params.flag('wait'));
   } catch {
-    return [`--wait=${given.text('wait')}`];
+    return [`--wait=${params.text('wait')}`];
   }
 }
 
-const forceOptions = (given: Parameters): string[] => {
-  const flags = given.list('force_flags');
+const forceOptions = (params: Parameters): string[] => {
+  const flags = params.list('force_flags');
   return [...option('force', flags.includes('FORCE')), ...option('skip-offline', flags.includes('SKIP_OFFLINE_NODES'))];
 };
 
 /** The API has a flag for each forceable error. Any of them maps to --force. */
-const forceIfAny = (given: Parameters, ...names: readonly string[]): string[] =>
-  option('force', names.map((name) => given.flag(name)).some(Boolean));
+const forceIfAny = (params: Parameters, ...names: readonly string[]): string[] =>
+  option('force', names.map((name) => params.flag(name)).some(Boolean));
 
 /** `read xpath /cib` for each permission. */
-const permissions = (given: Parameters): readonly string[] => given.lists('permission_info_list');
+const permissions = (params: Parameters): readonly string[] => params.lists('permission_info_list');
 
 const CREATION_OVERRIDES = [
   'allow_absent_agent',
@@ -70,202 +70,204 @@ const CREATION_OVERRIDES = [
 ];
 
 /** The common part of the commands that create a resource. */
-function createLine(given: Parameters, noun: 'resource' | 'stonith', more: readonly string[]): Line {
+function createLine(params: Parameters, noun: 'resource' | 'stonith', more: readonly string[]): Line {
   const isResource = noun === 'resource';
-  const id = given.text(isResource ? 'resource_id' : 'stonith_id');
-  const agent = given.text(isResource ? 'resource_agent_name' : 'stonith_agent_name');
-  const operations = given.objects(isResource ? 'operation_list' : 'operations').flatMap((operation) => {
+  const id = params.text(isResource ? 'resource_id' : 'stonith_id');
+  const agent = params.text(isResource ? 'resource_agent_name' : 'stonith_agent_name');
+  const operations = params.objects(isResource ? 'operation_list' : 'operations').flatMap((operation) => {
     const name = operation.text('name');
     return ['op', name, ...operation.rest()];
   });
   const options = [
     // Without it, `group` is not a keyword, and `meta` after `clone` applies to the primitive.
     ...option('future', isResource),
-    ...forceIfAny(given, ...CREATION_OVERRIDES),
-    ...option('agent-validation', given.flag('enable_agent_self_validation')),
-    ...(given.flag('use_default_operations', true) ? [] : ['--no-default-ops']),
-    ...option('disabled', given.flag('ensure_disabled')),
-    ...waitOption(given),
+    ...forceIfAny(params, ...CREATION_OVERRIDES),
+    ...option('agent-validation', params.flag('enable_agent_self_validation')),
+    ...(params.flag('use_default_operations', true) ? [] : ['--no-default-ops']),
+    ...option('disabled', params.flag('ensure_disabled')),
+    ...waitOption(params),
   ];
   const words = [
-    ...[noun, 'create', id, agent, ...given.pairs('instance_attributes')],
-    ...[...operations, ...keyword('meta', given.pairs('meta_attributes')), ...more],
+    ...[noun, 'create', id, agent, ...params.pairs('instance_attributes')],
+    ...[...operations, ...keyword('meta', params.pairs('meta_attributes')), ...more],
   ];
   return { words, options };
 }
 
 const enableLine =
   (noun: readonly string[], name: string) =>
-  (given: Parameters): Line => ({
-    words: [...noun, ...given.list(name)],
-    options: waitOption(given),
+  (params: Parameters): Line => ({
+    words: [...noun, ...params.list(name)],
+    options: waitOption(params),
   });
 
 const manageLine =
   (verb: string) =>
-  (given: Parameters): Line => ({
-    words: ['resource', verb, ...given.list('resource_or_tag_ids')],
-    options: option('monitor', given.flag('with_monitor')),
+  (params: Parameters): Line => ({
+    words: ['resource', verb, ...params.list('resource_or_tag_ids')],
+    options: option('monitor', params.flag('with_monitor')),
   });
 
 const moveLine =
   (verb: string) =>
-  (given: Parameters): Line => {
-    const node = given.optional('node');
-    const words = ['resource', verb, given.text('resource_id'), ...(node === undefined ? [] : [node])];
-    const options = [...option('promoted', given.flag('master')), ...waitOption(given)];
-    return { words: [...words, ...optional('lifetime', given.optional('lifetime'))], options };
+  (params: Parameters): Line => {
+    const node = params.optional('node');
+    const words = ['resource', verb, params.text('resource_id'), ...(node === undefined ? [] : [node])];
+    const options = [...option('promoted', params.flag('master')), ...waitOption(params)];
+    return { words: [...words, ...optional('lifetime', params.optional('lifetime'))], options };
   };
 
 const nodeModeLine =
   (flag: 'maintenance' | 'standby', all: boolean) =>
-  (given: Parameters): Line => {
-    const names = all ? [] : given.list('node_names');
+  (params: Parameters): Line => {
+    const names = all ? [] : params.list('node_names');
     // Without a name, pcs would act on the local node.
     if (!all && names.length === 0) throw new BadRequest("'node_names' must name at least one node");
     return {
-      words: ['node', given.requiredFlag(flag) ? flag : `un${flag}`, ...names],
-      options: [...option('all', all), ...waitOption(given)],
+      words: ['node', params.requiredFlag(flag) ? flag : `un${flag}`, ...names],
+      options: [...option('all', all), ...waitOption(params)],
     };
   };
 
 const setConstraintLine =
   (kind: string) =>
-  (given: Parameters): Line => ({
+  (params: Parameters): Line => ({
     words: [
       ...['constraint', kind],
-      ...given.objects('resource_set_list').flatMap((set) => ['set', ...set.list('ids'), ...set.pairs('options')]),
-      ...keyword('setoptions', given.pairs('constraint_options')),
+      ...params.objects('resource_set_list').flatMap((set) => ['set', ...set.list('ids'), ...set.pairs('options')]),
+      ...keyword('setoptions', params.pairs('constraint_options')),
     ],
-    options: forceIfAny(given, 'resource_in_clone_alowed', 'duplication_alowed'),
+    options: forceIfAny(params, 'resource_in_clone_alowed', 'duplication_alowed'),
   });
 
-const alertWords = (given: Parameters): string[] => [
-  ...optional('description', given.optional('description')),
-  ...keyword('options', given.pairs('instance_attribute_dict')),
-  ...keyword('meta', given.pairs('meta_attribute_dict')),
+const alertWords = (params: Parameters): string[] => [
+  ...optional('description', params.optional('description')),
+  ...keyword('options', params.pairs('instance_attribute_dict')),
+  ...keyword('meta', params.pairs('meta_attribute_dict')),
 ];
 
-const nodeWords = (given: Parameters): string[] =>
-  given.objects('nodes').flatMap((node) => {
+const nodeWords = (params: Parameters): string[] =>
+  params.objects('nodes').flatMap((node) => {
     const addresses = node.list('addrs').map((address) => `addr=${address}`);
     const devices = node.list('devices').map((device) => `device=${device}`);
     return [node.text('name'), ...addresses, ...optional('watchdog', node.optional('watchdog')), ...devices];
   });
 
-const startOptions = (given: Parameters): string[] => [
-  ...[...option('start', given.flag('start')), ...option('enable', given.flag('enable')), ...waitOption(given)],
-  ...[...option('no-watchdog-validation', given.flag('no_watchdog_validation')), ...forceOptions(given)],
+const startOptions = (params: Parameters): string[] => [
+  ...[...option('start', params.flag('start')), ...option('enable', params.flag('enable')), ...waitOption(params)],
+  ...[...option('no-watchdog-validation', params.flag('no_watchdog_validation')), ...forceOptions(params)],
 ];
 
-export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
-  'acl.add_permission': grant((given) => ({
-    words: ['acl', 'permission', 'add', given.text('role_id'), ...permissions(given)],
+export const API_COMMANDS: Readonly<Record<string, PcsLine | NativeCommand>> = {
+  'acl.add_permission': grant((params) => ({
+    words: ['acl', 'permission', 'add', params.text('role_id'), ...permissions(params)],
   })),
-  'acl.assign_role_to_group': grant((given) => ({
-    words: ['acl', 'role', 'assign', given.text('role_id'), 'to', 'group', given.text('group_id')],
+  'acl.assign_role_to_group': grant((params) => ({
+    words: ['acl', 'role', 'assign', params.text('role_id'), 'to', 'group', params.text('group_id')],
   })),
-  'acl.assign_role_to_target': grant((given) => ({
-    words: ['acl', 'role', 'assign', given.text('role_id'), 'to', 'user', given.text('target_id')],
+  'acl.assign_role_to_target': grant((params) => ({
+    words: ['acl', 'role', 'assign', params.text('role_id'), 'to', 'user', params.text('target_id')],
   })),
-  'acl.create_group': grant((given) => ({
-    words: ['acl', 'group', 'create', given.text('group_id'), ...given.list('role_list')],
+  'acl.create_group': grant((params) => ({
+    words: ['acl', 'group', 'create', params.text('group_id'), ...params.list('role_list')],
   })),
-  'acl.create_role': grant((given) => ({
+  'acl.create_role': grant((params) => ({
     words: [
-      ...['acl', 'role', 'create', given.text('role_id')],
-      ...[...optional('description', given.optional('description') || undefined), ...permissions(given)],
+      ...['acl', 'role', 'create', params.text('role_id')],
+      ...[...optional('description', params.optional('description') || undefined), ...permissions(params)],
     ],
   })),
-  'acl.create_target': grant((given) => ({
-    words: ['acl', 'user', 'create', given.text('target_id'), ...given.list('role_list')],
+  'acl.create_target': grant((params) => ({
+    words: ['acl', 'user', 'create', params.text('target_id'), ...params.list('role_list')],
   })),
-  'acl.remove_group': grant((given) => ({ words: ['acl', 'group', 'remove', given.text('group_id')] })),
-  'acl.remove_permission': grant((given) => ({ words: ['acl', 'permission', 'remove', given.text('permission_id')] })),
-  'acl.remove_role': grant((given) => ({
-    words: ['acl', 'role', 'remove', given.text('role_id')],
-    options: option('autodelete', given.flag('autodelete_users_groups')),
+  'acl.remove_group': grant((params) => ({ words: ['acl', 'group', 'remove', params.text('group_id')] })),
+  'acl.remove_permission': grant((params) => ({
+    words: ['acl', 'permission', 'remove', params.text('permission_id')],
   })),
-  'acl.remove_target': grant((given) => ({ words: ['acl', 'user', 'remove', given.text('target_id')] })),
-  'acl.unassign_role_from_group': grant((given) => ({
-    words: ['acl', 'role', 'unassign', given.text('role_id'), 'from', 'group', given.text('group_id')],
-    options: option('autodelete', given.flag('autodelete_group')),
+  'acl.remove_role': grant((params) => ({
+    words: ['acl', 'role', 'remove', params.text('role_id')],
+    options: option('autodelete', params.flag('autodelete_users_groups')),
   })),
-  'acl.unassign_role_from_target': grant((given) => ({
-    words: ['acl', 'role', 'unassign', given.text('role_id'), 'from', 'user', given.text('target_id')],
-    options: option('autodelete', given.flag('autodelete_target')),
+  'acl.remove_target': grant((params) => ({ words: ['acl', 'user', 'remove', params.text('target_id')] })),
+  'acl.unassign_role_from_group': grant((params) => ({
+    words: ['acl', 'role', 'unassign', params.text('role_id'), 'from', 'group', params.text('group_id')],
+    options: option('autodelete', params.flag('autodelete_group')),
   })),
-  'alert.add_recipient': write((given) => ({
+  'acl.unassign_role_from_target': grant((params) => ({
+    words: ['acl', 'role', 'unassign', params.text('role_id'), 'from', 'user', params.text('target_id')],
+    options: option('autodelete', params.flag('autodelete_target')),
+  })),
+  'alert.add_recipient': write((params) => ({
     words: [
-      ...['alert', 'recipient', 'add', given.text('alert_id'), `value=${given.text('recipient_value')}`],
-      ...[...optional('id', given.optional('recipient_id')), ...alertWords(given)],
+      ...['alert', 'recipient', 'add', params.text('alert_id'), `value=${params.text('recipient_value')}`],
+      ...[...optional('id', params.optional('recipient_id')), ...alertWords(params)],
     ],
-    options: forceIfAny(given, 'allow_same_value'),
+    options: forceIfAny(params, 'allow_same_value'),
   })),
-  'alert.create_alert': write((given) => ({
+  'alert.create_alert': write((params) => ({
     words: [
-      ...['alert', 'create', `path=${given.text('path')}`, ...optional('id', given.optional('alert_id'))],
-      ...alertWords(given),
+      ...['alert', 'create', `path=${params.text('path')}`, ...optional('id', params.optional('alert_id'))],
+      ...alertWords(params),
     ],
   })),
-  'alert.remove_alert': write((given) => ({ words: ['alert', 'remove', ...given.list('alert_id_list')] })),
-  'alert.remove_recipient': write((given) => ({
-    words: ['alert', 'recipient', 'remove', ...given.list('recipient_id_list')],
+  'alert.remove_alert': write((params) => ({ words: ['alert', 'remove', ...params.list('alert_id_list')] })),
+  'alert.remove_recipient': write((params) => ({
+    words: ['alert', 'recipient', 'remove', ...params.list('recipient_id_list')],
   })),
-  'alert.update_alert': write((given) => ({
+  'alert.update_alert': write((params) => ({
     words: [
       'alert',
       'update',
-      given.text('alert_id'),
-      ...optional('path', given.optional('path')),
-      ...alertWords(given),
+      params.text('alert_id'),
+      ...optional('path', params.optional('path')),
+      ...alertWords(params),
     ],
   })),
-  'alert.update_recipient': write((given) => ({
+  'alert.update_recipient': write((params) => ({
     words: [
-      ...['alert', 'recipient', 'update', given.text('recipient_id')],
-      ...[...optional('value', given.optional('recipient_value')), ...alertWords(given)],
+      ...['alert', 'recipient', 'update', params.text('recipient_id')],
+      ...[...optional('value', params.optional('recipient_value')), ...alertWords(params)],
     ],
-    options: forceIfAny(given, 'allow_same_value'),
+    options: forceIfAny(params, 'allow_same_value'),
   })),
   'cluster.add_nodes': {
     needs: 'full',
-    line: (given) => ({ words: ['cluster', 'node', 'add', ...nodeWords(given)], options: startOptions(given) }),
+    line: (params) => ({ words: ['cluster', 'node', 'add', ...nodeWords(params)], options: startOptions(params) }),
   },
-  'cluster.node_clear': write((given) => ({
-    words: ['cluster', 'node', 'clear', given.text('node_name')],
-    options: forceIfAny(given, 'allow_clear_cluster_node'),
+  'cluster.node_clear': write((params) => ({
+    words: ['cluster', 'node', 'clear', params.text('node_name')],
+    options: forceIfAny(params, 'allow_clear_cluster_node'),
   })),
   'cluster.remove_nodes': {
     needs: 'full',
-    line: (given) => ({
-      words: ['cluster', 'node', 'remove', ...given.list('node_list')],
-      options: forceOptions(given),
+    line: (params) => ({
+      words: ['cluster', 'node', 'remove', ...params.list('node_list')],
+      options: forceOptions(params),
     }),
   },
-  'cluster_property.set_properties': write((given) => {
-    const pairs = given.pairs('cluster_properties');
+  'cluster_property.set_properties': write((params) => {
+    const pairs = params.pairs('cluster_properties');
     const needsGrant = pairs.some((pair) => /^enable-acl=/i.test(pair));
-    return { words: ['property', 'set', ...pairs], options: forceOptions(given), needsGrant };
+    return { words: ['property', 'set', ...pairs], options: forceOptions(params), needsGrant };
   }),
   'constraint.colocation.create_with_set': write(setConstraintLine('colocation')),
   'constraint.order.create_with_set': write(setConstraintLine('order')),
-  'constraint.ticket.create': write((given) => {
-    const options = given.object('options');
+  'constraint.ticket.create': write((params) => {
+    const options = params.object('options');
     const role = options.optional('rsc-role');
-    const resource = [...(role ? [role] : []), given.text('resource_id')];
+    const resource = [...(role ? [role] : []), params.text('resource_id')];
     return {
-      words: ['constraint', 'ticket', 'add', given.text('ticket_key'), ...resource, ...options.rest()],
-      options: forceIfAny(given, 'resource_in_clone_alowed', 'duplication_alowed'),
+      words: ['constraint', 'ticket', 'add', params.text('ticket_key'), ...resource, ...options.rest()],
+      options: forceIfAny(params, 'resource_in_clone_alowed', 'duplication_alowed'),
     };
   }),
   'constraint.ticket.create_with_set': write(setConstraintLine('ticket')),
-  'constraint.ticket.remove': write((given) => ({
-    words: ['constraint', 'ticket', 'remove', given.text('ticket_key'), given.text('resource_id')],
+  'constraint.ticket.remove': write((params) => ({
+    words: ['constraint', 'ticket', 'remove', params.text('ticket_key'), params.text('resource_id')],
   })),
-  'fencing_topology.add_level': write((given) => ({
-    words: ['stonith', 'level', 'add', given.text('level'), levelTarget(given), ...given.list('devices')],
-    options: forceIfAny(given, 'force_device', 'force_node'),
+  'fencing_topology.add_level': write((params) => ({
+    words: ['stonith', 'level', 'add', params.text('level'), levelTarget(params), ...params.list('devices')],
+    options: forceIfAny(params, 'force_device', 'force_node'),
   })),
   'fencing_topology.remove_all_levels': write(() => ({ words: ['stonith', 'level', 'clear'] })),
   'fencing_topology.verify': write(() => ({ words: ['stonith', 'level', 'verify'] })),
@@ -274,52 +276,52 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
   'node.standby_unstandby_all': write(nodeModeLine('standby', true)),
   'node.standby_unstandby_list': write(nodeModeLine('standby', false)),
   'resource.ban': write(moveLine('ban')),
-  'resource.create': write((given) => createLine(given, 'resource', [])),
-  'resource.create_as_clone': write((given) => {
-    const id = given.optional('clone_id');
-    const options = given.pairs('clone_meta_options');
-    return createLine(given, 'resource', ['clone', ...(id === undefined ? [] : [id]), ...keyword('meta', options)]);
+  'resource.create': write((params) => createLine(params, 'resource', [])),
+  'resource.create_as_clone': write((params) => {
+    const id = params.optional('clone_id');
+    const options = params.pairs('clone_meta_options');
+    return createLine(params, 'resource', ['clone', ...(id === undefined ? [] : [id]), ...keyword('meta', options)]);
   }),
-  'resource.create_in_group': write((given) => {
-    const adjacent = given.optional('adjacent_resource_id');
-    const side = given.flag('put_after_adjacent') ? 'after' : 'before';
+  'resource.create_in_group': write((params) => {
+    const adjacent = params.optional('adjacent_resource_id');
+    const side = params.flag('put_after_adjacent') ? 'after' : 'before';
     const place = adjacent === undefined ? [] : [side, adjacent];
-    return createLine(given, 'resource', ['group', given.text('group_id'), ...place]);
+    return createLine(params, 'resource', ['group', params.text('group_id'), ...place]);
   }),
   'resource.disable': write(enableLine(['resource', 'disable'], 'resource_or_tag_ids')),
-  'resource.disable_safe': write((given) => ({
-    words: ['resource', 'disable', ...given.list('resource_or_tag_ids')],
-    options: ['--safe', ...option('no-strict', !given.flag('strict')), ...waitOption(given)],
+  'resource.disable_safe': write((params) => ({
+    words: ['resource', 'disable', ...params.list('resource_or_tag_ids')],
+    options: ['--safe', ...option('no-strict', !params.flag('strict')), ...waitOption(params)],
   })),
   'resource.enable': write(enableLine(['resource', 'enable'], 'resource_or_tag_ids')),
-  'resource.group_add': write((given) => {
-    const adjacent = given.optional('adjacent_resource_id');
-    const side = given.flag('put_after_adjacent', true) ? 'after' : 'before';
+  'resource.group_add': write((params) => {
+    const adjacent = params.optional('adjacent_resource_id');
+    const side = params.flag('put_after_adjacent', true) ? 'after' : 'before';
     return {
-      words: ['resource', 'group', 'add', given.text('group_id'), ...given.list('resource_id_list')],
-      options: [...(adjacent === undefined ? [] : [`--${side}=${adjacent}`]), ...waitOption(given)],
+      words: ['resource', 'group', 'add', params.text('group_id'), ...params.list('resource_id_list')],
+      options: [...(adjacent === undefined ? [] : [`--${side}=${adjacent}`]), ...waitOption(params)],
     };
   }),
   'resource.manage': write(manageLine('manage')),
   'resource.move': write(moveLine('move-with-constraint')),
   'resource.unmanage': write(manageLine('unmanage')),
-  'resource.unmove_unban': write((given) => {
-    const node = given.optional('node');
+  'resource.unmove_unban': write((params) => {
+    const node = params.optional('node');
     return {
-      words: ['resource', 'clear', given.text('resource_id'), ...(node === undefined ? [] : [node])],
+      words: ['resource', 'clear', params.text('resource_id'), ...(node === undefined ? [] : [node])],
       options: [
-        ...[...option('promoted', given.flag('master')), ...option('expired', given.flag('expired'))],
-        ...waitOption(given),
+        ...[...option('promoted', params.flag('master')), ...option('expired', params.flag('expired'))],
+        ...waitOption(params),
       ],
     };
   }),
   'resource_agent.describe_agent': read(
-    (given) => ({ words: ['resource', 'get_resource_agent_info', given.text('agent_name')] }),
+    (params) => ({ words: ['resource', 'get_resource_agent_info', params.text('agent_name')] }),
     JSON.parse,
   ),
   'resource_agent.get_agent_metadata': read(
-    (given) => {
-      const name = given.object('agent_name');
+    (params) => {
+      const name = params.object('agent_name');
       const [standard, provider, type] = [name.text('standard'), name.optional('provider'), name.text('type')];
       const noun =
         standard === 'stonith' ? ['stonith', 'get_fence_agent_info'] : ['resource', 'get_resource_agent_info'];
@@ -332,30 +334,30 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
   ),
   'resource_agent.list_agents': listedAgents('resource'),
   'resource_agent.list_agents_for_standard_and_provider': read(
-    (given) => ({ words: ['resource', 'agents', ...[given.optional('standard_provider') ?? []].flat()] }),
+    (params) => ({ words: ['resource', 'agents', ...[params.optional('standard_provider') ?? []].flat()] }),
     linesOf,
   ),
   'resource_agent.list_ocf_providers': read(() => ({ words: ['resource', 'providers'] }), linesOf),
   'resource_agent.list_standards': read(() => ({ words: ['resource', 'standards'] }), linesOf),
-  'sbd.disable_sbd': write((given) => ({
+  'sbd.disable_sbd': write((params) => ({
     words: ['stonith', 'sbd', 'disable'],
-    options: option('skip-offline', given.flag('ignore_offline_nodes')),
+    options: option('skip-offline', params.flag('ignore_offline_nodes')),
   })),
   'scsi.unfence_node': { needs: 'write', run: unfence('fence_scsi', 'node') },
   'scsi.unfence_node_mpath': { needs: 'write', run: unfence('fence_mpath', 'key') },
   'status.full_cluster_status_plaintext': read(
-    (given) => ({
+    (params) => ({
       words: ['status'],
       options: [
-        ...option('hide-inactive', given.flag('hide_inactive_resources')),
-        ...option('full', given.flag('verbose')),
+        ...option('hide-inactive', params.flag('hide_inactive_resources')),
+        ...option('full', params.flag('verbose')),
       ],
     }),
     (output) => output.trimEnd(),
   ),
-  'stonith.create': write((given) => createLine(given, 'stonith', [])),
+  'stonith.create': write((params) => createLine(params, 'stonith', [])),
   'stonith_agent.describe_agent': read(
-    (given) => ({ words: ['stonith', 'get_fence_agent_info', `stonith:${given.text('agent_name')}`] }),
+    (params) => ({ words: ['stonith', 'get_fence_agent_info', `stonith:${params.text('agent_name')}`] }),
     JSON.parse,
   ),
   'stonith_agent.list_agents': listedAgents('stonith'),
@@ -364,9 +366,9 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | OwnCommand>> = {
 /** Lists names and short descriptions. `describe_agent` returns the full metadata. */
 function listedAgents(noun: 'resource' | 'stonith') {
   return read(
-    (given) => ({
-      words: [noun, 'list', ...[given.optional('search') ?? []].flat()],
-      options: option('nodesc', !given.flag('describe', true)),
+    (params) => ({
+      words: [noun, 'list', ...[params.optional('search') ?? []].flat()],
+      options: option('nodesc', !params.flag('describe', true)),
     }),
     (output) =>
       linesOf(output).map((line) => {
@@ -377,9 +379,9 @@ function listedAgents(noun: 'resource' | 'stonith') {
   );
 }
 
-function levelTarget(given: Parameters): string {
-  const type = given.text('target_type');
-  if (type === 'attribute') return `attrib%${given.list('target_value').join('=')}`;
-  if (type === 'node' || type === 'regexp') return `${type}%${given.text('target_value')}`;
+function levelTarget(params: Parameters): string {
+  const type = params.text('target_type');
+  if (type === 'attribute') return `attrib%${params.list('target_value').join('=')}`;
+  if (type === 'node' || type === 'regexp') return `${type}%${params.text('target_value')}`;
   throw new BadRequest(`invalid 'target_type' '${type}': expected node, regexp or attribute`);
 }

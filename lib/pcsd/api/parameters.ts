@@ -12,7 +12,7 @@ export class Parameters {
     this.unread.delete(name);
     const value = Object.hasOwn(this.given, name) ? this.given[name] : undefined;
     if (value === undefined || value === null) return undefined;
-    if (!is(value)) throw new BadRequest(`'${name}' has to be ${kind}`);
+    if (!is(value)) throw new BadRequest(`'${name}' must be ${kind}`);
     return value;
   }
 
@@ -85,7 +85,7 @@ const isObject = (value: unknown): value is Record<string, unknown> =>
 function pairsOf(values: Readonly<Record<string, unknown>>): string[] {
   return Object.entries(values).flatMap(([name, value]) => {
     if (value === null) return [];
-    if (typeof value === 'object') throw new BadRequest(`'${name}' has to be a string`);
+    if (typeof value === 'object') throw new BadRequest(`'${name}' must be a string`);
     return [`${name}=${value}`];
   });
 }

@@ -13,7 +13,7 @@ export interface ReportData {
 }
 
 export interface CommandOutcome {
-  readonly isDone: boolean;
+  readonly succeeded: boolean;
   readonly reports: readonly ReportData[];
   readonly result: unknown;
 }
@@ -43,7 +43,7 @@ function reportsIn(text: string): ReportData[] {
 }
 
 export const failed = (text: string, code?: string): CommandOutcome => ({
-  ...{ isDone: false, reports: [report('ERROR', text, code)], result: null },
+  ...{ succeeded: false, reports: [report('ERROR', text, code)], result: null },
 });
 
 const NOT_AUTHORIZED = failed('Current user is not authorized for this operation', 'NOT_AUTHORIZED');
@@ -64,7 +64,7 @@ export async function runCommand(
   if ('run' in command) {
     try {
       await command.run(parameters, host);
-      return { isDone: true, reports: [], result: null };
+      return { succeeded: true, reports: [], result: null };
     } catch (error) {
       if (error instanceof CibError) return failed(error.message);
       throw error;
@@ -73,8 +73,8 @@ export async function runCommand(
   const { words, options = [], needsGrant } = command.line(parameters);
   parameters.end();
   if (needsGrant && !isAllowed(user, 'grant', settings)) return NOT_AUTHORIZED;
-  const { status, output, answer = output } = await runPcs(host, user, [...options, '--', ...words]);
-  const isDone = status === 0;
-  const result = isDone && command.result ? command.result(answer) : null;
-  return { isDone, reports: reportsIn(output.slice(answer.length)), result };
+  const { status, output, stdout = output } = await runPcs(host, user, [...options, '--', ...words]);
+  const succeeded = status === 0;
+  const result = succeeded && command.result ? command.result(stdout) : null;
+  return { succeeded, reports: reportsIn(output.slice(stdout.length)), result };
 }

@@ -12,9 +12,9 @@ const OFF = 2;
  */
 export const unfence =
   (agent: 'fence_scsi' | 'fence_mpath', plug: 'node' | 'key') =>
-  async (given: Parameters, host: PcsdHost): Promise<void> => {
-    const [name, before, after] = [given.text(plug), given.list('original_devices'), given.list('updated_devices')];
-    given.end();
+  async (params: Parameters, host: PcsdHost): Promise<void> => {
+    const [name, before, after] = [params.text(plug), params.list('original_devices'), params.list('updated_devices')];
+    params.end();
     const added = after.filter((disk) => !before.includes(disk)).sort();
     if (added.length === 0) return;
     const runAgent = (action: string, disks: string) =>

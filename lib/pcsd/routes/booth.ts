@@ -1,4 +1,4 @@
-import type { Answer } from '../exchange.js';
+import type { HttpResponse } from '../exchange.js';
 import { BadRequest, type ItemResult, isFileName, putFiles } from '../files.js';
 import { PATHS, type PcsdHost } from '../host.js';
 import { dataOf, type Form, json, ok, type Routes, refused } from './route.js';
@@ -6,7 +6,7 @@ import { dataOf, type Form, json, ok, type Routes, refused } from './route.js';
 /** Booth configurations and keys. They require `full`, because configurations name programs and keys are secret. */
 
 /** A booth instance's configuration, and its key if that is in the same directory. */
-function boothFiles(form: Form, host: PcsdHost): Answer {
+function boothFiles(form: Form, host: PcsdHost): HttpResponse {
   const name = form.get('name') || 'booth';
   if (!isFileName(name)) return refused('Invalid booth name');
   const text = host.read(`${PATHS.booth}/${name}.conf`)?.toString('utf8');
@@ -21,7 +21,7 @@ function boothFiles(form: Form, host: PcsdHost): Answer {
 const isWritten = ({ code }: ItemResult): boolean => code === 'written' || code === 'rewritten';
 
 /** Overwrites a configuration and its key. */
-function setFiles(form: Form, host: PcsdHost): Answer {
+function setFiles(form: Form, host: PcsdHost): HttpResponse {
   const { config, authfile } = dataOf(form) as Record<string, object | undefined>;
   if (typeof config !== 'object') throw new BadRequest("file (key: config): should be 'Hash'");
   const files = new Map([['config', { ...config, type: 'booth_config', rewrite_existing: true }]]);
@@ -33,7 +33,7 @@ function setFiles(form: Form, host: PcsdHost): Answer {
 }
 
 /** Existing files are kept unless `rewrite_existing` is given. */
-function saveFiles(form: Form, host: PcsdHost): Answer {
+function saveFiles(form: Form, host: PcsdHost): HttpResponse {
   let list: unknown;
   try {
     list = JSON.parse(form.get('data_json') ?? '');

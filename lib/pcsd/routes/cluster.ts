@@ -8,14 +8,14 @@ import {
   startCluster,
   stopCluster,
 } from '../cluster.js';
-import type { Answer } from '../exchange.js';
+import type { HttpResponse } from '../exchange.js';
 import { BadRequest, type ItemResult, result } from '../files.js';
-import { PATHS, type PcsdHost, type Ran, type ServiceName } from '../host.js';
+import { PATHS, type PcsdHost, type ProgramResult, type ServiceName } from '../host.js';
 import { type Form, itemsOf, json, ok, type Route, type Routes, refused, results } from './route.js';
 
 /** Routes that query and control the cluster services on this host. */
 
-const CHECKED: readonly ServiceName[] = [
+const REPORTED_SERVICES: readonly ServiceName[] = [
   'pacemaker',
   'pacemaker_remote',
   'corosync',
@@ -26,9 +26,9 @@ const CHECKED: readonly ServiceName[] = [
 ];
 
 /** The facts from which pcs decides whether this host can join a cluster. */
-async function checkHost(host: PcsdHost): Promise<Answer> {
+async function checkHost(host: PcsdHost): Promise<HttpResponse> {
   const services: Record<string, unknown> = {};
-  for (const name of CHECKED) {
+  for (const name of REPORTED_SERVICES) {
     const version =
       name === 'corosync' || name === 'pacemaker' || name === 'pcsd' ? await host.version(name) : undefined;
     services[name === 'corosync-qdevice' ? 'qdevice' : name] = {
@@ -42,7 +42,7 @@ async function checkHost(host: PcsdHost): Promise<Answer> {
 
 const COMMANDS = ['enable', 'disable', 'start', 'stop'] as const;
 
-async function manageServices(form: Form, host: PcsdHost): Promise<Answer> {
+async function manageServices(form: Form, host: PcsdHost): Promise<HttpResponse> {
   const actions = [...itemsOf(form)].map(([id, item]) => {
     const { type, service, command } = item as { type?: unknown; service?: unknown; command?: unknown };
     const verb = COMMANDS.find((each) => each === command);
@@ -59,36 +59,36 @@ async function manageServices(form: Form, host: PcsdHost): Promise<Answer> {
   return results('actions', done);
 }
 
-async function hostStatus(host: PcsdHost): Promise<Answer> {
-  const found = await Promise.all(CHECKED.map(async (name) => [name, await host.state(name)] as const));
+async function hostStatus(host: PcsdHost): Promise<HttpResponse> {
+  const found = await Promise.all(REPORTED_SERVICES.map(async (name) => [name, await host.state(name)] as const));
   const services = Object.fromEntries(found);
-  const marks = (['corosync', 'pacemaker'] as const).flatMap((name) => [
+  const flags = (['corosync', 'pacemaker'] as const).flatMap((name) => [
     [name, services[name]?.running],
     [`${name}_enabled`, services[name]?.enabled],
   ]);
-  return json({ node: { ...Object.fromEntries(marks), services } });
+  return json({ node: { ...Object.fromEntries(flags), services } });
 }
 
-async function versions(host: PcsdHost): Promise<Answer> {
+async function versions(host: PcsdHost): Promise<HttpResponse> {
   const parts = await Promise.all((['pcsd', 'pacemaker', 'corosync'] as const).map((name) => host.version(name)));
   const [pcs, pacemaker, corosync] = parts.map((version) => version?.split('.').map(Number) ?? null);
   return json({ rhel: null, pcs, pacemaker, corosync });
 }
 
 /** With `pid`, reports whether that lock owner runs on this host. Otherwise swaps the owner `from` for `to`. */
-async function clusterLock(form: Form, host: PcsdHost): Promise<Answer> {
+async function clusterLock(form: Form, host: PcsdHost): Promise<HttpResponse> {
   const [from = '', to = '', pid = '', start = ''] = ['from', 'to', 'pid', 'start'].map((name) => form.get(name));
   if (!/^(\w[\w.:-]* \d+ \w+ \d+)?$/.test(to) || !/^\d*$/.test(pid + start) || /[^ -~]/.test(from))
     throw new BadRequest('invalid lock owner');
   const [program = '', ...args] = pid ? processCommand(pid, start) : swapCommand(from, to);
-  const { status, output, answer } = await host.run(program, args);
+  const { status, output, stdout } = await host.run(program, args);
   if (pid) return json(mayBeRunning(status));
-  return status === 0 && answer !== undefined ? json(answer.trim()) : refused(output);
+  return status === 0 && stdout !== undefined ? json(stdout.trim()) : refused(output);
 }
 
 /** Upstream's pcsd forwards a request with `name` or `all`. Ignoring them would act on the wrong node. */
 const localOnly =
-  (action: (host: PcsdHost, form: Form) => Promise<Ran>): Route['run'] =>
+  (action: (host: PcsdHost, form: Form) => Promise<ProgramResult>): Route['run'] =>
   async (form, host) => {
     const name = form.get('name') ?? hostname();
     if (form.get('all') === '1' || ![hostname(), hostname().split('.')[0]].includes(name))
@@ -97,7 +97,7 @@ const localOnly =
     return status === 0 ? ok(output) : refused(output);
   };
 
-async function stop(host: PcsdHost, form: Form): Promise<Ran> {
+async function stop(host: PcsdHost, form: Form): Promise<ProgramResult> {
   if (!form.has('force')) await refuseQuorumLoss(host);
   return stopCluster(host, form.get('component')?.toLowerCase());
 }

@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { whileBusy } from '../../corosync/busy.js';
 import { parseDocument } from '../../corosync/document.js';
-import type { Answer } from '../exchange.js';
+import type { HttpResponse } from '../exchange.js';
 import { result } from '../files.js';
 import { PATHS, type PcsdHost } from '../host.js';
 import { type Form, json, ok, type Routes, refused } from './route.js';
 
 /** Routes for corosync.conf and the quorum status. */
 
-function setCorosync(form: Form, host: PcsdHost): Answer {
+function setCorosync(form: Form, host: PcsdHost): HttpResponse {
   const text = form.get('corosync_conf') ?? '';
   if (text.trim() === '') return refused('Failed');
   // An invalid corosync.conf would prevent this node from restarting.
@@ -17,7 +17,7 @@ function setCorosync(form: Form, host: PcsdHost): Answer {
   return ok('Succeeded');
 }
 
-async function reloadCorosync(host: PcsdHost): Promise<Answer> {
+async function reloadCorosync(host: PcsdHost): Promise<HttpResponse> {
   if (!(await host.state('corosync')).running) return json(result('not_running'));
   const reload = () => host.run('corosync-cfgtool', ['-R']);
   const { status, output } = await whileBusy(reload, (done) => done.output, sleep);

@@ -2,14 +2,14 @@ import { installSharedFiles, isSharedPath } from '../../clients/node/shared-file
 import { changedHosts, isKnownHost, type KnownHost, knownHostsText } from '../../clients/pcsd/known-hosts.js';
 import { keyPairProblem } from '../certificate.js';
 import { nodeNamesOf } from '../cluster.js';
-import type { Answer } from '../exchange.js';
+import type { HttpResponse } from '../exchange.js';
 import { BadRequest, finishStaging, putFiles, removeFiles, stageFiles } from '../files.js';
 import { accessTo, knownHostsOf, PATHS, type PcsdHost } from '../host.js';
 import { dataOf, type Form, itemsOf, json, ok, type Routes, refused, results } from './route.js';
 
 /** Routes that distribute keys, configurations, certificates and known hosts. */
 
-function changeKnownHosts(form: Form, host: PcsdHost): Answer {
+function changeKnownHosts(form: Form, host: PcsdHost): HttpResponse {
   const { known_hosts_add: added = {}, known_hosts_remove: removed = [] } = dataOf(form);
   const hosts = Object.entries(added ?? {}) as [string, KnownHost][];
   if (added === null || removed === null || !hosts.every(([, each]) => isKnownHost(each)))
@@ -22,7 +22,7 @@ function changeKnownHosts(form: Form, host: PcsdHost): Answer {
 }
 
 /** The tokens for other clusters are not exported. */
-function clusterKnownHosts(host: PcsdHost): Answer {
+function clusterKnownHosts(host: PcsdHost): HttpResponse {
   const nodes = nodeNamesOf(host);
   return json(
     Object.fromEntries(Object.entries(knownHostsOf(host).known_hosts).filter(([name]) => nodes.includes(name))),
@@ -30,14 +30,14 @@ function clusterKnownHosts(host: PcsdHost): Answer {
 }
 
 /** Restores this node from an archive of `pcs config backup`. */
-async function restore(form: Form, host: PcsdHost): Promise<Answer> {
+async function restore(form: Form, host: PcsdHost): Promise<HttpResponse> {
   const archive = Buffer.from(form.get('tarball') ?? '', 'latin1');
   if (archive.length === 0) return refused('Error: Invalid tarball');
   const { status, output } = await host.run('pcs', ['config', 'restore', '--local'], { input: archive });
   return status === 0 ? ok('Succeeded') : refused(output.trim() || 'Error');
 }
 
-async function putSharedFile(form: Form, host: PcsdHost): Promise<Answer> {
+async function putSharedFile(form: Form, host: PcsdHost): Promise<HttpResponse> {
   const [path = '', mode = '', data = ''] = ['path', 'mode', 'data'].map((name) => form.get(name));
   if (!isSharedPath(path) || !/^\d+$/.test(mode)) throw new BadRequest('invalid path or mode of a shared file');
   await installSharedFiles(accessTo(host), [{ path, mode: Number(mode), content: Buffer.from(data, 'base64') }]);

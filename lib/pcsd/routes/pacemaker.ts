@@ -1,12 +1,12 @@
 import { SUPERUSER, type User } from '../access.js';
-import type { Answer } from '../exchange.js';
+import type { HttpResponse } from '../exchange.js';
 import { BadRequest, result } from '../files.js';
 import type { PcsdHost } from '../host.js';
 import { dataOf, type Form, json, ok, type Routes, refused, runPcs } from './route.js';
 
 /** Routes for Pacemaker's status and for node removal. */
 
-async function clusterStatus(form: Form, host: PcsdHost, user: User): Promise<Answer> {
+async function clusterStatus(form: Form, host: PcsdHost, user: User): Promise<HttpResponse> {
   const { hide_inactive_resources: isShort, verbose } = dataOf(form);
   const options = [...(isShort === true ? ['--hide-inactive'] : []), ...(verbose === true ? ['--full'] : [])];
   const { status, output } = await runPcs(host, user, ['status', ...options]);
@@ -14,15 +14,15 @@ async function clusterStatus(form: Form, host: PcsdHost, user: User): Promise<An
 }
 
 /** This node's status, which `pcs cluster start --wait` polls. */
-async function pacemakerStatus(host: PcsdHost): Promise<Answer> {
-  const { status, output, answer = output } = await host.run('crm_node', ['--name']);
-  const name = answer.trim();
+async function pacemakerStatus(host: PcsdHost): Promise<HttpResponse> {
+  const { status, output, stdout = output } = await host.run('crm_node', ['--name']);
+  const name = stdout.trim();
   if (status !== 0) return json({ offline: true });
   const monitor = await host.run('crm_mon', ['--one-shot', '--output-as=xml']);
   const { parseXml } = await import('../../../cib/xml/parse.js');
   const nodes =
     monitor.status === 0
-      ? (parseXml(monitor.answer ?? monitor.output)
+      ? (parseXml(monitor.stdout ?? monitor.output)
           .child('nodes')
           ?.elements('node') ?? [])
       : [];
@@ -50,7 +50,7 @@ async function pacemakerStatus(host: PcsdHost): Promise<Answer> {
 }
 
 /** Purges removed nodes from the CIB and the daemons' caches. */
-async function removeNodes(form: Form, host: PcsdHost): Promise<Answer> {
+async function removeNodes(form: Form, host: PcsdHost): Promise<HttpResponse> {
   const { node_list: names } = dataOf(form);
   if (!Array.isArray(names) || names.some((name) => typeof name !== 'string' || !/^[^-]/.test(name))) {
     throw new BadRequest("node_list should be 'Array'");
@@ -63,12 +63,12 @@ async function removeNodes(form: Form, host: PcsdHost): Promise<Answer> {
 }
 
 /** This node's part of `crm cluster health`. It queries fence devices, and crm refuses a user whom ACLs restrict. */
-async function healthFacts(form: Form, host: PcsdHost, { name }: User): Promise<Answer> {
+async function healthFacts(form: Form, host: PcsdHost, { name }: User): Promise<HttpResponse> {
   const node = form.get('node') ?? '';
   if (!/^\w[\w.:-]*$/.test(node)) throw new BadRequest("'node' must be a node name");
   const args = ['cluster', 'health', `--facts=${node}`, ...(form.get('drill') ? ['--drill'] : [])];
-  const { status, output, answer } = await host.run('crm', args, name === SUPERUSER ? {} : { user: name });
-  return status === 0 ? ok(answer ?? output) : refused(output);
+  const { status, output, stdout } = await host.run('crm', args, name === SUPERUSER ? {} : { user: name });
+  return status === 0 ? ok(stdout ?? output) : refused(output);
 }
 
 export const PACEMAKER_ROUTES: Routes = {

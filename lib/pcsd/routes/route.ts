@@ -1,27 +1,27 @@
 import { CibError } from '../../../cib/result/error.js';
-import { type Need, SUPERUSER, type User } from '../access.js';
-import type { Answer } from '../exchange.js';
+import { type AccessLevel, SUPERUSER, type User } from '../access.js';
+import type { HttpResponse } from '../exchange.js';
 import { BadRequest, type ItemResult } from '../files.js';
-import type { PcsdHost, Ran } from '../host.js';
+import type { PcsdHost, ProgramResult } from '../host.js';
 
 export type Form = ReadonlyMap<string, string>;
 
 /** A request under `/remote`. */
 export interface Route {
-  readonly needs: Need;
+  readonly needs: AccessLevel;
   /** @param user the caller, whose ACLs apply to programs that access the CIB */
-  run(form: Form, host: PcsdHost, user: User): Promise<Answer> | Answer;
+  run(form: Form, host: PcsdHost, user: User): Promise<HttpResponse> | HttpResponse;
 }
 
 /** Routes by name: `check_host` for `/remote/check_host`. */
 export type Routes = Readonly<Record<string, Route>>;
 
-export const ok = (body = ''): Answer => ({ status: 200, body });
-export const json = (value: unknown): Answer => ok(JSON.stringify(value));
-export const refused = (body: string): Answer => ({ status: 400, body });
+export const ok = (body = ''): HttpResponse => ({ status: 200, body });
+export const json = (value: unknown): HttpResponse => ok(JSON.stringify(value));
+export const refused = (body: string): HttpResponse => ({ status: 400, body });
 
 /** Runs `pcs` under a user's ACLs. */
-export const runPcs = (host: PcsdHost, { name }: User, args: readonly string[]): Promise<Ran> =>
+export const runPcs = (host: PcsdHost, { name }: User, args: readonly string[]): Promise<ProgramResult> =>
   host.run('pcs', args, name === SUPERUSER ? {} : { user: name });
 
 /** @throws BadRequest unless `data_json` is an object */
@@ -44,7 +44,7 @@ export function itemsOf(form: Form): ReadonlyMap<string, Readonly<Record<string,
   return new Map(items as [string, Record<string, unknown>][]);
 }
 
-export const results = (key: string, items: ReadonlyMap<string, ItemResult>): Answer =>
+export const results = (key: string, items: ReadonlyMap<string, ItemResult>): HttpResponse =>
   json({ [key]: Object.fromEntries(items) });
 
 /** Decodes a base64 form field. @throws BadRequest */
@@ -55,7 +55,7 @@ export function decoded(form: Form, name: string): Buffer {
 }
 
 /** Runs an authorized request, and turns expected errors into status 400. */
-export async function carryOut(route: Route, form: Form, host: PcsdHost, user: User): Promise<Answer> {
+export async function runRoute(route: Route, form: Form, host: PcsdHost, user: User): Promise<HttpResponse> {
   try {
     return await route.run(form, host, user);
   } catch (error) {

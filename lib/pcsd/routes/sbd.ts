@@ -36,7 +36,7 @@ const check: Route = {
   },
 };
 
-const link = (verb: 'enable' | 'disable'): Route => ({
+const setAtBoot = (verb: 'enable' | 'disable'): Route => ({
   needs: 'write',
   async run(_, host) {
     const { status, output } = await host.control('sbd', verb);
@@ -59,8 +59,8 @@ export const SBD_ROUTES: Routes = {
   // Root opens the block devices that the caller names.
   get_sbd_state: { needs: 'full', run: async (form, host) => json(await readSbd(accessTo(host), disksIn(form))) },
   remove_stonith_watchdog_timeout: watchdogTimeout(''),
-  sbd_disable: link('disable'),
-  sbd_enable: link('enable'),
+  sbd_disable: setAtBoot('disable'),
+  sbd_enable: setAtBoot('enable'),
   set_sbd_config: {
     // The file sets options for a program that runs as root.
     needs: 'full',

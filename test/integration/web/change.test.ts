@@ -37,16 +37,16 @@ function useAgent(t: Tap, name: string, parameters = ''): string {
     [ "$1" = meta-data ] || exec touch "$0.ran"
     echo '<resource-agent name="${name}"><version>1.1</version><parameters>${parameters}</parameters>
       <actions><action name="validate-all" timeout="20s"/></actions></resource-agent>'`;
-  const folder = mkdtempSync(join(tmpdir(), 'metronome-agents-'));
-  mkdirSync(`${folder}/resource.d/test`, { recursive: true });
-  writeFileSync(`${folder}/resource.d/test/${name}`, script, { mode: 0o755 });
+  const directory = mkdtempSync(join(tmpdir(), 'metronome-agents-'));
+  mkdirSync(`${directory}/resource.d/test`, { recursive: true });
+  writeFileSync(`${directory}/resource.d/test/${name}`, script, { mode: 0o755 });
   const { env } = process;
-  process.env = { ...env, OCF_ROOT: folder, XDG_CACHE_HOME: folder };
+  process.env = { ...env, OCF_ROOT: directory, XDG_CACHE_HOME: directory };
   t.teardown(() => {
     process.env = env;
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   });
-  return folder;
+  return directory;
 }
 
 const commands = (...lines: readonly string[]): ChangeRequest => ({ kind: 'commands', lines });
@@ -72,12 +72,12 @@ for (const [line, effects, problem] of CASES) {
   t.test(`pcs ${line}`, async (t) => {
     const client = await cluster(t);
     const before = await client.queryText({ operation: 'query' });
-    const made = await plan(client, commands(line), planner);
-    t.same(made.commands, [`pcs ${line}`]);
-    if (problem) t.match(made.problem, problem);
-    else t.equal(made.problem, undefined);
+    const preview = await plan(client, commands(line), planner);
+    t.same(preview.commands, [`pcs ${line}`]);
+    if (problem) t.match(preview.problem, problem);
+    else t.equal(preview.problem, undefined);
     t.same(
-      made.effects.map(({ what, subject }) => `${what} ${subject}`),
+      preview.effects.map(({ what, subject }) => `${what} ${subject}`),
       effects,
     );
     t.equal(await client.queryText({ operation: 'query' }), before, 'nothing is changed');
@@ -107,7 +107,7 @@ async function apply(client: LiveClient, request: ChangeRequest, force = false):
 const ADDRESS = (id: string): string => `resource create ${id} ocf:test:Address ip=10.0.0.1 --force`;
 
 /** Verification errors, and the commands that cause them. */
-const OBJECTIONS: readonly (readonly [error: RegExp, ...lines: string[]])[] = [
+const VERIFICATION_ERRORS: readonly (readonly [error: RegExp, ...lines: string[]])[] = [
   [/cycle/, 'resource enable g', 'constraint order power then g', 'constraint order g then power'],
   [/unique/, ADDRESS('one'), ADDRESS('two')],
   [/Missing/, 'resource create lost ocf:test:Missing --force'],
@@ -116,7 +116,7 @@ const OBJECTIONS: readonly (readonly [error: RegExp, ...lines: string[]])[] = [
 
 t.test('the errors of the verification are shown, and stop a change unless it is forced', async (t) => {
   useAgent(t, 'Address', '<parameter name="ip" unique="1"><content type="string"/></parameter>');
-  for (const [error, ...lines] of OBJECTIONS) {
+  for (const [error, ...lines] of VERIFICATION_ERRORS) {
     const client = await cluster(t);
     const before = await client.queryText({ operation: 'query' });
     const { errors, needsForce, digest } = await plan(client, commands(...lines), planner);
@@ -142,7 +142,7 @@ t.test('the previewed edits are merged with later changes', async (t) => {
   await t.rejects(later('resource delete b', 'constraint location b prefers n1'), /conflict/);
   await apply(client, commands('resource enable g'));
   const again = await later('constraint order power then g', 'constraint order g then power');
-  t.match(again?.errors?.join('\n'), /cycle/, 'what only the merge has is shown before it is written');
+  t.match(again?.errors?.join('\n'), /cycle/, 'an error caused by the merge is shown before the commit');
 });
 
 t.test('an undo is verified like any other change', async (t) => {
@@ -170,9 +170,9 @@ t.test('an undo is verified like any other change', async (t) => {
 });
 
 t.test('the preview of fencing a node lists its effects', async (t) => {
-  const made = await plan(await cluster(t), { kind: 'operation', name: 'fence', subject: 'n2' }, planner);
-  t.same(made.commands, ['pcs stonith fence n2']);
-  t.match(made.effects, [{ what: /Fence/, subject: 'n2' }]);
+  const preview = await plan(await cluster(t), { kind: 'operation', name: 'fence', subject: 'n2' }, planner);
+  t.same(preview.commands, ['pcs stonith fence n2']);
+  t.match(preview.effects, [{ what: /Fence/, subject: 'n2' }]);
 });
 
 t.test('a user who cannot read the nodes cannot fence them', async (t) => {
@@ -183,15 +183,15 @@ t.test('a user who cannot read the nodes cannot fence them', async (t) => {
       <acl_permission id="none" kind="deny" xpath="//node"/></acl_role><acl_target id="ann"><role id="r"/></acl_target>`,
   });
   const client = await openCib({ CIB_file: `${t.testdir({ cib })}/cib`, CIB_user: 'ann' }, 'test');
-  const made = await plan(client as LiveClient, { kind: 'operation', name: 'fence', subject: 'n1' }, planner);
-  t.match(made.problem, /Permission denied/);
+  const preview = await plan(client as LiveClient, { kind: 'operation', name: 'fence', subject: 'n1' }, planner);
+  t.match(preview.problem, /Permission denied/);
 });
 
 t.test('a preview runs no agent with the entered parameters', async (t) => {
-  const folder = useAgent(t, 'Spy');
+  const directory = useAgent(t, 'Spy');
   const client = await cluster(t);
   t.equal((await plan(client, commands('resource create s ocf:test:Spy'), planner)).problem, undefined);
-  t.notOk(existsSync(`${folder}/resource.d/test/Spy.ran`));
+  t.notOk(existsSync(`${directory}/resource.d/test/Spy.ran`));
 });
 
 t.test('malformed change requests are rejected', async (t) => {
@@ -215,9 +215,9 @@ t.test("changing ACLs needs pcsd's grant permission", async (t) => {
   t.match((await plan(client, request, writer)).problem, /grant permission/);
   for (const line of ['acl enable', 'property set enable-acl=false'])
     t.match((await plan(client, commands(line), writer)).problem, /grant permission/, line);
-  const consent = { digest: (await plan(client, request, planner)).digest, force: true };
-  await t.rejects(applyChange(client, request, consent, writer), /grant permission/);
-  t.ok((await applyChange(client, request, consent, planner)).revision);
+  const approval = { digest: (await plan(client, request, planner)).digest, force: true };
+  await t.rejects(applyChange(client, request, approval, writer), /grant permission/);
+  t.ok((await applyChange(client, request, approval, planner)).revision);
   t.equal((await plan(client, commands('resource delete b'), writer)).problem, undefined);
 });
 

@@ -5,9 +5,9 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
-import type { Answer, Exchange } from '../../../lib/pcsd/exchange.js';
+import type { Exchange, HttpResponse } from '../../../lib/pcsd/exchange.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
-import { pcsWebUi, type SiteServices } from '../../../web/pcs-web-ui/areas.js';
+import { pcsWebUi, type SiteServices } from '../../../web/pcs-web-ui/handlers.js';
 import { clusterStatus } from '../../../web/pcs-web-ui/status.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
 import { FakeHost } from '../../harness/pcsd-host.js';
@@ -69,24 +69,28 @@ t.test('the status requires a session', async (t) => {
     cib: async () => ({ call: async () => ({ output: parseXml(CIB) }), async close() {} }) as unknown as LiveClient,
     now: () => NOW,
   };
-  const areas = pcsWebUi(services, t.testdir({ 'index.html': '<p>pcs</p>', 'main.js': 'run()' }));
-  const ask = async (area: string, path: string, headers: object, body?: string): Promise<Answer> => {
+  const handlers = pcsWebUi(services, t.testdir({ 'index.html': '<p>pcs</p>', 'main.js': 'run()' }));
+  const send = async (handler: string, path: string, headers: object, body?: string): Promise<HttpResponse> => {
     const request = { method: body === undefined ? 'GET' : 'POST', headers };
-    return (await areas[area]?.({ request, path, body: async () => body } as unknown as Exchange)) as Answer;
+    return (await handlers[handler]?.({
+      request,
+      path,
+      body: async () => body,
+    } as unknown as Exchange)) as HttpResponse;
   };
   const ajax = { 'x-requested-with': 'XMLHttpRequest' };
-  t.match(await ask('ui', 'login', ajax, 'username=alice&password=right'), { headers: { 'Set-Cookie': 'good' } });
-  t.equal((await ask('ui', 'login', ajax, 'username=alice&password=wrong')).status, 401);
-  const list = await ask('imported-cluster-list', '', { ...ajax, cookie: 'good' });
+  t.match(await send('ui', 'login', ajax, 'username=alice&password=right'), { headers: { 'Set-Cookie': 'good' } });
+  t.equal((await send('ui', 'login', ajax, 'username=alice&password=wrong')).status, 401);
+  const list = await send('imported-cluster-list', '', { ...ajax, cookie: 'good' });
   t.same(JSON.parse(String(list.body)), { cluster_list: [{ name: 'paris' }] });
-  t.equal((await ask('managec', 'paris/cluster_status', { ...ajax, cookie: 'good' })).status, 200);
-  t.equal((await ask('managec', 'paris/cluster_status', { cookie: 'good' })).status, 401, 'a form of another site');
-  t.equal((await ask('managec', 'paris/cluster_status', ajax)).status, 401);
-  const other = await ask('managec', 'paris/api/v1/nonsense', { ...ajax, cookie: 'good' }, '{}');
+  t.equal((await send('managec', 'paris/cluster_status', { ...ajax, cookie: 'good' })).status, 200);
+  t.equal((await send('managec', 'paris/cluster_status', { cookie: 'good' })).status, 401, 'a form of another site');
+  t.equal((await send('managec', 'paris/cluster_status', ajax)).status, 401);
+  const other = await send('managec', 'paris/api/v1/nonsense', { ...ajax, cookie: 'good' }, '{}');
   t.match(JSON.parse(String(other.body)), { status: 'unknown_cmd', data: null });
-  t.match(String((await ask('ui', 'main.js', {})).body), 'run');
+  t.match(String((await send('ui', 'main.js', {})).body), 'run');
   for (const path of ['', 'paris/nodes', '../index.html', '../../../../etc/passwd']) {
-    t.match(String((await ask('ui', path, {})).body), 'pcs', path);
+    t.match(String((await send('ui', path, {})).body), 'pcs', path);
   }
 });
 

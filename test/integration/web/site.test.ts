@@ -25,11 +25,11 @@ let trial: string | undefined;
 let changed = (): void => {};
 let groups: readonly string[] = [];
 const removed = new Set<string>();
-const asked: (string | undefined)[] = [];
+const cibUsers: (string | undefined)[] = [];
 
 const access: ClusterAccess = {
   async cib(user) {
-    asked.push(user);
+    cibUsers.push(user);
     return {
       backend: 'live',
       async call({ operation }: Request) {
@@ -123,7 +123,7 @@ t.test('the login response and the document contain the initial state', async (t
     update: { kind: 'view', view: { resources: [{ id: 'web', state: 'stopped' }] } },
   });
   t.match(await stateIn(cookie), { user: 'hacluster', update: { kind: 'view' } });
-  t.ok(asked.includes('hacluster'), 'the CIB is asked as the user');
+  t.ok(cibUsers.includes('hacluster'), 'the CIB is read as the user');
   await post('logout', {}, { cookie });
   t.same(await stateIn(cookie), {});
 });
@@ -152,9 +152,10 @@ t.test('changes are streamed as events', async (t) => {
   const reader = (response.body as ReadableStream<Uint8Array>).getReader();
   resources = primitive('web') + primitive('db');
   changed();
-  let told = '';
-  while (!/^data: .*\n\n/m.test(told)) told += Buffer.from((await reader.read()).value as Uint8Array).toString();
-  const update = JSON.parse(/^data: (.*)$/m.exec(told)?.[1] ?? '');
+  let received = '';
+  while (!/^data: .*\n\n/m.test(received))
+    received += Buffer.from((await reader.read()).value as Uint8Array).toString();
+  const update = JSON.parse(/^data: (.*)$/m.exec(received)?.[1] ?? '');
   t.match(update, { kind: 'change', change: { resources: { order: ['web', 'db'], entries: [{ id: 'db' }] } } });
   t.equal(update.change.nodes, undefined);
   await reader.cancel();
@@ -177,10 +178,10 @@ t.test('the cluster is started on a node', async (t) => {
   t.same([refused.status, await refused.json()], [400, { message: 'not known here' }]);
 });
 
-t.test('a build without the page says so', async (t) => {
-  const areas = siteOf({ ...options, assets: new Map() });
-  const answer = await areas['']?.({ request: { headers: {} } } as unknown as Exchange);
-  t.match(answer, { status: 503, body: /npm run build/ });
+t.test('a build without the web UI responds with 503', async (t) => {
+  const handlers = siteOf({ ...options, assets: new Map() });
+  const response = await handlers['']?.({ request: { headers: {} } } as unknown as Exchange);
+  t.match(response, { status: 503, body: /npm run build/ });
 });
 
 t.test('text from the CIB cannot close the script element', async (t) => {
@@ -193,8 +194,8 @@ t.test('text from the CIB cannot close the script element', async (t) => {
 t.test('another cluster is seen through one of its hosts, as the same user', async (t) => {
   const other = new FakeHost();
   other.files.set(PATHS.tokens, JSON.stringify([{ token: 'secret', username: 'hacluster', creation_date: '' }]));
-  const areas = siteOf({ ...options, secure: true, may: ({ groups }) => groups.includes('haclient') });
-  const remote = servePcsd(other, async () => false, await selfSigned('other', NOW), areas);
+  const handlers = siteOf({ ...options, secure: true, may: ({ groups }) => groups.includes('haclient') });
+  const remote = servePcsd(other, async () => false, await selfSigned('other', NOW), handlers);
   t.teardown(() => {
     remote.closeAllConnections();
     remote.close();
@@ -207,23 +208,23 @@ t.test('another cluster is seen through one of its hosts, as the same user', asy
   const { cookie } = await logIn('alice');
   const forwarded = await post('../via/other/page/logout', {}, { cookie });
   t.same([forwarded.status, forwarded.headers.get('set-cookie')], [200, null], 'it cannot set our cookies');
-  const see = (path: string, headers = { cookie }) => fetch(`${origin}/via/${path}`, { headers });
+  const get = (path: string, headers = { cookie }) => fetch(`${origin}/via/${path}`, { headers });
   t.same(await (await fetch(`${origin}/page/hosts`, { headers: { cookie } })).json(), ['other', 'stale']);
-  asked.length = 0;
-  t.equal((await see('other/page/state')).status, 403, 'alice is in no group that may');
-  t.equal((await see('stale/page/state')).status, 401);
-  t.equal((await see('nosuch/page/state')).status, 404);
-  t.equal((await see('other/remote/check_host')).status, 404, 'nothing but pages');
-  t.equal((await see('other/page/state', { cookie: '' })).status, 401);
-  t.same(asked, []);
+  cibUsers.length = 0;
+  t.equal((await get('other/page/state')).status, 403, 'alice is in no permitted group');
+  t.equal((await get('stale/page/state')).status, 401);
+  t.equal((await get('nosuch/page/state')).status, 404);
+  t.equal((await get('other/remote/check_host')).status, 404, 'only /page is forwarded');
+  t.equal((await get('other/page/state', { cookie: '' })).status, 401);
+  t.same(cibUsers, []);
   groups = ['haclient'];
   const member = await logIn('alice');
-  t.match(await (await see('other/page/state', member)).json(), { kind: 'view' });
-  t.ok(asked.includes('alice'));
-  t.capture(other, 'run', async () => ({ status: 0, output: '', answer: '{"result":[]}' }));
+  t.match(await (await get('other/page/state', member)).json(), { kind: 'view' });
+  t.ok(cibUsers.includes('alice'));
+  t.capture(other, 'run', async () => ({ status: 0, output: '', stdout: '{"result":[]}' }));
   const timeouts = t.capture(ClientRequest.prototype, 'setTimeout', ClientRequest.prototype.setTimeout);
-  t.equal((await see('other/page/incidents', member)).status, 200);
-  t.same(timeouts.args()[0], [1_800_000], 'a slow request has as long as a node has to stop');
+  t.equal((await get('other/page/incidents', member)).status, 200);
+  t.same(timeouts.args()[0], [1_800_000], 'a slow request gets the stop timeout');
 });
 
 t.test('the login response has no cluster state without the read permission', async (t) => {
@@ -252,20 +253,20 @@ t.test('a remedy comes as commands, and as arguments for pcs', async (t) => {
 });
 
 t.test('incidents are shown only to users who may read the whole CIB', async (t) => {
-  const answer = JSON.stringify({
+  const stdout = JSON.stringify({
     result: [{ start: 'old' }, { start: 'new' }],
     messages: [{ level: 'warning', text: 'w' }],
   });
-  const runs = t.capture(host, 'run', async () => ({ status: 0, output: '', answer }));
-  const ask = async (user: string) =>
+  const runs = t.capture(host, 'run', async () => ({ status: 0, output: '', stdout }));
+  const get = async (user: string) =>
     fetch(`${origin}/page/incidents`, { headers: { cookie: (await logIn(user)).cookie } });
-  t.equal((await ask('restricted')).status, 403);
+  t.equal((await get('restricted')).status, 403);
   t.same(runs.args(), []);
-  t.same(await (await ask('admin')).json(), { incidents: [{ start: 'new' }, { start: 'old' }], warnings: ['w'] });
+  t.same(await (await get('admin')).json(), { incidents: [{ start: 'new' }, { start: 'old' }], warnings: ['w'] });
 });
 
 t.test("the health check runs with the user's rights", async (t) => {
-  const runs = t.capture(host, 'run', async () => ({ status: 0, output: '', answer: '{"result":[]}' }));
+  const runs = t.capture(host, 'run', async () => ({ status: 0, output: '', stdout: '{"result":[]}' }));
   const health = ['-o', 'json', 'cluster', 'health'];
   for (const user of ['reader', 'restricted']) {
     const { cookie } = await logIn(user);

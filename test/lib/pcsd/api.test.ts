@@ -1,7 +1,7 @@
 /** The effect of API commands on a CIB file. */
 
 import t from 'tap';
-import { answerApi } from '../../../lib/pcsd/api/api.js';
+import { handleApi } from '../../../lib/pcsd/api/api.js';
 import { runCommand } from '../../../lib/pcsd/api/run.js';
 import type { Exchange } from '../../../lib/pcsd/exchange.js';
 import type { PcsdHost } from '../../../lib/pcsd/host.js';
@@ -19,7 +19,7 @@ const host: PcsdHost = {
   ...new FakeHost(),
   async run(_, args) {
     const { code, stdout, stderr } = await cib.pcs(args.join(' '));
-    return { status: code, output: stdout + stderr, answer: stdout };
+    return { status: code, output: stdout + stderr, stdout };
   },
 };
 const call = (name: string, given: object) => runCommand(host, { name: 'hacluster', groups: [] }, name, { ...given });
@@ -66,7 +66,7 @@ const CASES: readonly (readonly [name: string, given: object, cib: RegExp])[] = 
 for (const [name, given, expected] of CASES) {
   t.test(`${name} ${JSON.stringify(given)}`, async (t) => {
     const outcome = await call(name, given);
-    t.ok(outcome?.isDone, outcome?.reports.at(-1)?.message.message ?? name);
+    t.ok(outcome?.succeeded, outcome?.reports.at(-1)?.message.message ?? name);
     t.ok(expected.test(cib.text), String(expected));
   });
 }
@@ -84,7 +84,7 @@ t.test('a task runs as its effective user, whom only hacluster can choose', asyn
     const options = { effective_username: 'ann', effective_groups };
     const body = async () => JSON.stringify({ command_name: 'fencing_topology.verify', params: {}, options });
     const exchange = { host: fake, request: {}, body } as unknown as Exchange;
-    await answerApi(exchange, 'v2/task/run', { name, groups: ['haclient'] });
+    await handleApi(exchange, 'v2/task/run', { name, groups: ['haclient'] });
     return runs.args().map((args) => args[2]?.user);
   };
   t.same(await usersOf('hacluster', ['haclient']), ['ann']);
@@ -100,5 +100,5 @@ t.test('setting enable-acl needs the grant permission', async (t) => {
       cluster_properties: { [name]: 'false' },
     });
   t.equal((await set('enable-acl'))?.reports[0]?.message.code, 'NOT_AUTHORIZED');
-  t.ok((await set('maintenance-mode'))?.isDone);
+  t.ok((await set('maintenance-mode'))?.succeeded);
 });

@@ -5,11 +5,11 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { request } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
 import t from 'tap';
-import { AREAS } from '../../../daemon/pcsd/areas.js';
+import { HANDLERS } from '../../../daemon/pcsd/handlers.js';
 import { servePcsd } from '../../../daemon/pcsd/server.js';
 import { API_COMMANDS } from '../../../lib/pcsd/api/commands.js';
 import { selfSigned } from '../../../lib/pcsd/certificate.js';
-import type { Answer, Exchange } from '../../../lib/pcsd/exchange.js';
+import type { Exchange, HttpResponse } from '../../../lib/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../../../lib/pcsd/host.js';
 import { ROUTES } from '../../../lib/pcsd/routes/table.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
@@ -99,7 +99,7 @@ const sent = fc.record({
   ),
 });
 
-async function ask(host: PcsdHost, name: string, body: string, cookie: string): Promise<Answer | undefined> {
+async function send(host: PcsdHost, name: string, body: string, cookie: string): Promise<HttpResponse | undefined> {
   const [area = '', ...path] = name.split('/');
   const exchange: Exchange = {
     request: { headers: { cookie }, method: 'POST' } as unknown as IncomingMessage,
@@ -108,7 +108,7 @@ async function ask(host: PcsdHost, name: string, body: string, cookie: string): 
     logIn: async () => ({ kind: 'refused' }),
     body: async () => body,
   };
-  return Object.hasOwn(AREAS, area) && ['api', 'remote'].includes(area) ? AREAS[area]?.(exchange) : undefined;
+  return Object.hasOwn(HANDLERS, area) && ['api', 'remote'].includes(area) ? HANDLERS[area]?.(exchange) : undefined;
 }
 
 const STRANGERS = ['', 'token=guessed', 'token=', 'token=nobody', 'token=hacluster; CIB_user=x; CIB_user_groups=eA=='];
@@ -118,10 +118,10 @@ t.test('an unauthorized user changes nothing, runs nothing and reads nothing', a
   const before = JSON.stringify([...host.files]);
   await fc.assert(
     fc.asyncProperty(sent, fc.constantFrom(...STRANGERS), async ({ name, body }, cookie) => {
-      const answer = await ask(host, name, body, cookie);
-      if (answer && String(answer.body).includes(SECRET)) throw new Error(`told: ${answer.body}`);
+      const reply = await send(host, name, body, cookie);
+      if (reply && String(reply.body).includes(SECRET)) throw new Error(`leaked: ${reply.body}`);
       if (host.done.length > 0) throw new Error(`done: ${host.done}`);
-      return answer === undefined || answer.status < 500;
+      return reply === undefined || reply.status < 500;
     }),
     { numRuns: scaled(400) },
   );
@@ -133,11 +133,11 @@ t.test('malformed requests from an administrator get a response and damage no ot
   await fc.assert(
     fc.asyncProperty(sent, async ({ name, body }) => {
       const host = new WatchedHost();
-      const answer = await ask(host, name, body, 'token=hacluster');
+      const reply = await send(host, name, body, 'token=hacluster');
       const changed = host.done.flatMap((each) => /^(?:write|remove) (.*)/.exec(each)?.[1] ?? []);
       const strange = changed.filter((path) => path.includes('/..') || !places.some((place) => path.startsWith(place)));
       if (strange.length > 0) throw new Error(`changed: ${strange}`);
-      return answer === undefined || answer.status < 500;
+      return reply === undefined || reply.status < 500;
     }),
     { numRuns: scaled(400) },
   );
@@ -161,5 +161,5 @@ t.test('two hundred idle connections do not block other clients', async (t) => {
   response.resume();
   const login = request({ host: '127.0.0.1', port, path: '/remote/auth', method: 'POST', rejectUnauthorized: false });
   const [refusal] = (await once(login.end('x'.repeat(20_000)), 'response')) as [IncomingMessage];
-  t.equal(refusal.resume().statusCode, 413, 'nor can they fill its memory');
+  t.equal(refusal.resume().statusCode, 413, 'an oversized request is refused');
 });

@@ -24,32 +24,32 @@ function chosen(text = 'ours/ours/ours'): Pair[] {
   return all.filter((pair) => text === 'all' || text.split(' ').includes(`${pair.pcs}/${pair.pcsd}/${pair.corosync}`));
 }
 
-async function tell(t: Test, pair: Pair): Promise<void> {
+async function runLifecycle(t: Test, pair: Pair): Promise<void> {
   const cluster = new PairedCluster(pair, COMMANDS);
   t.teardown(() => cluster.end());
   await cluster.begin();
-  const does = (line: string, expected: RegExp = /^/): void => {
+  const expectSuccess = (line: string, expected: RegExp = /^/): void => {
     const { status, output } = cluster.pcs(line);
     t.match({ status, output }, { status: 0, output: expected }, line, { said: output });
   };
   const login = 'host auth n1 n2 n3 n4 -u hacluster -p secret';
   // pcsd takes a while to start.
   for (let tries = 0; tries < 300 && cluster.pcs(login).status !== 0; tries++) await setTimeout(200);
-  does(login, /n4: Authorized/);
-  does('cluster setup test n1 n2 n3', /successfully set up/);
-  does('cluster start --all --wait=200', /n3: Started/);
-  does('status', /Online: \[ n1 n2 n3 \]/);
-  does('cluster node add n4 --start --wait=200', /n4: (?:Started|Cluster started)/);
-  does('status nodes', /Online: n1 n2 n3 n4\n/);
-  does('cluster stop n4');
-  does('cluster stop --all');
-  does('cluster destroy --all --force');
+  expectSuccess(login, /n4: Authorized/);
+  expectSuccess('cluster setup test n1 n2 n3', /successfully set up/);
+  expectSuccess('cluster start --all --wait=200', /n3: Started/);
+  expectSuccess('status', /Online: \[ n1 n2 n3 \]/);
+  expectSuccess('cluster node add n4 --start --wait=200', /n4: (?:Started|Cluster started)/);
+  expectSuccess('status nodes', /Online: n1 n2 n3 n4\n/);
+  expectSuccess('cluster stop n4');
+  expectSuccess('cluster stop --all');
+  expectSuccess('cluster destroy --all --force');
   t.notOk(cluster.hasConfiguration('n4'));
 }
 
 if (inNamespace([...new Set(chosen(process.env['PAIRS']).flatMap(needs))])) {
   if (!existsSync(join(COMMANDS, 'pcsd'))) t.plan(0, 'there is no executable');
   for (const pair of chosen(process.env['PAIRS'])) {
-    t.test(`${pair.pcs} pcs, ${pair.pcsd} pcsd, ${pair.corosync} Corosync`, (t) => tell(t, pair));
+    t.test(`${pair.pcs} pcs, ${pair.pcsd} pcsd, ${pair.corosync} Corosync`, (t) => runLifecycle(t, pair));
   }
 }

@@ -7,7 +7,7 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import t from 'tap';
-import { AREAS } from '../../../daemon/pcsd/areas.js';
+import { HANDLERS } from '../../../daemon/pcsd/handlers.js';
 import { requestListener } from '../../../daemon/pcsd/server.js';
 import { selfSigned } from '../../../lib/pcsd/certificate.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
@@ -64,7 +64,7 @@ t.test('pcs client local-auth', async (t) => {
   const logIn: LogIn = async (name, password) =>
     password === 'right' ? { kind: 'accepted', user: { name, groups: ['haclient'] } } : { kind: 'refused' };
   const host = new FakeHost();
-  const server = createServer({ cert: own.certificate, key: own.key }, requestListener(host, logIn, AREAS));
+  const server = createServer({ cert: own.certificate, key: own.key }, requestListener(host, logIn, HANDLERS));
   t.teardown(() => server.close());
   server.listen(0, 'localhost');
   await once(server, 'listening');

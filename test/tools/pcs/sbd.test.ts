@@ -22,7 +22,7 @@ class Node extends FakeHost {
     Object.assign(this, {
       run: async (program: string, args: readonly string[]) => {
         this.ran.push([program, ...args].join(' '));
-        if (args[2] === 'swap-lock') return { status: 0, output: '', answer: args[4] };
+        if (args[2] === 'swap-lock') return { status: 0, output: '', stdout: args[4] };
         const isQuery = program === 'sbd';
         return { status: 0, output: isQuery ? `[1] ${watchdog}\nIdentity: x\nDriver: y\n` : '' };
       },

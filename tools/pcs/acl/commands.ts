@@ -22,7 +22,7 @@ async function change(context: PcsContext, edit: (acls: Acls) => void): Promise<
 }
 
 /** `pcs acl enable` and `disable`. */
-const switched = (on: boolean): PcsCommand => ({
+const enableCommand = (on: boolean): PcsCommand => ({
   help: on ? 'Enable ACL enforcement.' : 'Disable ACL enforcement.',
   options: ['f'],
   async run(words, context) {
@@ -97,7 +97,7 @@ const createRole: PcsCommand = {
 };
 
 /** A command that takes one name. */
-const withOne = (syntax: string, help: string, edit: (acls: Acls, id: string) => void): PcsCommand => ({
+const commandWithId = (syntax: string, help: string, edit: (acls: Acls, id: string) => void): PcsCommand => ({
   syntax,
   help,
   options: ['f'],
@@ -167,7 +167,7 @@ const unassign: PcsCommand = {
 
 /** The subcommands of `pcs acl user` or `pcs acl group`. */
 function holders(kind: string, placeholder: string, help: string): Noun {
-  const remove = withOne(placeholder, `Remove an ACL ${kind}.`, (acls, id) =>
+  const remove = commandWithId(placeholder, `Remove an ACL ${kind}.`, (acls, id) =>
     acls.removeHolder(id, HOLDERS[kind] ?? []),
   );
   const create: PcsCommand = {
@@ -182,7 +182,7 @@ function holders(kind: string, placeholder: string, help: string): Noun {
   return { commands: { create, delete: remove, remove } };
 }
 
-const removePermission = withOne(
+const removePermission = commandWithId(
   '<permission id>',
   "Remove a permission by its ID (see 'pcs acl config').",
   (acls, id) => acls.removePermission(id),
@@ -205,8 +205,8 @@ export const ACL: Noun = {
   commands: {
     config,
     show: formerly('acl config', config),
-    enable: switched(true),
-    disable: switched(false),
+    enable: enableCommand(true),
+    disable: enableCommand(false),
     role: { commands: { create: createRole, delete: deleteRole, remove: deleteRole, assign, unassign } },
     user: holders('user', '<username>', 'Create an ACL user with the given roles.'),
     group: holders('group', '<group>', 'Create an ACL group with the given roles.'),

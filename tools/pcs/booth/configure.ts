@@ -22,8 +22,8 @@ export function setup(words: readonly string[], context: PcsContext): void {
     reports.error(`lack of sites for booth configuration (need 2 at least): sites ${listed(sites)}`);
   }
   if (peers.length % 2 === 0) reports.error(`odd number of peers is required (entered ${peers.length} peers)`);
-  const twice = new Set(peers.filter((peer, at) => peers.indexOf(peer) !== at));
-  if (twice.size > 0) reports.error(`duplicate address for booth configuration: ${listed(twice)}`);
+  const duplicates = new Set(peers.filter((peer, at) => peers.indexOf(peer) !== at));
+  if (duplicates.size > 0) reports.error(`duplicate address for booth configuration: ${listed(duplicates)}`);
   reports.check();
   const lines: BoothLine[] = [
     ...sites.map((value) => ({ key: 'site', value })),
@@ -60,11 +60,11 @@ export function addTicket(words: readonly string[], context: PcsContext): void {
 
 function checkTicketOptions({ reports }: PcsContext, options: ReadonlyMap<string, string>): void {
   const others = [...options.keys()].filter((name) => !TICKET_OPTIONS.includes(name));
-  const about = (names: readonly string[]): string => unknownOptions(names, TICKET_OPTIONS, 'booth ticket');
+  const messageFor = (names: readonly string[]): string => unknownOptions(names, TICKET_OPTIONS, 'booth ticket');
   // booth reads a global option as global even after a ticket, so this error is not forceable.
   const [global, unknown] = [others.filter(isGlobal), others.filter((name) => !isGlobal(name))];
-  if (unknown.length > 0) reports.forceableError(about(unknown));
-  if (global.length > 0) reports.error(about(global));
+  if (unknown.length > 0) reports.forceableError(messageFor(unknown));
+  if (global.length > 0) reports.error(messageFor(global));
   for (const [name, value] of options) if (name !== 'mode' && value.trim() === '') reports.error(emptyValue(name));
   const mode = options.get('mode');
   if (mode !== undefined && !['auto', 'manual'].includes(mode.toLowerCase())) {

@@ -6,7 +6,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { demand } from '../pcsd/client.js';
+import { requestOrReport } from '../pcsd/client.js';
 import { sendFiles } from '../pcsd/files.js';
 import { installedName } from './configure.js';
 import { authfileOf, type BoothFiles, boothFiles, boothText, checkKeyDirectory, read, write } from './files.js';
@@ -58,7 +58,9 @@ export async function pull([node, ...others]: readonly string[], context: PcsCon
 
 /** @throws Refused */
 async function fetchFrom(context: PcsContext, node: string): Promise<RemoteFiles> {
-  const [body] = (await demand(context, [node], 'booth_get_config', { name: installedName(context) })).values();
+  const [body] = (
+    await requestOrReport(context, [node], 'booth_get_config', { name: installedName(context) })
+  ).values();
   context.reports.check('');
   const answer = parseResponse(body ?? '');
   if (!answer) throw new Refused(`${node}: Invalid format of response`);

@@ -1,7 +1,7 @@
 import type { Noun, PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { authMembers } from '../pcsd/auth.js';
-import { onThisHost } from '../pcsd/local.js';
+import { runLocalRoute } from '../pcsd/local.js';
 import { useCertificate } from '../pcsd/pcsd.js';
 import { summary } from '../status/cluster.js';
 import { editCib, pushCib, showCib, upgradeCib, verify } from './cib.js';
@@ -160,7 +160,7 @@ export const CLUSTER: Noun = {
       async run(words, context) {
         if (words.length === 0) throw new CommandLineError('No nodes specified');
         const form = { data_json: JSON.stringify({ node_list: words }) };
-        const { code, message } = JSON.parse(await onThisHost(context, 'remove_nodes_from_cib', form));
+        const { code, message } = JSON.parse(await runLocalRoute(context, 'remove_nodes_from_cib', form));
         if (code !== 'success') throw new Refused(message);
       },
     },

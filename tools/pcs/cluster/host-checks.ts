@@ -1,7 +1,7 @@
 import { isSampleConfiguration } from '../../../lib/clients/node/wipe.js';
 import type { PcsContext } from '../cli/context.js';
 import { listed, plural } from '../output/text.js';
-import { askHosts, demand } from '../pcsd/client.js';
+import { requestHosts, requestOrReport } from '../pcsd/client.js';
 
 interface HostInfo {
   readonly services: Readonly<
@@ -19,7 +19,7 @@ export async function checkHosts(
   required = CLUSTER_SERVICES,
 ): Promise<void> {
   const { reports } = context;
-  const infos = [...(await demand(context, names, 'check_host'))].map(
+  const infos = [...(await requestOrReport(context, names, 'check_host'))].map(
     ([name, body]) => [name, JSON.parse(body) as HostInfo] as const,
   );
   let isInCluster = false;
@@ -58,7 +58,7 @@ export async function checkHosts(
 /** Debian's sample cluster counts as a real one if Pacemaker runs on it. */
 async function hasSampleCluster(context: PcsContext, name: string, info: HostInfo): Promise<boolean> {
   if (!info.cluster_configuration_exists || info.services['pacemaker']?.running) return false;
-  const reply = (await askHosts(context, [name], 'get_corosync_conf')).get(name);
+  const reply = (await requestHosts(context, [name], 'get_corosync_conf')).get(name);
   return reply?.kind === 'answered' && isSampleConfiguration(reply.body);
 }
 

@@ -25,11 +25,11 @@ import { layout, readCorosync, textOf } from '../corosync/file.js';
 import { knownNodes, nodeNames, readyNodes } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { localCib } from '../pcsd/cib.js';
-import { askApi, demand } from '../pcsd/client.js';
+import { callApi, requestOrReport } from '../pcsd/client.js';
 import { changeHosts, type PcsdEngine, pcsdEngine } from '../pcsd/engine.js';
 import { isKnown } from '../pcsd/known.js';
 import { localHost } from '../pcsd/local.js';
-import { localPlace } from '../pcsd/node-files.js';
+import { localPath } from '../pcsd/node-files.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
 import { checkSkipped } from '../quorum/skipped.js';
 import { breakTies } from '../quorum/tie-breaker.js';
@@ -123,7 +123,7 @@ async function joinNode(context: PcsContext, root: Section, name: string, words:
       members,
       configuration: layout(root),
       source: accessTo(await localHost(context)),
-      placeOf: (path) => localPlace(context, path),
+      placeOf: (path) => localPath(context, path),
       sbd:
         progress === 'none' || !(await engine.hosts.state(name, 'sbd')).enabled
           ? await newNodeSbdSteps(engine, members, name, devices)
@@ -147,7 +147,7 @@ export async function addOutside([member, ...words]: readonly string[], context:
     ...(context.has('force') ? ['FORCE'] : []),
     ...(context.has('skip-offline') ? ['SKIP_OFFLINE_NODES'] : []),
   ];
-  await askApi(context, member, 'cluster-add-nodes/v1', {
+  await callApi(context, member, 'cluster-add-nodes/v1', {
     nodes: [{ name: node.name, ...(node.addresses.length > 0 && { addrs: node.addresses }) }],
     wait: context.has('wait') && (context.value('wait') || true),
     ...{ start: context.has('start'), enable: context.has('enable'), force_flags: flags },
@@ -219,7 +219,7 @@ async function purgeNode(context: PcsContext, node: string, via: string | undefi
   const isRemoved =
     via === undefined
       ? (await runTool(context, 'crm_node', ['--force', '--remove', node])).status === 0
-      : (await demand(context, [via], 'remove_nodes_from_cib', form)).get(via)?.includes('"success"');
+      : (await requestOrReport(context, [via], 'remove_nodes_from_cib', form)).get(via)?.includes('"success"');
   if (!isRemoved)
     context.reports.warning(`Node '${node}' stays in the CIB: run 'crm_node --force -R ${node}' on a running node`);
 }

@@ -18,7 +18,7 @@ import { membersOf } from '../corosync/facts.js';
 import { hasConfiguration, localNodeNames, pathOf, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { byCharacters, listed } from '../output/text.js';
-import { askHosts, demand } from '../pcsd/client.js';
+import { requestHosts, requestOrReport } from '../pcsd/client.js';
 import { changeHosts, type PcsdEngine, pcsdEngine, type Targets } from '../pcsd/engine.js';
 import { checkKnown, isKnown } from '../pcsd/known.js';
 import { labOf } from '../pcsd/lab.js';
@@ -204,7 +204,9 @@ export async function killCluster(words: readonly string[], context: PcsContext)
 export async function showCorosync(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 1) throw new CommandLineError();
   const text =
-    words.length === 0 ? textOf(context) : [...(await demand(context, words, 'get_corosync_conf')).values()][0];
+    words.length === 0
+      ? textOf(context)
+      : [...(await requestOrReport(context, words, 'get_corosync_conf')).values()][0];
   context.reports.check();
   return { text: () => [(text ?? '').trimEnd()] };
 }
@@ -254,7 +256,7 @@ const stateLines = (states: readonly PcsdState[]): string[] => states.map(({ nam
 /** @param seconds the default timeout of each request */
 async function pcsdStates(context: PcsContext, nodes: readonly string[], seconds?: number): Promise<PcsdState[]> {
   const known = nodes.filter((name) => isKnown(context, name));
-  const replies = await askHosts(context, known, 'check_auth', { check_auth_only: '1' }, seconds);
+  const replies = await requestHosts(context, known, 'check_auth', { check_auth_only: '1' }, seconds);
   return [...new Set(nodes)].sort(byCharacters).map((name) => ({ name, state: pcsdState(replies.get(name)) }));
 }
 

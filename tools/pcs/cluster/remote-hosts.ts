@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
-import { demand } from '../pcsd/client.js';
+import { requestOrReport } from '../pcsd/client.js';
 import { sendFiles } from '../pcsd/files.js';
 import { isKnown, knownAddress } from '../pcsd/known.js';
 import { placeOf } from '../system/settings.js';
@@ -67,7 +67,7 @@ export async function releaseHosts(context: PcsContext, names: readonly string[]
   const hosts = await reachableHosts(context, names);
   await services(context, hosts, ['stop', 'disable']);
   const files = { 'pacemaker_remote authkey': { type: 'pcmk_remote_authkey' } };
-  await demand(context, hosts, 'remove_file', { data_json: JSON.stringify(files) });
+  await requestOrReport(context, hosts, 'remove_file', { data_json: JSON.stringify(files) });
   reports.check();
 }
 
@@ -75,7 +75,7 @@ export async function releaseHosts(context: PcsContext, names: readonly string[]
 async function reachableHosts(context: PcsContext, names: readonly string[]): Promise<string[]> {
   const unknown = names.filter((name) => context.has('skip-offline') && !isKnown(context, name));
   for (const name of unknown) context.reports.warning(`Host '${name}' is not known to pcs, and is skipped`);
-  const online = await demand(
+  const online = await requestOrReport(
     context,
     names.filter((name) => !unknown.includes(name)),
     'check_auth',
@@ -91,7 +91,7 @@ async function services(context: PcsContext, names: readonly string[], commands:
     { type: 'service_command', service: 'pacemaker_remote', command },
   ]);
   const form = { data_json: JSON.stringify(Object.fromEntries(actions)) };
-  for (const [name, body] of await demand(context, names, 'manage_services', form)) {
+  for (const [name, body] of await requestOrReport(context, names, 'manage_services', form)) {
     const { actions: done = {} } = JSON.parse(body) as { actions?: Record<string, { code: string; message: string }> };
     for (const [action, { code, message }] of Object.entries(done)) {
       if (code === 'success') reports.info(`${name}: successful run of '${action}'`);

@@ -15,7 +15,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { pathOf, reasonOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { listed } from '../output/text.js';
-import { demand } from '../pcsd/client.js';
+import { requestOrReport } from '../pcsd/client.js';
 import { localServices } from '../system/services.js';
 import { type BackupPart, partsOf, VERSION } from './backup.js';
 
@@ -67,7 +67,7 @@ async function restoreAll(context: PcsContext, files: Files, archive: Buffer): P
   const { reports } = context;
   const names = nodeNames(parseDocument(String(files.get('corosync.conf'))));
   if (names.length === 0) throw new Refused('no nodes found in the tarball');
-  for (const [name, body] of await demand(context, names, 'check_host')) {
+  for (const [name, body] of await requestOrReport(context, names, 'check_host')) {
     const { services = {} } = JSON.parse(body) as { services?: Record<string, { running?: boolean }> };
     if (SERVICES.some((service) => services[service]?.running)) {
       reports.error(`Cluster is currently running on node ${name}. ${STOP_ADVICE}`);
@@ -75,7 +75,7 @@ async function restoreAll(context: PcsContext, files: Files, archive: Buffer): P
   }
   // No node is changed unless all are reachable and stopped.
   reports.check('');
-  for (const name of (await demand(context, names, 'config_restore', { tarball: archive })).keys()) {
+  for (const name of (await requestOrReport(context, names, 'config_restore', { tarball: archive })).keys()) {
     reports.info(`${name}: Succeeded`);
   }
   reports.check('unable to restore all nodes');

@@ -8,7 +8,7 @@ import { writeDurably } from '../../../lib/os/fs/write.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { listed, plural } from '../output/text.js';
-import { demand, requireAnyHost } from '../pcsd/client.js';
+import { requestOrReport, requireAnyHost } from '../pcsd/client.js';
 import { changeHosts, pcsdEngine } from '../pcsd/engine.js';
 import { isKnown } from '../pcsd/known.js';
 import { checkSkipped } from '../quorum/skipped.js';
@@ -54,7 +54,12 @@ export function nodeNames(root: Section): string[] {
 export async function readyNodes(context: PcsContext, root: Section, stopped = false): Promise<string[]> {
   const { reports } = context;
   const names = nodeNames(root);
-  const online = await demand(context, names, stopped ? 'status' : 'check_auth', stopped ? { version: '2' } : {});
+  const online = await requestOrReport(
+    context,
+    names,
+    stopped ? 'status' : 'check_auth',
+    stopped ? { version: '2' } : {},
+  );
   reports.check();
   requireAnyHost(online.size);
   if (stopped) {

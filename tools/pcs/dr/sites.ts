@@ -7,7 +7,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { indented } from '../output/text.js';
-import { askHosts, demand } from '../pcsd/client.js';
+import { requestHosts, requestOrReport } from '../pcsd/client.js';
 import { sendFiles } from '../pcsd/files.js';
 import { placeOf } from '../system/settings.js';
 
@@ -35,14 +35,14 @@ function readSites(context: PcsContext): Sites {
 }
 
 /** Older releases stored the role in lower case. */
-const titled = (role: Role): string => (role.toUpperCase() === 'PRIMARY' ? 'Primary' : 'Recovery');
+const roleLabel = (role: Role): string => (role.toUpperCase() === 'PRIMARY' ? 'Primary' : 'Recovery');
 
 /** `pcs dr config` */
 export function showSites(words: readonly string[], context: PcsContext): Answer {
   if (words.length > 0) throw new CommandLineError();
   const { local, remote_sites: others } = readSites(context);
   const site = (role: Role, names: readonly string[]): string[] =>
-    indented([`Role: ${titled(role)}`, ...(names.length > 0 ? ['Nodes:', ...indented([...names].sort())] : [])]);
+    indented([`Role: ${roleLabel(role)}`, ...(names.length > 0 ? ['Nodes:', ...indented([...names].sort())] : [])]);
   const remote = others.flatMap(({ role, nodes }) => [
     'Remote site:',
     ...site(
@@ -61,7 +61,7 @@ export async function setRecoverySite([node, ...others]: readonly string[], cont
   const local = nodeNames(readCorosync(context));
   if (local.includes(node)) reports.error(`Node '${node}' is part of local cluster`);
   reports.check();
-  const [text = ''] = (await demand(context, [node], 'get_corosync_conf')).values();
+  const [text = ''] = (await requestOrReport(context, [node], 'get_corosync_conf')).values();
   reports.check('');
   const remote = nodeNames(parseDocument(text, node));
   const send = (to: readonly string[], own: Role, role: Role, nodes: readonly string[]) => {
@@ -83,7 +83,7 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
   const form = { data_json: JSON.stringify({ [title]: { type: 'pcs_disaster_recovery_conf' } }) };
   const names = [...remote, ...nodeNames(readCorosync(context))];
   reports.info(`Requesting remove '${title}' from ${names.map((name) => `'${name}'`).join(', ')}`);
-  for (const [name, body] of await demand(context, names, 'remove_file', form)) {
+  for (const [name, body] of await requestOrReport(context, names, 'remove_file', form)) {
     const { files } = JSON.parse(body) as { files?: Record<string, { code: string; message?: string }> };
     const { code = '', message = '' } = files?.[title] ?? {};
     if (['deleted', 'not_found'].includes(code)) reports.info(`${name}: successful removal of the file '${title}'`);
@@ -99,8 +99,8 @@ export async function siteStatus(words: readonly string[], context: PcsContext):
   const options = { hide_inactive_resources: context.has('hide-inactive'), verbose: context.has('full') };
   const lines: string[] = [];
   const add = async (where: string, role: Role, names: readonly string[]) => {
-    const text = await statusBy(context, names, { data_json: JSON.stringify(options) });
-    lines.push(`--- ${where} cluster - ${titled(role)} site ---`);
+    const text = await fetchStatus(context, names, { data_json: JSON.stringify(options) });
+    lines.push(`--- ${where} cluster - ${roleLabel(role)} site ---`);
     if (text !== undefined) lines.push(text.trim(), '', '');
     else lines.push('Error: Unable to get status of the cluster from any node', '');
     return text !== undefined;
@@ -119,9 +119,9 @@ export async function siteStatus(words: readonly string[], context: PcsContext):
   return { text: () => [lines.join('\n').trim()], exit: found.includes(false) ? 1 : 0 };
 }
 
-async function statusBy(context: PcsContext, names: readonly string[], form: Readonly<Record<string, string>>) {
+async function fetchStatus(context: PcsContext, names: readonly string[], form: Readonly<Record<string, string>>) {
   for (const name of names) {
-    const reply = (await askHosts(context, [name], 'cluster_status_plaintext', form)).get(name);
+    const reply = (await requestHosts(context, [name], 'cluster_status_plaintext', form)).get(name);
     if (reply?.kind !== 'answered' || reply.status !== 200) continue;
     const { status, data } = JSON.parse(reply.body) as { status?: string; data?: string };
     if (status === 'success' && data !== undefined) return data;

@@ -4,7 +4,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { warnOfOverrides } from '../editing/overrides.js';
-import { onThisHost } from '../pcsd/local.js';
+import { runLocalRoute } from '../pcsd/local.js';
 import { runTool } from '../system/tool.js';
 import { attribute, utilization } from './attributes.js';
 import { missingNode, setAttributes } from './edit.js';
@@ -61,7 +61,7 @@ const pacemakerStatus: PcsCommand = {
   hidden: true,
   async run(words, context) {
     if (words.length > 0) throw new CommandLineError();
-    const text = await onThisHost(context, 'pacemaker_node_status', {});
+    const text = await runLocalRoute(context, 'pacemaker_node_status', {});
     return { text: () => [text] };
   },
 };

@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { changedHosts, type KnownHost } from '../../../lib/clients/pcsd/known-hosts.js';
 import { readKnownHosts, usesPcsdFile } from '../../../lib/clients/pcsd/known-hosts-file.js';
-import { ask, type Destination, problemOf } from '../../../lib/clients/pcsd/request.js';
+import { type Destination, errorMessageOf, requestPcsd } from '../../../lib/clients/pcsd/request.js';
 import { readWhole } from '../../../lib/os/fs/read.js';
 import { isTerminal, writeAll } from '../../../lib/os/stdio.js';
 import { PORT } from '../../../lib/pcsd/host.js';
@@ -13,12 +13,12 @@ import { membersOf } from '../corosync/facts.js';
 import { localNodeNames, readCorosync } from '../corosync/file.js';
 import { listed } from '../output/text.js';
 import { isPort } from '../validation/values.js';
-import { askHosts, demand, requestTimeoutOf } from './client.js';
+import { requestHosts, requestOrReport, requestTimeoutOf } from './client.js';
 import { writeKnownHosts } from './known.js';
 import { labOf } from './lab.js';
 
 /** `n1 addr=10.0.0.1 n2 addr=[::1]:2225 n3`; a host without an address is reached by its name. */
-function hostsIn(words: readonly string[]): ReadonlyMap<string, Destination> {
+function parseHosts(words: readonly string[]): ReadonlyMap<string, Destination> {
   const hosts = new Map<string, Destination>();
   let current = '';
   for (const word of words) {
@@ -26,17 +26,17 @@ function hostsIn(words: readonly string[]): ReadonlyMap<string, Destination> {
       const [name, value] = pair(word);
       if (current === '') throw new CommandLineError(`Invalid character '=' in host name '${word}'`);
       if (name !== 'addr') throw new CommandLineError(`Unknown options ${listed([name])} for host '${current}'`);
-      hosts.set(current, destinationIn(value));
+      hosts.set(current, parseDestination(value));
     } else {
       if (hosts.has(word)) throw new CommandLineError(`Host name '${word}' defined multiple times`);
       current = word;
-      hosts.set(word, destinationIn(word));
+      hosts.set(word, parseDestination(word));
     }
   }
   return hosts;
 }
 
-function destinationIn(text: string): Destination {
+function parseDestination(text: string): Destination {
   const isBare = text.split(':').length > 2 && !text.startsWith('[');
   const [, addr = text, port] = isBare ? [] : (/^\[?([^\]]*?)\]?(?::([^:\]]*))?$/.exec(text) ?? []);
   if (port !== undefined && !isPort(port)) {
@@ -48,7 +48,7 @@ function destinationIn(text: string): Destination {
 /** `pcs host auth` */
 export async function auth(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length === 0) throw new CommandLineError('No host specified');
-  const hosts = hostsIn(words);
+  const hosts = parseHosts(words);
   if (labOf(context)) return skipLabAuth(context, [...hosts.keys()]);
   const file = context.value('token');
   const added = file === undefined ? await logIn(context, hosts) : withToken(hosts, file);
@@ -62,7 +62,7 @@ export async function auth(words: readonly string[], context: PcsContext): Promi
 
 /** A lab needs no authentication, but guides begin with this command. */
 async function skipLabAuth(context: PcsContext, names: readonly string[]): Promise<void> {
-  await askHosts(context, names, 'check_auth');
+  await requestHosts(context, names, 'check_auth');
   context.reports.info('Lab nodes are already authenticated; continue with the next step');
 }
 
@@ -83,13 +83,13 @@ async function logIn(context: PcsContext, hosts: ReadonlyMap<string, Destination
   const { known_hosts: known } = readKnownHosts(context);
   const logins = [...hosts].map(async ([name, destination]) => {
     const pinned = known[name]?.fingerprints;
-    const reply = await ask(destination, 'auth', { username, password }, { seconds, fingerprints: pinned });
+    const reply = await requestPcsd(destination, 'auth', { username, password }, { seconds, fingerprints: pinned });
     const token = reply.kind === 'answered' && reply.status === 200 ? reply.body.trim() : undefined;
-    if (token === undefined) reports.error(problemOf(name, reply) ?? `Unable to communicate with ${name}`);
+    if (token === undefined) reports.error(errorMessageOf(name, reply) ?? `Unable to communicate with ${name}`);
     else if (token === '') reports.error(`${name}: Username and/or password is incorrect`);
     else {
-      const shown = reply.kind === 'answered' && reply.fingerprint ? [reply.fingerprint] : undefined;
-      added[name] = { dest_list: [destination], token, fingerprints: pinned ?? shown };
+      const presented = reply.kind === 'answered' && reply.fingerprint ? [reply.fingerprint] : undefined;
+      added[name] = { dest_list: [destination], token, fingerprints: pinned ?? presented };
       reports.info(`${name}: Authorized`);
     }
   });
@@ -106,7 +106,7 @@ function syncTargets(context: PcsContext): string[] {
 /** Sends new known-hosts entries to the nodes of this cluster. */
 export async function shareKnownHosts(context: PcsContext, added: Readonly<Record<string, KnownHost>>): Promise<void> {
   const change = { known_hosts_add: added, known_hosts_remove: {} };
-  await demand(context, syncTargets(context), 'known_hosts_change', { data_json: JSON.stringify(change) });
+  await requestOrReport(context, syncTargets(context), 'known_hosts_change', { data_json: JSON.stringify(change) });
 }
 
 /** From -u and -p, or else from stdin or a prompt. */
@@ -118,7 +118,7 @@ async function credentials(context: PcsContext): Promise<readonly [string, strin
     user ??= lines.shift() ?? '';
     return [user, password ?? lines.shift() ?? ''];
   }
-  user ??= await question('Username: ', isTerminal(2) ? process.stderr : plainErrors());
+  user ??= await question('Username: ', isTerminal(2) ? process.stderr : stderrStream());
   if (password === undefined) {
     context.world.warn('Password: ');
     password = await question('', new Writable({ write: (_chunk, _encoding, done) => done() }));
@@ -127,7 +127,7 @@ async function credentials(context: PcsContext): Promise<readonly [string, strin
   return [user, password];
 }
 
-const plainErrors = (): Writable =>
+const stderrStream = (): Writable =>
   new Writable({
     write(chunk: Uint8Array, _encoding, done) {
       writeAll(2, chunk);
@@ -174,12 +174,14 @@ export async function authMembers(words: readonly string[], context: PcsContext)
 /** The hosts whose stored token works. They keep their pcsd address and port, which may differ from Corosync's. */
 async function authorizedOf(context: PcsContext, names: readonly string[]): Promise<Record<string, KnownHost>> {
   const known = Object.entries(readKnownHosts(context).known_hosts).filter(([name]) => names.includes(name));
-  const replies = await askHosts(
+  const replies = await requestHosts(
     context,
     known.map(([name]) => name),
     'check_auth',
   );
-  const working = [...replies].filter(([name, reply]) => problemOf(name, reply) === undefined).map(([name]) => name);
+  const working = [...replies]
+    .filter(([name, reply]) => errorMessageOf(name, reply) === undefined)
+    .map(([name]) => name);
   return Object.fromEntries(known.filter(([name]) => working.includes(name)));
 }
 
@@ -200,9 +202,11 @@ export async function deauth(words: readonly string[], context: PcsContext): Pro
   const removed = words.length > 0 ? words : known;
   const form = { data_json: JSON.stringify({ known_hosts_add: {}, known_hosts_remove: removed }) };
   // The requests need the tokens, so the local file changes last.
-  const replies = await askHosts(context, syncTargets(context), 'known_hosts_change', form);
+  const replies = await requestHosts(context, syncTargets(context), 'known_hosts_change', form);
   writeKnownHosts(context, changedHosts(readKnownHosts(context), {}, removed));
-  const failed = [...replies].filter(([name, reply]) => problemOf(name, reply) !== undefined).map(([name]) => name);
+  const failed = [...replies]
+    .filter(([name, reply]) => errorMessageOf(name, reply) !== undefined)
+    .map(([name]) => name);
   if (failed.length > 0)
     context.reports.warning(`Unable to remove the tokens through pcsd on ${listed(failed)}; run this command there`);
 }

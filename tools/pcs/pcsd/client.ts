@@ -1,11 +1,11 @@
 import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
-import { ask, type Form, problemOf, type Reply } from '../../../lib/clients/pcsd/request.js';
+import { errorMessageOf, type Form, type Reply, requestPcsd } from '../../../lib/clients/pcsd/request.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
 import type { LabLayout } from '../../../lib/lab/layout.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { checkKnown } from './known.js';
-import { askNode, labOf } from './lab.js';
+import { labOf, requestLabNode } from './lab.js';
 
 /** Requests to pcsd on several hosts, with pcs's options and reports. */
 
@@ -27,7 +27,7 @@ export function requestTimeoutOf(context: PcsContext, seconds = REQUEST_TIMEOUT_
  * @returns the replies, in the order of the names
  * @throws Refused if a host is not in known-hosts
  */
-export async function askHosts(
+export async function requestHosts(
   context: PcsContext,
   names: readonly string[],
   action: string,
@@ -37,13 +37,17 @@ export async function askHosts(
   const seconds = requestTimeoutOf(context, defaultSeconds);
   checkKnown(context, names);
   const lab = labOf(context);
-  if (lab) return askLab(context, lab, names, action, form, seconds);
+  if (lab) return requestLab(context, lab, names, action, form, seconds);
   const { known_hosts: known } = readKnownHosts(context);
   const replies = names.map(async (name) => {
     const { dest_list: destinations = [], token = '', fingerprints } = known[name] ?? {};
     let reply: Reply = { kind: 'unreachable', reason: 'no address is known' };
     for (const destination of destinations) {
-      reply = await (context.world.askPcsd ?? ask)(destination, action, form, { token, fingerprints, seconds });
+      reply = await (context.world.requestPcsd ?? requestPcsd)(destination, action, form, {
+        token,
+        fingerprints,
+        seconds,
+      });
       if (reply.kind === 'answered' || reply.kind === 'untrusted') break;
     }
     return [name, reply] as const;
@@ -51,7 +55,7 @@ export async function askHosts(
   return new Map(await Promise.all(replies));
 }
 
-async function askLab(
+async function requestLab(
   context: PcsContext,
   lab: LabLayout,
   names: readonly string[],
@@ -59,20 +63,22 @@ async function askLab(
   form: Form,
   seconds: number,
 ): Promise<ReadonlyMap<string, Reply>> {
-  const replies = names.map(async (name) => [name, await askNode(context, lab, name, action, form, seconds)] as const);
+  const replies = names.map(
+    async (name) => [name, await requestLabNode(context, lab, name, action, form, seconds)] as const,
+  );
   return new Map(await Promise.all(replies));
 }
 
-/** Like `askHosts`, but reports each failure. @returns the bodies of the successful replies */
-export async function demand(
+/** Like `requestHosts`, but reports each failure. @returns the bodies of the successful replies */
+export async function requestOrReport(
   context: PcsContext,
   names: readonly string[],
   action: string,
   form: Form = {},
 ): Promise<ReadonlyMap<string, string>> {
   const done = new Map<string, string>();
-  for (const [name, reply] of await askHosts(context, names, action, form)) {
-    const problem = problemOf(name, reply);
+  for (const [name, reply] of await requestHosts(context, names, action, form)) {
+    const problem = errorMessageOf(name, reply);
     if (problem === undefined && reply.kind === 'answered') done.set(name, reply.body);
     else if (context.has('skip-offline') && reply.kind !== 'answered') context.reports.warning(problem ?? '');
     else context.reports.error(problem ?? '');
@@ -82,7 +88,7 @@ export async function demand(
 
 /** The nodes that answer. @throws Refused if one does not, unless --skip-offline is given */
 export async function onlineNodes(context: PcsContext, names: readonly string[]): Promise<string[]> {
-  const online = await demand(context, names, 'check_auth', { check_auth_only: '1' });
+  const online = await requestOrReport(context, names, 'check_auth', { check_auth_only: '1' });
   context.reports.check();
   requireAnyHost(online.size);
   return [...online.keys()];
@@ -94,17 +100,19 @@ export function requireAnyHost(count: number): void {
   throw new Refused('Unable to perform operation on any available node/host, therefore it is not possible to continue');
 }
 
-interface ApiAnswer {
+interface ApiResponse {
   readonly status: string;
   readonly status_msg: string | null;
   readonly report_list?: readonly { readonly message?: { readonly message?: string } }[];
 }
 
 /** Runs an API command on a host, and reports its errors. @param command its name and version */
-export async function askApi(context: PcsContext, name: string, command: string, parameters: object): Promise<void> {
-  const [body] = (await demand(context, [name], `api/v1/${command}`, { json: JSON.stringify(parameters) })).values();
+export async function callApi(context: PcsContext, name: string, command: string, parameters: object): Promise<void> {
+  const [body] = (
+    await requestOrReport(context, [name], `api/v1/${command}`, { json: JSON.stringify(parameters) })
+  ).values();
   if (body === undefined) return;
-  const { status, status_msg: text, report_list: reports = [] } = JSON.parse(body) as ApiAnswer;
+  const { status, status_msg: text, report_list: reports = [] } = JSON.parse(body) as ApiResponse;
   if (status === 'success') return;
   const texts = reports.flatMap(({ message }) => message?.message ?? []);
   context.reports.error(`${name}: ${[...(text ? [text] : []), ...texts].join('\n') || status}`);

@@ -3,7 +3,7 @@
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CibError } from '../../../cib/result/error.js';
-import { problemOf, type Reply } from '../../../lib/clients/pcsd/request.js';
+import { errorMessageOf, type Reply } from '../../../lib/clients/pcsd/request.js';
 import { QDEVICE, STOP_TIMEOUT_SECONDS } from '../../../lib/corosync/stack.js';
 import { type HostOperation, runOperation } from '../../../lib/hosts/driver.js';
 import { everywhere, ifReachable, nodeError } from '../../../lib/hosts/fanout.js';
@@ -14,10 +14,10 @@ import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { baselineOf } from '../corosync/file.js';
 import { localCib } from './cib.js';
-import { askHosts } from './client.js';
+import { requestHosts } from './client.js';
 import { distribute } from './files.js';
 import { checkKnown, isKnown } from './known.js';
-import { askThisHost } from './local.js';
+import { requestLocally } from './local.js';
 import { pcsdNodeFiles } from './node-files.js';
 import { pcsdSbd } from './sbd.js';
 
@@ -47,10 +47,10 @@ type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
 export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
   const isDryRun = context.has('dry-run');
   const send: Send = async (node, action, form = {}) => {
-    if (isDirect && node === hostname()) return askThisHost(context, action, form);
+    if (isDirect && node === hostname()) return requestLocally(context, action, form);
     if (!isKnown(context, node)) return { kind: 'unreachable', reason: 'the host is not known to pcs' };
     const seconds = STOPS_RESOURCES.has(action) ? STOP_TIMEOUT_SECONDS : undefined;
-    return (await askHosts(context, [node], action, form, seconds)).get(node) as Reply;
+    return (await requestHosts(context, [node], action, form, seconds)).get(node) as Reply;
   };
   const request: PcsdEngine['request'] = async (node, action, form) => bodyOf(node, await send(node, action, form));
   return {
@@ -102,7 +102,7 @@ class RequestError extends HostError {
   constructor(
     node: string,
     reply: Reply,
-    readonly text = problemOf(node, reply) ?? '',
+    readonly text = errorMessageOf(node, reply) ?? '',
   ) {
     super(reply.kind === 'answered' ? 'EIO' : 'ENOTCONN', node, text.replace(`${node}: `, ''));
   }

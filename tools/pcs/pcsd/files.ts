@@ -1,7 +1,7 @@
-import { problemOf } from '../../../lib/clients/pcsd/request.js';
+import { errorMessageOf } from '../../../lib/clients/pcsd/request.js';
 import type { PcsContext } from '../cli/context.js';
 import { listed } from '../output/text.js';
-import { askHosts, demand, requireAnyHost } from './client.js';
+import { requestHosts, requestOrReport, requireAnyHost } from './client.js';
 
 /**
  * Distributes files in two phases: all hosts stage them, then all install them. A failure in the first phase changes no
@@ -31,20 +31,20 @@ export async function distribute(context: PcsContext, names: readonly string[], 
   const form = { data_json: JSON.stringify(files) };
   const ready: string[] = [];
   const older: string[] = [];
-  for (const [name, reply] of await askHosts(context, names, 'stage_files', form)) {
-    const problem = problemOf(name, reply);
+  for (const [name, reply] of await requestHosts(context, names, 'stage_files', form)) {
+    const problem = errorMessageOf(name, reply);
     if (reply.kind === 'answered' && reply.status === NOT_FOUND) older.push(name);
     else if (problem === undefined && reply.kind === 'answered') {
       if (reportFailures(context, name, files, reply.body)) ready.push(name);
     } else if (context.has('skip-offline') && reply.kind !== 'answered') reports.warning(problem ?? '');
     else reports.error(problem ?? '');
   }
-  if (reports.failed) await demand(context, ready, 'discard_files', form);
+  if (reports.failed) await requestOrReport(context, ready, 'discard_files', form);
   reports.check();
   if (names.length > 0) requireAnyHost(ready.length + older.length);
   const installed = [
-    ...(await demand(context, ready, 'take_files', form)),
-    ...(await demand(context, older, 'put_file', form)),
+    ...(await requestOrReport(context, ready, 'take_files', form)),
+    ...(await requestOrReport(context, older, 'put_file', form)),
   ];
   for (const [name, body] of installed) reportFailures(context, name, files, body);
   reports.check();

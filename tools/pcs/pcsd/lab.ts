@@ -31,7 +31,7 @@ const textOf = (value: string | Uint8Array): string =>
   typeof value === 'string' ? value : Buffer.from(value).toString(isUtf8(value) ? 'utf8' : 'latin1');
 
 /** Runs a pcsd request on a lab node. @param seconds the timeout */
-export async function askNode(
+export async function requestLabNode(
   context: PcsContext,
   layout: LabLayout,
   node: string,
@@ -58,7 +58,7 @@ async function runRequest(
   action: string,
   form: Form,
 ): Promise<Reply> {
-  const [{ labHost }, { carryOut }, { ROUTES }, { answerCommand }] = await Promise.all([
+  const [{ labHost }, { runRoute }, { ROUTES }, { handleCommand }] = await Promise.all([
     import('../../../lib/lab/host.js'),
     import('../../../lib/pcsd/routes/route.js'),
     import('../../../lib/pcsd/routes/table.js'),
@@ -70,7 +70,7 @@ async function runRequest(
   const route = ROUTES[action];
   if (command === undefined && !route) return { kind: 'answered', status: 404, body: '' };
   const { status, body } = route
-    ? await carryOut(route, new Map(Object.entries(form).map(([name, value]) => [name, textOf(value)])), host, user)
-    : await answerCommand(host, user, (command as string).split('/'), JSON.parse(String(form['json'])));
+    ? await runRoute(route, new Map(Object.entries(form).map(([name, value]) => [name, textOf(value)])), host, user)
+    : await handleCommand(host, user, (command as string).split('/'), JSON.parse(String(form['json'])));
   return { kind: 'answered', status, body: textOf(body) };
 }

@@ -7,22 +7,22 @@ import { Refused } from '../cli/errors.js';
  * @returns the text to print
  * @throws Refused
  */
-export async function onThisHost(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
-  const { status, body } = await askThisHost(context, name, form);
+export async function runLocalRoute(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
+  const { status, body } = await requestLocally(context, name, form);
   if (status !== 200) throw new Refused(body.trim());
   return body.trimEnd();
 }
 
-/** Like `onThisHost`, but returns pcsd's reply. */
-export async function askThisHost(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
-  const [{ carryOut }, { ROUTES }, host] = await Promise.all([
+/** Like `runLocalRoute`, but returns pcsd's reply. */
+export async function requestLocally(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
+  const [{ runRoute }, { ROUTES }, host] = await Promise.all([
     import('../../../lib/pcsd/routes/route.js'),
     import('../../../lib/pcsd/routes/table.js'),
     localHost(context),
   ]);
   const route = ROUTES[name];
   if (!route) throw new Error(`unknown route ${name}`);
-  const { status, body } = await carryOut(route, new Map(Object.entries(form)), host, {
+  const { status, body } = await runRoute(route, new Map(Object.entries(form)), host, {
     name: 'hacluster',
     groups: [],
   });

@@ -30,7 +30,7 @@ const CERTIFICATE_REQUESTS = {
   delete: ['client_destroy'],
 } as const;
 
-export function localPlace(context: PcsContext, path: string): string {
+export function localPath(context: PcsContext, path: string): string {
   if (path === PATHS.knownHosts) return knownHostsFile(context);
   return placeOf(context.env, path === PATHS.booth ? 'booth_config_dir' : (STANDARD[path]?.[0] ?? ''), path);
 }

@@ -16,7 +16,7 @@ import { nodeNames } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { placeOf } from '../system/settings.js';
 import { shareKnownHosts } from './auth.js';
-import { demand } from './client.js';
+import { requestOrReport } from './client.js';
 import { writeKnownHosts } from './known.js';
 
 /** The local pcsd's files. */
@@ -64,7 +64,7 @@ function replaceCertificate(context: PcsContext, certificate: string | Uint8Arra
   }
   write(files.certificate, certificate);
   write(files.key, key);
-  pinAlso(context, [hostname(), 'localhost'], certificate);
+  addPin(context, [hostname(), 'localhost'], certificate);
   context.reports.info('Certificate and key updated, you may need to restart pcsd for new settings to take effect');
 }
 
@@ -80,15 +80,15 @@ export async function syncCertificates(words: readonly string[], context: PcsCon
     ssl_key: readBytes(files.key).toString('utf8'),
   };
   reports.info(`Synchronizing pcsd SSL certificates on node(s) ${listed(nodes)}...`);
-  const updated = [...(await demand(context, nodes, 'set_certs', form)).keys()];
+  const updated = [...(await requestOrReport(context, nodes, 'set_certs', form)).keys()];
   for (const name of updated) reports.info(`${name}: Success`);
-  const repinned = pinAlso(context, updated, form.ssl_cert);
+  const repinned = addPin(context, updated, form.ssl_cert);
   if (Object.keys(repinned).length > 0) await shareKnownHosts(context, repinned);
   reports.check('');
 }
 
 /** A pcsd shows its old certificate until it restarts, so both are accepted. @returns the changed entries */
-function pinAlso(
+function addPin(
   context: PcsContext,
   names: readonly string[],
   certificate: string | Uint8Array,

@@ -7,7 +7,7 @@ import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { errorText, type Fields, type PcsdEngine } from './engine.js';
 
-export interface Wording {
+export interface StepMessages {
   /** Printed before the requests. */
   readonly heading?: string;
   /** Printed for each node that succeeded. */
@@ -18,7 +18,7 @@ export interface Wording {
 
 /** The fanout throws Refused if a node failed. */
 export const reporting =
-  (context: PcsContext, { heading, success, failure }: Wording = {}): Fanout =>
+  (context: PcsContext, { heading, success, failure }: StepMessages = {}): Fanout =>
   async (nodes, task) => {
     const { reports } = context;
     if (heading !== undefined) reports.info(heading);
@@ -46,10 +46,10 @@ export const requestStep = (
   { pcs, request }: PcsdEngine,
   nodes: readonly string[],
   action: keyof typeof TITLES,
-  { form, ...wording }: Wording & { form?(node: string): Fields } = {},
+  { form, ...messages }: StepMessages & { form?(node: string): Fields } = {},
 ): Step => ({
   name: action,
   title: `${TITLES[action]} ${nodes.join(', ')}`,
   isIrreversible: true,
-  run: () => reporting(pcs, wording)(nodes, (node) => request(node, action, form?.(node))),
+  run: () => reporting(pcs, messages)(nodes, (node) => request(node, action, form?.(node))),
 });

@@ -1,6 +1,6 @@
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
-import { onThisHost } from '../pcsd/local.js';
+import { runLocalRoute } from '../pcsd/local.js';
 import { destroy, kill, service, setup, status } from './qnetd.js';
 
 /** Upstream's pcsd passes a certificate on standard input, in base64. @param field the route's form field for it */
@@ -11,7 +11,7 @@ const certificate = (route: string, help: string, field?: string): PcsCommand =>
   async run(words, context): Promise<Answer> {
     if (words.length > 0) throw new CommandLineError();
     const form = field === undefined ? {} : { [field]: await context.world.stdin() };
-    const text = await onThisHost(context, route, { ...form, cluster_name: context.value('name') ?? '' });
+    const text = await runLocalRoute(context, route, { ...form, cluster_name: context.value('name') ?? '' });
     return { text: () => [text] };
   },
 });

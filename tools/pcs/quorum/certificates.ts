@@ -6,7 +6,7 @@ import { accessTo, PATHS } from '../../../lib/pcsd/host.js';
 import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { demand } from '../pcsd/client.js';
+import { requestOrReport } from '../pcsd/client.js';
 import { changeHosts, type PcsdEngine } from '../pcsd/engine.js';
 import { checkKnown } from '../pcsd/known.js';
 import { localHost } from '../pcsd/local.js';
@@ -63,7 +63,7 @@ export const checkHere: PcsCommand = {
   hidden: true,
   async run(words, context): Promise<Answer> {
     const [device, cluster] = argumentsIn(words);
-    const answers = await demand(context, [device], 'qdevice_net_get_ca_certificate');
+    const answers = await requestOrReport(context, [device], 'qdevice_net_get_ca_certificate');
     context.reports.check();
     const authority = Buffer.from(answers.get(device) ?? '', 'base64');
     const isPresent = await hasCertificate(context, authority, cluster);

@@ -1,5 +1,5 @@
 import { isAbsolute } from 'node:path';
-import { type Form, problemOf } from '../../../lib/clients/pcsd/request.js';
+import { errorMessageOf, type Form } from '../../../lib/clients/pcsd/request.js';
 import { DEFAULTS } from '../../../lib/clients/sbd/node.js';
 import { devicesOf, effectiveLines, readSettings, settingOf } from '../../../lib/clients/sbd/sysconfig.js';
 import type { Section } from '../../../lib/corosync/document.js';
@@ -19,7 +19,7 @@ import { checkText } from '../corosync/options.js';
 import { isAnyNodeBehind, nodeNames, readyNodes } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { liveCib } from '../pcsd/cib.js';
-import { askHosts, onlineNodes } from '../pcsd/client.js';
+import { onlineNodes, requestHosts } from '../pcsd/client.js';
 import { changeHosts, type PcsdEngine } from '../pcsd/engine.js';
 import type { SbdCheck } from '../pcsd/sbd.js';
 import { reporting } from '../pcsd/steps.js';
@@ -215,9 +215,9 @@ async function switchSteps(engine: PcsdEngine, nodes: readonly string[], change:
 
 /** Each node's reply. A failed request gives undefined and a warning. */
 async function queryNodes(context: PcsContext, action: string, form: Form, what: string) {
-  const replies = await askHosts(context, nodeNames(readCorosync(context)), action, form);
+  const replies = await requestHosts(context, nodeNames(readCorosync(context)), action, form);
   return [...replies].map(([name, reply]) => {
-    const problem = problemOf(name, reply);
+    const problem = errorMessageOf(name, reply);
     if (problem !== undefined) {
       context.reports.warning(problem);
       context.reports.warning(`Unable to get ${what} node '${name}'`);

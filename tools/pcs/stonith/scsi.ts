@@ -13,7 +13,7 @@ import { isRunning, nodeNames } from '../corosync/save.js';
 import { findElement, searchProblem } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
 import { listed, plural } from '../output/text.js';
-import { askApi, demand } from '../pcsd/client.js';
+import { callApi, requestOrReport } from '../pcsd/client.js';
 import { type NodeAttribute, withAttributes } from './transient-attributes.js';
 
 /**
@@ -165,7 +165,7 @@ async function unfenceNewDisks(
 ) {
   if (wanted.every((disk) => current.includes(disk))) return;
   const { reports } = context;
-  const status = await demand(context, nodeNames(readCorosync(context)), 'status', { version: '2' });
+  const status = await requestOrReport(context, nodeNames(readCorosync(context)), 'status', { version: '2' });
   reports.check();
   const nodes = [...status].filter(([, body]) => isRunning(body)).map(([name]) => name);
   const disks = { original_devices: current, updated_devices: wanted };
@@ -182,8 +182,8 @@ async function unfenceNewDisks(
     );
   }
   for (const node of nodes) {
-    if (isMultipath) await askApi(context, node, 'scsi-unfence-node-mpath/v1', { key: keys.get(node), ...disks });
-    else await askApi(context, node, 'scsi-unfence-node/v2', { node, ...disks });
+    if (isMultipath) await callApi(context, node, 'scsi-unfence-node-mpath/v1', { key: keys.get(node), ...disks });
+    else await callApi(context, node, 'scsi-unfence-node/v2', { node, ...disks });
   }
   reports.check();
 }

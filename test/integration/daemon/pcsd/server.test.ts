@@ -15,12 +15,12 @@ const TOKENS = JSON.stringify([
   { token: 'super', username: 'hacluster', creation_date: '' },
   { token: 'nobody', username: 'nobody', creation_date: '' },
 ]);
-const made = await selfSigned('node1', NOW);
+const generated = await selfSigned('node1', NOW);
 
 let host: FakeHost;
 /** Each test has a host of its own. */
 const current = new Proxy({} as PcsdHost, { get: (_, name) => Reflect.get(host, name) });
-const server = servePcsd(current, async (user, password) => user === 'hacluster' && password === 'right', made);
+const server = servePcsd(current, async (user, password) => user === 'hacluster' && password === 'right', generated);
 
 t.before(async () => {
   server.listen(0, '127.0.0.1');
@@ -35,7 +35,7 @@ t.teardown(() => {
   server.close();
 });
 
-async function ask(
+async function post(
   path: string,
   form: Readonly<Record<string, string>> | string = {},
   cookie = '',
@@ -53,7 +53,7 @@ async function ask(
 }
 
 t.test('the certificate is self-signed and names the host', async (t) => {
-  const certificate = new X509Certificate(made.certificate);
+  const certificate = new X509Certificate(generated.certificate);
   t.equal(certificate.subjectAltName, 'DNS:node1');
   t.equal(certificate.subject, 'CN=node1');
   t.ok(certificate.verify(certificate.publicKey));
@@ -61,7 +61,7 @@ t.test('the certificate is self-signed and names the host', async (t) => {
 });
 
 t.test('a wrong password gets no token', async (t) => {
-  t.same(await ask('auth', { username: 'hacluster', password: 'wrong' }), [200, '']);
+  t.same(await post('auth', { username: 'hacluster', password: 'wrong' }), [200, '']);
   t.equal(host.files.get(PATHS.tokens), TOKENS);
 });
 
@@ -69,7 +69,7 @@ t.test('failed logins back off exponentially for each address', async (t) => {
   let attempts: Attempts = new Map();
   const wait = (address: string, now: number) => retryDelaySeconds(attempts, address, now);
   for (let count = 0; count < 5; count++) attempts = recordFailure(attempts, '2001:db8::1', NOW);
-  t.equal(wait('2001:db8::1', NOW), 0, 'people mistype');
+  t.equal(wait('2001:db8::1', NOW), 0, 'the first failures cause no delay');
   attempts = recordFailure(attempts, '2001:db8::2', NOW);
   attempts = recordFailure(attempts, '2001:db8::3', NOW);
   t.equal(wait('2001:db8:0:0:1::', NOW), 2, 'a network is one source');
@@ -78,7 +78,7 @@ t.test('failed logins back off exponentially for each address', async (t) => {
   for (let count = 0; count < 20; count++) attempts = recordFailure(attempts, '2001:db8::1', NOW);
   t.equal(wait('2001:db8::1', NOW), 300);
   attempts = recordFailure(attempts, '::ffff:192.0.2.1', NOW + 600_000);
-  t.same([...attempts.keys()], ['192.0.2.1'], 'what is long past is forgotten');
+  t.same([...attempts.keys()], ['192.0.2.1'], 'old entries expire');
 });
 
 t.test('unauthorized requests are refused and change nothing', async (t) => {
@@ -91,19 +91,19 @@ t.test('unauthorized requests are refused and change nothing', async (t) => {
   ];
   for (const name of [...Object.keys(ROUTES), 'nonsense', 'constructor']) {
     for (const form of forms) {
-      t.equal((await ask(name, form))[0], 401, name);
-      t.equal((await ask(name, form, 'token=guessed'))[0], 401, name);
-      const [status] = await ask(name, form, 'token=nobody');
+      t.equal((await post(name, form))[0], 401, name);
+      t.equal((await post(name, form, 'token=guessed'))[0], 401, name);
+      const [status] = await post(name, form, 'token=nobody');
       t.ok(status === 403 || status === 404, name);
       // A request forwarded for a user without the permission.
-      t.match(String((await ask(name, form, 'token=super; CIB_user=x; CIB_user_groups=eA=='))[0]), /403|404/, name);
+      t.match(String((await post(name, form, 'token=super; CIB_user=x; CIB_user_groups=eA=='))[0]), /403|404/, name);
     }
   }
   t.equal(JSON.stringify([...host.files]), before);
 });
 
 t.test('one invalid file name rejects the whole request', async (t) => {
-  const put = (files: unknown) => ask('put_file', { data_json: JSON.stringify(files) }, 'token=super');
+  const put = (files: unknown) => post('put_file', { data_json: JSON.stringify(files) }, 'token=super');
   const conf = { type: 'corosync_conf', data: 'totem {\n}\n' };
   t.equal((await put({ a: conf, b: { type: 'booth_config', name: '../passwd', data: 'x' } }))[0], 400);
   t.notOk(host.files.has(PATHS.corosync));
@@ -117,25 +117,25 @@ t.test('staged files take effect only when they are installed', async (t) => {
   host.files.set(PATHS.corosync, before);
   const form = { data_json: JSON.stringify({ a: { type: 'corosync_conf', data: after, rewrite_existing: true } }) };
   const files = () => [...host.files].filter(([path]) => path.startsWith('/etc'));
-  t.match(await ask('stage_files', form, 'token=super'), [200, /"written"/]);
+  t.match(await post('stage_files', form, 'token=super'), [200, /"written"/]);
   t.equal(host.files.get(PATHS.corosync), before);
-  t.match(await ask('discard_files', form, 'token=super'), [200, /"deleted"/]);
+  t.match(await post('discard_files', form, 'token=super'), [200, /"deleted"/]);
   t.same(files(), [[PATHS.corosync, before]]);
-  t.match(await ask('take_files', form, 'token=super'), [200, /"not_found"/], 'nothing is stored any more');
+  t.match(await post('take_files', form, 'token=super'), [200, /"not_found"/], 'the staged file is gone');
   t.same(files(), [[PATHS.corosync, before]]);
-  await ask('stage_files', form, 'token=super');
-  t.match(await ask('take_files', form, 'token=super'), [200, /"rewritten"/]);
+  await post('stage_files', form, 'token=super');
+  t.match(await post('take_files', form, 'token=super'), [200, /"rewritten"/]);
   t.same(files(), [[PATHS.corosync, after]]);
 });
 
 t.test('a cluster is started, stopped and destroyed', async (t) => {
-  t.equal((await ask('cluster_start', {}, 'token=super'))[0], 400, 'there is none');
+  t.equal((await post('cluster_start', {}, 'token=super'))[0], 400, 'no cluster is configured');
   host.files.set(PATHS.corosync, 'totem {\n}\n');
-  t.equal((await ask('cluster_start', {}, 'token=super'))[0], 200);
+  t.equal((await post('cluster_start', {}, 'token=super'))[0], 200);
   t.same([...host.running], ['corosync', 'pacemaker']);
-  await ask('cluster_stop', { component: 'pacemaker' }, 'token=super');
+  await post('cluster_stop', { component: 'pacemaker' }, 'token=super');
   t.same([...host.running], ['corosync']);
-  t.equal((await ask('cluster_destroy', {}, 'token=super'))[0], 200);
+  t.equal((await post('cluster_destroy', {}, 'token=super'))[0], 200);
   t.same([[...host.running], [...host.files.keys()]], [[], [PATHS.tokens]]);
 });
 
@@ -150,47 +150,47 @@ t.test('one address cannot use up the connections', async (t) => {
   const kept: boolean[] = [];
   for await (const [socket] of on(server, 'connection')) if (kept.push(!socket.destroyed) === clients.length) break;
   t.equal(kept.filter(Boolean).length, MAX_CONNECTIONS_PER_ADDRESS);
-  t.equal((await ask('check_auth', {}, 'token=super'))[0], 200, 'others are served');
+  t.equal((await post('check_auth', {}, 'token=super'))[0], 200, 'others are served');
 });
 
 t.test('a token stops working when its user is no longer in haclient', async (t) => {
   const permissions = { local_cluster: [{ type: 'user', name: 'nobody', allow: ['full'] }] };
   host.files.set(PATHS.settings, JSON.stringify({ permissions }));
-  t.equal((await ask('check_host', {}, 'token=nobody'))[0], 403);
-  t.equal((await ask('check_host', {}, `token=super; CIB_user=nobody; CIB_user_groups=${btoa('haclient')}`))[0], 200);
+  t.equal((await post('check_host', {}, 'token=nobody'))[0], 403);
+  t.equal((await post('check_host', {}, `token=super; CIB_user=nobody; CIB_user_groups=${btoa('haclient')}`))[0], 200);
 });
 
 t.test('a certificate with the wrong key is refused', async (t) => {
   const { key } = await selfSigned('node2', NOW);
-  t.equal((await ask('set_certs', { ssl_cert: made.certificate, ssl_key: key }, 'token=super'))[0], 400);
+  t.equal((await post('set_certs', { ssl_cert: generated.certificate, ssl_key: key }, 'token=super'))[0], 400);
   t.notOk(host.files.has(PATHS.key));
 });
 
 t.test('unescaped UTF-8 in a form and a question mark in a query are preserved', async (t) => {
-  await ask('set_corosync_conf', 'corosync_conf=%23Łódź', 'token=super');
+  await post('set_corosync_conf', 'corosync_conf=%23Łódź', 'token=super');
   t.equal(host.files.get(PATHS.corosync), '#Łódź');
-  await ask('set_corosync_conf?corosync_conf=%23a?b', {}, 'token=super');
+  await post('set_corosync_conf?corosync_conf=%23a?b', {}, 'token=super');
   t.equal(host.files.get(PATHS.corosync), '#a?b');
 });
 
 t.test('a malformed known-hosts change is a client error', async (t) => {
   const broken = { n: { token: '', dest_list: [null] } };
   for (const change of [{ known_hosts_add: null }, { known_hosts_remove: null }, { known_hosts_add: broken }])
-    t.equal((await ask('known_hosts_change', { data_json: JSON.stringify(change) }, 'token=super'))[0], 400);
+    t.equal((await post('known_hosts_change', { data_json: JSON.stringify(change) }, 'token=super'))[0], 400);
 });
 
 t.test('a stop that may cost the other nodes their quorum needs force', async (t) => {
   const stop = async (status: string, form = {}) => {
     host.running.add('corosync');
     Object.assign(host, { run: async () => ({ status: 0, output: status }) });
-    return [(await ask('cluster_stop', form, 'token=super'))[0], host.running.has('corosync')];
+    return [(await post('cluster_stop', form, 'token=super'))[0], host.running.has('corosync')];
   };
   const two = 'Node ID: 1\nQuorate: Yes\nHighest expected: 3\n 1 1 NR n1\n 2 1 NR n2\n';
   t.same(await stop(two), [400, true]);
   t.same(await stop('unreadable'), [400, true]);
   t.same(await stop(two, { force: '1' }), [200, false]);
   t.same(await stop(`${two} 3 1 NR n3\n`), [200, false]);
-  t.equal((await ask('cluster_stop', {}, 'token=super'))[0], 200, 'already stopped');
+  t.equal((await post('cluster_stop', {}, 'token=super'))[0], 200, 'already stopped');
 });
 
 t.test('a request for another node or all nodes is not applied to this one', async (t) => {
@@ -198,19 +198,19 @@ t.test('a request for another node or all nodes is not applied to this one', asy
   host.running.add('pacemaker');
   for (const verb of ['start', 'enable', 'disable', 'stop', 'destroy'])
     for (const form of ['name=elsewhere', 'all=1'])
-      t.equal((await ask(`cluster_${verb}`, form, 'token=super'))[0], 400, `${verb} ${form}`);
+      t.equal((await post(`cluster_${verb}`, form, 'token=super'))[0], 400, `${verb} ${form}`);
   t.same([...host.running], ['pacemaker']);
 });
 
 t.test('a client installs its own file, although another has staged one since', async (t) => {
   const form = (data: string) => ({ data_json: JSON.stringify({ a: { type: 'booth_config', name: 'b', data } }) });
-  for (const data of ['mine', 'theirs']) await ask('stage_files', form(data), 'token=super');
-  await ask('take_files', form('mine'), 'token=super');
+  for (const data of ['mine', 'theirs']) await post('stage_files', form(data), 'token=super');
+  await post('take_files', form('mine'), 'token=super');
   t.equal(host.files.get(`${PATHS.booth}/b`), 'mine');
 });
 
 t.test("only the tokens for this cluster's nodes are exported", async (t) => {
   host.files.set(PATHS.corosync, 'nodelist {\nnode {\nname: n1\n}\n}\n');
   host.files.set(PATHS.knownHosts, JSON.stringify({ known_hosts: { n1: {}, foreign: {} } }));
-  t.same(await ask('get_cluster_known_hosts', {}, 'token=super'), [200, '{"n1":{}}']);
+  t.same(await post('get_cluster_known_hosts', {}, 'token=super'), [200, '{"n1":{}}']);
 });

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { CibError } from '../../../../cib/result/error.js';
 import type { Form, Reply } from '../../../../lib/clients/pcsd/request.js';
 import { PATHS, type PcsdHost } from '../../../../lib/pcsd/host.js';
-import { carryOut, type Route } from '../../../../lib/pcsd/routes/route.js';
+import { type Route, runRoute } from '../../../../lib/pcsd/routes/route.js';
 import { ROUTES } from '../../../../lib/pcsd/routes/table.js';
 import type { Ran, World } from '../../../harness/invoke.js';
 import { pcs } from '../../../harness/pcs.js';
@@ -56,7 +56,7 @@ export class PcsdSite extends Site {
       cibError: this.cibError,
       env: { ...env, ...world.env },
       pcsdHost: this.hostOf(node('host')),
-      askPcsd: ({ addr }, action, form, options) => {
+      requestPcsd: ({ addr }, action, form, options) => {
         this.timeouts.add(options?.seconds);
         const reply = this.queue.then(() => this.answer(node(addr), action, form));
         this.queue = reply.catch(() => {});
@@ -73,7 +73,7 @@ export class PcsdSite extends Site {
     const before = this.fingerprint();
     const fields = new Map(Object.entries(form).map(([name, value]) => [name, String(value)]));
     const user = { name: 'hacluster', groups: [] };
-    const { status, body } = await carryOut(ROUTES[action] as Route, fields, this.hostOf(node), user);
+    const { status, body } = await runRoute(ROUTES[action] as Route, fields, this.hostOf(node), user);
     if (this.fingerprint() !== before) this.afterRequest();
     return { kind: 'answered', status, body: String(body) };
   }
@@ -83,7 +83,7 @@ export class PcsdSite extends Site {
     const at = (path: string): string => (path === PATHS.corosync ? conf : path);
     const run: PcsdHost['run'] = async (program, args, options) => {
       const { status, stdout, stderr } = await runner.run(node.name, [program, ...args], options?.input);
-      return { status, output: stdout + stderr, answer: stdout };
+      return { status, output: stdout + stderr, stdout };
     };
     return {
       run,

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 
 /** The current route. It is kept in the URL's fragment, so that the Back button works. */
-export interface PagePlace {
+export interface PageRoute {
   readonly tab: Tab;
   /** The content of the side panel. */
   readonly subject?: { readonly kind: 'resource' | 'node' | 'new'; readonly id: string };
@@ -20,7 +20,7 @@ export type Tab = keyof typeof TABS;
 
 export const linkTo = (kind: 'resource' | 'node', id: string): string => `#/${kind}/${encodeURIComponent(id)}`;
 
-function placeIn(hash: string): PagePlace {
+function parseRoute(hash: string): PageRoute {
   const [, first = '', id] = /^#\/(\w+)(?:\/(.+))?$/.exec(hash) ?? [];
   if (id !== undefined && (first === 'resource' || first === 'node')) {
     return { tab: 'cluster', subject: { kind: first, id: decodeURIComponent(id) } };
@@ -29,12 +29,12 @@ function placeIn(hash: string): PagePlace {
   return { tab: Object.hasOwn(TABS, first) ? (first as Tab) : 'cluster' };
 }
 
-export function usePlace(): PagePlace {
-  const [place, setPlace] = useState(() => placeIn(location.hash));
+export function useRoute(): PageRoute {
+  const [route, setRoute] = useState(() => parseRoute(location.hash));
   useEffect(() => {
-    const onHashChange = (): void => setPlace(placeIn(location.hash));
+    const onHashChange = (): void => setRoute(parseRoute(location.hash));
     addEventListener('hashchange', onHashChange);
     return () => removeEventListener('hashchange', onHashChange);
   }, []);
-  return place;
+  return route;
 }

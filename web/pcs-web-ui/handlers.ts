@@ -10,10 +10,10 @@ import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { effectivePermissions, type User } from '../../lib/pcsd/access.js';
-import { answerApi } from '../../lib/pcsd/api/api.js';
+import { handleApi } from '../../lib/pcsd/api/api.js';
 import { configurationOf } from '../../lib/pcsd/cluster.js';
-import type { Areas } from '../../lib/pcsd/exchange.js';
-import { type Answer, type Area, type Exchange, MAX_LOGIN_BYTES } from '../../lib/pcsd/exchange.js';
+import type { Handlers } from '../../lib/pcsd/exchange.js';
+import { type Exchange, type Handler, type HttpResponse, MAX_LOGIN_BYTES } from '../../lib/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../../lib/pcsd/host.js';
 import { readCib } from '../access.js';
 import { run } from '../change/commands.js';
@@ -23,7 +23,7 @@ import { clusterStatus, unknownStatus } from './status.js';
 export interface SiteServices {
   userOf(exchange: Exchange): User | undefined;
   /** @returns the session cookie, or an error response */
-  logIn(form: URLSearchParams, exchange: Exchange): Promise<{ readonly cookie: string } | Answer>;
+  logIn(form: URLSearchParams, exchange: Exchange): Promise<{ readonly cookie: string } | HttpResponse>;
   /** @returns the cookie that ends the session */
   logOut(exchange: Exchange): string;
   /** Connects to the CIB under the user's ACLs. */
@@ -38,36 +38,36 @@ const TYPES: Readonly<Record<string, string>> = {
   ...{ '.png': 'image/png', '.svg': 'image/svg+xml', '.woff2': 'font/woff2' },
 };
 
-const UNAUTHORIZED: Answer = { status: 401, body: '{"notauthorized":"true"}' };
-const json = (value: unknown): Answer => ({
+const UNAUTHORIZED: HttpResponse = { status: 401, body: '{"notauthorized":"true"}' };
+const json = (value: unknown): HttpResponse => ({
   status: 200,
   body: JSON.stringify(value),
   headers: { 'Content-Type': 'application/json' },
 });
 
 /** @param directory the location of pcs-web-ui's files */
-export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(existsSync)): Areas {
+export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(existsSync)): Handlers {
   /** Requires a session, and a header that a cross-site form cannot send. */
   const guarded =
-    (area: (exchange: Exchange, user: User) => Promise<Answer>): Area =>
+    (handler: (exchange: Exchange, user: User) => Promise<HttpResponse>): Handler =>
     async (exchange) => {
       const user = services.userOf(exchange);
       if (!user || !isAjax(exchange)) return UNAUTHORIZED;
-      return area(exchange, user).catch((error: unknown) => {
+      return handler(exchange, user).catch((error: unknown) => {
         if (error instanceof CibError) return { status: error.code === 'EACCES' ? 403 : 400, body: error.message };
         throw error;
       });
     };
 
-  const ui: Area = async (exchange) => {
+  const ui: Handler = async (exchange) => {
     const { path, request } = exchange;
     if (path === 'login' && request.method === 'POST' && isAjax(exchange)) {
-      const answer = await services.logIn(new URLSearchParams(await exchange.body(MAX_LOGIN_BYTES)), exchange);
-      return 'cookie' in answer
-        ? { status: 200, body: '', headers: { 'Set-Cookie': answer.cookie } }
-        : answer.status === 403
+      const reply = await services.logIn(new URLSearchParams(await exchange.body(MAX_LOGIN_BYTES)), exchange);
+      return 'cookie' in reply
+        ? { status: 200, body: '', headers: { 'Set-Cookie': reply.cookie } }
+        : reply.status === 403
           ? UNAUTHORIZED
-          : answer;
+          : reply;
     }
     if (path === 'logout') return { status: 200, body: 'OK', headers: { 'Set-Cookie': services.logOut(exchange) } };
     return fileIn(directory, path);
@@ -83,7 +83,7 @@ export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(ex
     managec: guarded(async (exchange, user) => {
       const name = exchange.path.split('/').slice(1).join('/');
       const command = /^api\/v1\/([\w-]+)$/.exec(name)?.[1];
-      if (command !== undefined) return answerApi(exchange, `v1/${command}/v1`, user);
+      if (command !== undefined) return handleApi(exchange, `v1/${command}/v1`, user);
       if (name === 'get_permissions') return json(permissionsFor(exchange.host));
       if (name === 'cluster_status') return json(await statusFor(services, exchange.host, user));
       if (name === 'get_cluster_properties_definition') {
@@ -125,7 +125,7 @@ const permissionsFor = (host: PcsdHost) => ({
 const isAjax = ({ request }: Exchange): boolean => request.headers['x-requested-with'] === 'XMLHttpRequest';
 
 /** A static file. All other paths under `/ui` are client-side routes, and get index.html. */
-function fileIn(directory: string | undefined, path: string): Answer {
+function fileIn(directory: string | undefined, path: string): HttpResponse {
   if (directory === undefined) return { status: 404, body: 'pcs-web-ui is not installed; the built-in web UI is at /' };
   const isFile = /^(?:[\w-][\w.-]*\/)*[\w-]+\.[\w.]+$/.test(path) && existsSync(join(directory, path));
   const file = join(directory, isFile ? path : 'index.html');
