@@ -42,8 +42,17 @@ export async function run(
   now: () => number,
 ): Promise<CommandOutput> {
   const env = { ...process.env, CIB_user: undefined, CIB_shadow: undefined, [ON_BEHALF]: 'true' };
+  const daemons = localDaemons(env, 'pcs');
+  // Some tools leave their connections open until the process exits.
+  const connections: { close(): unknown }[] = [];
+  const track = <Connection extends { close(): unknown }>(connection: Connection): Connection => {
+    connections.push(connection);
+    return connection;
+  };
   const embedder: Embedder = {
-    ...localDaemons(env, 'pcs'),
+    ...daemons,
+    attributes: () => daemons.attributes().then(track),
+    controller: () => daemons.controller().then(track),
     env,
     now: () => new Date(now()),
     async cib() {
@@ -53,7 +62,7 @@ export async function run(
   };
   const { status, output, errorOutput } = await capture(embedder, (make, streams) =>
     runLine(NOUNS, words, make, streams, ({ text }) => `${text}\n`),
-  );
+  ).finally(() => Promise.all(connections.map((connection) => connection.close())));
   const printed = errorOutput
     .split('\n')
     .map((line) => line.trim())

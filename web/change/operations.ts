@@ -33,9 +33,15 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>
   }),
   fence: (node) => ({
     words: ['stonith', 'fence', node],
-    predict: predictAfter((cib, cluster) =>
-      requestFencing(cib, findNode(cluster, node)?.name ?? notFound(`node ${node}`)),
-    ),
+    async predict(...args) {
+      const impact = await predictAfter((cib, cluster) =>
+        requestFencing(cib, findNode(cluster, node)?.name ?? notFound(`node ${node}`)),
+      )(...args);
+      if (impact.effects.some(({ what }) => what.startsWith('Fence'))) return impact;
+      // The fencer acts even if the scheduler would not, as when fencing is disabled.
+      const effects = [{ what: 'Fence', subject: node, interrupts: true, blocked: false }, ...impact.effects];
+      return { unknown: 'the scheduler cannot simulate this fencing', ...impact, effects, interrupts: true };
+    },
   }),
   restart: (resource) => ({
     words: ['resource', 'restart', resource],

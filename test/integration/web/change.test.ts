@@ -262,3 +262,12 @@ t.test('the preview of an operation on a missing target is an error', async (t) 
     { subject: 'n2' },
   ]);
 });
+
+t.test('fencing is previewed as disruptive even while it is disabled', async (t) => {
+  const client = await cluster(t, CIB.replace('value="true"', 'value="false"'));
+  t.match(await plan(client, { kind: 'operation', name: 'fence', subject: 'n2' }, planner), {
+    interrupts: true,
+    effects: [{ what: 'Fence', subject: 'n2' }],
+    unknown: /cannot simulate/,
+  });
+});
