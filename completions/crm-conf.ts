@@ -13,7 +13,8 @@ const INTRODUCTION = [
   code('[core]\nwait = yes\ndelete_running = refuse'),
   "`crm options set core.wait yes` writes the user's file, and `crm options show all` lists the current values. " +
     '`ignore_advice` is read only from the two files, whose entries apply together. ' +
-    'So is `obscure_pattern` for snapshots, previews, the journal and the web UI: **`-o` does not mask there.** ' +
+    'So is `obscure_pattern` for previews, the journal and the web UI: **`-o` does not mask there.** ' +
+    'An invalid choice, boolean or timeout in a file is ignored with a warning. ' +
     'Options that have no effect are accepted for compatibility with crmsh.',
 ];
 

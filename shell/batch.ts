@@ -11,7 +11,7 @@ const UNREADABLE = 2;
 
 /**
  * Run the commands of a file or of standard input, continuing after errors. Edits that are still staged at the end are
- * committed, unless their `commit` failed.
+ * committed, unless their `commit` failed. After a failed switch to a shadow copy, it stops at the first change.
  * @returns 0 on success, 1 if a command failed, 2 if the file cannot be read
  */
 export async function runScript(session: Session, file: string | undefined): Promise<number> {
@@ -29,16 +29,41 @@ export async function runScript(session: Session, file: string | undefined): Pro
     return UNREADABLE;
   }
   let ok = true;
+  let isOnWrongCib = false;
   const echo = session.options.regression ? echoing(session, text) : () => {};
   for (const line of lines) {
     session.line = line.place(0).line;
     echo(line.place(line.text.length - 1).line);
+    if (isOnWrongCib && !(await isHarmless(session, line.text))) return stopOnWrongCib(session, line.text);
     const result = await runLine(session, line.text);
+    if (SWITCHES_CIB.test(session.command)) isOnWrongCib = !result.ok && session.cibName === 'live';
     ok &&= result.ok;
     if (result.quits) return ok ? result.status : 1;
   }
   echo(Number.POSITIVE_INFINITY);
   return (await leaveAll(session)).ok && ok ? 0 : 1;
+}
+
+const SWITCHES_CIB = /(^|\.)cib\.(new|use|import)$/;
+/** With these commands of `cib`, a script can recover from a failed switch. */
+const SHADOW_COMMANDS = ['new', 'use', 'import', 'reset', 'delete'];
+
+/** Whether a line that was meant for a shadow copy leaves the live CIB unchanged. */
+async function isHarmless({ level }: Session, line: string): Promise<boolean> {
+  const { isReadOnly, targetOf } = await import('./target.js');
+  const target = await targetOf(level, line.trim().replace(new RegExp(`^(#.*|${level.name}\\s)`), ''));
+  const { command, levels, words } = target;
+  if (!command) return words.length === 0;
+  if (['cd', 'up', 'quit'].includes(command.name) || isReadOnly(target)) return true;
+  return (levels.at(-1) ?? level).name === 'cib' && SHADOW_COMMANDS.includes(command.name);
+}
+
+async function stopOnWrongCib(session: Session, line: string): Promise<number> {
+  const { status } = await runImplicit(session, `crm ${line}`, async () => {
+    session.say('error', 'script stopped: the switch to a shadow copy failed, so this line would act on the live CIB');
+    return { ok: false, status: 1 };
+  });
+  return status;
 }
 
 /** Commit the remaining staged edits, reported as an implicit `quit`. */

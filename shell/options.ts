@@ -57,6 +57,7 @@ function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
   ];
   // An unset variable in a script must not select the live cluster.
   if (cib?.trim() === '') throw new UsageError('Empty value not allowed for -c/--cib');
+  if (cib?.startsWith('-')) throw new UsageError(`Invalid value '${cib}' for -c/--cib: expected a shadow copy`);
   if (display !== undefined && !DISPLAYS.includes(display as Display))
     throw new UsageError(`unknown output type: ${display}`);
   const wanted = args.values('opt');

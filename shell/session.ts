@@ -192,7 +192,11 @@ export class Session implements SetupContext {
    */
   preferences(): Promise<Preferences> {
     this.loadedPreferences ??= import('./preferences/preferences.js').then(({ Preferences }) => {
-      const loaded = Preferences.load(this.env, (fault) => this.say('error', fault.located));
+      const loaded = Preferences.load(
+        this.env,
+        (fault) => this.say('error', fault.located),
+        (text) => this.say('warning', text),
+      );
       for (const [name, value] of this.given.settings ?? []) loaded.override(name, value);
       return loaded;
     });

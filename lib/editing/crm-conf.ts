@@ -57,10 +57,10 @@ export function configuredLogins(env: Environment): string[] {
   return splitLogins(ifValid(() => readUserValues(env).get(LOGINS) ?? (file && readValues(file).get(LOGINS))));
 }
 
-/** The names that the default, the system's file or the user's file declares secret. */
-export function configuredSecrets(env: Environment = process.env): RegExp {
+/** The names that the default, the system's file or the user's file declares secret, and those of `extra`. */
+export function configuredSecrets(env: Environment = process.env, extra = ''): RegExp {
   const patterns = [systemFile(env), userFile(env)].flatMap((file) => (file ? patternsIn(file) : []));
-  return secretNamesWith(patterns.map(glob));
+  return secretNamesWith([...patterns, ...splitPatterns(extra)].map(glob));
 }
 
 /** The entries of core.ignore_advice in the system's and the user's file. */
@@ -69,8 +69,10 @@ export const ignoredAdvice = (env: Environment): string[] =>
     (file) => ifValid(() => file && readValues(file).get('core.ignore_advice'))?.split(/[\s,]+/) ?? [],
   );
 
+const splitPatterns = (value = ''): string[] => value.split(/[\s|]+/).filter(Boolean);
+
 const patternsIn = (file: string): string[] =>
-  (ifValid(() => readValues(file).get('core.obscure_pattern')) ?? '').split(/[\s|]+/).filter(Boolean);
+  splitPatterns(ifValid(() => readValues(file).get('core.obscure_pattern')));
 
 function ifValid(read: () => string | undefined): string | undefined {
   try {

@@ -18,6 +18,8 @@ const PARALLEL_AGENTS = 4;
 export interface SnapshotRequest {
   /** Leave out the installed agents that no resource uses. */
   readonly onlyConfigured: boolean;
+  /** The session's core.obscure_pattern, which may differ from that of crm.conf. */
+  readonly obscurePattern: string;
   progress(text: string): void;
 }
 
@@ -30,7 +32,7 @@ export interface TakenSnapshot {
 
 export async function takeSnapshot(
   context: SetupContext,
-  { onlyConfigured, progress }: SnapshotRequest,
+  { onlyConfigured, obscurePattern, progress }: SnapshotRequest,
 ): Promise<TakenSnapshot> {
   const { env } = context;
   const now = context.now().getTime();
@@ -42,7 +44,7 @@ export async function takeSnapshot(
     .filter((each) => ['primitive', 'template'].includes(each.name) && each.has('class'))
     .map(agentOf);
   const agents = await metadataOfAll([...configured, ...(onlyConfigured ? [] : installedAgents(env))], env, progress);
-  const { cib, count } = await maskedCib(output, configuredSecrets(env), now);
+  const { cib, count } = await maskedCib(output, configuredSecrets(env, obscurePattern), now);
   const status = cib.child('status') ?? cib.append(new Element('status'));
   status.child(SNAPSHOT_ELEMENT)?.remove();
   status.append(snapshotElement({ agents, votes: votes && JSON.stringify(votes) }));

@@ -6,10 +6,10 @@ import { execute } from '../../lib/agents/execute.js';
 import { ocfDirectory, unitName } from '../../lib/agents/list.js';
 import { agentOf } from '../../lib/editing/checks/agents.js';
 import { topmost } from '../../lib/editing/objects.js';
-import { definitionsOf, isPlainSet } from '../../lib/editing/settings/precedence.js';
 import type { Ran, Runner } from '../../lib/hosts/runner.js';
 import { isCopy } from '../../lib/os/lab.js';
 import type { Environment } from '../session.js';
+import { DEFAULT_TIMEOUT } from './definition.js';
 
 /** Runs a primitive's agent directly, on this or another node. */
 
@@ -88,7 +88,7 @@ export async function tryOperation(
   if (!standard || !canTry(resource)) throw new CibError('ENOTSUP', `Calling '${action}' for resource not supported`);
   if (isCopy(env)) {
     const parameters = agentParameters(resource, action);
-    const operation = { action, parameters, instance: resource.id ?? '', timeoutMs: timeoutOf(resource, action) };
+    const operation = { action, parameters, instance: resource.id ?? '', timeoutMs: timeoutOf(resource) };
     if (standard === STONITH) return { status: 0, stdout: '', stderr: '', state: 'ok' };
     const onHost = { ...env, METRONOME_NODE: host ?? env['METRONOME_NODE'] };
     const { exit, reason = '' } = await execute(agentOf(resource), operation, onHost);
@@ -104,26 +104,17 @@ function pairsOf(resource: Element, set: string): [string, string][] {
   );
 }
 
-const DEFAULT_TIMEOUT = '20s';
 /** Any interval but 0, which agents take for a probe. */
 const MONITOR_INTERVAL_MS = 10_000;
 
-/** The configured timeout of an action, in milliseconds. Defaults under a rule are ignored. */
-export function timeoutOf(resource: Element, action: string): number {
-  const operation = resource
-    .child('operations')
-    ?.elements('op')
-    .find((op) => op.get('name') === action);
-  const defaults = topmost(resource).parent?.parent?.child('op_defaults');
-  const inherited =
-    defaults && definitionsOf(defaults, 'meta_attributes', 'timeout').find(({ set }) => isPlainSet(set));
-  return parseInterval(operation?.get('timeout') ?? inherited?.pair.get('value') ?? DEFAULT_TIMEOUT);
-}
+/** In milliseconds. @param definition from `definitionOn` */
+export const timeoutOf = (definition: Element): number =>
+  parseInterval(definition.child('operations')?.child('op')?.get('timeout') ?? DEFAULT_TIMEOUT);
 
 /** The parameters of an OCF action, with the meta-attributes that agents rely on: timeout, interval, the clone's. */
 export function agentParameters(resource: Element, action: string): Map<string, string> {
   const meta = new Map([topmost(resource), resource].flatMap((owner) => pairsOf(owner, 'meta_attributes')));
-  meta.set('timeout', String(timeoutOf(resource, action)));
+  meta.set('timeout', String(timeoutOf(resource)));
   if (action === 'monitor') meta.set('interval', String(MONITOR_INTERVAL_MS));
   const parameters = new Map(pairsOf(resource, 'instance_attributes'));
   for (const [name, value] of meta) parameters.set(`CRM_meta_${name.replaceAll('-', '_')}`, value);

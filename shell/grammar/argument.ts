@@ -11,12 +11,18 @@ export interface Grammar<T> {
   read(reader: Reader, session: Session): T;
 }
 
-/** One word. */
+/** Not `-` alone, or a negative number. */
+export const looksLikeOption = (text: string): boolean => /^--?[a-z]/i.test(text);
+
+/** One word. An unknown option is refused, because `delete web --dry-run` must not delete anything. */
 export const word = (expectation: Expectation): Grammar<string> => ({
   usage: expectation.title,
   read: (reader) => {
     reader.expect(expectation);
-    if (reader.next === undefined) return reader.fail(`Expected ${expectation.title}`);
+    const { next } = reader;
+    const { title, options = [] } = expectation;
+    if (next === undefined) return reader.fail(`Expected ${title}`);
+    if (looksLikeOption(next) && options !== 'any' && !options.includes(next)) reader.fail(`Unknown option ${next}`);
     return reader.any(expectation);
   },
 });

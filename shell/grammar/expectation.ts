@@ -17,6 +17,8 @@ export interface Candidate {
 export interface Expectation {
   /** Placeholder, or the literal word. */
   readonly title: string;
+  /** The options that may stand in place of this argument. With `any`, it is free text that may look like one. */
+  readonly options?: readonly string[] | 'any';
   /** `partial` is the part of the word before the cursor. */
   readonly complete?: (sources: CompletionSources, partial: string) => readonly Candidate[];
   /** Further candidates that need I/O, such as reading a file or querying a daemon. */
@@ -41,6 +43,8 @@ export const oneOf = (title: string, texts: readonly string[]): Expectation => (
 });
 
 export const free = (title: string): Expectation => ({ title });
+
+export const verbatim = (title: string): Expectation => ({ title, options: 'any' });
 
 export const fromSources = (title: string, list: (sources: CompletionSources) => readonly string[]): Expectation => ({
   title,

@@ -1,24 +1,8 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
-import { isAbsolute, join } from 'node:path';
 import { CibError, fromFileError } from '../../cib/result/error.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
+import { findProgram } from '../find-program.js';
 import type { Environment } from '../session.js';
-
-/** Where a program is, if it is installed. */
-export function findProgram(name: string, env: Environment): string | undefined {
-  const directories = isAbsolute(name) ? [''] : (env['PATH'] ?? '').split(':');
-  for (const directory of directories) {
-    const path = isAbsolute(name) ? name : join(directory || '.', name);
-    try {
-      accessSync(path, constants.X_OK);
-      return path;
-    } catch {
-      // Further on, then.
-    }
-  }
-  return undefined;
-}
 
 /**
  * Render a graph to a file with Graphviz.

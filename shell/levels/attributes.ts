@@ -1,3 +1,4 @@
+import { HIDDEN, MASK } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { object, type Shape, text } from '../answer/shape.js';
@@ -41,6 +42,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
         const given = named.read(reader, session);
         const values: Expectation = {
           title: '<value>',
+          options: 'any',
           complete: (sources) => (set && given.action === 'set' ? sources.values(set, given.attribute) : []),
         };
         return { ...given, value: optional(word(values)).read(reader, session) };
@@ -52,6 +54,9 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
       const hasTwoValues = name !== given.attribute && given.value !== undefined;
       const problem = hasTwoValues ? `Too many arguments to ${action}` : problemWith(action, line, value);
       if (problem !== undefined || !line) return badUsage(about.name, given, problem ?? '');
+      if (MASK.test(value ?? '')) {
+        throw new CibError('EINVAL', `the value of ${name} contains the mask ${HIDDEN}: give the real value`);
+      }
       if (onNodes?.includes(action) && (await session.cib()).backend !== 'live') {
         throw new CibError(
           'ENOTCONN',

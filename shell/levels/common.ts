@@ -2,7 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import { HELP_OUTPUT } from '../answer/help.js';
 import { list, text } from '../answer/shape.js';
 import { many, nothing, optional, word } from '../grammar/argument.js';
-import { free } from '../grammar/expectation.js';
+import { verbatim } from '../grammar/expectation.js';
 import { type Command, command, isLevel } from '../level.js';
 import { findEntry } from '../lookup.js';
 import { goDown, goUp } from '../navigate.js';
@@ -16,7 +16,7 @@ const HELP = command({
     'Without an argument, lists the commands of the current level. The argument can be a command, a level, a level ' +
     'and its command, or a topic. `help topics` lists the topics. Any other word is searched for in all levels.',
   examples: ['help', 'help primitive', 'help configure show', 'help why', 'help topics'],
-  grammar: many(word(free('<subject>'))),
+  grammar: many(word(verbatim('<subject>'))),
   explains: 'topics',
   output: HELP_OUTPUT,
   async run(subject, session) {

@@ -1,4 +1,5 @@
 /** Edits a part of the configuration in the user's editor. */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +7,7 @@ import { CibError } from '../../cib/result/error.js';
 import { decodeText } from '../../cib/xml/decode.js';
 import { readWhole } from '../../lib/os/fs/read.js';
 import type { Session } from '../session.js';
+import { openEditor, wantsToEditAgain } from '../terminal/edit.js';
 import type { Excerpt } from './configure/excerpt.js';
 
 /** Starts a line that we add for the user to read. It is removed again, because a comment would be stored. */
@@ -53,22 +55,7 @@ async function editUntilValid(session: Session, excerpt: Excerpt, file: string, 
       if (!(thrown instanceof CibError)) throw thrown;
       error = thrown;
       for (const text of [error.located, ...error.details]) session.say('error', text);
-      if (session.options.force) return false;
-      if (!(await session.ask('Edit or discard changes (yes to edit, no to discard)?'))) return false;
+      if (!(await wantsToEditAgain(session))) return false;
     }
   }
-}
-
-/** Editors that take `+LINE`; others are just given the file. */
-const TAKES_LINE = /(^|\/)(vi|vim|nvim|view|emacs|emacsclient|nano|joe|jed|mg|micro|kak|ed)$/;
-
-async function openEditor(session: Session, file: string, line: number | undefined): Promise<boolean> {
-  const editor = (await session.preferences()).get('core.editor') || 'vi';
-  const [program = 'vi', ...args] = editor.split(/\s+/);
-  const at = line !== undefined && TAKES_LINE.test(program) ? [`+${line}`] : [];
-  const status = (await session.console.runInTerminal?.(program, [...args, ...at, file])) ?? 127;
-  if (status === 0) return true;
-  const how = status === 127 ? 'cannot be run' : `exited with status ${status}`;
-  session.say('error', `the editor '${editor}' ${how}: nothing was changed`);
-  return false;
 }

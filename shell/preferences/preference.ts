@@ -1,8 +1,8 @@
-import { accessSync, constants, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { statSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { type NodeDirectories, nodeDirectories } from '../../lib/os/fs/directories.js';
+import { findProgram } from '../find-program.js';
 
 /** The name, type and default of a user option. */
 export interface Preference {
@@ -21,6 +21,7 @@ export interface Preference {
   readonly summary: string;
 }
 
+const SYSTEM_DIRECTORIES = ['/usr/bin', '/usr/sbin', '/bin', '/sbin'];
 const BOOLEANS = ['yes', 'true', 'on', '1', 'no', 'false', 'off', '0'];
 
 export const isBoolean = (value: string): boolean => BOOLEANS.includes(value.toLowerCase());
@@ -35,7 +36,7 @@ export function defaultOf({ kind, value, values = [], variable, part }: Preferen
   if (part !== undefined) return nodeDirectories(env)[part];
   if (kind !== 'program') return value;
   for (const name of values) {
-    const path = findProgram(name, env);
+    const path = findProgram(name, env, SYSTEM_DIRECTORIES);
     if (path !== undefined) return path;
   }
   return '';
@@ -57,7 +58,8 @@ export function checkValue({ kind, values = [] }: Preference, value: string, env
       if (value.split(',').some((part) => !values.includes(part.trim()))) wrong(`${value} not in ${values.join(', ')}`);
       break;
     case 'program':
-      if (findProgram(value, env) === undefined) wrong(`${value} does not exist or is not a program`);
+      if (!findProgram(value.split(' ')[0] ?? '', env, SYSTEM_DIRECTORIES))
+        wrong(`${value} does not exist or is not a program`);
       break;
     case 'directory':
       if (!statSync(value, { throwIfNoEntry: false })?.isDirectory()) wrong(`Directory not found: ${value}`);
@@ -69,22 +71,5 @@ export function checkValue({ kind, values = [] }: Preference, value: string, env
       if (!/^[1-9]\d*$/.test(value)) wrong(`Invalid timeout '${value}': expected a positive number of seconds`);
       break;
     case 'string':
-  }
-}
-
-function findProgram(name: string, env: Environment): string | undefined {
-  const [program = ''] = name.split(' ');
-  if (program === '') return undefined;
-  const directories = [...(env['PATH'] ?? '').split(':'), '/usr/bin', '/usr/sbin', '/bin', '/sbin'];
-  const paths = program.startsWith('/') ? [program] : directories.map((directory) => join(directory, program));
-  return paths.find(isProgram);
-}
-
-function isProgram(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
   }
 }

@@ -4,6 +4,7 @@ import { isYes } from '../../lib/editing/boolean.js';
 import { readUserValues, systemFile, writeUserValues } from '../../lib/editing/crm-conf.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
+import { validValues, withStandardNames } from './stored.js';
 import { PREFERENCES } from './table.js';
 
 /** The user's options. In order of precedence: the command line, the user's file, the system's file, the defaults. */
@@ -21,10 +22,11 @@ export class Preferences {
   ) {}
 
   /** @param onError called if a file is invalid. The defaults then apply, and the files are never overwritten. */
-  static load(env: Environment, onError: (fault: CibError) => void): Preferences {
+  static load(env: Environment, onError: (fault: CibError) => void, warn: (text: string) => void): Preferences {
     const file = systemFile(env);
     try {
-      return new Preferences(env, file === undefined ? new Map() : readValues(file), readUserValues(env));
+      const system = validValues(file === undefined ? new Map() : readValues(file), warn);
+      return new Preferences(env, system, validValues(readUserValues(env), warn));
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       onError(error);
@@ -67,7 +69,7 @@ export class Preferences {
   reset(): void {
     this.unsaved.clear();
     this.overrides.clear();
-    this.user = this.fault ? new Map() : readUserValues(this.env);
+    this.user = this.fault ? new Map() : validValues(readUserValues(this.env), () => {});
   }
 
   /**
@@ -78,7 +80,7 @@ export class Preferences {
     const changes = [...(withOverrides ? this.overrides : []), ...this.unsaved];
     if (changes.length === 0) return;
     if (this.fault) throw this.fault;
-    writeUserValues(this.env, new Map([...readUserValues(this.env), ...changes]));
+    writeUserValues(this.env, new Map([...withStandardNames(readUserValues(this.env)), ...changes]));
     this.unsaved.clear();
   }
 

@@ -16,15 +16,13 @@ export async function editText(
   name: string,
   check: (text: string) => void,
 ): Promise<string | undefined> {
-  const { runInTerminal } = session.console;
-  if (!runInTerminal) throw new CibError('ENOTSUP', 'edit not allowed in batch mode');
+  if (!session.console.runInTerminal) throw new CibError('ENOTSUP', 'edit not allowed in batch mode');
   const directory = mkdtempSync(join(tmpdir(), 'crm-'));
   const file = join(directory, name);
-  const [program = 'vi', ...args] = (await session.preferences()).get('core.editor').split(/\s+/);
   try {
     writeFileSync(file, text, { mode: 0o600 });
     for (;;) {
-      if ((await runInTerminal(program || 'vi', [...args, file])) !== 0) return undefined;
+      if (!(await openEditor(session, file))) return undefined;
       const edited = readFileSync(file, 'utf8');
       try {
         check(edited);
@@ -32,10 +30,28 @@ export async function editText(
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         session.say('error', error.located);
-        if (!(await session.ask('Edit or discard changes (yes to edit, no to discard)?'))) return undefined;
+        if (!(await wantsToEditAgain(session))) return undefined;
       }
     }
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
 }
+
+/** Editors that take `+LINE`; others are just given the file. */
+const TAKES_LINE = /(^|\/)(vi|vim|nvim|view|emacs|emacsclient|nano|joe|jed|mg|micro|kak|ed)$/;
+
+export async function openEditor(session: Session, file: string, line?: number): Promise<boolean> {
+  const editor = (await session.preferences()).get('core.editor') || 'vi';
+  const [program = 'vi', ...args] = editor.split(/\s+/);
+  const at = line !== undefined && TAKES_LINE.test(program) ? [`+${line}`] : [];
+  const status = (await session.console.runInTerminal?.(program, [...args, ...at, file])) ?? 127;
+  if (status === 0) return true;
+  const how = status === 127 ? 'cannot be run' : `exited with status ${status}`;
+  session.say('error', `the editor '${editor}' ${how}: nothing was changed`);
+  return false;
+}
+
+/** `--force` would answer yes for ever. */
+export const wantsToEditAgain = async (session: Session): Promise<boolean> =>
+  !session.options.force && (await session.ask('Edit or discard changes (yes to edit, no to discard)?'));

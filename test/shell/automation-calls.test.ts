@@ -70,6 +70,7 @@ t.test('the role builds a shadow CIB, and applies its difference', async (t) => 
 
 t.test('an empty shadow name does not select the live cluster', async (t) => {
   for (const name of ['', ' ']) t.throws(() => parseCommandLine(['-c', name, 'configure', 'erase']), /Empty value/);
+  t.throws(() => parseCommandLine(['-c', '--help', 'configure', 'erase']), /Invalid value/);
 });
 
 t.test('Puppet loads one statement at a time, and reads the result as XML', async (t) => {

@@ -13,14 +13,19 @@ const info = ({ command }: Session, text: string): { messages: Message[] } => ({
 });
 
 const OPTIONS = ['withstatus', 'force', '--force', 'empty'];
-const NAME_OR_OPTION: Expectation = { title: '<shadow>', complete: () => OPTIONS.map((text) => ({ text })) };
+const NAME_OR_OPTION: Expectation = {
+  title: '<shadow>',
+  options: OPTIONS,
+  complete: () => OPTIONS.map((text) => ({ text })),
+};
 
 export const NEW = command({
   name: 'new',
   summary: 'Create a shadow copy and switch to it',
   help:
     'Copies the configuration of the cluster, or creates an empty one with `empty`. Without a name the copy is ' +
-    'temporary, and is deleted when you commit or leave it. An existing copy is overwritten only with `force`.',
+    'temporary, and is deleted when you commit it, leave it, or exit without an error. An existing copy is ' +
+    'overwritten only with `force`.',
   examples: ['new test', 'new test empty', 'new'],
   grammar: {
     usage: '[<shadow>] [withstatus] [force] [empty]',

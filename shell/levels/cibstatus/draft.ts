@@ -9,6 +9,7 @@ import { shadowFile } from '../../../lib/clients/cib/shadow.js';
 import { readText } from '../../../lib/os/fs/text.js';
 import type { Session } from '../../session.js';
 import { runTool } from '../../tool.js';
+import { withCluster } from '../cib/shadow.js';
 
 /** A temporary copy of a CIB, whose status is edited for simulations. */
 export interface StatusDraft {
@@ -47,8 +48,7 @@ export async function load(session: Session, origin: string): Promise<StatusDraf
 }
 
 async function queryLiveCib(session: Session): Promise<Element> {
-  const live = session.env['CIB_shadow'] ? await session.openCib({ ...session.env, CIB_shadow: undefined }) : undefined;
-  const { output } = await (live ?? (await session.cib())).call({ operation: 'query' }).finally(() => live?.close());
+  const { output } = await withCluster(session, (client) => client.call({ operation: 'query' }));
   if (!output) throw new CibError('ENXIO', 'No CIB!');
   return output;
 }

@@ -83,6 +83,7 @@ export const COPY = command({
 
 const NODE_OR_CHECKSUM: Expectation = {
   title: '<node>',
+  options: ['--checksum'],
   complete: (sources) => ['--checksum', ...sources.nodes()].map((text) => ({ text })),
 };
 

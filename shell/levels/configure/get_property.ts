@@ -23,7 +23,9 @@ export const GET_PROPERTY = command({
     'Shows the default if the property is not set. -t normalizes the value to true or false (false if there is no ' +
     'value). Without a name, lists the properties.',
   examples: ['get_property stonith-enabled', 'get_property -t maintenance-mode'],
-  grammar: many(word({ title: '[-t] <option>', complete: (sources) => sources.attributes('property') })),
+  grammar: many(
+    word({ title: '[-t] <option>', options: BOOLEAN_FLAGS, complete: (sources) => sources.attributes('property') }),
+  ),
   async run(words, session) {
     const names = words.filter((text) => !BOOLEAN_FLAGS.includes(text));
     const asBoolean = words.length > names.length;

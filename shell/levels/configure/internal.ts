@@ -1,12 +1,12 @@
 import { OBJECT_KINDS } from '../../../lib/editing/kinds.js';
 import { list, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
-import { free } from '../../grammar/expectation.js';
+import { verbatim } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
 
 /** crmsh's hidden test commands, which some scripts depend on. */
 
-const words = many(word(free('<word>')));
+const words = many(word(verbatim('<word>')));
 
 const hiddenCommand = (name: string, summary: string, run: Command<string[]>['run']): Command<string[]> =>
   command({

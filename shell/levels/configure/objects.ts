@@ -6,7 +6,7 @@ import type { DraftObject } from '../../../lib/editing/objects.js';
 import { isOptions } from '../../../lib/editing/precedence.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
-import { type Grammar, optional } from '../../grammar/argument.js';
+import { type Grammar, looksLikeOption, optional } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
 import { Reader } from '../../grammar/reader.js';
 import { plainWords } from '../../grammar/words.js';
@@ -47,6 +47,7 @@ const statementGrammar = (syntax: ObjectSyntax, usage: string): Grammar<Statemen
     const short = body.left < syntax.minArguments;
     const element = readWhole(body, syntax, session, short);
     if (short) body.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
+    refuseOptions(body, element);
     if (body !== reader) {
       body.finish();
       reader.rest();
@@ -54,6 +55,14 @@ const statementGrammar = (syntax: ObjectSyntax, usage: string): Grammar<Statemen
     return { kind: syntax.kind, element, words: body.words.slice(1).map(({ text }) => text) };
   },
 });
+
+/** An option such as `--dry-run` parses as an attribute without a value. */
+function refuseOptions(reader: Reader, element: Element): void {
+  const at = reader.words.findIndex(
+    ({ text }) => looksLikeOption(text) && element.some((each) => each.get('name') === text && !each.has('value')),
+  );
+  if (at >= 0) reader.fail(`Unknown option ${reader.words[at]?.text}`, at);
+}
 
 /** A line with too few words is still parsed, for its completions. Its error then reports the missing arguments. */
 function readWhole(reader: Reader, syntax: ObjectSyntax, session: Session, short: boolean): Element {

@@ -64,7 +64,13 @@ class ResourceTester {
   private async attempt(node: string, resource: Element, action: string) {
     const runner = await this.session.runner();
     const host = node === this.session.host ? undefined : node;
-    return tryOperation(runner, host, await definitionOn(this.session, resource, node), action, this.session.env);
+    return tryOperation(
+      runner,
+      host,
+      await definitionOn(this.session, resource, node, action),
+      action,
+      this.session.env,
+    );
   }
 
   private reportFailure(node: string, resource: Element, text: string, output: string): void {

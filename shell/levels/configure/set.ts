@@ -4,7 +4,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { sameInterval } from '../../../lib/editing/interval.js';
 import { ownerOf } from '../../../lib/editing/workspace/hidden.js';
 import { sequence, word } from '../../grammar/argument.js';
-import { type Candidate, type Expectation, free } from '../../grammar/expectation.js';
+import { type Candidate, type Expectation, verbatim } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { isOptionName } from '../../syntax/option.js';
@@ -39,7 +39,7 @@ export const SET = command({
     'Changes an existing attribute of an object or of one of its operations. If several operations have the same ' +
     'name, specify the interval.',
   examples: ['set vip.ip 192.168.1.20', 'set vip.monitor.timeout 30s', 'set vip.monitor.10s.timeout 30s'],
-  grammar: sequence({ path: word(PATH), value: word(free('<value>')) }),
+  grammar: sequence({ path: word(PATH), value: word(verbatim('<value>')) }),
   isStatement: true,
   skill: 'administrator',
   async run({ path, value }, session) {

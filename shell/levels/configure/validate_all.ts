@@ -29,7 +29,7 @@ export const VALIDATE_ALL = command({
     const found = workspace.findResource(id);
     if (!found) throw new CibError('ENXIO', `Not found: ${id}`);
     if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `Not a primitive: ${id}`);
-    const resource = await definitionOn(session, found.element, session.host);
+    const resource = await definitionOn(session, found.element, session.host, 'validate-all');
     if (isCopy(session.env)) return { messages: messageOf(`${id}: a stand-in accepts any parameters`) };
     const agent = agentOf(resource);
     const metadata = agent.standard === 'ocf' ? await metadataOf(agent, session.env) : undefined;

@@ -44,6 +44,7 @@ interface XpathResult {
 
 const EXPRESSION: Expectation = {
   title: '<xpath>',
+  options: 'any',
   find: async ({ session: { openWorkspace } }, partial) =>
     openWorkspace ? completeXpath(openWorkspace.cib, partial) : [],
 };

@@ -7,7 +7,7 @@ import { checkChange } from '../../../lib/hosts/corosync/validate.js';
 import { ELEMENTS, Elements } from '../../answer/elements.js';
 import { LINES, list, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
-import { type Expectation, free } from '../../grammar/expectation.js';
+import { type Expectation, free, verbatim } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -59,7 +59,7 @@ const SET = command({
   summary: 'Change a value of the configuration',
   help: 'The index, starting at 0, selects among sections with the same name. The next unused index creates a section.',
   examples: ['set totem.token 5000', 'set nodelist.node.name gamma 2'],
-  grammar: sequence({ path: word(PATH), value: word(free('<value>')), index: optional(word(free('<index>'))) }),
+  grammar: sequence({ path: word(PATH), value: word(verbatim('<value>')), index: optional(word(free('<index>'))) }),
   skill: 'administrator',
   async run({ path, value, index = '0' }, session) {
     if (!/^\d+$/.test(index)) throw new CibError('EINVAL', `invalid index '${index}'`);

@@ -147,7 +147,7 @@ export const EXCLUDE = command({
   summary: 'Exclude log lines that match a regular expression',
   help: 'Patterns accumulate; `clear` removes them all. Without an argument, lists them.',
   examples: ['exclude corosync|sshd', 'exclude clear'],
-  grammar: optional(word({ title: '<regex>|clear', complete: () => [{ text: 'clear' }] })),
+  grammar: optional(word({ title: '<regex>|clear', options: 'any', complete: () => [{ text: 'clear' }] })),
   skill: 'administrator',
   async run(pattern, session) {
     const explorer = await explorerOf(session);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { LabNodeStatus } from '../../../lib/lab/lab.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
-import { free } from '../../grammar/expectation.js';
+import { verbatim } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -60,7 +60,7 @@ export const SH = command({
     'Without a command, starts a shell, which reads standard input if there is no terminal. A quoted command is ' +
     'run by a shell on the node. In a lab started with `up --netns`, `client` is an extra host on the same network.',
   examples: ['sh node1', 'sh node1 crm_mon -1', "sh node1 'pcs status | head -3'", 'sh client ping 192.0.2.1'],
-  grammar: sequence({ node: labMachine, words: many(word(free('<command>'))) }),
+  grammar: sequence({ node: labMachine, words: many(word(verbatim('<command>'))) }),
   async run({ node, words }, session) {
     const lab = openLab(session);
     const program = programIn(words, session);

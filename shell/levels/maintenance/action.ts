@@ -9,6 +9,7 @@ import { agentParameters, canTry, type TrialState, timeoutOf, tryOperation } fro
 import type { CommandResult, Message } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
+import { nodeName } from '../node/names.js';
 
 /** Exit statuses by which a monitor reports the state of the resource. */
 const STATES: Readonly<Record<number, string>> = { 7: 'not running', 8: 'promoted' };
@@ -36,8 +37,9 @@ export async function runAction(
   if (!(await supportsAction(agent, action, session)))
     return failure(`action '${action}' not supported by ${agentText(agent)}`);
   if (agent.standard !== 'ocf') return runEverywhere(resource, action, session, [session.host]);
-  const options = { instance: resource.id ?? '', timeoutMs: Math.max(MIN_TIMEOUT_MS, timeoutOf(resource, action)) };
-  const parameters = agentParameters(await definitionOn(session, resource, session.host), action);
+  const definition = await definitionOn(session, resource, await nodeName(session), action);
+  const options = { instance: resource.id ?? '', timeoutMs: Math.max(MIN_TIMEOUT_MS, timeoutOf(definition)) };
+  const parameters = agentParameters(definition, action);
   const { status, lines } = await runAgent(agent, action, parameters, session.env, options);
   const state = status === 0 ? 'ok' : action === 'monitor' ? STATES[status] : undefined;
   const value = { ...(state === undefined ? {} : { state }), status, lines };
@@ -68,7 +70,7 @@ export async function runEverywhere(
     tryOperation(
       runner,
       node === session.host ? undefined : node,
-      await definitionOn(session, resource, node),
+      await definitionOn(session, resource, node, action),
       action,
       session.env,
     ),

@@ -5,6 +5,7 @@ import { localTime } from '../../../cib/time/local.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import { effectiveValues } from '../../../lib/editing/settings/precedence.js';
+import { Configuration } from '../../../lib/editing/workspace/configuration.js';
 import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
@@ -14,6 +15,7 @@ import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { showTool } from '../../tool.js';
 import { resource } from '../arguments.js';
+import { withCluster } from '../cib/shadow.js';
 import { level } from '../define.js';
 import { editNow } from '../edits.js';
 import { nodeName } from '../node/names.js';
@@ -76,13 +78,24 @@ const LOCAL_ACTIONS = new Set(['start', 'promote', 'demote', 'recover', 'meta-da
 const STATELESS_ACTIONS = new Set(['start', 'monitor', 'meta-data', 'validate-all']);
 
 /** `maintenance on` sets the attribute on the clone of a primitive, and members inherit it. */
-function isInMaintenance(cib: Element, resource: Element, now: Date): boolean {
+function isInMaintenance(cib: Element, id: string, now: Date): boolean {
   if (isTrue(configuredOptions(cib, now.getTime()).get('maintenance-mode'))) return true;
   const valueIn = (owner: Element | undefined): string | undefined =>
     owner && effectiveValues(owner, 'meta_attributes', { now: localTime(now) }).get('maintenance');
   const inherited = (owner: Element | null): string | undefined =>
     owner ? (valueIn(owner) ?? inherited(owner.parent)) : valueIn(cib.child('configuration')?.child('rsc_defaults'));
-  return isTrue(inherited(resource));
+  const resource = new Configuration(cib).findResource(id)?.element;
+  // The cluster does not manage a resource that only a shadow copy has.
+  return !resource || isTrue(inherited(resource));
+}
+
+/** The action is real, so maintenance mode in a shadow copy alone does not protect the resource. */
+async function checkInMaintenance(session: Session, cib: Element, id: string): Promise<void> {
+  if (!isInMaintenance(cib, id, session.now())) throw new CibError('EPERM', 'Not in maintenance mode.');
+  if (!session.env['CIB_shadow']) return;
+  const { output } = await withCluster(session, (client) => client.call({ operation: 'query' }));
+  if (output && isInMaintenance(output, id, session.now())) return;
+  throw new CibError('EPERM', `${id} is in maintenance mode only in the shadow copy, not in the cluster`);
 }
 
 async function checkRunsHere(session: Session, id: string): Promise<void> {
@@ -120,9 +133,7 @@ const ACTION = command({
     const found = workspace.findResource(id);
     if (!found) throw new CibError('ENXIO', `Resource not found: ${id}`);
     if (found.kind.section !== 'resources') throw new CibError('EINVAL', `Not a resource: ${id}`);
-    if (!session.options.force && !isInMaintenance(workspace.cib, found.element, session.now())) {
-      throw new CibError('EPERM', 'Not in maintenance mode.');
-    }
+    if (!session.options.force) await checkInMaintenance(session, workspace.cib, id);
     const { runAction, runEverywhere } = await import('./action.js');
     const definition = withTemplate(workspace, found.element) ?? found.element;
     if (ssh !== undefined && !LOCAL_ACTIONS.has(action)) {

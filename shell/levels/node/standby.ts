@@ -12,7 +12,7 @@ import type { Session } from '../../session.js';
 import { nodeName } from './names.js';
 
 const NODE_OR_ALL = fromSources('<node>', (sources) => [...sources.nodes(), '--all']);
-const NODES = { ...many(word(NODE_OR_ALL)), usage: '[--all | <node> ...]' };
+const NODES = { ...many(word({ ...NODE_OR_ALL, options: ['--all'] })), usage: '[--all | <node> ...]' };
 const LIFETIMES = ['reboot', 'forever'];
 
 /** Edit several nodes in one CIB update. */
@@ -112,7 +112,10 @@ export const ONLINE = command({
   name: 'online',
   summary: 'Take nodes out of standby',
   help: 'Defaults to the local node; `--all` selects all nodes.',
-  grammar: { ...many(word(found('<node>', ({ session }) => standbyNodes(session)))), usage: NODES.usage },
+  grammar: {
+    ...many(word({ ...found('<node>', ({ session }) => standbyNodes(session)), options: ['--all'] })),
+    usage: NODES.usage,
+  },
   waits: true,
   run: (words, session) =>
     change(session, words, 'online', (cib, node) => {

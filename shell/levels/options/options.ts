@@ -29,7 +29,7 @@ const SET = command({
     usage: '<option> <value>',
     read(reader, session) {
       const name = word(OPTION).read(reader, session);
-      return { name, value: word(oneOf('<value>', valuesFor(name))).read(reader, session) };
+      return { name, value: word({ ...oneOf('<value>', valuesFor(name)), options: 'any' }).read(reader, session) };
     },
   },
   async run({ name, value }: { name: string; value: string }, session) {

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -22,8 +23,9 @@ interface Given {
   readonly interval: string | undefined;
 }
 
-/** The operation of an existing fail count. */
+/** An existing fail count. */
 interface Count {
+  readonly attribute: string;
   readonly operation: string;
   /** Milliseconds. */
   readonly interval: string;
@@ -35,7 +37,7 @@ const toSeconds = (milliseconds: string): string => String(Math.floor(Number(mil
 export const FAILCOUNT = command({
   name: 'failcount',
   summary: 'Set, delete or show the fail count of a resource on a node',
-  help: 'Each operation has its own fail count; name the operation if there are several. Intervals are in seconds.',
+  help: 'Each operation has its own fail count; name the operation if there are several. Intervals are in seconds. For a group or clone, the only value is 0, which resets its members.',
   examples: ['failcount vip show alpha', 'failcount vip set alpha 0', 'failcount vip set alpha 3 monitor 10'],
   grammar: {
     ...sequence({
@@ -52,13 +54,14 @@ export const FAILCOUNT = command({
   output: ATTRIBUTE_OUTPUT,
   async run(given: Given, session) {
     const workspace = await session.workspace();
-    if (!workspace.findResource(given.id)) {
+    const found = workspace.findResource(given.id);
+    if (!found) {
       session.say('warning', `Resource ${given.id} not in this cluster`);
       return undefined;
     }
     const name = workspace.nodeName(given.node) ?? workspace.findNode(given.node)?.element.get('uname');
     if (name === undefined) throw new CibError('ENXIO', `Node ${given.node} not in this cluster`);
-    if (given.action === 'set') return set(session, { ...given, node: name });
+    if (given.action === 'set') return set(session, found.element, { ...given, node: name });
     const flag = given.action === 'delete' ? '-D' : '-G';
     const args = [flag, '-r', given.id, '-N', name];
     if (session.answer) return attributeFrom(session, 'crm_failcount', args);
@@ -66,12 +69,16 @@ export const FAILCOUNT = command({
   },
 });
 
-async function set(session: Session, given: Given): Promise<CommandResult | undefined> {
+async function set(session: Session, element: Element, given: Given): Promise<CommandResult | undefined> {
   const { id, value, operation, interval } = given;
   if (value === undefined || !/^(\d+|INFINITY)$/.test(value)) {
     throw new CibError('EINVAL', "value should be a non-negative integer or 'INFINITY'");
   }
-  const counts = await countsOf(session, given);
+  const primitives = [...element.walk()].flatMap((each) => (each.name === 'primitive' && each.id) || []);
+  if (value !== '0' && element.name !== 'primitive') {
+    throw new CibError('EINVAL', `${id} has no fail count of its own: name a primitive`);
+  }
+  const counts = await countsOf(session, [id, ...primitives], given.node);
   if (counts.length === 0 && (operation === undefined || interval === undefined)) {
     const problem = `Should specify operation and interval\n${USAGE}`;
     // Scripts reset fail counts that may not exist.
@@ -87,9 +94,11 @@ async function set(session: Session, given: Given): Promise<CommandResult | unde
   if (counts.length > 0 && fitting.length === 0) throw new CibError('EINVAL', choices(given, counts));
   if (fitting.length > 1 && value !== '0')
     throw new CibError('EINVAL', choices({ ...given, operation: undefined }, counts));
-  const named = fitting.map((count) => `${count.operation}_${count.interval}`);
-  for (const suffix of named.length > 0 ? named : [`${operation}_${toMilliseconds(interval as string)}`]) {
-    const change = ['-t', 'status', '-n', `fail-count-${id}#${suffix}`, '-N', given.node, '-v', value];
+  const named = fitting.map((count) => count.attribute);
+  for (const attribute of named.length > 0
+    ? named
+    : [`fail-count-${id}#${operation}_${toMilliseconds(interval as string)}`]) {
+    const change = ['-t', 'status', '-n', attribute, '-N', given.node, '-v', value];
     if (!(await showTool(session, 'crm_attribute', change))) return { failed: true };
   }
   return undefined;
@@ -103,18 +112,17 @@ function choices({ operation, interval }: Given, counts: readonly Count[]): stri
   return `Should specify (operation, interval) between [${pairs.join(', ')}]\n${USAGE}`;
 }
 
-async function countsOf(session: Session, { id, node }: Given): Promise<Count[]> {
+/** The instances of a unique clone have a number after their id. */
+const FAIL_COUNT = /^fail-count-(.+?)(?::\d+)?#(.*)_(\d+)$/;
+
+async function countsOf(session: Session, ids: readonly string[], node: string): Promise<Count[]> {
   const xpath = `/cib/status/node_state[@uname=${xpathLiteral(node)}]/transient_attributes`;
   const client = await session.cib();
   try {
     const { output } = await client.call({ operation: 'query', xpath });
-    const prefix = `fail-count-${id}#`;
     return [...(output?.walk() ?? [])].flatMap((element) => {
-      const name = element.name === 'nvpair' ? (element.get('name') ?? '') : '';
-      const [, operation, interval] = /^(.*)_(\d+)$/.exec(name.slice(prefix.length)) ?? [];
-      return name.startsWith(prefix) && operation !== undefined && interval !== undefined
-        ? [{ operation, interval }]
-        : [];
+      const [attribute, id = '', operation = '', interval = ''] = FAIL_COUNT.exec(element.get('name') ?? '') ?? [];
+      return attribute && ids.includes(id) ? [{ attribute, operation, interval }] : [];
     });
   } catch (error) {
     if (error instanceof CibError && error.code === 'ENXIO') return [];

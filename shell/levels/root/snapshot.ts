@@ -22,6 +22,7 @@ export const SNAPSHOT = command({
     const progress = (line: string): void => void (session.isOnTerminal && session.console.progress?.(line));
     const { cib, agents, masked, warnings } = await takeSnapshot(session, {
       onlyConfigured: given.has('configured'),
+      obscurePattern: (await session.preferences()).get('core.obscure_pattern'),
       progress,
     });
     for (const warning of warnings) session.say('warning', warning);

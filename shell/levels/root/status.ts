@@ -110,7 +110,7 @@ export const STATUS = command({
     'Prints crm_mon output once, by default including inactive resources. ' +
     `Options: ${Object.keys(WORDS).join(', ')}.`,
   examples: ['status', 'status bynode failcounts', 'status full'],
-  grammar: { ...many(word(oneOf('<option>', Object.keys(WORDS)))), usage: '[<option> ...]' },
+  grammar: { ...many(word({ ...oneOf('<option>', Object.keys(WORDS)), options: 'any' })), usage: '[<option> ...]' },
   output: STATUS_OUTPUT,
   async run(words, session) {
     refuseUnknown(words, Object.keys(WORDS));
@@ -139,7 +139,7 @@ export const VERIFY = command({
   name: 'verify',
   summary: 'Verify the configuration with the scheduler',
   help: 'Reports the problems that the scheduler finds in the current configuration. `scores` also shows the allocation scores.',
-  grammar: { ...many(word(oneOf('scores', ['scores']))), usage: '[scores]' },
+  grammar: { ...many(word({ ...oneOf('scores', ['scores']), options: 'any' })), usage: '[scores]' },
   output: SIMULATION_OUTPUT,
   async run(words, session) {
     refuseUnknown(words, ['scores']);

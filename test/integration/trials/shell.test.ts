@@ -12,6 +12,7 @@ const STAGED = ['configure', 'set vip.ip 10.0.0.7'];
 const SESSIONS: readonly (readonly [prints: RegExp, ...lines: string[]])[] = [
   [/^a line\n$/, 'corosync set logging.logfile DIR/corosync.log', 'corosync log'],
   [/OFFLINE: \[ alpha \]/, 'cibstatus node alpha offline', 'cibstatus run nograph'],
+  [/Utilization Information/, 'cibstatus node alpha online', 'cibstatus simulate utilization'],
   [/granted="false"/, 'cibstatus ticket ticketA revoke', 'cibstatus show'],
   [/standby="true"/, 'cibstatus ticket ticketA standby', 'cibstatus show'],
   [/standby="false"/, 'cibstatus ticket ticketA standby', 'cibstatus ticket ticketA activate', 'cibstatus show'],

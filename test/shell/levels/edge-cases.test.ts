@@ -1,4 +1,4 @@
-import { symlinkSync } from 'node:fs';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { openHistory } from '../../../shell/terminal/history.js';
 import { bench, SMALL } from '../harness.js';
@@ -59,4 +59,33 @@ t.test('an abbreviated secret command stays out of the history file', async (t) 
   const env = { HOME: t.testdir() };
   for (const name of ['se', 'secr', 'Secret', 'param']) openHistory(env).add(`resource ${name} vip set pin 1234`);
   t.same(openHistory(env).lines, ['resource param vip set pin 1234']);
+});
+
+t.test('a pasted mask does not replace a value', async (t) => {
+  const { run, output, saved } = bench(t.testdir());
+  for (const command of ['resource param vip', 'resource meta vip', 'node attribute alpha']) {
+    t.notOk(await run(`${command} set passwd ******`));
+    t.match(output(), /contains the mask/);
+  }
+  t.notMatch(saved(), 'passwd');
+});
+
+t.test('the fail count of a group is that of its members', async (t) => {
+  const { run, output, saved } = bench(t.testdir());
+  const counts = ['vip', 'web:1'].map((id) => `node status-attr alpha set fail-count-${id}#start_0 3`);
+  t.ok(await run('configure group g vip web', ...counts), output());
+  t.notOk(await run('resource failcount g set alpha 3 start 0'));
+  t.match(output(), /name a primitive/);
+  t.ok(await run('resource failcount g set alpha 0'));
+  t.same(saved().match(/(?<=#start_0" value=")\d/g), ['0', '0']);
+});
+
+t.test('--force does not reopen the editor after an error', async (t) => {
+  const texts = ['}}{', 'totem {\n}\n'];
+  const { run } = bench(t.testdir({ 'corosync.conf': 'totem {\nversion: 2\n}\n' }), {
+    options: { force: true },
+    edit: (file) => writeFileSync(file, texts.shift() ?? ''),
+  });
+  t.notOk(await run('corosync edit'));
+  t.equal(texts.length, 1);
 });

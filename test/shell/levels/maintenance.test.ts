@@ -57,3 +57,22 @@ t.test('a systemd unit keeps its suffix', async (t) => {
   const timer = new Element('primitive', { id: 'trim', class: 'systemd', type: 'fstrim.timer' });
   t.equal((await tryOperation(runner, undefined, timer, 'stop', {})).stdout, 'systemctl stop fstrim.timer');
 });
+
+t.test('maintenance mode in a shadow copy alone allows no action', async (t) => {
+  const { run, output } = open(t);
+  t.notOk(await run('cib new copy', 'maintenance on', 'maintenance action vip start'));
+  t.match(output(), /only in the shadow copy/);
+  t.ok(await run('cib commit', 'maintenance action vip start'), output());
+});
+
+for (const [rule, timeoutMs] of [
+  ['date gt 2001-01-01', 600_000],
+  ['date lt 2001-01-01', 20_000],
+] as const) {
+  t.test(`a default timeout under the rule ${rule}`, async (t) => {
+    const { run, output } = open(t);
+    t.ok(await run(`configure op_defaults slow: rule ${rule} timeout=600s`, 'maintenance on'), output());
+    t.ok(await run('maintenance action vip stop ssh'));
+    t.match(output(), `CRM_meta_timeout=${timeoutMs} `);
+  });
+}

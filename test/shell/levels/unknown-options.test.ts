@@ -1,0 +1,38 @@
+import t from 'tap';
+import { bench, SMALL } from '../harness.js';
+
+for (const line of [
+  'configure delete web --dry-run',
+  'configure delete --force web -n',
+  'configure default-timeouts web --plan',
+  'configure primitive p Dummy meta priority=1 --dry-run',
+  'configure primitive p Dummy op monitor interval=10s --dry-run',
+  'configure node gamma --dry-run',
+  'cib new --empty',
+  'cluster rename --dry-run',
+  'cluster run true alpha --dry-run',
+  'corosync push beta --dryrun',
+  'node attribute alpha set --force rack=1',
+  'resource failcount vip delete alpha --dry-run',
+  'site ticket standby --all',
+]) {
+  t.test(`${line} is refused`, async (t) => {
+    const { run, output, saved } = bench(t.testdir());
+    t.notOk(await run(line));
+    t.match(output(), /Unknown option -/);
+    t.equal(saved(), SMALL);
+  });
+}
+
+for (const line of [
+  'configure set vip.ip --value',
+  'configure primitive p Dummy params fake=--value',
+  'configure location l vip rule -inf: mode eq --value',
+  'resource param vip set ip --value',
+]) {
+  t.test(`${line} stores the value`, async (t) => {
+    const { run, output, saved } = bench(t.testdir());
+    t.ok(await run(line), output());
+    t.match(saved(), 'value="--value"');
+  });
+}
