@@ -35,7 +35,7 @@ const ADVICE = 'resolve with `rebase`, `rebase mine` or `rebase theirs`; until t
 
 /**
  * Rebase a workspace if the cluster has changed, unless that conflicts.
- * @returns what the user should know. A conflict is returned once.
+ * @returns messages for the user. A conflict is returned once.
  */
 export async function follow(session: Session, workspace: Workspace): Promise<Message[]> {
   try {

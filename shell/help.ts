@@ -72,7 +72,7 @@ export async function propertyHelp(name: string): Promise<Help | undefined> {
   return { kind: 'topic', name, summary, text: lines.filter(Boolean).join('\n') };
 }
 
-/** The commands of a name; or else the commands and options whose name or summary has all the words. */
+/** Find commands by exact name, or else commands and options whose name or summary contains all the words. */
 async function search(root: Level, words: readonly string[]): Promise<Help | undefined> {
   const all = await allEntries(root);
   const named = all.filter(({ entry }) => isNamed(entry, words.join(' ')));

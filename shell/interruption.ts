@@ -39,7 +39,7 @@ export function throwIfInterrupted(): void {
   if (current.getStore()?.isCancelled) throw new Interrupted();
 }
 
-/** For a command that handles Ctrl-C itself: `act` goes on, and the prompt or the exit waits for `onInterrupt`. */
+/** For a command that handles Ctrl-C itself: `act` continues, and the prompt or the exit waits for `onInterrupt`. */
 export function withOwnInterruption<T>(act: () => Promise<T>, onInterrupt: () => Promise<unknown>): Promise<T> {
   throwIfInterrupted();
   let isRunning = true;

@@ -42,13 +42,13 @@ function isShortFor(letters: string, name: string): boolean {
   return new RegExp(`^${[...letters].join('.*')}`, 'i').test(name);
 }
 
-/** A command or level, and the names that lead to it from the top level, its own included. */
+/** A command or level with its full path. */
 export interface Placed {
   readonly path: readonly string[];
   readonly entry: Entry;
 }
 
-/** Everything in all levels, each once and by its shortest path. It loads them all. */
+/** All commands and levels, each listed once under its shortest path. Loads every level. */
 export async function allEntries(root: Level): Promise<Placed[]> {
   const all: Placed[] = [];
   const levels = new Map<Level, readonly string[]>([[root, []]]);

@@ -188,7 +188,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   if (command.skill) await checkSkill(session, command.skill);
   // A script may stage thousands of statements, and its commit merges them all.
   if (command.isStatement && session.line > 0 && session.openWorkspace?.steps) session.mayBeStale = false;
-  // A statement is read by the schema of the configuration, which a commit has closed.
+  // Parsing a statement needs the CIB's schema, so reopen the workspace if a commit has closed it.
   if (command.isStatement) await session.workspace();
   let input: unknown;
   try {

@@ -45,7 +45,7 @@ export interface Console {
 
 /** The command-line options. */
 export interface ShellOptions {
-  /** Answer every question with yes, and go ahead where it would be refused. */
+  /** Answer every question with yes, and override safety checks. */
   readonly force: boolean;
   /** Answer every question with no. */
   readonly no: boolean;
@@ -87,7 +87,7 @@ export class Session implements SetupContext {
   line = 0;
   /** The shadow copy has a generated name, and is deleted when the session leaves it. */
   temporaryShadow = false;
-  /** Asks in the line editor, while that has the terminal. */
+  /** Prompts through the line editor of an interactive shell. */
   prompter: ((question: string, isAnswer: (line: string) => boolean) => Promise<string>) | undefined;
   /** The line editor of an interactive shell. */
   editor: Editor | undefined;
@@ -95,7 +95,7 @@ export class Session implements SetupContext {
   errors: string[] = [];
   /** A `commit` of the staged edits has failed, so only another `commit` or the user's answer may write them. */
   commitFailed = false;
-  /** The next `workspace()` looks whether the cluster has changed. Set for each command. */
+  /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
   mayBeStale = false;
   /** Collects the current line's output for JSON or XML. */
   answer: Answer | undefined;
@@ -130,7 +130,7 @@ export class Session implements SetupContext {
   }
 
   /** A session at the top level that shares the user and the CIB, but not the staged edits. Disconnect it afterwards. */
-  apart(): Session {
+  fork(): Session {
     const other = new Session({ ...this.env }, this.streams, this.given, this.host, this.now, this.outside);
     other.stack.push(...this.stack.slice(0, 1));
     other.options = this.options;
@@ -264,7 +264,7 @@ export class Session implements SetupContext {
     return this.space;
   }
 
-  /** Rebase the open workspace on the cluster's configuration, one call at a time. @returns what to tell the user */
+  /** Rebase the open workspace on the cluster's configuration, one call at a time. @returns messages for the user */
   follow(): Promise<Message[]> {
     const followed = this.following.then(async () => {
       const { space } = this;
@@ -392,7 +392,7 @@ export class Session implements SetupContext {
     (this.options.format === 'text' ? aside : err)(text);
   }
 
-  /** Yes or no; --force and --no answer by themselves, and without a terminal it is no. */
+  /** Prompt for yes or no. --force and --no skip the prompt; without a terminal, the answer is no. */
   async ask(question: string): Promise<boolean> {
     if (this.options.force) {
       this.say('info', `${question} [YES]`);
@@ -411,7 +411,7 @@ export class Session implements SetupContext {
     }
   }
 
-  /** Ask for one of some words, or its beginning. @returns undefined if the user aborts */
+  /** Prompt for one of the words; a prefix is enough. @returns undefined if the user aborts */
   async choose<Word extends string>(question: string, words: readonly Word[]): Promise<Word | undefined> {
     const isAnswer = (line: string) => [...words, 'abort'].some((each) => each.startsWith(line.trim().toLowerCase()));
     for (;;) {

@@ -9,10 +9,10 @@ import type { Session } from './session.js';
 
 export const loginsIn = (preferences: Preferences): string[] => splitLogins(preferences.get('core.hosts'));
 
-/** Runs programs on the nodes as the user's options say. */
+/** Runs programs on the nodes with the user's SSH options. */
 export const runnerFor = (session: Session, preferences: Preferences, login: Login = {}): Runner =>
   sshRunner({
-    // A copy that runs on a node of its original has a node with the name of the host.
+    // A lab copy may have a node named after this host, which must not count as local.
     self: isCopy(session.env) ? [session.host] : [session.host, hostname(), 'localhost'],
     env: session.env,
     // `init` and `join` add entries while they run.

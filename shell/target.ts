@@ -1,4 +1,4 @@
-/** Which command a line names, without running it. */
+/** Resolves a line to its command without running it. */
 import { scanWords, type Word } from './grammar/words.js';
 import { type Command, isLevel, type Level } from './level.js';
 import { entryOf } from './lookup.js';
@@ -6,7 +6,7 @@ import { entryOf } from './lookup.js';
 export interface Target {
   /** The levels that the line passes through, one for each of its first words. */
   readonly levels: readonly Level[];
-  /** Absent if the line ends at a level, or goes on with an unknown word. */
+  /** Absent if the line ends at a level, or continues with an unknown word. */
   readonly command?: Command;
   /** The words after the levels. */
   readonly words: readonly Word[];
@@ -26,7 +26,7 @@ export async function targetOf(from: Level, line: string): Promise<Target> {
 
 export const argumentsIn = ({ words }: Target): string[] => words.slice(1).map(({ text }) => text);
 
-/** In every level that has a command of one of these names with an output, it only reports. */
+/** Commands with these names are read-only at every level, provided that they have an `output`. */
 const REPORTS = new Set([
   ...['status', 'audit', 'health', 'show', 'get', 'get_property', 'list', 'info', 'origin', 'server', 'classes'],
   ...['diff', 'wdiff', 'impact', 'ptest', 'blame', 'locate', 'why', 'operations', 'constraints', 'scores'],

@@ -5,7 +5,7 @@ import { byName, flag, list, maybe, object, type Shape, text } from '../answer/s
 /** Formats agent metadata for `ra info`. */
 
 const TAB = '    ';
-/** Operations that say nothing about the resource. */
+/** Operations that every agent has. */
 const SKIPPED = ['meta-data', 'validate-all'];
 
 /** The data behind both the text and the structured output. */

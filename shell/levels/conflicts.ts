@@ -19,7 +19,7 @@ import { editExcerpt } from './external-editor.js';
 const VERSIONS = ['base', 'mine', 'theirs'] as const;
 type Version = (typeof VERSIONS)[number];
 
-/** Two creations of one name are different objects, so a side's own element goes before the conflict's owner. */
+/** Two creations of one name are different objects, so a side's own element takes precedence over the owner. */
 function objectIn(conflict: Conflict, version: Version): ConfiguredObject | undefined {
   const side = conflict[version];
   const element = typeof side === 'object' && 'kind' in side ? side : conflict.owners[version];
@@ -30,7 +30,7 @@ const rootOf = (element: Element): Element => (element.parent ? rootOf(element.p
 
 const printers = new WeakMap<Element, ConfigurationPrinter>();
 
-/** Its statement, then those of the resources in it. */
+/** The object's statement, followed by those of its child resources. */
 function statementsOf(object: ConfiguredObject, secret: RegExp | undefined): string[][] {
   const root = rootOf(object.element);
   const printer = printers.get(root) ?? new ConfigurationPrinter(root, secret);
@@ -43,7 +43,7 @@ function statementsOf(object: ConfiguredObject, secret: RegExp | undefined): str
     .map((each) => printer.text(each).split(/ \\\n|\n/));
 }
 
-/** The object in each version. Apart from its first line, what is the same in all is left out. */
+/** The object in each version. Lines common to all versions are omitted, except the first. */
 function versionLines(conflict: Conflict, secret: RegExp | undefined): string[] {
   const versions = VERSIONS.map((version) => {
     const object = objectIn(conflict, version);

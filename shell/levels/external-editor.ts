@@ -10,7 +10,7 @@ import type { Session } from '../session.js';
 import { openEditor, wantsToEditAgain } from '../terminal/edit.js';
 import type { Excerpt } from './configure/excerpt.js';
 
-/** Starts a line that we add for the user to read. It is removed again, because a comment would be stored. */
+/** The prefix of a hint in the edited file. Hints are removed afterwards, because a comment would be stored. */
 const HINT = '#>> ';
 
 /**

@@ -17,7 +17,7 @@ export class Declined extends CibError {}
 
 export const cancelled = (): Declined => new Declined('ECANCELED', 'cancelled; nothing was changed');
 
-/** The checks that the user's options ask for. */
+/** The checks that the user's options enable. */
 export async function checkSettings(session: Session): Promise<CheckSettings> {
   const preferences = await session.preferences();
   return {

@@ -11,7 +11,7 @@ export interface Preference {
   readonly kind: 'string' | 'boolean' | 'choice' | 'choices' | 'program' | 'directory' | 'color' | 'seconds';
   /** The default. */
   readonly value: string;
-  /** Values of a choice, colours, programs to look for. */
+  /** The allowed choices or colours, or the candidate programs. */
   readonly values?: readonly string[];
   /** Environment variable that gives the default. */
   readonly variable?: string;

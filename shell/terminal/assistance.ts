@@ -1,4 +1,4 @@
-/** Tab and the question mark: what may follow a line, as a menu for the editor. */
+/** Builds the line editor's menus for Tab completion and `?` help. */
 import { printable } from '../../lib/os/logging/printable.js';
 import { type Completion, complete } from '../complete/complete.js';
 import { described } from '../complete/descriptions.js';
@@ -78,7 +78,7 @@ function commonPrefix(choices: readonly Choice[]): string {
   return prefix;
 }
 
-/** The menu, under what is expected at this position: the attribute being set, or else the usage of the command. */
+/** The `?` menu. Its heading describes the attribute being set, or else the command's usage. */
 async function explanation(session: Session, line: string): Promise<Menu> {
   const completion = await completionOf(session, line);
   const { command, expected, word } = completion;

@@ -1,4 +1,4 @@
-/** Which objects others have changed since the staged edits began, from the patchsets of the CIB alone. */
+/** Tracks, from CIB patchsets, the objects that other clients have changed since the staged edits began. */
 import type { Patchset, VersionTriple } from '../../cib/patch/patchset.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';

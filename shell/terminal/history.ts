@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { maskedLine } from '../../lib/editing/secrets.js';
 import type { Environment } from '../../lib/os/environment.js';
 
-const LENGTH = 1000;
+const MAX_LINES = 1000;
 /** `resource secret RSC set`, also abbreviated. */
 const SETS_SECRET = /(^|\s)se?c?r?e?t?\s+\S+\s+set\s/i;
 
@@ -43,7 +43,7 @@ export function openHistory(env: Environment, secret?: RegExp): HistoryFile {
 
 function read(path: string): string[] {
   try {
-    return readFileSync(path, 'utf8').split('\n').filter(Boolean).slice(-LENGTH).reverse();
+    return readFileSync(path, 'utf8').split('\n').filter(Boolean).slice(-MAX_LINES).reverse();
   } catch {
     return [];
   }

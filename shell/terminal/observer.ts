@@ -26,7 +26,7 @@ export interface Listener {
   announce(...lines: string[]): void;
 }
 
-/** The countdown of a trial; its confirmation changes no CIB, so this also asks whether it is still pending. */
+/** The refresh interval of the rollback countdown. It also polls for the confirmation, which does not change the CIB. */
 const TICK_MS = 1000;
 const RECONNECT_MS = 3000;
 /** A daemon that hangs must not hold up the prompt. */
@@ -78,7 +78,7 @@ export class Observer {
     void this.client?.close();
   }
 
-  /** One at a time; all requests that arrive during one share the next. */
+  /** Updates are serialized; requests that arrive during one are coalesced into the next. */
   private update(): Promise<void> {
     if (this.isQueued) return this.updating;
     this.isQueued = true;
@@ -140,7 +140,7 @@ export class Observer {
       this.client = undefined;
       void this.update();
     });
-    // Quorum is an attribute of the root, for which no narrower interest exists.
+    // Quorum is an attribute of the root, so the subscription cannot be filtered.
     this.isSubscribed = (await ifAvailable(client.subscribe((change) => this.notified(change)))) !== undefined;
     return client;
   }

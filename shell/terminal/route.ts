@@ -1,4 +1,4 @@
-/** At the prompt, a command of another level runs from where it belongs. */
+/** Routes a line typed at the prompt to the level that has its command. */
 import { meansToEdit } from '../edit-attempt.js';
 import { scanWords } from '../grammar/words.js';
 import { throwIfInterrupted } from '../interruption.js';
@@ -9,10 +9,10 @@ import type { Session } from '../session.js';
 import { argumentsIn, isReadOnly, targetOf } from '../target.js';
 
 export interface Route {
-  /** How many of the session's levels stay: the line is read at the last of them. */
+  /** The depth in the session's level stack at which the line runs. */
   readonly depth: number;
   readonly level: Level;
-  /** It ends as the typed line does. */
+  /** The line to run, which differs from the typed line only in its leading level names. */
   readonly line: string;
   /** The levels that it enters, if it names nothing else. */
   readonly enters?: readonly string[];
@@ -22,12 +22,12 @@ export interface Route {
 
 export type IsResource = (id: string) => Promise<boolean>;
 
-/** They leave levels, which must include those that a route skips. */
+/** Commands that leave levels. They are not routed, because they must see the whole level stack. */
 const LEAVING = ['cd', 'up', 'back', 'quit'];
 
 /**
- * The current level goes first, then those around it, then the top level, then the only other that has the name.
- * Of several others, `resource` takes a command whose first argument is a resource.
+ * Lookup order: the current level, its parents, the top level, then any other level if the name is unique.
+ * An ambiguous command goes to `resource` if its first argument is a resource.
  */
 export async function routeOf(stack: readonly Level[], line: string, isResource?: IsResource): Promise<Route> {
   const at = (depth: number, text: string): Route => ({ depth, level: stack[depth - 1] as Level, line: text });
@@ -76,7 +76,7 @@ export async function runRouted(session: Session, { depth, line, enters }: Route
   const { stack } = session;
   if (enters) return runLine(session, `cd /${enters.join('/')}`);
   if (depth === stack.length) return runLine(session, line);
-  if (depth === 1 && session.openWorkspace?.isChanged) return runApart(session, line);
+  if (depth === 1 && session.openWorkspace?.isChanged) return runInFork(session, line);
   const skipped = stack.splice(depth);
   const result = await runLine(session, line);
   throwIfInterrupted();
@@ -87,8 +87,8 @@ export async function runRouted(session: Session, { depth, line, enters }: Route
 }
 
 /** `resource stop` acts at once, as at the top level, instead of joining the staged edits. */
-async function runApart(session: Session, line: string): Promise<LineResult> {
-  const other = session.apart();
+async function runInFork(session: Session, line: string): Promise<LineResult> {
+  const other = session.fork();
   try {
     return await runLine(other, line);
   } finally {

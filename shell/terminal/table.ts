@@ -1,13 +1,13 @@
 import type { Session } from '../session.js';
 
-type Maker = typeof import('cli-table3');
-let maker: Maker | undefined;
+type TableClass = typeof import('cli-table3');
+let Table: TableClass | undefined;
 
 /** Loads the table library if output goes to a terminal. Await it before calling `table`. */
 export async function loadTables(session: Session): Promise<void> {
-  maker =
+  Table =
     session.console.ask || session.isOnTerminal
-      ? ((await import('cli-table3')).default as unknown as Maker)
+      ? ((await import('cli-table3')).default as unknown as TableClass)
       : undefined;
 }
 
@@ -19,9 +19,9 @@ const NO_LINES = Object.fromEntries([
 
 /** Rows in columns: under headings on a terminal, bare for scripts and pipes. */
 export function table(headings: readonly string[], rows: readonly (readonly string[])[]): string {
-  if (!maker) return plain(rows);
+  if (!Table) return plain(rows);
   const style = { head: [], border: [], 'padding-left': 0, 'padding-right': 0 };
-  const drawn = new maker({ head: [...headings], chars: NO_LINES, style });
+  const drawn = new Table({ head: [...headings], chars: NO_LINES, style });
   drawn.push(...rows.map((row) => [...row]));
   return `${drawn.toString().replace(/ +$/gm, '')}\n`;
 }

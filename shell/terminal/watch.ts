@@ -16,7 +16,7 @@ import { outputFor, type Pipeline, pipelineOf } from './pipeline.js';
 import { clockText } from './prompt.js';
 import { runRouted } from './route.js';
 
-/** A burst of changes costs one run in this time. */
+/** The minimum interval between runs, which coalesces bursts of changes. */
 const MIN_PAUSE_MS = 250;
 /** Without events: on a file, for a user whom ACLs restrict, or while a countdown is shown. */
 const POLL_MS = 2000;
@@ -80,7 +80,7 @@ export function screenOf(line: string, text: string, time: Date, { columns, rows
   return [heading, ...body.slice(0, Math.max(0, rows - 3)), clipped(`… ${lines.length} lines in all`, columns - 1)];
 }
 
-/** The changes of a cluster, on a connection of their own that is opened again when it is lost. */
+/** CIB change notifications, on a separate connection that reconnects. */
 class Events {
   private source: { readonly client: LiveClient; readonly changes: Changes } | undefined;
   private readonly stopping = new AbortController();

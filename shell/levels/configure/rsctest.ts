@@ -5,7 +5,7 @@ import { isInPromotable } from '../../../lib/editing/workspace/meta.js';
 import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { definitionOn } from '../../agents/definition.js';
-import { canTry, tryOperation } from '../../agents/trial.js';
+import { canRunDirectly, runDirectly } from '../../agents/direct-run.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
@@ -23,7 +23,7 @@ export const RSCTEST = command({
   async run(ids, session): Promise<CommandResult<never>> {
     const workspace = await session.workspace();
     const { resources, nodes } = parseTargets(workspace, ids);
-    const unsupported = resources.find((resource) => !canTry(resource));
+    const unsupported = resources.find((resource) => !canRunDirectly(resource));
     if (unsupported)
       throw new CibError(
         'ENOTSUP',
@@ -64,7 +64,7 @@ class ResourceTester {
   private async attempt(node: string, resource: Element, action: string) {
     const runner = await this.session.runner();
     const host = node === this.session.host ? undefined : node;
-    return tryOperation(
+    return runDirectly(
       runner,
       host,
       await definitionOn(this.session, resource, node, action),

@@ -5,7 +5,7 @@ import { runAgent } from '../../../lib/agents/run.js';
 import { agentOf, metadataOf } from '../../../lib/editing/checks/agents.js';
 import { isCopy } from '../../../lib/os/lab.js';
 import { definitionOn } from '../../agents/definition.js';
-import { agentParameters } from '../../agents/trial.js';
+import { agentParameters } from '../../agents/direct-run.js';
 import { word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';

@@ -5,7 +5,13 @@ import { runAgent } from '../../../lib/agents/run.js';
 import { agentOf } from '../../../lib/editing/checks/agents.js';
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { definitionOn } from '../../agents/definition.js';
-import { agentParameters, canTry, type TrialState, timeoutOf, tryOperation } from '../../agents/trial.js';
+import {
+  agentParameters,
+  canRunDirectly,
+  type ResourceState,
+  runDirectly,
+  timeoutOf,
+} from '../../agents/direct-run.js';
 import type { CommandResult, Message } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -32,7 +38,7 @@ export async function runAction(
   action: string,
   session: Session,
 ): Promise<CommandResult<ActionRun>> {
-  if (!canTry(resource)) return failure(`Calling '${action}' for resource not supported`);
+  if (!canRunDirectly(resource)) return failure(`Calling '${action}' for resource not supported`);
   const agent = agentOf(resource);
   if (!(await supportsAction(agent, action, session)))
     return failure(`action '${action}' not supported by ${agentText(agent)}`);
@@ -61,13 +67,13 @@ export async function runEverywhere(
   session: Session,
   nodes: readonly string[],
 ): Promise<CommandResult<ActionRun>> {
-  if (!canTry(resource)) return failure(`Calling '${action}' for resource not supported`);
+  if (!canRunDirectly(resource)) return failure(`Calling '${action}' for resource not supported`);
   const agent = agentOf(resource);
   if (!(await supportsAction(agent, action, session)))
     return failure(`action '${action}' not supported by ${agentText(agent)}`);
   const runner = await session.runner();
   const results = await onEach(nodes, async (node) =>
-    tryOperation(
+    runDirectly(
       runner,
       node === session.host ? undefined : node,
       await definitionOn(session, resource, node, action),
@@ -75,7 +81,7 @@ export async function runEverywhere(
       session.env,
     ),
   );
-  const isExpected = (state: TrialState) => state === 'ok' || (action === 'monitor' && state !== 'failed');
+  const isExpected = (state: ResourceState) => state === 'ok' || (action === 'monitor' && state !== 'failed');
   const messages = results.map((result): Message => {
     if (!result.ok) return { level: 'error', text: nodeError(result.node, result.error) };
     const { status, state } = result.value;

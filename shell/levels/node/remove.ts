@@ -122,7 +122,7 @@ export const FENCE = command({
     const warning = `Fencing ${name} will shut down the node and migrate any resources that are running on it! Do you want to fence ${name}?`;
     if (!session.options.force && !(await session.ask(warning))) return unconfirmed(session);
     if (isRemote(found)) return fencer(session, ['-F', name], 'fencing a remote node');
-    // The scheduler fences a node that is to be terminated.
+    // The scheduler fences a node that has the `terminate` attribute.
     const request = ['-t', 'status', '-N', name, '-n', 'terminate', '-v', 'true'];
     return succeeded(await showTool(session, 'crm_attribute', request));
   },

@@ -49,7 +49,7 @@ async function change(
     }
   });
   for (const text of [...overrides.values()].flat()) session.say('warning', text);
-  // The attribute manager would write its own, older value back. Where it does not run, the CIB is all there is.
+  // The attribute manager would write its own, older value back. A file or shadow copy has no such daemon.
   for (const [name, value] of client.backend === 'live' ? transient : []) {
     await session.runTool('attrd_updater', [
       '--node',

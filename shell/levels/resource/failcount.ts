@@ -86,15 +86,15 @@ async function set(session: Session, element: Element, given: Given): Promise<Co
     session.say('warning', problem);
     return undefined;
   }
-  const fitting = counts.filter(
+  const matching = counts.filter(
     (count) =>
       (operation === undefined || count.operation === operation) &&
       (interval === undefined || count.interval === toMilliseconds(interval)),
   );
-  if (counts.length > 0 && fitting.length === 0) throw new CibError('EINVAL', choices(given, counts));
-  if (fitting.length > 1 && value !== '0')
+  if (counts.length > 0 && matching.length === 0) throw new CibError('EINVAL', choices(given, counts));
+  if (matching.length > 1 && value !== '0')
     throw new CibError('EINVAL', choices({ ...given, operation: undefined }, counts));
-  const named = fitting.map((count) => count.attribute);
+  const named = matching.map((count) => count.attribute);
   for (const attribute of named.length > 0
     ? named
     : [`fail-count-${id}#${operation}_${toMilliseconds(interval as string)}`]) {

@@ -113,7 +113,10 @@ async function setOne(
   return id;
 }
 
-/** Comes before the questions, which are about the members' own settings. An ACL may forbid deleting the sets. */
+/**
+ * Release temporary stops first, so that prompts cover only the members' own settings. An ACL may forbid deleting
+ * the sets.
+ */
 function endHolds(workspace: Workspace, id: string, name: string): boolean {
   const holdsIn = (configuration: Pick<Workspace, 'findResource'>): Element[] =>
     holdsEndedBy(configuration.findResource(id)?.element as Element, 'meta_attributes', name);

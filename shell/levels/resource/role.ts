@@ -15,7 +15,7 @@ const RESOURCES = many(resource, 1);
 async function startOrStop(session: Session, words: readonly string[], kind: 'start' | 'stop'): Promise<CommandResult> {
   if (!(await setMeta(session, words, 'target-role', kind === 'start' ? 'Started' : 'Stopped')))
     return { failed: true };
-  // Beside staged edits, the change is staged too.
+  // If edits were already staged, this change is staged too, so there is nothing to wait for.
   if (!session.options.wait || session.openWorkspace?.isChanged) return {};
   const workspace = await session.workspace();
   return { goals: words.flatMap((text) => resourcesOf(workspace, text)).map(({ id }) => ({ kind, id })) };

@@ -6,7 +6,7 @@ import { command } from '../../level.js';
 import { node, resource } from '../arguments.js';
 import { currentCib } from '../schedule.js';
 
-const PARTS = list(
+const CONTRIBUTIONS = list(
   'part',
   object({
     source: text('Source of the score'),
@@ -17,7 +17,7 @@ const PARTS = list(
   }),
 );
 
-const STANDING = object({
+const PRIMITIVE_STATE = object({
   resource: text(),
   managed: flag(),
   activeOn: list('node', text()),
@@ -27,15 +27,15 @@ const STANDING = object({
   actions: list('action', object({ task: text(), node: maybe(text()), reason: maybe(text()) }), 'Scheduled actions'),
 });
 
-const ACCOUNT = object({
+const NODE_SCORE = object({
   node: text(),
   resource: text('The primitive that determines the placement'),
   active: flag(),
   chosen: flag(),
   score: maybe(number('Absent if the node was never allowed')),
-  contributions: PARTS,
+  contributions: CONTRIBUTIONS,
   unavailable: list('reason', text(), 'Node states that prevent running resources'),
-  promotion: maybe(object({ score: number(), contributions: PARTS })),
+  promotion: maybe(object({ score: number(), contributions: CONTRIBUTIONS })),
 });
 
 const EXPLANATION = object({
@@ -43,8 +43,8 @@ const EXPLANATION = object({
   kind: oneOf(['primitive', 'group', 'clone', 'bundle']),
   node: maybe(text('The requested node')),
   runs: flag('Whether it will run on the requested node, or on any node if none was given'),
-  standings: list('standing', STANDING, 'State of each primitive'),
-  nodes: list('node', ACCOUNT, 'Allocation score of each node'),
+  standings: list('standing', PRIMITIVE_STATE, 'State of each primitive'),
+  nodes: list('node', NODE_SCORE, 'Allocation score of each node'),
   tie: maybe(text('How a tie between equal scores was broken')),
   obstacles: list('obstacle', object({ kind: text(), resource: maybe(text()), text: text() })),
   chain: list(

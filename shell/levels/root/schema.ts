@@ -7,13 +7,13 @@ import { allEntries } from '../../lookup.js';
 import type { Session } from '../../session.js';
 import { loadTables, table } from '../../terminal/table.js';
 
-/** A command with its levels, as it is typed at the uppermost one. */
+/** A command with its full path. */
 interface Placed {
   readonly name: string;
   readonly command: Command;
 }
 
-/** The commands of a level and those below it; each once, by the shortest way to it. */
+/** The commands of a level and its sublevels, each listed once under its shortest path. */
 async function commandsBelow(top: Level, path: string): Promise<Placed[]> {
   return (await allEntries(top)).flatMap(({ path: below, entry }) =>
     isLevel(entry) ? [] : { name: [path, ...below].join(' ').trim(), command: entry },

@@ -31,7 +31,7 @@ export interface Assistance {
 /** A line; or Ctrl-C, or the end of input (also Ctrl-D where nothing is typed). */
 export type Answer = { readonly line: string } | 'interrupted' | 'end';
 
-/** What is on the screen: a prompt, a line with the cursor in it, and rows below them. */
+/** The screen contents: a prompt, a line with the cursor in it, and rows below them. */
 type Frame = readonly [prompt: string, line: Line, below?: readonly string[]];
 
 /** A line editor with readline's key bindings. It releases the terminal between lines. */
@@ -120,7 +120,7 @@ export class Editor {
   /**
    * Read one line.
    * @param prompt a function if it changes meanwhile; `refresh` then shows it
-   * @param help without it, keys only edit: for answers to questions
+   * @param help omitted for questions, which have no history or completion
    */
   async read(prompt: string | (() => string), help?: Assistance): Promise<Answer> {
     this.prompt = typeof prompt === 'string' ? () => prompt : prompt;
@@ -160,7 +160,7 @@ export class Editor {
     if (this.overlay) this.keyboard.press({ name: 'ctrl-c', text: '' });
   }
 
-  /** Draw again if the prompt, or what is displayed, has changed. */
+  /** Redraw if the prompt has changed, or an overlay is shown. */
   refresh(): void {
     if (this.keyboard.isHeld && (this.overlay || this.prompt() !== this.drawn[0])) this.draw();
   }
@@ -172,8 +172,8 @@ export class Editor {
   }
 
   /**
-   * Before a question: keep the lines that have already arrived and are no answer for the command
-   * prompt. Not every terminal marks what is pasted.
+   * Before a question: defer typed-ahead lines that are not valid answers until the next command
+   * prompt. Not every terminal supports bracketed paste.
    */
   holdBack(isAnswer: (line: string) => boolean): void {
     const { keys } = this.keyboard;
@@ -238,7 +238,7 @@ export class Editor {
   }
 
   /**
-   * Lines that are pasted are entered one after the other; nothing in them is a key. At a question
+   * Pasted lines are entered in order, without interpreting key bindings. At a question,
    * none is entered: a single line waits for Enter, and several wait for the command prompt.
    */
   private paste(pasted: string, isQuestion: boolean): void {
@@ -327,7 +327,7 @@ export class Editor {
     return this.menu !== undefined;
   }
 
-  /** A key that is not for the menu accepts the selection and closes it. @returns false if the key has more to do */
+  /** A key that is not for the menu accepts the selection and closes it. @returns false if the key is not consumed */
   private handledByMenu(menu: Menu, key: Key): boolean {
     const choice = menu.choices[menu.selected ?? -1];
     // A second question mark enters one.

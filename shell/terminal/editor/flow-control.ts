@@ -5,7 +5,7 @@ export type KeepFlowControl = (makeRaw: () => void) => void;
 
 const IXON = process.arch === 'ppc64' ? 0x200 : 0x400;
 const TCSANOW = 0;
-/** More than a `struct termios` takes. Its first field has the input flags. */
+/** Large enough for a `struct termios`. Its first field has the input flags. */
 const TERMIOS_WORDS = 32;
 
 /** Raw mode turns XON/XOFF off, without which a slow serial terminal loses output. This keeps it as it was set. */

@@ -17,9 +17,9 @@ export class Keyboard {
   /** No more keys will come. */
   closed = false;
   isHeld = false;
-  /** Escape by itself is a key, instead of the Alt of the next one. */
+  /** Treat a lone Escape as a key, not as an Alt prefix. */
   wantsEscape = false;
-  /** Ctrl-C while it is not held. */
+  /** Called for Ctrl-C while the terminal is released. */
   onInterrupt: (() => void) | undefined;
   private readonly decoder = new KeyDecoder();
   private keepFlowControl: KeepFlowControl | undefined;

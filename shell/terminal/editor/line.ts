@@ -50,7 +50,7 @@ const MOVES: Record<string, Move> = {
   'alt-right': wordRight,
 };
 
-/** Keys that delete up to where a move would lead. */
+/** Keys that delete from the cursor to the target of a movement. */
 const DELETIONS: Record<string, Move> = {
   backspace: left,
   'ctrl-h': left,
@@ -73,7 +73,7 @@ const without = ({ text, cursor }: Line, to: number): Line => {
   return { text: text.slice(0, from) + text.slice(until), cursor: from };
 };
 
-/** The character before the cursor and the one at it change places. */
+/** Swap the characters before and at the cursor. */
 function transposed(line: Line): Line {
   const at = line.cursor === line.text.length ? { ...line, cursor: left(line) } : line;
   const [from, to] = [left(at), right(at)];

@@ -6,7 +6,7 @@ export interface Choice {
   readonly label: string;
   /** The text that it inserts. */
   readonly rest: string;
-  /** The word goes on after it, so no space follows. */
+  /** The word is incomplete, so no space follows. */
   readonly open: boolean;
   readonly about: string;
   /** The rest of its description, shown while it is selected. */

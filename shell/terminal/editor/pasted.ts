@@ -29,7 +29,7 @@ export class PastedLines {
     return { text, isWhole: false };
   }
 
-  /** @returns how many lines with text in them were waiting */
+  /** @returns the number of non-blank lines discarded */
   clear(): number {
     const { length } = [...this.lines.slice(this.taken), this.rest].filter((line) => line.trim() !== '');
     this.lines = [];

@@ -1,6 +1,6 @@
 /** History navigation. */
 export class Recall {
-  /** Place in the history; -1 is the line being typed. */
+  /** Index in the history; -1 is the line being typed. */
   private at = -1;
   private typed = '';
   /** The line whose last word was taken. */

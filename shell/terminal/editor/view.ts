@@ -1,13 +1,13 @@
 import type { Line } from './line.js';
 import { drawable, placeAfter } from './width.js';
 
-/** Synchronized output: a terminal that knows it shows many rows at once, without flicker. */
+/** Synchronized output: a terminal that supports it draws the frame at once, without flicker. */
 const FRAME_START = '\u001b[?2026h';
 const FRAME_END = '\u001b[?2026l';
 
 /** A prompt and a line, drawn on a terminal, over as many of its lines as they need. */
 export class View {
-  /** Line of the terminal that the cursor is on, counted from that of the prompt. */
+  /** The cursor's row, relative to the prompt. */
   private row = 0;
   private shown = '';
 
@@ -16,7 +16,7 @@ export class View {
     private readonly columns: () => number,
   ) {}
 
-  /** Begin on the terminal's line where the cursor is. */
+  /** Start a new prompt on the cursor's row. */
   begin(): void {
     this.row = 0;
     this.shown = '';
@@ -45,7 +45,7 @@ export class View {
     this.shown = isPlain ? whole : '';
   }
 
-  /** Leave the line as it is drawn, and go on below it. */
+  /** Draw the final line, and move the cursor below it. */
   finish(prompt: string, line: Line): void {
     this.draw(prompt, { ...line, cursor: line.text.length });
     this.write('\r\n');

@@ -52,7 +52,7 @@ function placeAfterLine(text: string, columns: number): { row: number; column: n
   return column === columns ? { row: row + 1, column: 0 } : { row, column };
 }
 
-/** As much of a text as fits. */
+/** Truncate a text to a width, with an ellipsis. */
 export function clipped(text: string, columns: number): string {
   if (width(text) <= columns) return text;
   let clip = '';
@@ -67,7 +67,7 @@ export function clipped(text: string, columns: number): string {
 
 export const padded = (text: string, columns: number): string => text + ' '.repeat(Math.max(0, columns - width(text)));
 
-/** A line broken at spaces, each part with its indentation. */
+/** Wrap a line at spaces, keeping its indentation. */
 export function wrapped(line: string, columns: number): string[] {
   const indent = line.slice(0, line.length - line.trimStart().length);
   const [first, ...words] = line.trim().split(' ');

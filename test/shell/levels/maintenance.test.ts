@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Element } from '../../../cib/xml/element.js';
 import type { Runner } from '../../../lib/hosts/runner.js';
-import { tryOperation } from '../../../shell/agents/trial.js';
+import { runDirectly } from '../../../shell/agents/direct-run.js';
 import { bench } from '../harness.js';
 
 const ACTIONS = ['start', 'stop', 'promote', 'demote', 'notify', 'reload', 'migrate_from', 'migrate_to', 'recover'];
@@ -55,7 +55,7 @@ for (const [statement, isAllowed] of [
 
 t.test('a systemd unit keeps its suffix', async (t) => {
   const timer = new Element('primitive', { id: 'trim', class: 'systemd', type: 'fstrim.timer' });
-  t.equal((await tryOperation(runner, undefined, timer, 'stop', {})).stdout, 'systemctl stop fstrim.timer');
+  t.equal((await runDirectly(runner, undefined, timer, 'stop', {})).stdout, 'systemctl stop fstrim.timer');
 });
 
 t.test('maintenance mode in a shadow copy alone allows no action', async (t) => {

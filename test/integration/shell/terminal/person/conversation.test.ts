@@ -39,7 +39,7 @@ scene('a long line is wrapped, also with wide characters and when the window cha
   t.match(terminal.drawn[0], /^crm\(live/, 'Ctrl-L leaves it at the top');
 });
 
-scene('what is pasted is entered as it is', async (t, person) => {
+scene('pasted text is entered verbatim', async (t, person) => {
   const terminal = await person.begin();
   await terminal.dialogue(
     [`configure${ENTER}`, CONFIGURE],
@@ -50,14 +50,14 @@ scene('what is pasted is entered as it is', async (t, person) => {
   t.match(terminal.shown, /^primitive p1 Thing \\\n +params ip="?\?"?$/m);
 });
 
-scene('what is typed while a command runs is for the next prompt', async (t, person) => {
+scene('type-ahead goes to the next prompt', async (t, person) => {
   const terminal = await person.begin();
   terminal.type(`configure${ENTER}show v${'\t'}${ENTER}show d${ENTER}`);
   await terminal.shows(/primitive vip(.*)primitive d Thing\n.*configure# $/s);
   t.match(terminal.shown, /configure# show vip \n/, 'Tab was pressed at the level that had been entered by then');
 });
 
-scene('Ctrl-C leaves the line, a question and a command; the edits stay', async (t, person) => {
+scene('Ctrl-C cancels a line, question or command, but keeps edits', async (t, person) => {
   const before = person.saved;
   const slow = 'filter "echo started >&2; exec sleep 600"';
   const terminal = await person.begin();
@@ -81,7 +81,7 @@ scene('Ctrl-C leaves the line, a question and a command; the edits stay', async 
   t.match(person.saved, '<primitive id="new"');
 });
 
-scene('quitting asks about changes; what is not committed is offered again', async (t, person) => {
+scene('quitting asks about changes; uncommitted edits are offered again', async (t, person) => {
   const before = person.saved;
   const first = await person.begin();
   await first.dialogue(
@@ -104,7 +104,7 @@ scene('quitting asks about changes; what is not committed is offered again', asy
   await (await person.begin()).dialogue([`configure${ENTER}`, /configure\n.*configure# $/]);
 });
 
-scene('edits that were kept do not take what is pasted, nor go with what is committed', async (t, person) => {
+scene('a saved draft neither consumes pasted input nor joins a commit', async (t, person) => {
   const first = await person.begin();
   await first.dialogue(
     [`configure${ENTER}`, CONFIGURE],
@@ -130,7 +130,7 @@ scene('when the window is closed, the edits are kept', async (t, person) => {
   await first.ended;
   const second = await person.begin();
   let shown = '';
-  // The other is told that its terminal has gone, and takes a moment to keep what it has.
+  // The other shell saves its draft shortly after the hangup.
   while (!shown.includes('found uncommitted edits')) {
     shown = await second.dialogue([`configure${ENTER}`, CONFIGURE]);
     if (!shown.includes('found uncommitted edits')) await second.dialogue([`up${ENTER}`, PROMPT]);
@@ -140,7 +140,7 @@ scene('when the window is closed, the edits are kept', async (t, person) => {
   t.equal(person.saved, before);
 });
 
-scene('history goes on from one session to the next', async (t, person) => {
+scene('history persists across sessions', async (t, person) => {
   const first = await person.begin();
   await first.dialogue(
     [`resource locate vip${ENTER}`, /running on: alpha\n.*# $/],
@@ -171,7 +171,7 @@ scene('history goes on from one session to the next', async (t, person) => {
   t.pass();
 });
 
-scene('mistakes are told, with a guess', async (t, person) => {
+scene('errors come with a suggestion', async (t, person) => {
   const terminal = await person.begin();
   const told = async (line: string) => (await terminal.dialogue([`${line}${ENTER}`, /ERROR.*\n.*# $/s])).split('\n')[1];
   t.equal(await told('confgure'), 'ERROR: confgure: No such command (did you mean configure?)');
@@ -183,7 +183,7 @@ scene('mistakes are told, with a guess', async (t, person) => {
   t.match(await told('configure show "vip'), 'ERROR: No closing quotation at column 16');
 });
 
-scene('colours are for terminals, and for those who want them', async (t, person) => {
+scene('colours need a terminal, and can be disabled', async (t, person) => {
   const show = async (env: Record<string, string>) => {
     const terminal = await person.begin({ env });
     await terminal.dialogue([`configure show vip${ENTER}`, /monitor.*# $/s], [`nonsense${ENTER}`, /ERROR.*# $/s]);
@@ -199,7 +199,7 @@ scene('colours are for terminals, and for those who want them', async (t, person
   t.notMatch(await show({ NO_COLOR: '', TERM: 'dumb' }), /\u001b\[\d+m/);
 });
 
-scene('what does not fit on the screen goes to the pager', async (t, person) => {
+scene('output longer than the screen goes to the pager', async (t, person) => {
   const pager = join(person.home, 'pager');
   writeFileSync(pager, '#!/bin/sh\nwc -l > "$HOME/paged"\necho paged\n', { mode: 0o755 });
   writeFileSync(join(person.home, 'crm.conf'), `[core]\npager = ${pager}\n`);

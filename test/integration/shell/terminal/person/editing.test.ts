@@ -1,4 +1,4 @@
-/** The round trip through an editor, and what is done when others change the CIB meanwhile. */
+/** Editing in an external editor, and concurrent changes to the CIB. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DaemonProcess } from '../../../../daemon/cib/process.js';
@@ -26,7 +26,7 @@ esac
 const calls = (person: Person): string[] => readFileSync(join(person.home, 'calls'), 'utf8').trim().split('\n');
 const change = (what: string): string => `sed -i '${what}' "$file"`;
 
-scene('what is edited takes effect when it is committed', async (t, person) => {
+scene('edits take effect on commit', async (t, person) => {
   const editor = editorOf(person, change('s/10.0.0.1/10.9.9.9/'));
   const before = person.saved;
   const terminal = await person.begin({ env: { EDITOR: editor } });
@@ -36,7 +36,7 @@ scene('what is edited takes effect when it is committed', async (t, person) => {
   t.match(person.saved, 'value="10.9.9.9"');
 });
 
-scene('the editor comes back at the line at fault', async (t, person) => {
+scene('the editor reopens at the faulty line', async (t, person) => {
   const editor = editorOf(person, change('2s/10.0.0.1/"10/'), `cp "$file" "$HOME/seen"; ${change('2s/"10/10.0.0.2/')}`);
   const terminal = await person.begin({ env: { EDITOR: editor } });
   await terminal.dialogue(
@@ -54,7 +54,7 @@ scene('the editor comes back at the line at fault', async (t, person) => {
   t.notMatch(shown, '>>');
 });
 
-scene('giving up leaves everything as it was', async (t, person) => {
+scene('discarding an edit changes nothing', async (t, person) => {
   const editor = editorOf(person, change('1s/.*/nonsense words/'));
   const before = person.saved;
   const terminal = await person.begin({ env: { EDITOR: editor } });
@@ -79,13 +79,13 @@ scene('XML is edited, too, and an editor that fails changes nothing', async (t, 
   t.match(await terminal.dialogue([`show vip${ENTER}`, /ip=.*configure# $/s]), 'params ip=10.8.8.8');
 });
 
-/** Someone else changes the CIB: with another `crm`, which is not asked anything. */
+/** Change the CIB with a second, non-interactive `crm`. */
 async function meanwhile(person: Person, line: string, env: Record<string, string> = {}): Promise<void> {
   const other = person.start({ args: ['-F', ...line.split(' ')], env });
   if ((await other.ended) !== 0) throw new Error(`${line}: ${other.everything}`);
 }
 
-scene('what others change meanwhile is merged', async (t, person) => {
+scene('concurrent changes are merged', async (t, person) => {
   const terminal = await person.begin();
   await terminal.dialogue([`configure${ENTER}`, CONFIGURE], [`set vip.ip 10.0.0.7${ENTER}`, CONFIGURE]);
   await meanwhile(person, 'configure property batch-limit=3');
@@ -94,7 +94,7 @@ scene('what others change meanwhile is merged', async (t, person) => {
   t.match(person.saved, 'name="batch-limit" value="3"');
 });
 
-scene('a conflict is shown and settled', async (t, person) => {
+scene('a conflict is shown and resolved', async (t, person) => {
   const terminal = await person.begin();
   const conflict = async (mine: string, theirs: string) => {
     await terminal.dialogue([`set vip.ip ${mine}${ENTER}`, CONFIGURE]);
@@ -135,7 +135,7 @@ scene('a conflict is resolved in the editor', async (t, person) => {
   t.notMatch(person.saved, '<!--');
 });
 
-scene('a change that is not confirmed is taken back, also when its author has gone', async (t, person) => {
+scene('an unconfirmed commit is rolled back, even after its shell exits', async (t, person) => {
   const directory = join(person.home, 'd');
   mkdirSync(directory);
   const daemon = await DaemonProcess.start(directory);

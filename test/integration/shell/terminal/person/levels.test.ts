@@ -1,4 +1,4 @@
-/** What only the prompt does: mistakes at their line, commands of other levels, and pipes. */
+/** Interactive features: immediate checks, commands of other levels, and pipes. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Terminal } from '../../../../harness/pty.js';

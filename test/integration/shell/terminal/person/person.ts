@@ -1,4 +1,4 @@
-/** A person with a terminal, a home of their own and a CIB, who starts `crm`. */
+/** A simulated user, with a terminal, a home directory and a CIB. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -73,7 +73,7 @@ export class Person {
   }
 }
 
-/** What happens between a person and `crm`; left out, aloud, where there are no terminals. */
+/** An interactive test. It is reported as skipped if pseudo-terminals are unavailable. */
 export function scene(title: string, play: (t: Test, person: Person) => Promise<void>): void {
   const here = haveTerminals();
   if (!here) process.stderr.write(`${title}: ${NO_TERMINALS}\n`);

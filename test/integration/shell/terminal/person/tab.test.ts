@@ -1,10 +1,10 @@
-/** What Tab does, on a terminal, at every kind of place. */
+/** Tab completion on a terminal, for every kind of argument. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeReport } from '../../../../shell/levels/commands/fixtures.js';
 import { CONFIGURE, ctrl, ENTER, ESC, PROMPT, SIZES, scene, TAB } from './person.js';
 
-/** What is typed, and what Tab makes of it: the line, if all candidates agree on more of it. */
+/** The typed line, and the line after Tab has added the candidates' common prefix. */
 const COMPLETED: [typed: string, line: string][] = [
   ['conf', 'configure '],
   ['configure prim', 'configure primitive '],
@@ -63,14 +63,14 @@ scene('Tab completes', async (t, person) => {
   writeFileSync(join(person.home, 'shadow', 'shadow.test'), '');
   const terminal = await person.begin({ columns: 120 });
   for (const [typed, line] of COMPLETED) {
-    // What is typed behind the completed line tells that the completion is over.
+    // The echo of further input shows that the completion has finished.
     const shown = await terminal.dialogue([`${typed}${TAB}~`, /~$/]);
     t.equal(shown.replace(/^crm\(.*?\)# /, ''), `${line}~`, typed);
     await terminal.dialogue([ctrl('c'), PROMPT]);
   }
 });
 
-/** What is typed, what the menu then begins with or has, and what it must not have. */
+/** The typed line, and the expected and forbidden menu entries. */
 const LISTED: [typed: string, menu: RegExp, absent?: RegExp][] = [
   ['', / configure +Cluster configuration/],
   ['configure delete a ', /^ {2}alpha +node.* vip +ocf:heartbeat:Thing$/s, / a +ocf/],
@@ -149,7 +149,7 @@ scene('a completed name stays one word, whatever is in it', async (t, person) =>
   t.match(shown, String.raw`show rack\ \|\ touch\ \'x\'`);
 });
 
-scene('a line that goes on is completed with what was before', async (t, person) => {
+scene('completion on a continuation line uses the earlier lines', async (t, person) => {
   const terminal = await person.begin();
   await terminal.dialogue(
     [`configure${ENTER}`, CONFIGURE],

@@ -13,14 +13,14 @@ import { DEFAULT_TIMEOUT } from './definition.js';
 
 /** Runs a primitive's agent directly, on this or another node. */
 
-/** What an exit status means for the state of the resource. */
-export type TrialState = 'ok' | 'stopped' | 'promoted' | 'failed';
+/** The resource state that an exit status indicates. */
+export type ResourceState = 'ok' | 'stopped' | 'promoted' | 'failed';
 
 /** An agent class: the command line and stdin for an operation, and the meaning of its exit statuses. */
 interface Standard {
   argv(resource: Element, action: string, env: Environment): readonly string[];
   input?(resource: Element, action: string): string;
-  readonly states: Readonly<Record<number, TrialState>>;
+  readonly states: Readonly<Record<number, ResourceState>>;
 }
 
 const OCF: Standard = {
@@ -69,23 +69,24 @@ const STONITH: Standard = {
 const STANDARDS: Readonly<Record<string, Standard>> = { ocf: OCF, lsb: LSB, systemd: SYSTEMD, stonith: STONITH };
 
 /** Whether the resource's agent can be run directly. */
-export const canTry = (resource: Element): boolean =>
+export const canRunDirectly = (resource: Element): boolean =>
   resource.name === 'primitive' && (resource.get('class') ?? '') in STANDARDS;
 
-export interface Trial extends Ran {
-  readonly state: TrialState;
+export interface DirectRun extends Ran {
+  readonly state: ResourceState;
 }
 
-/** @throws CibError `ENOTSUP` unless `canTry` accepts the resource, or an error from the runner */
-export async function tryOperation(
+/** @throws CibError `ENOTSUP` unless `canRunDirectly` accepts the resource, or an error from the runner */
+export async function runDirectly(
   runner: Runner,
   host: string | undefined,
   resource: Element,
   action: string,
   env: Environment,
-): Promise<Trial> {
+): Promise<DirectRun> {
   const standard = STANDARDS[resource.get('class') ?? ''];
-  if (!standard || !canTry(resource)) throw new CibError('ENOTSUP', `Calling '${action}' for resource not supported`);
+  if (!standard || !canRunDirectly(resource))
+    throw new CibError('ENOTSUP', `Calling '${action}' for resource not supported`);
   if (isCopy(env)) {
     const parameters = agentParameters(resource, action);
     const operation = { action, parameters, instance: resource.id ?? '', timeoutMs: timeoutOf(resource) };
