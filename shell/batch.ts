@@ -34,6 +34,7 @@ export async function runScript(session: Session, file: string | undefined): Pro
   for (const line of lines) {
     session.line = line.place(0).line;
     echo(line.place(line.text.length - 1).line);
+    if (line.text.trimStart().startsWith('#')) continue;
     if (isOnWrongCib && !(await isHarmless(session, line.text))) return stopOnWrongCib(session, line.text);
     const result = await runLine(session, line.text);
     if (SWITCHES_CIB.test(session.command)) isOnWrongCib = !result.ok && session.cibName === 'live';
@@ -51,7 +52,7 @@ const SHADOW_COMMANDS = ['new', 'use', 'import', 'reset', 'delete'];
 /** Whether a line that was meant for a shadow copy leaves the live CIB unchanged. */
 async function isHarmless({ level }: Session, line: string): Promise<boolean> {
   const { isReadOnly, targetOf } = await import('./target.js');
-  const target = await targetOf(level, line.trim().replace(new RegExp(`^(#.*|${level.name}\\s)`), ''));
+  const target = await targetOf(level, line.trim().replace(new RegExp(`^${level.name}\\s`), ''));
   const { command, levels, words } = target;
   if (!command) return words.length === 0;
   if (['cd', 'up', 'quit'].includes(command.name) || isReadOnly(target)) return true;

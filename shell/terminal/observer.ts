@@ -26,7 +26,7 @@ export interface Listener {
   announce(...lines: string[]): void;
 }
 
-/** The refresh interval of the rollback countdown. It also polls for the confirmation, which does not change the CIB. */
+/** The tick of the rollback countdown. It also polls for the confirmation, which does not change the CIB. */
 const TICK_MS = 1000;
 const RECONNECT_MS = 3000;
 /** A daemon that hangs must not hold up the prompt. */

@@ -1,5 +1,8 @@
 /** The clients run in this process, where their commands are recorded; the daemons are a lab's. */
+
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import t from 'tap';
 import { runCrm } from '../../harness/crm.js';
@@ -15,6 +18,15 @@ const variables = (await lab.sh('env')).output.matchAll(/^(\w+)=(.*)$/gm);
 const env = Object.fromEntries([...variables].map(([, name, value]) => [name, value]));
 
 for (const [title, trials] of Object.entries(LIVE)) t.test(title, (t) => runTrials(t, trials, { env, isLive: true }));
+
+t.test('crm web listens on the given port', async (t) => {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  const { output } = await lab.sh(`bash -c 'exec 3< <(exec crm web --port ${port}); head -1 <&3; kill $!'`);
+  t.match(output, `http://127.0.0.1:${port}/`);
+});
 
 t.test('lab commands, and fencing a running node', async (t) => {
   const run = (...trials: Trial[]) => runTrials(t, trials, { env, isLive: true });

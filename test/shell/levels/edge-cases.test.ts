@@ -71,7 +71,9 @@ t.test('a pasted mask does not replace a value', async (t) => {
 });
 
 t.test('the fail count of a group is that of its members', async (t) => {
-  const { run, output, saved } = bench(t.testdir());
+  const { run, output, saved } = bench(t.testdir(), {
+    cib: SMALL.replace('<status/>', '<status><node_state id="1" uname="alpha"/></status>'),
+  });
   const counts = ['vip', 'web:1'].map((id) => `node status-attr alpha set fail-count-${id}#start_0 3`);
   t.ok(await run('configure group g vip web', ...counts), output());
   t.notOk(await run('resource failcount g set alpha 3 start 0'));
