@@ -84,9 +84,7 @@ function isInMaintenance(cib: Element, id: string, now: Date): boolean {
     owner && effectiveValues(owner, 'meta_attributes', { now: localTime(now) }).get('maintenance');
   const inherited = (owner: Element | null): string | undefined =>
     owner ? (valueIn(owner) ?? inherited(owner.parent)) : valueIn(cib.child('configuration')?.child('rsc_defaults'));
-  const resource = new Configuration(cib).findResource(id)?.element;
-  // The cluster does not manage a resource that only a shadow copy has.
-  return !resource || isTrue(inherited(resource));
+  return isTrue(inherited(new Configuration(cib).findResource(id)?.element ?? null));
 }
 
 /** The action is real, so maintenance mode in a shadow copy alone does not protect the resource. */

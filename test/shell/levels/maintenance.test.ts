@@ -62,6 +62,8 @@ t.test('maintenance mode in a shadow copy alone allows no action', async (t) => 
   const { run, output } = open(t);
   t.notOk(await run('cib new copy', 'maintenance on', 'maintenance action vip start'));
   t.match(output(), /only in the shadow copy/);
+  t.notOk(await run('configure rename vip other', 'maintenance action other start', 'configure rename other vip'));
+  t.match(output(), /only in the shadow copy/);
   t.ok(await run('cib commit', 'maintenance action vip start'), output());
 });
 
