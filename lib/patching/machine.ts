@@ -206,20 +206,26 @@ function awaitSuccessors({ cluster, node, readiness }: View): Decision | undefin
 }
 
 /** Lifts the ban on promotion once this node's replicas are ready. If they are not, an aborted turn keeps the ban. */
-function liftBans(
-  { cluster, node, readiness }: View,
-  { baseline }: FormerState,
-  aborted: Decision | undefined,
-): Decision {
-  const services = replicatedIn(cluster);
-  // An instance that has not started yet would be promoted as soon as it does.
-  const missing = missingInstances(baseline, servicesOf(cluster)).filter((name) =>
-    services.some(({ service }) => service === name),
-  );
-  const problem = unready(services, readiness, node.name) ?? (missing[0] && `${missing.join(', ')} lacks an instance`);
+function liftBans(view: View, former: FormerState, aborted: Decision | undefined): Decision {
+  const { cluster, node, readiness } = view;
+  const problem = unready(replicatedIn(cluster), readiness, node.name) ?? uncheckedReplica(view, former);
   const next = problem ? aborted : act('unban');
   if (!next) return wait(`the replicas: ${problem}`);
   return { kind: 'hold', ms: scoreDelayMs(cluster), reason: 'the monitors to confirm the replicas', next };
+}
+
+/** Describes a replica that cannot be checked yet, but could be promoted as soon as it starts or gets a score. */
+function uncheckedReplica({ cluster, node }: View, { baseline }: FormerState): string | undefined {
+  const all = servicesOf(cluster);
+  for (const { service } of replicatedIn(cluster)) {
+    const instances = all.get(service) ?? [];
+    const only = new Map([[service, instances]]);
+    if (missingInstances(baseline, only).length > 0) return `${service} lacks an instance`;
+    // Without a shortfall, the score was already negative before the turn.
+    if (instances.some((each) => each.node === node.name && each.score < 0) && shortfalls(baseline, only).length > 0)
+      return `${service} on ${node.name} has a negative promotion score`;
+  }
+  return undefined;
 }
 
 /** Undefined once the node has left the cluster. */

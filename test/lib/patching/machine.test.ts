@@ -111,6 +111,30 @@ t.test('neither the drain nor the return promotes a replica that is behind', asy
   t.same([turn.drive(), turn.actions.at(-1), primary()], [PATCHED, 'unban', 'a']);
 });
 
+t.test('the ban on promotion stays while the returning replica has a negative score', async (t) => {
+  const world = new World({
+    nodes: { a: { 'master-db': 2, readable: 0 }, b: { 'master-db': 1, readable: 1 } },
+    resources: DATABASE.replace(/type="\w+"/, 'type="mysql"') + sticky('web'),
+  });
+  const turn = new Turn(world);
+  while (!turn.actions.includes('stop')) turn.drive({ steps: 1 });
+  world.setAttribute('a', 'master-db', '-1000');
+  t.match(turn.drive(), { kind: 'fail', failure: /db on a has a negative promotion score/ });
+  t.equal(turn.actions.at(-1), 'restore');
+  world.setAttribute('a', 'master-db', '2');
+  t.match(turn.drive(), { kind: 'fail', failure: /db on a is not ready/ });
+  world.setAttribute('a', 'readable', '1');
+  t.same([turn.drive(), turn.actions.at(-1)], [PATCHED, 'unban']);
+});
+
+t.test('a replica that could never be promoted does not hold up its turn', async (t) => {
+  const world = new World({
+    nodes: { a: { 'master-db': -1000 }, b: { 'master-db': 1 } },
+    resources: DATABASE.replace(/type="\w+"/, 'type="mysql"') + sticky('web'),
+  });
+  t.same(new Turn(world).drive(), PATCHED);
+});
+
 t.test('a node in standby stays so, and one that starts at boot is not started', async (t) => {
   const turn = new Turn();
   turn.world.setAttribute('a', 'standby', 'true');
@@ -133,7 +157,7 @@ t.test("a turn does not end before a scheduled shutdown, or without the quorum d
   }
 });
 
-t.test('a failed command leaves the node out', async (t) => {
+t.test('a failed command leaves the node out of service', async (t) => {
   const failed = () => {
     const turn = Object.assign(new Turn(), { exitStatus: 3 });
     t.same(turn.drive(), { kind: 'fail', failure: 'the command failed with exit status 3' });
