@@ -3,7 +3,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf } from '../../cib/cluster/model/relations.js';
-import type { Primitive } from '../../cib/cluster/model/resource.js';
+import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { NodeSbd } from '../clients/sbd/description.js';
 import { defaultVotes } from '../corosync/votes.js';
@@ -61,3 +61,7 @@ export const configuredId = ({ xml, id }: Pick<Primitive, 'xml' | 'id'>): string
 
 export const agentSpec = ({ agent }: Primitive): string =>
   [agent.class, agent.provider, agent.type].filter(Boolean).join(':');
+
+/** The resource that defines a guest node, given the connection that the cluster generates for it. */
+export const guestContainerOf = ({ id, container }: Resource): Resource | undefined =>
+  container?.meta.get('remote-node') === id ? container : undefined;

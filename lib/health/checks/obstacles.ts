@@ -8,7 +8,7 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { crm, setProperty } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
-import { configuredId, hostsOf } from '../survey.js';
+import { configuredId, guestContainerOf, hostsOf } from '../survey.js';
 
 export interface Obstacle {
   readonly finding: HealthFinding;
@@ -31,13 +31,14 @@ const isOfNode = (element: Element | undefined, node: Node): boolean =>
 function* constraints({ cib, locations }: Cluster): Iterable<Obstacle> {
   for (const xml of cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? []) {
     const id = xml.id ?? '';
-    if (!/^cli-(ban|prefer)-/.test(id)) continue;
+    if (!/^(cli-ban|cli-prefer|cluster-patch-ban)-/.test(id)) continue;
+    const origin = id.startsWith('cli-') ? 'a move or ban' : 'a patch run';
     const ids = [...xml.walk()].map((each) => each.id);
     // An expired constraint applies to no node.
     if (!locations.some((each) => ids.includes(each.id) && each.nodes.length > 0)) continue;
     const resource = xml.get('rsc') ?? '';
     yield {
-      finding: finding('leftover-constraint', `${id}, left by a move or ban, still restricts ${resource}`, {
+      finding: finding('leftover-constraint', `${id}, left by ${origin}, still restricts ${resource}`, {
         resource,
         fix: crm('configure', 'delete', id),
       }),
@@ -105,13 +106,19 @@ function* unmanaged({ options, resources, resourceDefaults }: Cluster): Iterable
       matches: (element) => element.get('name') === 'maintenance-mode',
     };
   }
-  const affected = resources.flatMap((top) => [...within(top)]).filter(({ managed }) => !managed);
+  // A guest node's connection only has a copy of its container's setting.
+  const affected = resources
+    .flatMap((top) => [...within(top)])
+    .filter((each) => !each.managed && !guestContainerOf(each));
   if (affected.length === 0) return;
   for (const owner of new Set([resourceDefaults, ...affected.map(({ xml }) => xml)])) {
     const pairs = [...(owner?.elements('meta_attributes') ?? [])].flatMap((set) => [...set.elements('nvpair')]);
     for (const pair of pairs) {
       const [name, value] = [pair.get('name') ?? '', pair.get('value')];
-      const disables = name === 'maintenance' ? isTrue(value) : name === 'is-managed' && !isTrue(value);
+      const disables =
+        name === 'maintenance'
+          ? isTrue(value)
+          : name === 'is-managed' && !isTrue(value) && !/^#?default$/i.test(value ?? '');
       if (!disables) continue;
       const normal = String(name === 'is-managed');
       const resource = owner?.id;

@@ -1,4 +1,5 @@
 /** Compares operation timeouts with recorded durations. */
+import { parameters } from '../../../cib/cluster/meta.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
@@ -6,10 +7,10 @@ import { operationMeta } from '../../../cib/cluster/operations/meta.js';
 import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { shellLine } from '../../os/processes/shell-line.js';
-import { crm, pcs } from '../../protection/fixes.js';
+import { crm, pcs, setParameter } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';
-import { configuredId, type Survey } from '../survey.js';
+import { configuredId, guestContainerOf, type Survey } from '../survey.js';
 
 /** An operation is reported if it takes at least this fraction of its timeout. */
 const WARNING_RATIO = 0.75;
@@ -40,14 +41,34 @@ function* checkOperation(primitive: Primitive, recorded: RecordedDuration): Iter
   yield finding(
     ms >= timeoutMs ? 'operation-timeout-short' : 'operation-timeout-tight',
     `${action} of ${resource} took ${(ms / 1000).toFixed(1)}s, and its timeout is ${timeoutMs / 1000}s`,
-    { node, resource, fix: setTimeoutOf(primitive, action, config?.xml, `${Math.ceil((2 * ms) / 1000)}s`) },
+    { node, resource, fix: timeoutFix(primitive, recorded, config?.xml, `${Math.ceil((2 * ms) / 1000)}s`) },
   );
 }
 
-function setTimeoutOf(primitive: Primitive, action: string, op: Element | undefined, timeout: string): string {
+/** The command that sets an operation's timeout, unless that timeout is fixed. */
+function timeoutFix(
+  primitive: Primitive,
+  { action, intervalMs }: RecordedDuration,
+  op: Element | undefined,
+  timeout: string,
+): string | undefined {
+  const id = configuredId(primitive);
+  const isProbe = action === 'monitor' && intervalMs === 0;
+  const container = guestContainerOf(primitive);
+  if (container)
+    return action === 'start'
+      ? crm('resource', 'meta', container.id, 'set', 'remote-connect-timeout', timeout)
+      : undefined;
+  if (
+    primitive.fenceDevice &&
+    (isProbe || action === 'start') &&
+    parameters(primitive, undefined).has('pcmk_monitor_timeout')
+  )
+    return setParameter(id, 'pcmk_monitor_timeout', timeout);
   // The resources that a bundle generates have no operations to edit.
   if (bundleOf(primitive) && !cloneOf(primitive)) return crm('configure', 'op_defaults', `timeout=${timeout}`);
   if (op) return shellLine(['cibadmin', '--modify', '--xml-text', `<op id="${op.id}" timeout="${timeout}"/>`]);
   const level = primitive.fenceDevice ? 'stonith' : 'resource';
-  return pcs(level, 'op', 'add', configuredId(primitive), action, 'interval=0s', `timeout=${timeout}`);
+  // pcs needs --force to add a second monitor.
+  return pcs(level, 'op', 'add', id, action, 'interval=0s', `timeout=${timeout}`, ...(isProbe ? ['--force'] : []));
 }

@@ -235,6 +235,31 @@ export const BROKEN_IN_CIB: Broken = {
     },
     'operation-timeout-short',
   ],
+  'a slow probe of a monitored resource': [
+    {
+      resources: primitive('web', '<operations><op id="check" name="monitor" interval="10s"/></operations>'),
+      facts: { durations: [took('web', 'monitor', 18_000)] },
+    },
+    'operation-timeout-tight',
+  ],
+  'a start close to pcmk_monitor_timeout': [
+    { devices: device({ pcmk_monitor_timeout: '20s' }), facts: { durations: [took('power', 'start', 18_000)] } },
+    'operation-timeout-tight',
+  ],
+  'a slow connection to a guest node': [
+    {
+      resources: primitive('web', meta('web', { 'remote-node': 'vm' })),
+      facts: { durations: [took('vm', 'start', 55_000)] },
+    },
+    'operation-timeout-tight',
+  ],
+  'an unmanaged guest node': [
+    { resources: primitive('web', meta('web', { 'remote-node': 'vm', 'is-managed': 'false' })) },
+    'maintenance',
+    'node-offline',
+    'recovery-blocked',
+  ],
+  'a ban from an aborted patch run': [{ constraints: ban('n2', 'cluster-patch-ban-web-on-n2') }, 'leftover-constraint'],
   'a ban from one of two spare nodes': [{ constraints: banUntil('2100-01-01') }, 'leftover-constraint'],
   'a ban from the only spare node': [{ ...PAIR, constraints: ban('n2') }, 'leftover-constraint', 'recovery-blocked'],
   'the spare node in standby': [{ ...PAIR, attributes: { n2: { standby: 'on' } } }, 'node-standby', 'recovery-blocked'],
