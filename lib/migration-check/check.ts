@@ -5,6 +5,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
 import type { InstalledScheduler } from '../clients/cib/capabilities.js';
+import { changedSettings } from './changed-settings.js';
 import { configurationFindings, type Finding, unchecked } from './findings.js';
 import { type Disagreement, type Replay, replay } from './replay.js';
 import type { SavedInput, Source } from './sources.js';
@@ -63,6 +64,7 @@ export async function checkMigration(request: CheckRequest): Promise<MigrationCh
   const findings = [
     ...configurationFindings(source.cib),
     ...interruptions(current),
+    ...(current.kind === 'rejected' ? [] : await changedSettings(source.cib, now)),
     ...source.findings,
     ...replayFindings(results),
   ];

@@ -13,6 +13,7 @@ export const FINDING_CODES = [
   'library',
   'scheduler',
   'interruption',
+  'behaviour',
   'unchecked',
 ] as const;
 

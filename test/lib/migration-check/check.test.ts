@@ -6,6 +6,7 @@ import { configurationFindings } from '../../../lib/migration-check/findings.js'
 import { replay } from '../../../lib/migration-check/replay.js';
 import { reportSource } from '../../../lib/migration-check/sources.js';
 import { checkLines } from '../../../lib/migration-check/text.js';
+import { meta, primitive } from '../../harness/cib.js';
 import { commandOf, type Placed, problemsOf } from '../../shell/answer/validate.js';
 import { bench } from '../../shell/harness.js';
 
@@ -89,5 +90,29 @@ t.test("a promotion that is part of Pacemaker's move is not listed as ours alone
     } as unknown as InstalledScheduler;
     const result = await replay(parseXml(cib), { now: 86_400_000, sanitized: false }, scheduler);
     t.same(result.kind === 'differs' && result.metronome.map(({ what }) => what), ours);
+  }
+});
+
+t.test('settings whose meaning changes are reported although the schedulers agree', async (t) => {
+  const app = (values: Record<string, string | number>) => primitive('app', meta('app', values));
+  const clone = (values: Record<string, string | number>) => `<clone id="c">${meta('c', values)}${APP}</clone>`;
+  const bundle = (network: string) => `<bundle id="b"><podman image="i" replicas-per-host="2"/>${network}</bundle>`;
+  const changes = async (cib: string) => {
+    const source = { cib: parseXml(cib), isReport: false, inputs: [], findings: [] };
+    const { findings } = await checkMigration({ source, installed: undefined, limit: 0, now: 0, progress() {} });
+    return findings.flatMap(({ code, text }) => (code === 'behaviour' ? text : [])).join('\n');
+  };
+  for (const [resources, expected] of [
+    [app({ 'migration-threshold': -1 }), /^app has a negative migration-threshold.*$/],
+    [clone({ 'migration-threshold': '-INFINITY', 'clone-max': 2 }), /^app has a negative migration-threshold.*$/],
+    [app({ 'migration-threshold': 0 }), /^$/],
+    [clone({ 'clone-node-max': 2, 'target-role': 'Stopped' }), /^clone c .*globally-unique=false$/],
+    [clone({ 'clone-node-max': 2, 'globally-unique': 'true' }), /^$/],
+    [app({ 'restart-type': 'restart' }), /Dropping restart-type/],
+    [bundle('<network ip-range-start="fd00::1"/>'), /b-ip-fd00\.\.1 .*b-ip-fd00::1/],
+    [bundle('<network ip-range-start="10.0.0.1"/>'), /^$/],
+  ] as const) {
+    t.match(await changes(cibOf(resources)), expected, resources);
+    t.equal(await changes(cibOf(resources).replace('2.1.5', '3.0.1')), '', 'not on Pacemaker 3');
   }
 });
