@@ -1,10 +1,13 @@
 /** The options and the checks of the pcs commands that change hosts, on a simulated cluster. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
+import { serialize } from '../../../cib/xml/serialize.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
 import { CERTIFICATE, install } from '../../lib/hosts/fake.js';
 import { type Layout, NAMES } from '../../lib/hosts/site.js';
+import { World } from '../../lib/patching/world.js';
 import { PcsdSite } from '../lib/hosts/pcsd-site.js';
 import { butNot } from './trial.js';
 
@@ -124,6 +127,8 @@ t.test('queries honour --request-timeout', async (t) => {
 
 const REFUSALS: readonly (readonly [line: string, before: Layout, error: RegExp])[] = [
   [`${SETUP} --start --wait=soon`, EMPTY, /not a valid number of seconds/],
+  [`cluster link add ${LINK} options linknumber=00`, RUNNING, /'00' is not a valid linknumber/],
+  [`${SETUP} transport knet link linknumber=+3 link_priority=1`, EMPTY, /'\+3' is not a valid linknumber/],
   ['cluster start --all --wait=soon', STOPPED, /not a valid number of seconds/],
   ['cluster node add gamma addr=10.0.0.3 --start --wait=soon', PAIR, /not a valid number of seconds/],
   ['cluster node add gamma addr=fd00::3', PAIR, /link '0' because the link uses IPv4/],
@@ -139,6 +144,82 @@ t.test('a refused command changes nothing', async (t) => {
     t.match(await site.pcs(line, { env }), { code: 1, stderr }, JSON.stringify(line));
     t.ok(site.fingerprint() === before);
   }
+});
+
+t.test('stopping and destroying a cluster that has lost a node', async (t) => {
+  const site = siteOf({ ...RUNNING, stopped: ['gamma'] });
+  const fails = async (line: string, stderr: RegExp) => t.match(await site.pcs(line, { env }), { code: 1, stderr });
+  site.shell.node('gamma').down = true;
+  await fails('cluster stop --all', /unable to stop all nodes\n.*gamma/);
+  t.notMatch(describe(site, 'host') + describe(site, 'beta'), /active/);
+  await fails('cluster destroy --all', /gamma.*host keeps its configuration/s);
+  t.match([describe(site, 'beta'), describe(site, 'host')], [/^$/, /cluster_name/]);
+  await fails('cluster destroy --all --force', /unable to destroy cluster\n.*gamma/);
+  t.equal(describe(site, 'host'), '');
+});
+
+t.test('a running node whose pcsd is unreachable keeps quorum, unless forced', async (t) => {
+  for (const line of ['cluster stop --all', 'cluster destroy --all']) {
+    const site = siteOf(RUNNING);
+    site.intercept = (_, node) => (node === 'gamma' ? { kind: 'unreachable', reason: 'pcsd is stopped' } : undefined);
+    t.match(await site.pcs(line, { env }), { code: 1, stderr: /would leave gamma without quorum/ });
+    t.match(describe(site, 'beta'), /corosync active/);
+    t.match(await site.pcs(`${line} --force`, { env }), { code: 1, stderr: /connect to gamma/ });
+    t.notMatch(describe(site, 'beta'), /active/);
+  }
+});
+
+t.test("a new node's watchdog may name that node", async (t) => {
+  const site = siteOf({ members: [...NAMES, 'delta'], hosts: [...NAMES, 'delta', 'epsilon'], hasSbd: true });
+  const line = 'cluster node add epsilon addr=10.0.0.5 watchdog=/dev/watchdog1@epsilon --no-watchdog-validation';
+  t.match(await site.pcs(line), { code: 0 });
+  t.match(describe(site, 'epsilon'), /SBD_WATCHDOG_DEV=.?\/dev\/watchdog1/);
+});
+
+t.test('update-scsi-devices', async (t) => {
+  const site = siteOf(RUNNING);
+  const configure = (...lists: string[]): void => {
+    const sets = lists.map((devices, at) => pairs('instance_attributes', `disks-${at}`, { devices })).join('');
+    const resources = `<primitive id="scsi" class="stonith" type="fence_scsi">${sets}</primitive>`;
+    writeFileSync(CIB, serialize(new World({ nodes: { host: {} }, resources }).cib));
+  };
+  const update = (words: string) => site.pcs(`stonith update-scsi-devices scsi ${words}`, { env });
+  const unfenced: string[] = [];
+  site.intercept = (action, node) => {
+    if (!action.includes('scsi-unfence')) return undefined;
+    unfenced.push(node);
+    return { kind: 'answered', status: 200, body: '{"status":"success","report_list":[]}' };
+  };
+  configure('/dev/a,/dev/b', '/dev/x,/dev/y');
+  t.match(await update('remove /dev/b'), { code: 1, stderr: /more than one devices option/ });
+  t.match(readFileSync(CIB, 'utf8'), '/dev/x,/dev/y');
+  configure('/dev/a, /dev/b');
+  t.match(await update('remove /dev/b'), { code: 0 });
+  site.shell.node('gamma').down = true;
+  t.match(await update('add /dev/c'), { code: 1, stderr: /connect to gamma/ });
+  site.timeouts.clear();
+  t.match(await update(`add /dev/c ${SKIP} ${TIMEOUT}`), { code: 0 });
+  t.same([unfenced, ...site.timeouts], [['host', 'beta'], 7]);
+  t.match(readFileSync(CIB, 'utf8'), 'value="/dev/a,/dev/c"');
+});
+
+t.test('a remote node that uses a template can be removed', async (t) => {
+  const site = siteOf(PAIR);
+  const resources =
+    '<template id="t" class="ocf" provider="pacemaker" type="remote"/><primitive id="delta" template="t"/>';
+  writeFileSync(CIB, cibWith({ resources }));
+  t.match(await site.pcs(`-f ${CIB} cluster node delete-remote delta`), { code: 0 });
+  t.notMatch(readFileSync(CIB, 'utf8'), 'delta');
+});
+
+t.test('the exported setup command quotes the cluster name', async (t) => {
+  const site = siteOf({ ...STOPPED, edit: ['web', 'R&D lab'] });
+  t.match(await site.pcs('cluster config show --output-format=cmd'), { stdout: "setup 'R&D lab' " });
+});
+
+t.test('cluster edit checks --wait before it opens the editor', async (t) => {
+  const result = await siteOf(PAIR).pcs('cluster edit --wait=soon', { env: { ...env, EDITOR: 'true' } });
+  t.match(result, { code: 1, stderr: /not a valid number of seconds/ });
 });
 
 t.test('--wait reports the nodes that have joined', async (t) => {

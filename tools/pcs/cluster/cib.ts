@@ -99,6 +99,7 @@ export async function editCib(words: readonly string[], context: PcsContext): Pr
   if (file !== undefined || words.length > 1) throw new CommandLineError();
   const editor = context.world.env['EDITOR'];
   if (!editor) throw new Refused('$EDITOR environment variable is not set');
+  prepareWait(context, false).check();
   const directory = mkdtempSync(join(tmpdir(), 'pcs-'));
   const path = join(directory, 'cib.xml');
   const whole = scope === undefined || context.has('config') ? [] : [`scope=${scope}`];

@@ -111,18 +111,50 @@ export async function untilStarted(context: PcsContext, { nodes, isDirect }: Tar
   }
 }
 
-function reportedStop(engine: PcsdEngine, nodes: readonly string[], component: Component): Step {
-  const wording = { success: `Stopping Cluster (${component})...`, failure: 'unable to stop all nodes' };
+const STOP_FAILURE = 'unable to stop all nodes';
+const DESTROY_FAILURE = 'unable to destroy cluster';
+
+/** The error of each unreachable node. `stop` and `destroy` continue on the other nodes, and fail at the end. */
+type Unreachable = Map<string, string>;
+
+function reportedStop(
+  engine: PcsdEngine,
+  nodes: readonly string[],
+  component: Component,
+  unreachable: Unreachable,
+): Step {
+  const wording = { success: `Stopping Cluster (${component})...`, failure: STOP_FAILURE, unreachable };
   return stopStep(engine, nodes, component, reporting(engine.pcs, wording));
+}
+
+/** A node whose pcsd is unreachable may still run resources, and SBD would reset it if it lost quorum. */
+const quorumGuard = (engine: PcsdEngine, nodes: readonly string[], unreachable: Unreachable): Step => ({
+  async run() {
+    if (unreachable.size === 0 || engine.isForced) return;
+    const loss = await lossByStopping(
+      engine,
+      nodes.filter((node) => !unreachable.has(node)),
+    );
+    if (loss !== undefined) failIfUnreachable(STOP_FAILURE, unreachable, `${loss}, use --force to override`);
+  },
+});
+
+function failIfUnreachable(failure: string, unreachable: Unreachable, ...advice: string[]): void {
+  if (unreachable.size > 0) throw new Refused([failure, ...unreachable.values(), ...advice].join('\n'));
 }
 
 export async function stop(words: readonly string[], context: PcsContext): Promise<void> {
   const targets = { ...targetsIn(words, context), takesLock: false };
   if (!context.has('force')) await checkQuorum(context, targets);
   const only = COMPONENTS.filter((name) => context.has(name));
+  const unreachable: Unreachable = new Map();
   await changeHosts(context, 'stop', targets, (engine) =>
-    (only.length > 0 ? only : COMPONENTS).map((component) => reportedStop(engine, targets.nodes, component)),
+    (only.length > 0 ? only : COMPONENTS).flatMap((component) => [
+      quorumGuard(engine, targets.nodes, unreachable),
+      reportedStop(engine, targets.nodes, component, unreachable),
+    ]),
   );
+  failIfUnreachable(STOP_FAILURE, unreachable);
 }
 
 /** @throws Refused if the remaining nodes would lose quorum */
@@ -170,18 +202,27 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
   const { nodes } = targets;
   // This node goes last, because a second run finds the others in its corosync.conf.
   const own = context.has('all') ? findOwnName(context) : undefined;
-  const groups = [nodes.filter((node) => node !== own), nodes.filter((node) => node === own)];
-  const wording = { success: 'Successfully destroyed cluster', failure: 'unable to destroy cluster' };
+  const [others, last] = [nodes.filter((node) => node !== own), nodes.filter((node) => node === own)];
+  const unreachable: Unreachable = new Map();
+  const wording = { success: 'Successfully destroyed cluster', failure: DESTROY_FAILURE, unreachable };
+  const keepOwnConfiguration = async (): Promise<void> => {
+    if (last.length > 0 && !context.has('force'))
+      failIfUnreachable(DESTROY_FAILURE, unreachable, `${own} keeps its configuration, use --force to override`);
+  };
   await changeHosts(context, 'destroy', targets, async (engine) => {
     const loss = context.has('all') ? undefined : await lossByStopping(engine, nodes);
     if (loss !== undefined) engine.warn(loss);
+    const destroyOn = (group: readonly string[]): Step[] =>
+      group.length > 0 ? [requestStep(engine, group, 'cluster_destroy', wording)] : [];
     return [
-      reportedStop(engine, nodes, 'pacemaker'),
-      ...groups
-        .filter(({ length }) => length > 0)
-        .map((group) => requestStep(engine, group, 'cluster_destroy', wording)),
+      reportedStop(engine, nodes, 'pacemaker', unreachable),
+      quorumGuard(engine, nodes, unreachable),
+      ...destroyOn(others),
+      { run: keepOwnConfiguration },
+      ...destroyOn(last),
     ];
   });
+  failIfUnreachable(DESTROY_FAILURE, unreachable);
 }
 
 const DAEMONS = [

@@ -1,7 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { agentText } from '../../../lib/agents/name.js';
 import { resourcesLeftRunning } from '../../../lib/hosts/left-running.js';
 import { readAgent } from '../agents/agent.js';
-import { namedAgent } from '../agents/name.js';
+import { agentNameOf, namedAgent } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
@@ -131,7 +132,7 @@ export async function removeRemote(words: readonly string[], context: PcsContext
   }
   const workspace = await context.workspace();
   const found = primitives(workspace.cib).filter((primitive) => {
-    const agent = ['class', 'provider', 'type'].map((name) => primitive.get(name)).join(':');
+    const agent = agentText(agentNameOf(primitive));
     const server = valueIn(primitive, 'instance_attributes', 'server');
     return isRemoteAgent(agent) && (primitive.id === identifier || server === identifier);
   });

@@ -18,7 +18,7 @@ import {
   transportOptions,
 } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
-import { byCharacters, indented } from '../output/text.js';
+import { byCharacters, indented, shellWord } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
 
 /** `pcs cluster config`: as text, as JSON, or as the command that recreates the cluster. */
@@ -132,7 +132,7 @@ function commandOf(root: Section): string[] {
   const members = [...namedMembers(root)].sort((a, b) => byCharacters(a.id ?? '', b.id ?? ''));
   const links = [...linkOptions(root)].sort(([a], [b]) => byCharacters(a, b));
   return [
-    `pcs cluster setup ${optionOf(root, 'totem', 'cluster_name') ?? ''}`,
+    `pcs cluster setup ${shellWord(optionOf(root, 'totem', 'cluster_name') ?? '')}`,
     ...indented(
       members.map(({ name, addresses }) =>
         [name, ...[...addresses.values()].map((address) => `addr=${address}`)].join(' '),

@@ -90,7 +90,8 @@ export const KNET_LINK: Group = {
     ping_timeout: between(KNET_TIMER_RESOLUTION_MS),
     pong_count: COUNT,
     transport: oneOf(['sctp', 'udp']),
-    linknumber: between(0, 7),
+    // It becomes part of a key, such as `ring1_addr`, so `01` is invalid.
+    linknumber: { fits: (value) => /^[0-7]$/.test(value), hint: '0..7' },
   },
 };
 

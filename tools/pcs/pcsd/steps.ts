@@ -14,19 +14,23 @@ export interface StepMessages {
   readonly success?: string;
   /** Heads one error that lists all failed nodes. Without it, each has its own error. */
   readonly failure?: string;
+  /** Collects the errors of unreachable nodes, instead of failing. Nodes that are in it already are skipped. */
+  readonly unreachable?: Map<string, string>;
 }
 
 /** The fanout throws Refused if a node failed. */
 export const reporting =
-  (context: PcsContext, { heading, success, failure }: StepMessages = {}): Fanout =>
+  (context: PcsContext, { heading, success, failure, unreachable }: StepMessages = {}): Fanout =>
   async (nodes, task) => {
     const { reports } = context;
     if (heading !== undefined) reports.info(heading);
     const problems: string[] = [];
-    for (const result of await onEach(nodes, task)) {
+    const remaining = nodes.filter((node) => !unreachable?.has(node));
+    for (const result of await onEach(remaining, task)) {
       if (result.ok) {
         if (success !== undefined) reports.info(`${result.node}: ${success}`);
       } else if (context.has('skip-offline') && isUnreachable(result.error)) reports.warning(errorText(result));
+      else if (unreachable && isUnreachable(result.error)) unreachable.set(result.node, errorText(result));
       else problems.push(errorText(result));
     }
     if (failure !== undefined && problems.length > 0) throw new Refused([failure, ...problems].join('\n'));

@@ -69,6 +69,8 @@ function perNode(words: readonly string[], name: string): PerNode {
   return { all, of };
 }
 
+const valuesFor = ({ all, of }: PerNode, node: string): readonly string[] => of.get(node) ?? all;
+
 interface SbdRequest {
   readonly watchdogs: PerNode;
   readonly devices: PerNode;
@@ -98,7 +100,7 @@ function checkRequest(
     if (!isAbsolute(path)) reports.error(`Watchdog path '${path}' is invalid.`);
   }
   for (const name of usesDisks(devices) ? names : []) {
-    const paths = devices.of.get(name) ?? devices.all;
+    const paths = valuesFor(devices, name);
     if (paths.length === 0) reports.error(`No SBD device specified for node '${name}'`);
     if (paths.length > MAX_DISKS) {
       reports.error(
@@ -126,7 +128,7 @@ export const isSbdWord = (word: string): boolean => /^(watchdog|device)=/.test(w
 export function newNodeDevices(context: PcsContext, name: string, words: readonly string[]) {
   const wanted = requestIn(words);
   checkRequest(context, [name], wanted);
-  return { watchdog: wanted.watchdogs.all[0], disks: wanted.devices.all };
+  return { watchdog: valuesFor(wanted.watchdogs, name)[0], disks: valuesFor(wanted.devices, name) };
 }
 
 const usesDisks = ({ all, of }: PerNode): boolean => all.length > 0 || of.size > 0;
@@ -139,9 +141,8 @@ async function enable(words: readonly string[], context: PcsContext): Promise<vo
   const names = nodeNames(root);
   checkRequest(context, names, wanted);
   const { devices, options } = wanted;
-  const watchdogOf = (name: string): string =>
-    wanted.watchdogs.of.get(name)?.[0] ?? wanted.watchdogs.all[0] ?? WATCHDOG;
-  const disksOf = (name: string): readonly string[] => devices.of.get(name) ?? devices.all;
+  const watchdogOf = (name: string): string => valuesFor(wanted.watchdogs, name)[0] ?? WATCHDOG;
+  const disksOf = (name: string): readonly string[] => valuesFor(devices, name);
   const online = await onlineNodes(context, names);
   if (context.has('no-watchdog-validation')) reports.warning('Not validating the watchdog');
   const needsTieBreaker = !usesDisks(devices) && allowsTie(root);

@@ -62,6 +62,12 @@ function wantedDisks(words: readonly string[], current: readonly string[], id: s
 const unable = (reason: string): Refused =>
   new Refused(`Unable to perform restartless update of scsi devices: ${reason}`);
 
+const diskPairs = (device: Element): Element[] =>
+  device
+    .elements('instance_attributes')
+    .flatMap((set) => set.elements('nvpair'))
+    .filter((pair) => pair.get('name') === 'devices');
+
 /** The device, if its disks can be changed. @throws Refused */
 function deviceIn(cib: Element, id: string): Element {
   const device = findElement(cib, id);
@@ -75,6 +81,9 @@ function deviceIn(cib: Element, id: string): Element {
   if (!valueIn(device, 'instance_attributes', 'devices')) {
     throw unable(`no devices option configured for stonith device '${id}'`);
   }
+  // Rules can give each node its own paths, which one list would overwrite.
+  if (new Set(diskPairs(device).map((pair) => pair.get('value'))).size > 1)
+    throw unable(`stonith device '${id}' has more than one devices option`);
   return device;
 }
 
@@ -84,11 +93,9 @@ export async function updateDisks([id, ...words]: readonly string[], context: Pc
   const before = await queryCib(context);
   const after = before.clone();
   const device = deviceIn(after, id);
-  const current = (valueIn(device, 'instance_attributes', 'devices') as string).split(',');
+  const current = (valueIn(device, 'instance_attributes', 'devices') as string).match(/[^\s,]+/g) ?? [];
   const wanted = wantedDisks(words, current, id, context);
-  for (const pair of device.elements('instance_attributes').flatMap((set) => set.elements('nvpair'))) {
-    if (pair.get('name') === 'devices') pair.set('value', wanted.join(','));
-  }
+  for (const pair of diskPairs(device)) pair.set('value', wanted.join(','));
   const cluster = unpack(after, { now: context.world.now().getTime() });
   rewriteHistory(after, cluster, id);
   const attributes = rewriteUnfencing(after, cluster, id);
