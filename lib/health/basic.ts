@@ -50,7 +50,7 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
     const { active, enabled } = await services.state(host, service);
     const running = active === 'active';
     checks.push({ node, check: service, state: running ? 'ok' : 'error', text: `${service} is ${active}` });
-    // Corosync is started by pacemaker where that is enabled.
+    // An enabled pacemaker unit also starts Corosync.
     if (service === 'corosync' || enabled === 'enabled' || active === 'unknown') continue;
     if (fix) await services.enable(host, service);
     const text = `${service} is ${fix ? 'now' : 'not'} enabled at boot`;
@@ -58,8 +58,8 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
   }
   const { stdout } = await runner.run(host, ['df', '-P', '/', '/var']);
   const full = stdout.split('\n').flatMap((line) => {
-    const [, used, place] = /\s(\d+)%\s+(\/\S*)$/.exec(line) ?? [];
-    return used !== undefined && Number(used) >= FULL_PERCENT ? [`${place} is ${used} % full`] : [];
+    const [, used, mountPoint] = /\s(\d+)%\s+(\/\S*)$/.exec(line) ?? [];
+    return used !== undefined && Number(used) >= FULL_PERCENT ? [`${mountPoint} is ${used} % full`] : [];
   });
   checks.push({
     node,

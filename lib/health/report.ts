@@ -37,30 +37,31 @@ export interface HealthRequest {
 export async function healthReport(context: SetupContext, given: HealthRequest): Promise<HealthFinding[]> {
   const request = context.env['CIB_file'] || context.env['CIB_shadow'] ? { ...given, cibOnly: true } : given;
   let cluster: Cluster;
-  let obstacle: string | undefined;
+  let skipReason: string | undefined;
   try {
-    obstacle = await whyNoFacts(context);
+    skipReason = await reasonToSkipFacts(context);
     cluster = await readCluster(context);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    const reason = obstacle === RESTRICTED ? 'ACLs hide too much of the CIB from this user' : error.message;
+    const reason = skipReason === RESTRICTED ? 'ACLs hide too much of the CIB from this user' : error.message;
     const unchecked = finding('not-checked', `cannot check failover readiness: ${reason}`);
     // A filtered CIB fails verification although the real one is valid.
-    if (obstacle === RESTRICTED && request.cibOnly) return [unchecked];
+    if (skipReason === RESTRICTED && request.cibOnly) return [unchecked];
     return [...(await basics(context, request, [], [])), unchecked];
   }
-  if (request.cibOnly) obstacle ??= 'only the CIB was read';
-  const facts = obstacle === undefined ? await collect(context, cluster, request) : [];
-  const skipped = obstacle === undefined ? [] : [`cannot check fence devices, agents, Corosync and SBD: ${obstacle}`];
+  if (request.cibOnly) skipReason ??= 'only the CIB was read';
+  const facts = skipReason === undefined ? await collect(context, cluster, request) : [];
+  const skipped =
+    skipReason === undefined ? [] : [`cannot check fence devices, agents, Corosync and SBD: ${skipReason}`];
   if (request.local) skipped.push('cannot check the other nodes: --local was given');
   const { cib, note } = await asIfStarted(context, cluster.cib);
   if (note) skipped.push(`cannot check the state of the nodes: ${note}`);
-  const advice = obstacle === RESTRICTED ? [] : await adviceOn(cib, context.env, cluster.run.now);
+  const advice = skipReason === RESTRICTED ? [] : await adviceOn(cib, context.env, cluster.run.now);
   const findings = assess(cib, facts, cluster.run.now, await pendingTrial(await context.cib()));
   const members = membersOf(cluster).map(({ name }) => name);
   return [
     ...(await basics(context, request, members, facts)),
-    ...skipped.map((text) => finding('not-checked', text, { requested: obstacle !== RESTRICTED })),
+    ...skipped.map((text) => finding('not-checked', text, { requested: skipReason !== RESTRICTED })),
     ...findings.filter(({ node }) => !request.local || node === undefined || isThisHost(context, node)),
     ...advice.map(({ code, text, ...details }) => finding(code, text, details)),
   ];
@@ -68,14 +69,19 @@ export async function healthReport(context: SetupContext, given: HealthRequest):
 
 /** This node's facts, for a health check that runs on another node. */
 export async function ownFacts(context: SetupContext, node: string, isDrill: boolean): Promise<NodeFacts> {
-  const obstacle = await whyNoFacts(context);
-  if (obstacle !== undefined) throw new CibError('EACCES', `Cannot collect facts: ${obstacle}`);
+  const skipReason = await reasonToSkipFacts(context);
+  if (skipReason !== undefined) throw new CibError('EACCES', `Cannot collect facts: ${skipReason}`);
   const cluster = await readCluster(context);
   if (!cluster.nodes.some(({ name }) => name === node)) throw new CibError('ENXIO', `Unknown node '${node}'`);
-  return factsHere(context, cluster, node, isDrill);
+  return collectLocally(context, cluster, node, isDrill);
 }
 
-async function factsHere(context: SetupContext, cluster: Cluster, node: string, isDrill: boolean): Promise<NodeFacts> {
+async function collectLocally(
+  context: SetupContext,
+  cluster: Cluster,
+  node: string,
+  isDrill: boolean,
+): Promise<NodeFacts> {
   const facts = await localFacts(context, cluster, node);
   if (!isDrill) return facts;
   // For another user, agents would fail on files that the cluster can read.
@@ -87,13 +93,13 @@ async function factsHere(context: SetupContext, cluster: Cluster, node: string, 
 /** What `crm audit` can learn about votes and durations without contacting other nodes. */
 export async function localSurvey(context: SetupContext, cib: Element): Promise<Survey> {
   const now = context.now().getTime();
-  const hasFacts = (await whyNoFacts(context)) === undefined;
+  const hasFacts = (await reasonToSkipFacts(context)) === undefined;
   const facts = hasFacts ? [await timingFacts(context, unpack(cib, { now }), context.host)] : [];
   return survey(cib, facts, now);
 }
 
 /** Facts describe the live cluster, and reveal more than ACLs may allow. */
-async function whyNoFacts(context: SetupContext): Promise<string | undefined> {
+async function reasonToSkipFacts(context: SetupContext): Promise<string | undefined> {
   if ((await context.cib()).backend !== 'live') return 'the CIB is a file or a shadow copy';
   return (await isRestricted(context.env)) ? RESTRICTED : undefined;
 }
@@ -117,7 +123,7 @@ async function collect(context: SetupContext, cluster: Cluster, request: HealthR
     if (!online || (request.local && !isLocal)) continue;
     request.progress(name);
     const { drill } = request;
-    facts.push(await (isLocal ? factsHere(context, cluster, name, drill) : remoteFacts(context, name, drill)));
+    facts.push(await (isLocal ? collectLocally(context, cluster, name, drill) : remoteFacts(context, name, drill)));
   }
   return facts;
 }

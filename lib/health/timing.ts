@@ -16,7 +16,7 @@ function fencingTime(survey: Survey, target: string, requestedDelayMs: number): 
   if (!plan.effective) return { ms: 1000 * (plan.watchdog ?? 0), isKnown: true };
   const delayMs = requestedDelayMs + 1000 * total(plan, ({ delay }) => (delay.base + delay.max) / 2);
   const leastMs = delayMs + 1000 * total(plan, (step) => step.agentDelay + step.msgwait + step.statusTime);
-  // A record includes the delays of its time, and nothing says how long they were.
+  // A recorded duration includes the fencing delays that applied then, whose length is unknown.
   const recordedMs = survey.durations.latest(target, FENCE_ACTION);
   return {
     ms: Math.max(leastMs, recordedMs ?? 0),

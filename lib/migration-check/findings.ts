@@ -1,4 +1,4 @@
-/** What metronome does not support in a configuration, or on a host. */
+/** Finds unsupported features in a configuration, or on a host. */
 
 import { CibError } from '../../cib/result/error.js';
 import { Unsupported } from '../../cib/upgrade/from-3.10/unsupported.js';
@@ -27,7 +27,7 @@ export interface Finding {
 export const unchecked = (text: string): Finding => ({ level: 'warning', code: 'unchecked', text });
 
 const REMOTE_PORTS = ['remote-tls-port', 'remote-clear-port'];
-const NOT_ONLINE = "needs metronome's pacemaker-remoted, and cannot be migrated online";
+const NO_ONLINE_MIGRATION = "needs metronome's pacemaker-remoted, and cannot be migrated online";
 
 /** @param cib as the cluster has it: a schema upgrade would remove what is unsupported */
 export function configurationFindings(cib: Element): Finding[] {
@@ -56,16 +56,18 @@ function primitiveFindings(primitive: Element, templates: readonly Element[], un
   }
   const parts = [primitive, ...templates.filter((template) => template.id === primitive.get('template'))];
   if (parts.some((each) => each.get('provider') === 'pacemaker' && each.get('type') === 'remote'))
-    return [{ level: 'error', code: 'remote-node', text: `remote node ${id} ${NOT_ONLINE}` }];
+    return [{ level: 'error', code: 'remote-node', text: `remote node ${id} ${NO_ONLINE_MIGRATION}` }];
   const pairs = parts.flatMap((each) => each.elements('meta_attributes')).flatMap((set) => set.elements('nvpair'));
   const guest = pairs.find((pair) => pair.get('name') === 'remote-node')?.get('value');
-  return guest ? [{ level: 'error', code: 'remote-node', text: `guest node ${guest} of ${id} ${NOT_ONLINE}` }] : [];
+  return guest
+    ? [{ level: 'error', code: 'remote-node', text: `guest node ${guest} of ${id} ${NO_ONLINE_MIGRATION}` }]
+    : [];
 }
 
 function bundleFindings(bundle: Element, unsupported: Unsupported): Finding[] {
   const error = (text: string): Finding[] => [{ level: 'error', code: 'bundle', text: `bundle ${bundle.id} ${text}` }];
   if (unsupported.bundle(bundle)) return error('uses rkt, which is not supported: use podman or docker');
-  return bundle.child('primitive') ? error(`has a primitive, so its image ${NOT_ONLINE}`) : [];
+  return bundle.child('primitive') ? error(`has a primitive, so its image ${NO_ONLINE_MIGRATION}`) : [];
 }
 
 /** Prints the programs that run with one of Pacemaker's client libraries, or are installed and name one. */
@@ -75,14 +77,14 @@ find /usr/sbin /usr/local/sbin /usr/local/bin -maxdepth 1 -type f -size -8M -exe
 exit 0`;
 
 /** Pacemaker's own programs, and sbd, which our launcher serves. */
-const NEED_NO_CHANGE =
+const SUPPORTED_PROGRAMS =
   /\/(?:attrd_updater|cibadmin|crmadmin|crm_\w+|ipmiservicelogd|iso8601|notifyServicelogEvent|pacemaker[\w-]+|sbd|stonith_admin)(?:\.displaced| \(deleted\))?$/;
 
 /** The programs of a node that reach Pacemaker's daemons through its C libraries. */
 export async function hostFindings(runner: Runner, node: string): Promise<Finding[]> {
   const { status, stdout, stderr } = await runner.run(node, ['sh', '-c', LIST_CLIENTS]);
   if (status !== 0) throw new CibError('EIO', `cannot list the programs: ${stderr.trim()}`);
-  const programs = [...new Set(stdout.split('\n'))].filter((path) => path !== '' && !NEED_NO_CHANGE.test(path));
+  const programs = [...new Set(stdout.split('\n'))].filter((path) => path !== '' && !SUPPORTED_PROGRAMS.test(path));
   return programs.sort().map((path) => {
     const remedy = path.endsWith('/dlm_stonith') ? ": set DLM's fence_all to metronome's dlm_stonith" : '';
     const text = `${node}: ${path} uses Pacemaker's libraries, which cannot reach metronome's daemons${remedy}`;

@@ -1,4 +1,4 @@
-/** One scheduler input through both schedulers. */
+/** Runs one scheduler input through both schedulers. */
 import type { TransitionChange } from '../../cib/cluster/model/graph.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';

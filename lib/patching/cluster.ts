@@ -1,5 +1,5 @@
 /**
- * Reads and changes the cluster with the commands of a node that is in it. So the driving node can be stopped, the
+ * Reads and changes the cluster by running commands on an online node. So the local node can be stopped, the
  * patch can replace the cluster stack, and the stack can be Pacemaker.
  */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';

@@ -1,6 +1,6 @@
 /**
  * Programs that run detached on a node, with their output and exit status in files. Neither Ctrl-C nor the loss of
- * the driving node kills a package manager halfway, and whoever resumes finds the result.
+ * the driving node kills a package manager halfway, and a resumed run finds the result.
  */
 import { must, type Setup } from '../hosts/setup.js';
 import type { JobState } from './machine.js';

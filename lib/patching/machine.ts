@@ -138,7 +138,8 @@ function assertSafe(action: Action, { node: name, former }: TurnState, { cluster
   const node = cluster?.nodes.find((each) => each.name === name);
   assert(former && node, 'a node is changed only after its former state is recorded');
   if (action === 'stop' || action === 'disconnect') assert(node.running.length === 0, 'only a drained node stops');
-  if (action === 'run' || action === 'reboot') assert(!node.online && host?.stack === 'stopped', 'it has left');
+  if (action === 'run' || action === 'reboot')
+    assert(!node.online && host?.stack === 'stopped', 'only a stopped node is patched or rebooted');
 }
 
 /** An observation in which everything could be reached. */
@@ -166,7 +167,7 @@ function decide(state: TurnState, seen: Observation): Decision {
     if (host.stack === 'running' && lacksDeviceVote) return wait("the quorum device's vote");
     return returnToService(view, former, state);
   }
-  // A node that shuts down for its reboot may not report its services truthfully.
+  // A node that shuts down for its reboot may report outdated service states.
   if (state.lastAction === 'reboot') return wait(AWAITED.reboot);
   if (state.lastAction === 'run' && host.job === 'none') return { kind: 'fail', failure: 'the command was killed' };
   if (state.hasRun && typeof host.job === 'object' && !hasSucceeded)

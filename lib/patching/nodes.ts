@@ -1,4 +1,4 @@
-/** What a CIB says about the nodes: which can be patched, and whether one may be stopped. */
+/** Determines from the CIB which nodes can be patched, and whether one may be stopped. */
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
@@ -35,7 +35,7 @@ export function absentMembers(cluster: Cluster, node: Node): string | undefined 
 }
 
 /**
- * Why the cluster cannot do without a node now, whatever runs on it.
+ * Why a node must not stop now, regardless of its resources.
  * @param essential the nodes without which there is no quorum
  */
 export function obstacle(cluster: Cluster, node: Node, essential: readonly string[]): string | undefined {

@@ -62,15 +62,16 @@ export async function patchCluster(setup: Setup, { patch, timeoutSeconds }: Patc
 function targetsOf({ context }: Setup, cluster: Cluster): Node[] {
   const record = recordIn(cluster.cib);
   const isLab = runsInLab(context);
-  const isOut = ({ name, kind }: Node) => !isLab && kind === 'remote' && record?.former && record.pending[0] === name;
-  return cluster.nodes.filter((node) => isOut(node) || !exemption(node, isLab));
+  const isBeingPatched = ({ name, kind }: Node) =>
+    !isLab && kind === 'remote' && record?.former && record.pending[0] === name;
+  return cluster.nodes.filter((node) => isBeingPatched(node) || !exemption(node, isLab));
 }
 
 /** @returns the node whose reboot would end this process */
 async function checkHosts(setup: Setup, cluster: Cluster, isReboot: boolean): Promise<string | undefined> {
   const nodes = new Map(targetsOf(setup, cluster).map((node) => [node.name, node]));
   const results = await onEach([...nodes.keys()], (name) => checkHost(setup, nodes.get(name) as Node, isReboot));
-  // A node that is out must be able to return even if another has been lost.
+  // A node that is out of service must be able to return even if another has been lost.
   const isResumed = recordIn(cluster.cib) !== undefined;
   for (const result of results) if (!result.ok && !(isResumed && result.error.code === 'ENOTCONN')) throw result.error;
   if (isLab(setup.context.env)) return undefined;

@@ -29,7 +29,7 @@ export interface Interruption {
 export interface PlannedTurn {
   readonly node: string;
   readonly interruptions: readonly Interruption[];
-  /** Why the other nodes cannot carry its resources. */
+  /** Why the other nodes cannot take over its resources. */
   readonly obstacle: string | undefined;
 }
 

@@ -2,7 +2,7 @@
  * The record of an unfinished patch run, kept in the CIB so that any node can resume it.
  *
  * It never holds the command. Users who may read the CIB would see it, and those who may write cluster properties
- * could have root run a command of their own. Whoever resumes gives the command again.
+ * could have root run a command of their own. To resume, the operator repeats it.
  */
 import { createHash } from 'node:crypto';
 import { CibError } from '../../cib/result/error.js';

@@ -1,4 +1,4 @@
-/** Is each resource's software installed wherever it may run, and started by the cluster alone? */
+/** Checks that each resource's software is installed wherever it may run, and that only the cluster starts it. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -61,7 +61,7 @@ export function* checkDrill({ facts }: Survey): Iterable<HealthFinding> {
   }
 }
 
-/** Connections are built in, and a bundle's primitive brings its agent in the image. */
+/** Connections are built in, and a bundle's primitive has its agent in the image. */
 export const runsOnHost = (primitive: Primitive): boolean =>
   !primitive.isRemoteConnection && !(bundleOf(primitive) && cloneOf(primitive));
 

@@ -1,4 +1,4 @@
-/** Do all nodes have the same software, and the same addresses for each other? */
+/** Checks that all nodes have the same software, and resolve node names to the same addresses. */
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { isLoopback } from '../../hosts/corosync/loopback.js';
 import { shellLine } from '../../os/processes/shell-line.js';

@@ -14,8 +14,8 @@ import { timingOf } from '../timing.js';
 import { withDrillFailures } from './drilled.js';
 import { type Obstacle, obstaclesIn } from './obstacles.js';
 
-/** Ruling an obstacle out takes a prediction for each lost node. */
-const MAX_RULED_OUT = 16;
+/** Testing whether an obstacle causes an outage costs one prediction for each lost node. */
+const MAX_OBSTACLES_TESTED = 16;
 
 const baselineOf = (survey: Survey, cluster = survey.cluster): Outcome =>
   baseline(cluster, infrastructureOf(cluster, survey.votes, survey));
@@ -57,24 +57,28 @@ function* explainOutages(
   outages: readonly string[],
   obstacles: readonly Obstacle[],
 ): Iterable<HealthFinding> {
-  const rescuedWithout = (lifted: readonly Obstacle[]): string[] => {
+  const recoveredWithout = (lifted: readonly Obstacle[]): string[] => {
     const remaining = lifted.length === 0 ? outages : outagesWithout(survey, node, lifted);
     return outages.filter((resource) => !remaining.includes(resource));
   };
-  const rescued = rescuedWithout(obstacles);
-  if (rescued.length > 0) {
+  const recovered = recoveredWithout(obstacles);
+  if (recovered.length > 0) {
     let causes = obstacles;
-    for (const obstacle of obstacles.slice(0, MAX_RULED_OUT)) {
+    for (const obstacle of obstacles.slice(0, MAX_OBSTACLES_TESTED)) {
       const others = causes.filter((each) => each !== obstacle);
-      if (rescuedWithout(others).length === rescued.length) causes = others;
+      if (recoveredWithout(others).length === recovered.length) causes = others;
     }
     const names = causes.map(({ name }) => name).join(' and ');
-    yield finding('recovery-blocked', `if this node fails, recovery of ${rescued.join(', ')} is blocked by ${names}`, {
-      node,
-      fix: causes.map((each) => each.finding.fix).join(' && '),
-    });
+    yield finding(
+      'recovery-blocked',
+      `if this node fails, recovery of ${recovered.join(', ')} is blocked by ${names}`,
+      {
+        node,
+        fix: causes.map((each) => each.finding.fix).join(' && '),
+      },
+    );
   }
-  for (const resource of outages.filter((each) => !rescued.includes(each))) {
+  for (const resource of outages.filter((each) => !recovered.includes(each))) {
     yield finding('no-failover', `if this node fails, no other node can take over ${resource}`, {
       node,
       resource,

@@ -1,4 +1,4 @@
-/** Can Corosync reach every peer on every link? */
+/** Checks that Corosync reaches every peer on every link. */
 import { isLoopback } from '../../hosts/corosync/loopback.js';
 import { onNode } from '../../protection/fixes.js';
 import { membersOf } from '../../protection/protection.js';
@@ -6,7 +6,7 @@ import { finding, type HealthFinding } from '../codes.js';
 import type { Survey } from '../survey.js';
 
 export function* checkLinks({ cluster, facts }: Survey): Iterable<HealthFinding> {
-  // With quorum, `node-offline` says enough about a node that was stopped or fenced.
+  // With quorum, `node-offline` already covers a node that was stopped or fenced.
   const stopped = membersOf(cluster).filter(({ online, unclean }) => cluster.quorate && !online && !unclean);
   for (const [node, { membership }] of facts) {
     for (const { peer, number, source, destination } of membership?.disconnected ?? []) {

@@ -1,4 +1,4 @@
-/** Does quorum survive the loss of any one node? */
+/** Checks that quorum survives the loss of any one node. */
 
 import { crm, onNode, setCorosync } from '../../protection/fixes.js';
 import { membersOf } from '../../protection/protection.js';

@@ -1,4 +1,4 @@
-/** Does the running sbd watch a node whose fencing relies on it? */
+/** Checks that sbd monitors each node whose fencing relies on it. */
 import { exemptedNodes, WATCHER_REMEDY } from '../../../cib/options/self-fencing.js';
 import { type FencingPlan, usesSbd } from '../../protection/fencing-plan.js';
 import { onNode } from '../../protection/fixes.js';

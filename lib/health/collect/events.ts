@@ -1,4 +1,4 @@
-/** Durations from a node's event log, which remembers the operations that the CIB has overwritten. */
+/** Durations from a node's event log, which retains the operations that the CIB has overwritten. */
 import type { EventRecord } from '../../os/logging/events.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';
 

@@ -1,4 +1,4 @@
-/** What should be equal on all nodes: the versions of the stack and of the agents, and the addresses of node names. */
+/** Facts that should be equal on all nodes: the versions of the stack and of the agents, and the addresses of node names. */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { PRODUCT_BUILD } from '../../../cib/document/product.js';
@@ -30,7 +30,7 @@ export function scriptDigest(file: string): string | undefined {
   }
 }
 
-/** Asks the C library, as Corosync and ssh do. */
+/** Uses the C library's resolver, as Corosync and ssh do. */
 export const resolveNames = (runner: Runner, names: readonly string[]): Promise<ResolvedName[]> =>
   Promise.all(
     names.map(async (name) => {

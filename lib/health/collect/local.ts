@@ -1,4 +1,4 @@
-/** Collects the facts of this node. Whatever fails becomes a gap, and the rest is still collected. */
+/** Collects the facts of this node. A failure is recorded in `gaps`, and collection continues. */
 import { dirname, join } from 'node:path';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -155,7 +155,7 @@ async function sbdMonitoring(context: SetupContext): Promise<SbdMonitoring> {
 }
 
 async function recordedDurations({ env }: SetupContext, runner: Runner): Promise<RecordedDuration[]> {
-  // Pacemaker writes no event log, which leaves the durations in the CIB.
+  // Pacemaker writes no event log, so only the CIB has durations.
   if (findPacemaker(env)) return [];
   const file = join(dirname(logFile(env)), EVENTS_FILE);
   const { status, stdout, stderr } = await runner.run(undefined, ['tail', '-c', String(EVENTS_TAIL_BYTES), file]);

@@ -19,7 +19,7 @@ export function unsafeParameter({ parameters }: FencingDevice): string | undefin
 
 export interface Rehearsal {
   readonly fencer: Pick<Fencer, 'devices' | 'history' | 'run'>;
-  /** The devices that the CIB gives this node. */
+  /** The configured devices that this node may use. */
   readonly devices: readonly FencingDevice[];
   readonly targets: readonly string[];
   describe(agent: string): Promise<AgentTraits>;
@@ -63,7 +63,7 @@ async function probe({ fencer, describe }: Rehearsal, configured: FencingDevice)
   return { device, result: lists ? await fencer.run(device.id, 'list', QUERY_TIMEOUT_MS) : undefined, answers: [] };
 }
 
-/** A search for a target queries all registered devices, so one doubtful device rules out the whole rehearsal. */
+/** A search for a target queries all registered devices, so one unsafe device rules out the whole rehearsal. */
 async function ensureSafe(fencer: Rehearsal['fencer'], devices: readonly FencingDevice[]): Promise<void> {
   const unsafe = devices.find(unsafeParameter);
   if (unsafe) throw new CibError('EINVAL', `a query to ${unsafe.id} could fence a node`);

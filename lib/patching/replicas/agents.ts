@@ -53,7 +53,7 @@ done`;
 
 const readerAttribute = ({ parameter }: Instance): string => parameter('reader_attribute') ?? 'readable';
 
-/** The reader attribute is second best: only a monitor of depth 10 updates it, and by default it allows an hour's lag. */
+/** The reader attribute is the fallback: only a monitor of depth 10 updates it, and by default it allows an hour's lag. */
 const MYSQL: ReplicaCheck = {
   describe: (replica) =>
     `it replicates at most ${MAX_LAG_SECONDS} s behind (if the server cannot be queried: ${readerAttribute(replica)}=1)`,

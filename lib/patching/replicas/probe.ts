@@ -54,7 +54,7 @@ export async function probeReplicas(
 }
 
 /**
- * Says how replicas are judged, before a run starts or resumes.
+ * Prints the readiness criteria and checks the replicas, before a run starts or resumes.
  * @throws CibError if a readiness command is misnamed or missing, or a replica is not ready before a turn has begun
  */
 export async function checkReplicas(

@@ -56,15 +56,15 @@ function problemOf(service: string, replica: Instance, { commands, results }: Re
     : `its readiness command exited with ${result.status}${last ? ` (${last})` : ''}`;
 }
 
-/** The plan's lines on how each service's replicas are judged. */
+/** The plan's lines with each service's readiness criterion. */
 export function readinessPlan(services: readonly Replicated[], commands: ReadyCommands): string[] {
   return services.flatMap(({ service, primaries, replicas }) => {
     const [primary] = primaries;
     const check = commands.has(service) ? 'your --ready command succeeds' : replicaCheckOf(primary)?.describe(primary);
     const scores = [...primaries, ...replicas].map(({ node, score }) => `${node} ${score}`).sort();
-    const isBlind = !check && !scoreShowsLag(primary);
+    const mayHideLag = !check && !scoreShowsLag(primary);
     const warnings = [
-      isBlind && `the score may not show whether a replica is behind; add --ready '${service}=COMMAND'`,
+      mayHideLag && `the score may not show whether a replica is behind; add --ready '${service}=COMMAND'`,
       caveatOf(primary),
     ];
     return [

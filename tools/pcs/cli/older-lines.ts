@@ -1,5 +1,5 @@
 import { parseRole, roleName } from '../../../cib/cluster/model/role.js';
-import { renewedSetup } from '../cluster/older-setup.js';
+import { translateLegacySetup } from '../cluster/older-setup.js';
 
 /** Translates command lines of pcs 0.9 and 0.10 to the current syntax. */
 
@@ -142,5 +142,5 @@ export function translateLegacyLine(argv: readonly string[]): readonly string[] 
     const translated = Object.hasOwn(TRANSLATIONS, name) && TRANSLATIONS[name]?.(words.slice(count));
     if (translated) return [...argv.slice(0, start), ...file, ...translated];
   }
-  return renewedSetup(argv);
+  return translateLegacySetup(argv);
 }

@@ -78,15 +78,15 @@ export async function checkNodes(
   { nodes, type, transport }: Pick<NewCluster, 'nodes' | 'type' | 'transport'>,
 ): Promise<void> {
   const version = transport.get('ip_version') ?? (type === 'udp' ? 'ipv4' : 'ipv6-4');
-  const most = type === 'knet' ? 8 : 1;
+  const maxLinks = type === 'knet' ? 8 : 1;
   const types: AddressType[][] = [];
   for (const { name, addresses } of nodes) {
     checkNodeName(reports, name);
     if (addresses.includes('')) reports.error(emptyAddress([name]));
-    if (addresses.length < 1 || addresses.length > most) {
-      const allowed = most === 1 ? '1 address must' : `At least 1 and at most ${most} addresses must`;
-      const those = plural(addresses.length, 'address');
-      reports.error(`${allowed} be specified for a node, ${addresses.length} ${those} specified for node '${name}'`);
+    if (addresses.length < 1 || addresses.length > maxLinks) {
+      const allowed = maxLinks === 1 ? '1 address must' : `At least 1 and at most ${maxLinks} addresses must`;
+      const noun = plural(addresses.length, 'address');
+      reports.error(`${allowed} be specified for a node, ${addresses.length} ${noun} specified for node '${name}'`);
     }
     const found = await Promise.all(addresses.map(typeOf));
     types.push(found);
@@ -109,9 +109,9 @@ export async function checkNodes(
   const duplicates = new Set(all.filter((address, at) => all.indexOf(address) !== at));
   if (duplicates.size > 0) reports.error(`Node addresses must be unique, duplicate addresses: ${listed(duplicates)}`);
   checkCounts(reports, type, nodes);
-  const mixed = Array.from({ length: most }, (_, link) => link).filter((link) => {
-    const there = new Set(types.map((each) => each[link]));
-    return there.has('IPv4') && there.has('IPv6');
+  const mixed = Array.from({ length: maxLinks }, (_, link) => link).filter((link) => {
+    const linkTypes = new Set(types.map((each) => each[link]));
+    return linkTypes.has('IPv4') && linkTypes.has('IPv6');
   });
   if (mixed.length > 0) {
     reports.error(

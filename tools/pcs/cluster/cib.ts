@@ -102,15 +102,15 @@ export async function editCib(words: readonly string[], context: PcsContext): Pr
   prepareWait(context, false).check();
   const directory = mkdtempSync(join(tmpdir(), 'pcs-'));
   const path = join(directory, 'cib.xml');
-  const whole = scope === undefined || context.has('config') ? [] : [`scope=${scope}`];
+  const scopeWords = scope === undefined || context.has('config') ? [] : [`scope=${scope}`];
   try {
-    const before = `${(await showCib(whole, context))?.text().join('\n')}\n`;
+    const before = `${(await showCib(scopeWords, context))?.text().join('\n')}\n`;
     writeDurably(path, before);
     // Through a shell, since an editor may be set with options of its own.
     const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', path], { stdio: 'inherit' });
     if (error || status === 126 || status === 127) throw new Refused(`unable to open file with $EDITOR: ${editor}`);
     if (readFileSync(path, 'utf8') === before) context.reports.info('CIB not updated, no changes detected');
-    else await pushCib([path, ...whole], context);
+    else await pushCib([path, ...scopeWords], context);
   } finally {
     rmSync(directory, { recursive: true });
   }
@@ -165,9 +165,9 @@ export async function queryCib(context: PcsContext): Promise<Element> {
 export const patchCib = (context: PcsContext, before: Element, after: Element): Promise<boolean> =>
   patch(context, ['--original-string', serialize(before), '--new-string', serialize(after)]);
 
-/** @param both the `crm_diff` options that name the two CIBs @returns false if they are equal */
-async function patch(context: PcsContext, both: readonly string[]): Promise<boolean> {
-  const compared = await runTool(context, 'crm_diff', [...both, '--no-version']);
+/** @param inputs the `crm_diff` options that name the two CIBs @returns false if they are equal */
+async function patch(context: PcsContext, inputs: readonly string[]): Promise<boolean> {
+  const compared = await runTool(context, 'crm_diff', [...inputs, '--no-version']);
   if (compared.status > 1) throw new Refused(`unable to diff the CIBs:\n${compared.errorOutput}`);
   if (compared.status === 0) return false;
   const { status, output, errorOutput } = await runTool(context, 'cibadmin', [

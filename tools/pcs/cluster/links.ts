@@ -201,9 +201,9 @@ async function checkAddresses(
   const used = new Set([...others, ...staying.map(([, address]) => address)]);
   const taken = new Set(added.filter((address) => used.has(address)));
   if (taken.size > 0) {
-    const those = plural(taken.size, 'address');
+    const noun = plural(taken.size, 'address');
     reports.error(
-      `Node ${those} ${listed(taken)} ${plural(taken.size, 'is')} already used by existing nodes; please, use other ${those}`,
+      `Node ${noun} ${listed(taken)} ${plural(taken.size, 'is')} already used by existing nodes; please, use other ${noun}`,
     );
   }
   const duplicates = new Set(added.filter((address, at) => added.indexOf(address) !== at));

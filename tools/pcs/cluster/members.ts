@@ -114,7 +114,7 @@ async function joinNode(context: PcsContext, root: Section, name: string, words:
     await checkSkipped(engine, [...members, name], root);
     await breakTies(engine, root, members);
     const progress = await progressOf(engine, root, name);
-    // A stopped host that got this very file from an interrupted run is in no other cluster.
+    // A stopped host that got this exact file from an interrupted run is in no other cluster.
     const hasFile = (await engine.hosts.readConfiguration(name)) === layout(root);
     if (progress === 'none' && (!hasFile || (await engine.hosts.state(name, 'corosync')).running))
       await checkHosts(context, [name]);

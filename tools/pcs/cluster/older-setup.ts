@@ -1,12 +1,12 @@
 /** The section and name of a pcs 0.9 option in the current syntax. */
-type Place = readonly [section: 'link' | 'totem' | 'quorum', name: string];
+type OptionTarget = readonly [section: 'link' | 'totem' | 'quorum', name: string];
 
-const same = (section: Place[0], ...names: readonly string[]): [string, Place][] =>
+const sameNames = (section: OptionTarget[0], ...names: readonly string[]): [string, OptionTarget][] =>
   names.map((name) => [`--${name}`, [section, name]]);
 
-const PLACES: ReadonlyMap<string, Place> = new Map([
-  ...same('totem', 'token', 'token_coefficient', 'join', 'consensus', 'miss_count_const', 'fail_recv_const'),
-  ...same('quorum', 'wait_for_all', 'auto_tie_breaker', 'last_man_standing', 'last_man_standing_window'),
+const OPTION_TARGETS: ReadonlyMap<string, OptionTarget> = new Map([
+  ...sameNames('totem', 'token', 'token_coefficient', 'join', 'consensus', 'miss_count_const', 'fail_recv_const'),
+  ...sameNames('quorum', 'wait_for_all', 'auto_tie_breaker', 'last_man_standing', 'last_man_standing_window'),
   ['--addr0', ['link', 'bindnetaddr']],
   ['--mcast0', ['link', 'mcastaddr']],
   ['--mcastport0', ['link', 'mcastport']],
@@ -18,9 +18,9 @@ const PLACES: ReadonlyMap<string, Place> = new Map([
  * @param argv the arguments after `pcs`
  * @returns undefined for any other command
  */
-export function renewedSetup(argv: readonly string[]): readonly string[] | undefined {
+export function translateLegacySetup(argv: readonly string[]): readonly string[] | undefined {
   const rest: string[] = [];
-  const sections: Record<Place[0], string[]> = { link: [], totem: [], quorum: [] };
+  const sections: Record<OptionTarget[0], string[]> = { link: [], totem: [], quorum: [] };
   let name: string | undefined;
   let transport: string | undefined;
   let isUnencrypted = false;
@@ -28,8 +28,8 @@ export function renewedSetup(argv: readonly string[]): readonly string[] | undef
     const word = argv[at] as string;
     const [, option = '', attached] = /^(--\w+)(?:=(.*))?$/s.exec(word) ?? [];
     const value = (): string => attached ?? argv[++at] ?? '';
-    const place = PLACES.get(option);
-    if (place) sections[place[0]].push(`${place[1]}=${value()}`);
+    const target = OPTION_TARGETS.get(option);
+    if (target) sections[target[0]].push(`${target[1]}=${value()}`);
     else if (option === '--name') name = value();
     else if (option === '--transport') transport = value();
     else if (option === '--encryption') isUnencrypted = value() === '0';
@@ -39,7 +39,7 @@ export function renewedSetup(argv: readonly string[]): readonly string[] | undef
   const at = rest.indexOf('setup');
   if (name === undefined || at < 1 || rest[at - 1] !== 'cluster') return undefined;
   const transportWords = [
-    ...keyed('link', sections.link),
+    ...withKeyword('link', sections.link),
     ...(isUnencrypted && transport === undefined ? ['crypto', 'cipher=none', 'hash=none'] : []),
   ];
   return [
@@ -47,12 +47,13 @@ export function renewedSetup(argv: readonly string[]): readonly string[] | undef
     ...(transport !== undefined || transportWords.length > 0
       ? ['transport', transport ?? 'knet', ...transportWords]
       : []),
-    ...keyed('totem', sections.totem),
-    ...keyed('quorum', sections.quorum),
+    ...withKeyword('totem', sections.totem),
+    ...withKeyword('quorum', sections.quorum),
   ];
 }
 
-const keyed = (word: string, pairs: readonly string[]): readonly string[] => (pairs.length > 0 ? [word, ...pairs] : []);
+const withKeyword = (word: string, pairs: readonly string[]): readonly string[] =>
+  pairs.length > 0 ? [word, ...pairs] : [];
 
 /** `node1,node1-backup`: a node on two networks. */
 function withAddresses(node: string): string[] {

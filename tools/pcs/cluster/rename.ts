@@ -11,7 +11,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { setOptions } from '../corosync/edit.js';
 import { memberSections, membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
-import { type ChangeNeeds, isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
+import { type ChangeRequirements, isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
 import { isFenceDevice } from '../stonith/find.js';
 import { checkClusterName, checkNodeName } from './check.js';
 
@@ -45,7 +45,7 @@ export async function renameInCorosync(words: readonly string[], context: PcsCon
   const { reports } = context;
   const root = readCorosync(context);
   const names = membersOf(root).map(({ name }) => name);
-  const needs: ChangeNeeds = { stopped: true, prepare: (engine, nodes) => sbdNameSteps(engine, nodes, after) };
+  const needs: ChangeRequirements = { stopped: true, prepare: (engine, nodes) => sbdNameSteps(engine, nodes, after) };
   const hasOldName = (file: Section): boolean => membersOf(file).some(({ name }) => name === before);
   if (names.includes(after) && !hasOldName(root) && (await isAnyNodeBehind(context, root, hasOldName)))
     return saveCorosync(context, root, needs);
@@ -176,20 +176,20 @@ function nodeReferences(cib: Element, before: string, after: string): NodeRefere
 function hostOptions(all: readonly Element[], before: string, after: string): NodeReference[] {
   const renamed = (name: string): string => (name === before ? after : name);
   const inMap = (value: string): string => value.replace(/(?<=^|[;\s])[^;\s:=]+(?=[:=])/g, renamed);
-  const forms: Readonly<Record<string, (value: string) => string>> = {
+  const renamers: Readonly<Record<string, (value: string) => string>> = {
     pcmk_host_list: (value) => value.replace(/[^\s,;]+/g, renamed),
     pcmk_host_map: inMap,
     pcmk_delay_base: inMap,
   };
   const devices = all.filter(isFenceDevice);
-  return Object.entries(forms).flatMap(([name, form]) =>
+  return Object.entries(renamers).flatMap(([name, renameIn]) =>
     devices.flatMap((device) =>
       device
         .elements('instance_attributes')
         .flatMap((set) => set.elements('nvpair'))
-        .filter((pair) => pair.get('name') === name && form(pair.get('value') ?? '') !== pair.get('value'))
+        .filter((pair) => pair.get('name') === name && renameIn(pair.get('value') ?? '') !== pair.get('value'))
         .map((element) => ({
-          ...{ element, attribute: 'value', value: form(element.get('value') ?? '') },
+          ...{ element, attribute: 'value', value: renameIn(element.get('value') ?? '') },
           label: `Resource '${device.id}': ${name}`,
         })),
     ),

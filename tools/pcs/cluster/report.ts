@@ -43,7 +43,7 @@ export async function report([destination, ...others]: readonly string[], contex
 async function reportContext(context: PcsContext): Promise<ReportContext> {
   const { env, reports } = context;
   const cibDirectory = placeOf(env, 'cib_dir', PATHS.state);
-  const configuration = await configured(context, join(cibDirectory, 'cib.xml'));
+  const configuration = await configurationText(context, join(cibDirectory, 'cib.xml'));
   return {
     ...setupContext(context),
     ...{ cibDirectory, inputDirectory: nodeDirectories(env).inputs, daemonUser: 'hacluster', alone: false },
@@ -53,7 +53,7 @@ async function reportContext(context: PcsContext): Promise<ReportContext> {
 }
 
 /** The configuration of the running cluster, or else the one that is stored. */
-async function configured(context: PcsContext, stored: string): Promise<string> {
+async function configurationText(context: PcsContext, stored: string): Promise<string> {
   try {
     return (await cibLines(context)).slice(1).join('\n');
   } catch (error) {

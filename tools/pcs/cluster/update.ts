@@ -8,7 +8,7 @@ import { prune, setOptions } from '../corosync/edit.js';
 import { cryptoOptions, optionOf, transportOf } from '../corosync/facts.js';
 import { editFile, readCorosync } from '../corosync/file.js';
 import { COMPRESSION, CRYPTO, checkGroup, KNET, TOTEM, UDP } from '../corosync/options.js';
-import { type ChangeNeeds, isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
+import { type ChangeRequirements, isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
 import type { Reports } from '../output/reports.js';
 import type { Options } from '../validation/checks.js';
 
@@ -61,7 +61,7 @@ export function checkTransport(
 /** Change the file of --corosync_conf, or the configuration of all nodes. */
 export async function change(
   context: PcsContext,
-  edit: (root: Section) => ChangeNeeds | undefined | Promise<ChangeNeeds | undefined>,
+  edit: (root: Section) => ChangeRequirements | undefined | Promise<ChangeRequirements | undefined>,
 ): Promise<void> {
   if (context.has('corosync_conf')) return editFile(context, edit);
   const root = readCorosync(context);

@@ -60,7 +60,7 @@ export async function restore([path, ...others]: readonly string[], context: Pcs
   if (others.length > 0) throw new CommandLineError();
   const archive = await archiveOf(path);
   const files = await filesIn(context, archive);
-  return context.has('local') ? restoreHere(context, files) : restoreAll(context, files, archive);
+  return context.has('local') ? restoreLocal(context, files) : restoreAll(context, files, archive);
 }
 
 async function restoreAll(context: PcsContext, files: Files, archive: Buffer): Promise<void> {
@@ -81,7 +81,7 @@ async function restoreAll(context: PcsContext, files: Files, archive: Buffer): P
   reports.check('unable to restore all nodes');
 }
 
-async function restoreHere(context: PcsContext, files: Files): Promise<void> {
+async function restoreLocal(context: PcsContext, files: Files): Promise<void> {
   const services = localServices(context);
   const running: string[] = [];
   for (const name of SERVICES) if ((await services.state(undefined, name)).active === 'active') running.push(name);

@@ -26,7 +26,7 @@ const defaultLines = (cib: Element, section: 'rsc_defaults' | 'op_defaults'): st
 type Part = readonly [title: string, lines: readonly string[]];
 
 /** The non-empty sections, each preceded by an empty line. */
-const joined = (parts: readonly Part[]): string[] =>
+const joinSections = (parts: readonly Part[]): string[] =>
   parts
     .filter(([, lines]) => lines.length > 0)
     .flatMap(([title, lines]) => ['', ...(title === '' ? [] : [title]), ...lines]);
@@ -39,7 +39,7 @@ export async function cibLines(context: PcsContext): Promise<readonly string[]> 
     import('../property/commands.js'),
     import('../tag/commands.js'),
   ]);
-  return joined([
+  return joinSections([
     ['Resources:', indented((await configuredResources('resource', [], context)).text())],
     ['Stonith Devices:', indented((await configuredResources('stonith', [], context)).text())],
     ['Fencing Levels:', indented(levelLines(levelsData(cib)))],
@@ -52,7 +52,7 @@ export async function cibLines(context: PcsContext): Promise<readonly string[]> 
   ]);
 }
 
-const NAME = '  cluster-name=';
+const CLUSTER_NAME_PREFIX = '  cluster-name=';
 
 /** `pcs config` */
 export async function show(words: readonly string[], context: PcsContext): Promise<Answer> {
@@ -60,8 +60,8 @@ export async function show(words: readonly string[], context: PcsContext): Promi
   const root = hasConfiguration(context) ? readCorosync(context) : undefined;
   const lines = await cibLines(context);
   const nodes = await nodeStatus(['config'], context);
-  const votes = joined([['Quorum:', root ? indented(quorum([], context).text()) : []]]);
-  const named = lines.find((line) => line.startsWith(NAME))?.slice(NAME.length);
+  const votes = joinSections([['Quorum:', root ? indented(quorum([], context).text()) : []]]);
+  const named = lines.find((line) => line.startsWith(CLUSTER_NAME_PREFIX))?.slice(CLUSTER_NAME_PREFIX.length);
   const name = (root && optionOf(root, 'totem', 'cluster_name')) || named || '';
   return { text: () => [`Cluster Name: ${name}`, ...nodes.text(), ...lines, ...votes] };
 }

@@ -176,9 +176,9 @@ export function checkGroup(reports: Reports, options: Options, group: Group, pol
 export function checkCharacters(reports: Reports, options: Options, type: string): void {
   const names = [...options.keys()].filter((name) => !/^[-_/a-zA-Z0-9]+$/.test(name));
   if (names.length > 0) {
-    const those = names.length === 1 ? 'option' : 'options:';
+    const noun = names.length === 1 ? 'option' : 'options:';
     reports.error(
-      `invalid ${type} ${those} ${listed(names)}, ${type} options may contain a-z A-Z 0-9 /_- characters only`,
+      `invalid ${type} ${noun} ${listed(names)}, ${type} options may contain a-z A-Z 0-9 /_- characters only`,
     );
   }
   for (const [name, value] of options) checkText(reports, name, value);

@@ -16,7 +16,7 @@ import { membersOf } from './facts.js';
 import { layout, pathOf, reasonOf } from './file.js';
 
 /** The requirements of a change to corosync.conf. */
-export interface ChangeNeeds {
+export interface ChangeRequirements {
   /** Corosync applies the change only at startup. */
   readonly stopped?: boolean;
   /** corosync-qdevice must reread the configuration. */
@@ -28,7 +28,7 @@ export interface ChangeNeeds {
 }
 
 /** Write the file of --corosync_conf, or the configuration of all nodes. @throws Refused if that is not possible */
-export async function saveCorosync(context: PcsContext, root: Section, needs: ChangeNeeds = {}): Promise<void> {
+export async function saveCorosync(context: PcsContext, root: Section, needs: ChangeRequirements = {}): Promise<void> {
   context.reports.check();
   if (!context.has('corosync_conf')) return update(context, root, needs);
   const path = pathOf(context);
@@ -77,7 +77,7 @@ export async function readyNodes(context: PcsContext, root: Section, stopped = f
 async function update(
   context: PcsContext,
   root: Section,
-  { stopped, device, quorum, prepare }: ChangeNeeds,
+  { stopped, device, quorum, prepare }: ChangeRequirements,
 ): Promise<void> {
   const nodes = await readyNodes(context, root, stopped);
   const configuration = layout(root);

@@ -18,7 +18,7 @@ import { reporting } from '../pcsd/steps.js';
 export const exchangeStep = async (engine: PcsdEngine, nodes: readonly string[], device: string, cluster: string) =>
   certificateStep(engine.hosts, accessTo(await localHost(engine.pcs)), nodes, device, cluster);
 
-/** This host goes last, because a second run knows by its certificates that the removal is unfinished. */
+/** This host goes last, because a second run detects from its certificates that the removal is unfinished. */
 export const deletionStep = ({ pcs, hosts, context }: PcsdEngine, nodes: readonly string[]): Step => ({
   name: 'qdevice',
   title: `Removing the quorum device's certificates from ${nodes.join(', ')}`,
@@ -43,7 +43,7 @@ function argumentsIn(words: readonly string[]): readonly [string, string] {
   return [device, cluster];
 }
 
-export const setUpHere: PcsCommand = {
+export const setUpLocalCertificates: PcsCommand = {
   syntax: '<qnetd host> <cluster name>',
   help: 'Set up quorum device certificates on the local node only.',
   hidden: true,
@@ -57,7 +57,7 @@ export const setUpHere: PcsCommand = {
   },
 };
 
-export const checkHere: PcsCommand = {
+export const checkLocalCertificates: PcsCommand = {
   syntax: '<qnetd host> <cluster name>',
   help: 'Check whether this node has the certificates for a quorum device.',
   hidden: true,

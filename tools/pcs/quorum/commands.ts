@@ -1,5 +1,5 @@
 import type { Noun, PcsCommand } from '../cli/command.js';
-import { checkHere, setUpHere } from './certificates.js';
+import { checkLocalCertificates, setUpLocalCertificates } from './certificates.js';
 import {
   addDeviceCommand,
   deviceStatus,
@@ -28,8 +28,8 @@ export const QUORUM: Noun = {
     status: { help: 'Show the quorum status, votes and members.', run: status },
     device: {
       commands: {
-        check_local_qnetd_certs: checkHere,
-        setup_local_qnetd_certs: setUpHere,
+        check_local_qnetd_certs: checkLocalCertificates,
+        setup_local_qnetd_certs: setUpLocalCertificates,
         add: {
           syntax: '[<generic options>] model <device model> [<model options>] [heuristics <heuristics options>]',
           help:

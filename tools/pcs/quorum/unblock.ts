@@ -40,7 +40,7 @@ export async function unblock(words: readonly string[], context: PcsContext): Pr
   const cancelled = await runTool(context, 'corosync-cmapctl', ['-s', 'quorum.cancel_wait_for_all', 'u8', '1']);
   if (cancelled.status !== 0) throw new Refused('unable to cancel waiting for nodes');
   reports.info('Quorum unblocked');
-  await wakeScheduler(context);
+  await triggerTransition(context);
   reports.info('Waiting for nodes canceled');
 }
 
@@ -58,7 +58,7 @@ async function missingNodes(context: PcsContext): Promise<string[]> {
 }
 
 /** Triggers a new transition by toggling a cluster property and restoring it. */
-async function wakeScheduler(context: PcsContext): Promise<void> {
+async function triggerTransition(context: PcsContext): Promise<void> {
   const name = 'startup-fencing';
   const set = propertySet((await context.workspace()).cib);
   const before =

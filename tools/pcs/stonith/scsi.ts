@@ -140,7 +140,7 @@ function rewriteUnfencing(cib: Element, cluster: Cluster, id: string): NodeAttri
   return rewritten;
 }
 
-/** Digests of the device's operations become those of its new parameters. */
+/** Updates the digests in the device's history to match its new parameters. */
 function rewriteHistory(cib: Element, cluster: Cluster, id: string): void {
   const resource = cluster.resourcesById.get(id);
   const [node, ...others] = resource?.activeNodes ?? [];

@@ -9,8 +9,7 @@ import { localRunner } from './services.js';
 const TIMEOUTS = 'fencing-watchdog-timeout / stonith-watchdog-timeout';
 
 /**
- * Nodes may rely on the watchdog of a lost one only if SBD runs without disks, and the timeout is longer
- * than the watchdog's own.
+ * Watchdog fencing requires diskless SBD, and a timeout above SBD_WATCHDOG_TIMEOUT.
  * @param value '' removes the property
  */
 export async function checkWatchdogTimeout(context: PcsContext, value: string): Promise<void> {

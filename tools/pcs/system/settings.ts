@@ -8,8 +8,8 @@ import { nodeFile } from '../../../lib/os/lab.js';
 export const setting = (env: Context['env'], name: string): string | undefined => env[`PCS_SETTINGS_${name}`];
 
 /** A file's path: the setting's value, or else the node's default. */
-export const placeOf = (env: Context['env'], name: string, usual: string): string =>
-  setting(env, name) ?? nodeFile(env, usual);
+export const placeOf = (env: Context['env'], name: string, defaultPath: string): string =>
+  setting(env, name) ?? nodeFile(env, defaultPath);
 
 /** A boolean setting, in Python's spelling. */
 export const isSet = (env: Context['env'], name: string): boolean => setting(env, name) === 'True';
