@@ -29,10 +29,16 @@ const OPTIONS = {
   abort: { flags: ['--abort'], summary: 'end an unfinished run, and return its current node to service' },
 } as const;
 
-function readyCommand(given: string): [resource: string, command: string] {
-  const [, resource, line] = /^\s*([^\s=]+)=(.*\S.*)$/s.exec(given) ?? [];
-  if (!resource || !line) throw new CibError('EINVAL', `Invalid --ready '${given}': expected RESOURCE=COMMAND`);
-  return [resource, line];
+function readyCommands(values: readonly string[]): Map<string, string> {
+  const commands = new Map<string, string>();
+  for (const given of values) {
+    const [, resource, line] = /^\s*([^\s=]+)=(.*\S.*)$/s.exec(given) ?? [];
+    if (!resource || !line) throw new CibError('EINVAL', `Invalid --ready '${given}': expected RESOURCE=COMMAND`);
+    if (commands.has(resource))
+      throw new CibError('EINVAL', `Duplicate --ready for '${resource}': join the commands with &&`);
+    commands.set(resource, line);
+  }
+  return commands;
 }
 
 export const PATCH = command({
@@ -64,9 +70,7 @@ ${optionsHelp(OPTIONS)}`,
     const { patchCluster, patchStatus } = await import('../../../lib/patching/patch.js');
     const setup = await setupFor(session, { ...options, yes: options.yes || status, inLab: true });
     if (status) return remarks(...(await patchStatus(setup)));
-    const patch = abort
-      ? undefined
-      : { command: line, isReboot: reboot, ready: new Map(options.ready.map(readyCommand)) };
+    const patch = abort ? undefined : { command: line, isReboot: reboot, ready: readyCommands(options.ready) };
     await patchCluster(setup, { patch, timeoutSeconds });
     await session.disconnect();
     return {};

@@ -32,6 +32,7 @@ const TRIALS: Trials = {
     'pcs resource create db ocf:pacemaker:Stateful promotable --wait',
     ['crm_resource --wait', 'crm_mon -1', /Promoted: \[ node/],
     [`! ${PATCH} --ready 'db=printenv PRIMARY; exit 3' true`, /not ready: .*exited with 3 \(node\d\)/],
+    [`! ${PATCH} --ready db=false --ready db=true true`, /Duplicate --ready for 'db'/],
     [`! ${PATCH} --ready vm=true true`, /Invalid resource 'vm' in --ready/],
     [`${PATCH} --ready db=true true`, /db: a replica is ready if your --ready command succeeds/],
   ],
