@@ -16,6 +16,8 @@ export interface Parameter {
   readonly unique: boolean;
   /** Parameters of the same group are unique together. */
   readonly uniqueGroup?: string;
+  /** Marked as reloadable, as in OCF 1.1. */
+  readonly reloadable?: true;
   readonly deprecated: boolean;
   /** The parameters that replace this deprecated one. */
   readonly replacedWith: readonly string[];

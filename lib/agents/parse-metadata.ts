@@ -35,6 +35,7 @@ function parameterOf(element: Element): Parameter[] {
       required: element.get('required') === '1' && !deprecated,
       unique: element.get('unique') === '1',
       ...(uniqueGroup ? { uniqueGroup } : {}),
+      ...(element.get('reloadable') === '1' ? { reloadable: true } : {}),
       deprecated,
       replacedWith: replacements.map((replacement) => replacement.get('name') ?? ''),
       ...(obsoletes ? { obsoletes } : {}),

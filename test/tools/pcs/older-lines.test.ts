@@ -23,6 +23,8 @@ const LINES: Readonly<Record<string, string | undefined>> = {
   'resource show --groups': 'resource group list',
   'resource create a ocf:a:b --clone': 'resource create a ocf:a:b clone',
   'resource create a ocf:a:b': undefined,
+  'resource create a ocf:a:b role=master op monitor interval=1 meta role=slave': undefined,
+  'resource create --group g master ocf:a:b': undefined,
   'resource create master ocf:a:b': undefined,
   'resource failcount reset a n1': 'resource cleanup a node=n1',
   'resource master m a notify=true': 'resource promotable a m notify=true',

@@ -2,7 +2,9 @@
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { cibWith } from '../../harness/cib.js';
 import { CibFile } from '../../harness/cib-file.js';
+import { pcs as runPcs } from '../../harness/pcs.js';
 
 const cib = new CibFile({});
 t.teardown(() => cib.remove());
@@ -13,9 +15,9 @@ const AGENTS: Readonly<Record<string, string>> = {
   Plain:
     '<parameters/><actions><action name="monitor" interval="10s" timeout="20s"/><action name="start" timeout="5s"/></actions>',
   Needy: `<parameters><parameter name="ip" required="1" unique-group="address"><content type="string"/></parameter>
-    <parameter name="port" unique-group="address"><content type="string"/></parameter>
+    <parameter name="port" reloadable="1" unique-group="address"><content type="string"/></parameter>
     <parameter name="old"><deprecated><replaced-with name="ip"/></deprecated><content type="string"/></parameter></parameters>
-    <actions><action name="monitor" interval="10s"/></actions>`,
+    <actions><action name="monitor" interval="10s" depth="10"/></actions>`,
 };
 const env = { PATH: process.env['PATH'], OCF_ROOT: join(cib.directory, 'ocf') };
 const provider = join(env.OCF_ROOT, 'resource.d', 'test');
@@ -173,4 +175,18 @@ t.test('resource relations', async (t) => {
 t.test('why a resource does not run', async (t) => {
   await pcs('resource create a Plain --disabled');
   t.match(await pcs('resource why a'), { code: 0, stdout: /^a is not running[\s\S]*target-role of a is Stopped/ });
+});
+
+t.test('an agent as JSON has its reloadable parameters and check levels', async (t) => {
+  t.has(JSON.parse((await runPcs('resource get_resource_agent_info ocf:test:Needy', { env })).stdout), {
+    parameters: [{ reloadable: false }, { reloadable: true }],
+    default_actions: [{ OCF_CHECK_LEVEL: '10' }],
+  });
+});
+
+t.test('unique parameters include primitives with a template', async (t) => {
+  const resources = '<template id="T" class="ocf" provider="test" type="Needy"/><primitive id="a" template="T"/>';
+  const file = join(t.testdir({ 'cib.xml': cibWith({ resources }) }), 'cib.xml');
+  await runPcs(`-f ${file} resource update a ip=1`, { env });
+  t.match(await runPcs(`-f ${file} resource create b ocf:test:Needy ip=1`, { env }), { stderr: /not unique.*'a'/ });
 });

@@ -14,7 +14,7 @@ export const parameterData = (agent: Agent, parameter: AgentParameter): Paramete
   ...{ required: parameter.required, advanced: parameter.advanced, deprecated: parameter.deprecated },
   ...{ deprecated_by: parameter.replacedWith, deprecated_desc: null },
   unique_group: groupOf(agent, parameter.uniqueGroup, parameter.name),
-  reloadable: !parameter.unique,
+  reloadable: agent.version === '1.0' ? !parameter.unique : parameter.reloadable === true,
 });
 
 /** In OCF 1.0, each unique parameter is a group of its own. */
@@ -25,7 +25,7 @@ const actionData = (advice: Operation) => {
   const value = (key: string): string | null => advice.get(key) ?? null;
   return {
     ...{ name: value('name'), timeout: value('timeout'), interval: value('interval'), role: value('role') },
-    ...{ 'start-delay': value('start-delay'), OCF_CHECK_LEVEL: value('depth') },
+    ...{ 'start-delay': value('start-delay'), OCF_CHECK_LEVEL: value('depth') ?? value('OCF_CHECK_LEVEL') },
     ...{ automatic: value('automatic') === '1', on_target: value('on_target') === '1' },
   };
 };

@@ -1,4 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { agentText } from '../../../lib/agents/name.js';
 import { snapshotAgents } from '../../../lib/agents/snapshot.js';
 import { templateOf } from '../../../lib/editing/workspace/template.js';
 import { ON_BEHALF } from '../../../lib/pcsd/host.js';
@@ -8,6 +9,7 @@ import { deprecatedOption, missingOptions } from '../output/messages.js';
 import { listed, plural, quoted } from '../output/text.js';
 import { checkNames, checkNotEmpty, type Options } from '../validation/checks.js';
 import { type Agent, isStonith } from './agent.js';
+import { agentNameOf } from './name.js';
 import { runValidateAll, type Validation, validationText } from './validate.js';
 
 /** Validates a resource's parameters against its agent's metadata and against other resources. */
@@ -150,11 +152,8 @@ function checkUnique(
   }
 }
 
-const usesAgent = ({ name }: Agent, element: Element): boolean =>
-  element.name === 'primitive' &&
-  element.get('class') === name.standard &&
-  element.get('type') === name.type &&
-  (name.provider === undefined || element.get('provider') === name.provider);
+const usesAgent = ({ fullName }: Agent, element: Element): boolean =>
+  element.name === 'primitive' && agentText(agentNameOf(element)) === fullName;
 
 const canValidate = ({ env }: PcsContext, { name, actions }: Agent): boolean =>
   env[ON_BEHALF] === undefined &&

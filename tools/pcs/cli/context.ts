@@ -110,7 +110,12 @@ export class PcsContext {
       else await commit(client, workspace);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      throw new Refused(['Unable to update cib', error.located, ...error.details].join('\n'));
+      const explained =
+        error.code === 'schema_validation'
+          ? await (await import('../validation/schema-errors.js')).explainSchemaErrors(workspace)
+          : [];
+      const details = explained.length > 0 ? explained : error.details;
+      throw new Refused(['Unable to update cib', error.located, ...details].join('\n'));
     }
     for (const text of await newHeuristicsWarnings(workspace, this.world.now().getTime())) this.reports.warning(text);
     // A file is verified when it is pushed.

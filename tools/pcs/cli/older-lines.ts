@@ -74,10 +74,13 @@ const PRECEDES_ID = /^(?:(?:--)?(?:group|before|after)|bundle|clone|promotable)$
 
 /** pcs 0.9 named the clone of `resource create db … master` db-master. */
 const create: Translation = (rest) => {
-  const idAt = rest.findIndex(isName);
+  const idAt = rest.findIndex((word, at) => isName(word) && !/^--(?:group|before|after)$/.test(rest[at - 1] ?? ''));
+  // Outside an operation, `role` is an ordinary parameter or meta-attribute.
+  let isInOperation = false;
   const words = rest.flatMap((word, at) => {
     const isId = at === idAt || (word === 'master' && PRECEDES_ID.test(rest[at - 1] ?? ''));
-    const current = (!isId && (KEYWORDS.get(word) ?? roleOption(word))) || word;
+    const current = (!isId && (KEYWORDS.get(word) ?? (isInOperation && roleOption(word)))) || word;
+    if (!isId && /^(?:op|meta|clone|promotable)$/.test(current)) isInOperation = current === 'op';
     const next = rest[at + 1] ?? '-';
     const hasId = isName(next) && next !== 'meta' && next !== 'op';
     return current === 'promotable' && current !== word && !hasId ? [current, `${rest[idAt]}-master`] : current;

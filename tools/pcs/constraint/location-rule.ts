@@ -84,6 +84,8 @@ export const locationByRule: PcsCommand = {
     checkValue(reports, options, 'resource-discovery', oneOf(DISCOVERIES), { forceable: true });
     const rule = checkedRule(context, workspace.cib, options, text);
     workspace.edit((editor) => {
+      // A generated id must not collide with the rule's.
+      editor.ids.add(options.get('id') ?? '');
       const id = options.get('constraint-id') || freeId(editor, sanitizeId(`location-${target.value}`));
       const created = new Element('rsc_location', { id, [target.attribute]: target.value });
       const discovery = options.get('resource-discovery');

@@ -86,10 +86,14 @@ export function inSameGroup(cib: Element, ...ids: readonly string[]): boolean {
   return new Set(groups).size < groups.length;
 }
 
-const duplicateKey = (constraint: Element): string => {
-  const actions = ['first-action', 'then-action'].map((name) => constraint.get(name)?.toLowerCase() || 'start');
-  return JSON.stringify([constraint.get('first'), constraint.get('then'), ...actions]);
-};
+/** The actions of an order constraint, with their defaults. */
+export function actionsOf(order: Element): [first: string, then: string] {
+  const first = order.get('first-action') ?? 'start';
+  return [first, order.get('then-action') ?? first];
+}
+
+const duplicateKey = (constraint: Element): string =>
+  JSON.stringify([constraint.get('first'), constraint.get('then'), ...actionsOf(constraint)]);
 
 function checkDuplicates(section: Element, created: Element): void {
   const duplicates = section

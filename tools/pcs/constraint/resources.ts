@@ -19,7 +19,7 @@ function outerOf(element: Element): Element | undefined {
 /** Find an element, and report an error if a constraint cannot refer to it. */
 export function findConstrainable(reports: Reports, find: Finder, id: string): Element | undefined {
   const element = find(id);
-  if (!element) reports.error(notFound(id));
+  if (element?.id !== id) reports.error(notFound(id));
   else if (!CONSTRAINABLE.includes(element.name)) reports.error(notOfType(id, ...CONSTRAINABLE));
   else if (!MULTI_INSTANCE.includes(element.name)) {
     const outer = outerOf(element);
@@ -35,7 +35,7 @@ export function findConstrainable(reports: Reports, find: Finder, id: string): E
 /** The same check with the messages of pcs's older commands. @throws Refused */
 export function checkResource(context: PcsContext, cib: Element, id: string): void {
   const element = findElement(cib, id);
-  if (!element || !RESOURCES.includes(element.name)) throw new Refused(`Resource '${id}' does not exist`);
+  if (element?.id !== id || !CONSTRAINABLE.includes(element.name)) throw new Refused(`Resource '${id}' does not exist`);
   const outer = MULTI_INSTANCE.includes(element.name) ? undefined : outerOf(element);
   if (!outer || context.has('force')) return;
   const kind = typeName(outer.name);

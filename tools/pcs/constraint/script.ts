@@ -1,3 +1,4 @@
+import { isExportable, warnOmitted } from '../editing/export.js';
 import type { Reports } from '../output/reports.js';
 import { indented, shellPairs, shellWord } from '../output/text.js';
 import type { Colocation, Constraints, Location, Order, SetOfResources, Ticket, WithSets } from './data.js';
@@ -45,6 +46,7 @@ class Script {
     const { constraint_id: id, rules, node } = attributes;
     if (attributes.lifetime.length > 0) this.omitted('Lifetime configuration', id);
     else if (role) this.omitted('Resource role', id);
+    else if (!rules.every(isExportable)) warnOmitted(this.reports, `constraint '${id}' with its rule`);
     else {
       const resource = shellWord(resource_id ? `resource%${resource_id}` : `regexp%${resource_pattern}`);
       if (rules.length > 0) return this.locationRules(location, resource);
@@ -69,7 +71,7 @@ class Script {
         ['id', rule.id],
         ...(at === 0 ? [['constraint-id', id] as const] : []),
         ...locationOptions(attributes),
-        ...(role ? [['role', role] as const] : []),
+        ...(role && role !== 'Started' ? [['role', role] as const] : []),
         ...(score ? [['score', score] as const] : attribute ? [['score-attribute', attribute] as const] : []),
       ];
       const lines = [shellPairs(pairs), shellWord(rule.as_string)];
@@ -84,7 +86,8 @@ class Script {
       return this.omitted('Resource instance(s)', id);
     }
     if (colocation.node_attribute !== null) return this.omitted("Option 'node-attribute'", id);
-    const pairs = this.colocationPairs(attributes);
+    // The default score is 0 in the CIB, but INFINITY in pcs.
+    const pairs = this.colocationPairs({ ...attributes, score: attributes.score ?? '0' });
     if (!pairs) return undefined;
     const first = `${word(colocation.resource_role)}${shellWord(resource_id)}`;
     const second = `${word(colocation.with_resource_role)}${shellWord(with_resource_id)}`;
@@ -104,7 +107,8 @@ class Script {
       return this.omitted('Resource instance(s)', attributes.constraint_id);
     }
     const first = `${word(order.first_action)}${shellWord(order.first_resource_id)}`;
-    const then = `${word(order.then_action)}${shellWord(order.then_resource_id)}`;
+    // The default is the first action in the CIB, but start in pcs.
+    const then = `${word(order.then_action ?? order.first_action)}${shellWord(order.then_resource_id)}`;
     const pairs: Pair[] = [['id', attributes.constraint_id], ...orderOptions(attributes)];
     return [`pcs -- constraint order ${first} then ${then}`, ...indented([shellPairs(pairs)])];
   }

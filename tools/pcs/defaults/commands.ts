@@ -4,7 +4,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { formerly } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
 import { byKeyword, pairs } from '../cli/words.js';
-import { ownPairs } from '../editing/export.js';
+import { isExportable, ownPairs, warnOmitted } from '../editing/export.js';
 import { type SetData, setData, setLines } from '../editing/nvset-text.js';
 import type { Reports } from '../output/reports.js';
 import { indented, shellPairs, shellWord, sortedPairs } from '../output/text.js';
@@ -45,6 +45,10 @@ function commandsFor({ command }: Defaults, set: SetData, reports: Reports): str
   const about = sortedPairs([['id', id] as const, ...Object.entries(options)]);
   const values = ownPairs(set, reports);
   if (options['id-ref']) return [];
+  if (rule && !isExportable(rule)) {
+    warnOmitted(reports, `set '${id}' with its rule`);
+    return [];
+  }
   const lines = [
     `pcs -- ${command} set create ${shellPairs(about)}`,
     ...indented([

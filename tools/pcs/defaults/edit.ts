@@ -146,12 +146,15 @@ export async function updateSet(context: PcsContext, defaults: Defaults, id: str
   await context.commit(workspace);
 }
 
+const ownSets = (section: Element | undefined): Element[] =>
+  section?.elements('meta_attributes').filter((set) => !set.has('id-ref')) ?? [];
+
 /** Update the only set, creating it if there is none. */
 export async function updateOnly(context: PcsContext, defaults: Defaults, values: Values): Promise<void> {
   if (values.size === 0) return;
   const { reports } = context;
   const workspace = await context.workspace();
-  const sets = workspace.cib.child('configuration')?.child(defaults.section)?.elements('meta_attributes') ?? [];
+  const sets = ownSets(workspace.cib.child('configuration')?.child(defaults.section));
   if (sets.length > 1) {
     reports.error(
       `Several options sets exist, please use the 'pcs ${defaults.command} set update' command and specify an option set ID`,
@@ -163,7 +166,7 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
   checkValues(context, defaults, values, ruleSelectsAgents(sets[0]?.child('rule')));
   workspace.edit((editor) => {
     const section = editor.section(defaults.section);
-    const set = section.child('meta_attributes') ?? newSet(section, idIn(editor, defaults));
+    const set = ownSets(section)[0] ?? newSet(section, idIn(editor, defaults));
     for (const [name, value] of values) setValue(editor, set, name, value, shortLabel(name));
     return [set.id ?? ''];
   });

@@ -1,6 +1,8 @@
 /** Attribute sets for `--output-format=cmd`. What pcs's commands cannot create is omitted with a warning. */
+
 import { parseScore } from '../../../cib/number/score.js';
 import type { Reports } from '../output/reports.js';
+import type { RuleData } from '../rules/data.js';
 import type { SetData } from './nvset-text.js';
 
 export function warnOmitted(reports: Reports, subject: string): void {
@@ -17,16 +19,26 @@ export function ownPairs({ id, options, nvpairs }: SetData, reports: Reports): [
 }
 
 /**
- * The values in effect, as one set: the highest score wins, then the first set. Sets with a rule are omitted.
+ * The values in effect, as one set: the highest score wins, then the last set. Sets with a rule are omitted.
  * @param firstId of a set that wins over all others
  */
 export function exportedValues(sets: readonly SetData[], reports: Reports, firstId?: string): [string, string][] {
   const rank = ({ id, options }: SetData): number =>
     id === firstId ? Number.MAX_SAFE_INTEGER : (parseScore(options['score'] ?? '0') ?? 0);
-  const values = new Map<string, string>();
+  const winners = new Map<string, { readonly set: SetData; readonly value: string }>();
   for (const set of sets.toSorted((a, b) => rank(b) - rank(a))) {
     if (set.rule) warnOmitted(reports, `set '${set.id}', which has a rule`);
-    else for (const [name, value] of ownPairs(set, reports)) if (!values.has(name)) values.set(name, value);
+    for (const [name, value] of set.rule ? [] : ownPairs(set, reports)) {
+      const rival = winners.get(name)?.set;
+      if (!rival || (rival !== set && rank(rival) === rank(set))) winners.set(name, { set, value });
+    }
   }
-  return [...values];
+  return [...winners].map(([name, { value }]) => [name, value]);
 }
+
+/** pcs's rule syntax has no references, no `value-source` and no quoting. */
+export const isExportable = ({ options, expressions }: RuleData): boolean =>
+  options['id-ref'] === undefined &&
+  (options['value-source'] ?? 'literal') === 'literal' &&
+  [options['attribute'], options['value']].every((word) => word === undefined || /^[^\s()]+$/.test(word)) &&
+  expressions.every(isExportable);

@@ -1,6 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
 import { watchdogProblems } from '../../../lib/editing/checks/watchdog.js';
+import { definitionsOf, hasRule } from '../../../lib/editing/settings/precedence.js';
 import { type ParameterData, parameterLines } from '../agents/describe.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -84,6 +85,16 @@ function propertyCommands(cib: Element, reports: Reports): string[] {
   return words.length === 0 ? [] : [['pcs property set --force --', ...indented(words)].join(' \\\n')];
 }
 
+/** The cluster options in all sets without a rule. */
+function configuredOptions(cib: Element): [string, string][] {
+  const section = cib.child('configuration')?.child('crm_config');
+  if (!section) return [];
+  return PROPERTIES.flatMap(({ name }) => {
+    const definition = definitionsOf(section, 'cluster_property_set', name).find(({ set }) => !hasRule(set));
+    return definition ? [[name, definition.pair.get('value') ?? '']] : [];
+  });
+}
+
 const config: PcsCommand = {
   syntax: '[<property>... | --all | --defaults | --output-format text|cmd|json]',
   help: 'Show the configured properties. With names or --all, also show the defaults of unset ones.',
@@ -108,8 +119,8 @@ const config: PcsCommand = {
     const values = data?.nvpairs.map(({ name, value }): [string, string] => [name, value]) ?? [];
     const text = (): string[] => {
       if (words.length === 0 && !given.has('all')) return data ? setLines(data, 'Cluster Properties') : [];
-      const known = new Map(values);
-      for (const [name, value] of values) {
+      const known = new Map([...values, ...configuredOptions(cib)]);
+      for (const [name, value] of [...known]) {
         const alias = otherNameOf(name);
         if (alias !== undefined && !known.has(alias)) known.set(alias, value);
       }

@@ -126,6 +126,7 @@ async function reset([id, ...words]: readonly string[], context: PcsContext): Pr
 
 /** Reduce a bundle to its image and its resource. */
 function clearBundle(bundle: Element, container: Element): void {
+  for (const set of bundle.elements('meta_attributes')) if (set.has('id-ref')) set.remove();
   const keep = new Map([
     [container, ['image']],
     ...bundle.elements('network').map((each) => [each, []] as [Element, string[]]),

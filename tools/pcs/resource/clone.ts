@@ -14,6 +14,7 @@ import { removeReferences } from '../editing/removal.js';
 import { idProblems } from '../output/messages.js';
 import { cloneProblems } from './create.js';
 import { containerOf, isClone, primitivesIn, refuseFencing } from './find.js';
+import { checkEmptiedGroups } from './group.js';
 import { warnUnchecked } from './meta.js';
 
 interface CloneWords {
@@ -63,6 +64,7 @@ export const cloneCommand = (promotable: boolean): PcsCommand => ({
       if (idProblems(cloneId).length > 0) throw new CommandLineError(`invalid id '${cloneId}'`);
       if (findElement(workspace.cib, cloneId)) throw new CommandLineError(`id '${cloneId}' already exists`);
     }
+    checkEmptiedGroups(context.reports, workspace.cib, new Set([resource]));
     const checked = new Map([...wanted.meta].filter(([name]) => name !== 'promotable' || !promotable));
     warnUnchecked(context.reports, checked, 'clone');
     const created: string[] = [];
@@ -77,7 +79,7 @@ export const cloneCommand = (promotable: boolean): PcsCommand => ({
 
 function cloneable(cib: Element, id: string): Element {
   const resource = findElement(cib, id);
-  if (resource?.name !== 'primitive' && resource?.name !== 'group') {
+  if (resource?.id !== id || (resource.name !== 'primitive' && resource.name !== 'group')) {
     throw new Refused(`unable to find group or resource: ${id}`);
   }
   const container = containerOf(resource);
@@ -165,6 +167,7 @@ export const unclone: PcsCommand = {
       editor.section('resources').append(resource);
       // The group's other members stay cloned.
       if (group?.child('primitive')) return [member];
+      if (group) removeReferences(editor, group.id ?? '');
       removeReferences(editor, clone.id ?? '');
       clone.remove();
       editor.markRemoved(clone.id ?? '');

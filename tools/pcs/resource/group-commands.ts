@@ -1,13 +1,11 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { Noun, PcsCommand } from '../cli/command.js';
-import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { findElement, finderIn, notFound } from '../editing/elements.js';
 import { removeReferences } from '../editing/removal.js';
-import { listed, plural } from '../output/text.js';
 import { isClone } from './find.js';
-import { checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
+import { checkEmptiedGroups, checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
 
 const add: PcsCommand = {
   syntax: '<group id> <resource id>... [--before <resource id> | --after <resource id>]',
@@ -34,7 +32,7 @@ const add: PcsCommand = {
       });
       checkMembers(reports, group, resources, place);
       reports.check();
-      checkEmptiedGroups(context, editor.cib, new Set(resources));
+      checkEmptiedGroups(reports, editor.cib, new Set(resources));
       moveIntoGroup(group, resources, place);
       return [id];
     });
@@ -42,28 +40,6 @@ const add: PcsCommand = {
     await wait.done([id]);
   },
 };
-
-/** Refuse to empty a group that constraints or tags refer to, since an empty group is removed. */
-function checkEmptiedGroups({ reports }: PcsContext, cib: Element, moving: ReadonlySet<Element>): void {
-  const groups = new Set([...moving].flatMap(({ parent }) => (parent?.name === 'group' ? [parent] : [])));
-  for (const group of groups) {
-    const members = group.elements('primitive');
-    const names = [group, ...(group.parent && isClone(group.parent) ? [group.parent] : [])].map(({ id }) => id);
-    if (members.some((member) => !moving.has(member)) || !isReferenced(cib, names)) continue;
-    const ids = members.map(({ id = '' }) => id);
-    reports.error(
-      `Unable to move ${plural(ids, 'resource')} ${listed(ids)} as it would leave group '${group.id}' empty. Please, use the 'pcs resource ungroup ${group.id}' command first.`,
-    );
-  }
-  reports.check();
-}
-
-const isReferenced = (cib: Element, ids: readonly (string | undefined)[]): boolean =>
-  ['constraints', 'tags'].some((name) =>
-    [...(cib.child('configuration')?.child(name)?.walk() ?? [])].some((element) =>
-      element.attributes().some(([, value]) => ids.includes(value)),
-    ),
-  );
 
 export const ungroup: PcsCommand = {
   syntax: '<group id> [<resource id>]...',

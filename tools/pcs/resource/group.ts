@@ -1,10 +1,12 @@
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES } from '../../../lib/editing/elements.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import { referrersIn } from '../../../lib/editing/workspace/dependants.js';
 import { checkContent } from '../editing/containers.js';
 import { aType, findElement, notFound, notOfType, typeName } from '../editing/elements.js';
 import { idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
+import { listed, plural } from '../output/text.js';
 
 /** A position in a group: after or before a member, or by default at the end. */
 export interface GroupPlace {
@@ -81,3 +83,19 @@ export function moveIntoGroup(group: Element, resources: readonly Element[], { a
 }
 
 const inClone = ({ parent }: Element): boolean => parent?.name === 'clone' || parent?.name === 'master';
+
+/** Refuse to empty a group that constraints, tags or ACLs refer to, since an empty group is removed. */
+export function checkEmptiedGroups(reports: Reports, cib: Element, moving: ReadonlySet<Element>): void {
+  const groups = new Set([...moving].flatMap(({ parent }) => (parent?.name === 'group' ? [parent] : [])));
+  const referrers = referrersIn(cib);
+  for (const group of groups) {
+    const members = group.elements('primitive');
+    const names = [group, ...(group.parent && inClone(group) ? [group.parent] : [])].map(({ id }) => id);
+    if (members.some((member) => !moving.has(member)) || !names.some((id = '') => referrers.has(id))) continue;
+    const ids = members.map(({ id = '' }) => id);
+    reports.error(
+      `Unable to move ${plural(ids, 'resource')} ${listed(ids)} as it would leave group '${group.id}' empty. Please, use the 'pcs resource ungroup ${group.id}' command first.`,
+    );
+  }
+  reports.check();
+}

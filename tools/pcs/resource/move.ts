@@ -35,7 +35,8 @@ async function check(context: PcsContext, { id, node }: Target, action: Action):
   const { reports } = context;
   const { cib } = await context.workspace();
   const resource = findElement(cib, id);
-  if (!resource) reports.error(notFound(id, ...RESOURCES));
+  // A constraint cannot refer to a resource by the name of its guest node.
+  if (!resource || (resource.id !== id && action !== 'clear')) reports.error(notFound(id, ...RESOURCES));
   else if (!RESOURCES.includes(resource.name)) reports.error(notOfType(id, ...RESOURCES));
   else for (const problem of problemsOf(resource, action, context.has('promoted'))) reports.error(problem);
   if (node !== undefined && action !== 'clear') {

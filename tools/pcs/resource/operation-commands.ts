@@ -9,7 +9,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { findElement } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
 import { idProblems } from '../output/messages.js';
-import { byCharacters } from '../output/text.js';
+import { byCharacters, listed } from '../output/text.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
 import { secondsIn } from '../validation/values.js';
 import { refuseFencing } from './find.js';
@@ -33,6 +33,13 @@ export async function addOperation([id, name, ...words]: readonly string[], cont
     return [id];
   });
   await context.commit(workspace);
+  warnOfIgnored(context, words);
+}
+
+/** Warn of the arguments that `looseOptions` ignores. */
+export function warnOfIgnored({ reports }: PcsContext, words: readonly string[]): void {
+  const ignored = words.filter((word) => !word.includes('='));
+  if (ignored.length > 0) reports.warning(`Ignoring ${listed(ignored)}: expected <option>=<value>`);
 }
 
 /** Parse `name=value` arguments, ignoring words without `=`. */
@@ -154,7 +161,9 @@ export async function deleteOperation([id, ...words]: readonly string[], context
       return [owner];
     }
     const options = looseOptions(rest);
-    const all = primitiveOf(editor.cib, id).child('operations')?.elements('op') ?? [];
+    const primitive = primitiveOf(editor.cib, id);
+    if (primitive.child('operations')) unshareOperations(editor, primitive, (text) => context.reports.info(text));
+    const all = primitive.child('operations')?.elements('op') ?? [];
     const named = all.filter((op) => op.get('name') === name);
     const matches = (op: Element): boolean => {
       const own = op.attributes().filter(([option]) => option !== 'id' && option !== 'name');

@@ -3,6 +3,7 @@ import { agentText } from '../../../lib/agents/name.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { actionsOf } from '../constraint/order.js';
 import { findElement, notFound, notOfType, RESOURCES } from '../editing/elements.js';
 import { byCharacters } from '../output/text.js';
 import { containerOf } from './find.js';
@@ -125,7 +126,7 @@ const orderDetails = (order: Element): string[] =>
 
 function orderEntity(order: Element): Entity {
   const [first = '', then = ''] = [order.get('first'), order.get('then')];
-  const actions = [order.get('first-action') ?? 'start', order.get('then-action') ?? 'start'];
+  const actions = actionsOf(order);
   const line = `${actions[0]} ${first} then ${actions[1]} ${then}`;
   const id = order.id ?? '';
   return { ...relation(id, 'order', id), details: [line, ...orderDetails(order)], members: [first, then] };

@@ -47,7 +47,7 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
   const wait = prepareWait(context);
   wait.check();
   if (!context.has('simulate')) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
-  await stopInConfiguration(context, workspace, ids);
+  const disabled = await stopInConfiguration(context, workspace, ids);
   const others = await affected(context, workspace, ids);
   const brief = context.has('brief');
   if (context.has('simulate')) {
@@ -63,7 +63,7 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
   }
   reports.check();
   await context.commit(workspace);
-  await wait.done(ids, false);
+  await wait.done(disabled, false);
 }
 
 /** The other affected resources. With --no-strict, only stops and demotions count. */

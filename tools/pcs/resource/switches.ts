@@ -1,7 +1,11 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { resolveReference } from '../../../cib/rules/reference.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { assignIds } from '../../../lib/editing/identity.js';
 import { addTo } from '../../../lib/editing/lists.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import { overrideKey, ownOperations } from '../../../lib/editing/workspace/operations.js';
+import { templateOf } from '../../../lib/editing/workspace/template.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -48,9 +52,9 @@ export async function setEnabled(context: PcsContext, ids: readonly string[], on
   await wait.done(named, on);
 }
 
-/** Disable resources without committing. @throws Refused for an unknown id */
+/** Disable resources without committing. @returns their ids, with tags expanded @throws Refused for an unknown id */
 export async function stopInConfiguration(context: PcsContext, workspace: Workspace, ids: readonly string[]) {
-  await edit(context, workspace, ids, false);
+  return edit(context, workspace, ids, false);
 }
 
 /** @returns the resource ids, with tags expanded */
@@ -111,11 +115,13 @@ export async function manage(ids: readonly string[], context: PcsContext): Promi
     for (const resource of new Set(named.flatMap(elementsToManage))) {
       setMeta(editor, resource, new Map([['is-managed', '']]));
       if (!context.has('monitor') || resource.name !== 'primitive') continue;
-      for (const monitor of monitorsOf(resource)) monitor.unset('enabled');
+      const isSharedAndDisabled = (op: Element): boolean => op.parent?.parent !== resource && !isEnabled(op);
+      if (monitorsOf(resource).some(isSharedAndDisabled)) unshareMonitors(context, editor, resource);
+      for (const monitor of monitorsIn(resource.child('operations'))) monitor.unset('enabled');
     }
     for (const primitive of [...named].sort(byId).flatMap(primitivesIn)) {
       const monitors = monitorsOf(primitive);
-      if (monitors.length === 0 || monitors.some((monitor) => isSchemaTrue(monitor.get('enabled') ?? 'true'))) continue;
+      if (monitors.length === 0 || monitors.some(isEnabled)) continue;
       context.reports.warning(
         `Resource '${primitive.id}' has no enabled monitor operations. Re-run with '--monitor' to enable them.`,
       );
@@ -130,7 +136,8 @@ export async function unmanage(ids: readonly string[], context: PcsContext): Pro
     for (const resource of new Set(named.flatMap(elementsToUnmanage))) {
       setMeta(editor, resource, new Map([['is-managed', 'false']]));
       if (!context.has('monitor')) continue;
-      for (const monitor of primitivesIn(resource).flatMap(monitorsOf)) monitor.set('enabled', 'false');
+      if (monitorsOf(resource).some(isEnabled)) unshareMonitors(context, editor, resource);
+      for (const monitor of monitorsIn(resource.child('operations'))) monitor.set('enabled', 'false');
     }
   });
 }
@@ -161,8 +168,28 @@ async function changeManaged(
 
 const byId = (a: Element, b: Element): number => byCharacters(a.id ?? '', b.id ?? '');
 
-const monitorsOf = (primitive: Element): Element[] =>
-  (primitive.child('operations')?.elements('op') ?? []).filter((op) => op.get('name') === 'monitor');
+const isEnabled = (op: Element): boolean => isSchemaTrue(op.get('enabled') ?? 'true');
+
+const monitorsIn = (operations: Element | undefined): Element[] =>
+  operations?.elements('op').filter((op) => op.get('name') === 'monitor') ?? [];
+
+/** The monitors in effect, including those that come from a template or through `id-ref`. */
+function monitorsOf(primitive: Element): Element[] {
+  const [own = [], inherited = []] = [primitive, templateOf(primitive)].map((owner) => {
+    const operations = owner?.child('operations');
+    return monitorsIn(operations && resolveReference(operations, {}));
+  });
+  const overridden = new Set(own.map(overrideKey));
+  return [...own, ...inherited.filter((op) => !overridden.has(overrideKey(op)))];
+}
+
+/** Make a primitive's monitors its own, so that changing them affects no other resource. */
+function unshareMonitors({ reports }: PcsContext, editor: ConfigurationEditor, primitive: Element): void {
+  const operations = ownOperations(editor, primitive, 'monitor', (text) => reports.info(text));
+  if (monitorsIn(operations).every(({ id }) => id !== undefined)) return;
+  assignIds(primitive, undefined, editor.ids);
+  reports.info(`${primitive.id} now has its own copy of the monitors of template ${primitive.get('template')}`);
+}
 
 /** A resource with its ancestors and descendants, any of which can make it unmanaged. */
 function elementsToManage(resource: Element): Element[] {

@@ -11,13 +11,13 @@ import { pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { setValues, valueIn } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
-import { listed } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
+import { secondsIn } from '../validation/values.js';
 import { checkAgents, cloneWords } from './clone.js';
 import { isClone, refuseFencing } from './find.js';
 import { asClone, warnUnchecked } from './meta.js';
-import { checkedOperation, looseOptions, putOperation } from './operation-commands.js';
+import { checkedOperation, looseOptions, putOperation, warnOfIgnored } from './operation-commands.js';
 import type { Operation } from './operations.js';
 import { checkGuest, knownNodes } from './remote.js';
 
@@ -95,8 +95,7 @@ export async function updateResource([id, ...words]: readonly string[], context:
     return [id];
   });
   await context.commit(workspace);
-  const ignored = [...wanted.parameters, ...wanted.meta].filter((word) => !isPair(word));
-  if (ignored.length > 0) reports.warning(`Ignoring ${listed(ignored)}: expected <option>=<value>`);
+  warnOfIgnored(context, [...wanted.parameters, ...wanted.meta]);
   await warnOfOverrides(context, [workspace.findResource(id)], 'instance_attributes', parameters);
   await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
   await wait.done([id]);
@@ -132,18 +131,21 @@ async function checkNode(
   context.reports.check();
 }
 
-/** Replace the operation with the same name and role, or add a new one. */
+/** Replace an operation with the same name and role, preferably with the same interval too, or add a new one. */
 function replaceOperation(editor: ConfigurationEditor, resource: Element, operation: Operation): void {
   const all = resource.child('operations')?.elements('op') ?? [];
   const roleOf = (role: string | undefined): string => currentRole(role ?? '');
-  const at = all.findIndex(
+  const similar = all.filter(
     (op) => op.get('name') === operation.get('name') && roleOf(op.get('role')) === roleOf(operation.get('role')),
   );
-  if (at >= 0) {
-    all[at]?.remove();
-    editor.ids.delete(all[at]?.id ?? '');
+  const seconds = secondsIn(operation.get('interval') ?? '');
+  const replaced = similar.find((op) => secondsIn(op.get('interval') ?? '') === seconds) ?? similar[0];
+  const before = replaced && all[all.indexOf(replaced) + 1];
+  if (replaced) {
+    replaced.remove();
+    editor.ids.delete(replaced.id ?? '');
   }
-  putOperation(editor, resource, operation, { before: at < 0 ? undefined : all[at + 1], strict: false });
+  putOperation(editor, resource, operation, { before, strict: false });
 }
 
 /** All options of a clone are meta-attributes. */

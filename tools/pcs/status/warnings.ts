@@ -5,8 +5,11 @@ import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { rankedSets } from '../../../lib/editing/settings/precedence.js';
 import { blocksIn } from '../../../lib/status/blocks.js';
+import { agentNameOf } from '../agents/name.js';
 import { listed } from '../output/text.js';
+import { isFenceDevice } from '../stonith/find.js';
 
 /** The warnings of `pcs status`. */
 export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => [
@@ -24,15 +27,14 @@ const CYCLE_AGENTS = ['fence_sbd', 'fence_heuristics_ping'];
 
 function fencingWarnings(cib: Element): string[] {
   const devices = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(
-    (element) => element.name === 'primitive' && element.get('class') === 'stonith',
+    (element) => element.name === 'primitive' && isFenceDevice(element),
   );
   const having = (holds: (name: string, value: string, type: string) => boolean): string[] =>
     devices
       .filter((device) =>
-        device
-          .elements('instance_attributes')
+        rankedSets(device, 'instance_attributes')
           .flatMap((set) => set.elements('nvpair'))
-          .some((pair) => holds(pair.get('name') ?? '', pair.get('value') ?? '', device.get('type') ?? '')),
+          .some((pair) => holds(pair.get('name') ?? '', pair.get('value') ?? '', agentNameOf(device).type)),
       )
       .map(({ id }) => id ?? '');
   const acting = having((name, value) => name === 'action' && value !== '');

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { repeated } from '../../../lib/editing/lists.js';
 import { isConstraint, resourcesOf } from '../../../lib/editing/workspace/constraints.js';
-import { findElement, finderIn, RESOURCES, searchProblem } from '../editing/elements.js';
+import { findElement, finderIn, notFound, notOfType, RESOURCES } from '../editing/elements.js';
 import { idProblems, taken } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
@@ -23,11 +23,11 @@ function checkDistinct(reports: Reports, ids: readonly string[], what: 'add' | '
 
 /** Only resources can have tags. */
 function checkResources(reports: Reports, cib: Element, ids: Iterable<string>): void {
-  const section = cib.child('configuration')?.child('resources');
   const find = finderIn(cib);
   for (const id of ids) {
     const found = find(id);
-    if (!found || !RESOURCES.includes(found.name)) reports.error(searchProblem(cib, id, section, ...RESOURCES));
+    if (found?.id !== id) reports.error(notFound(id, ...RESOURCES));
+    else if (!RESOURCES.includes(found.name)) reports.error(notOfType(id, ...RESOURCES));
   }
 }
 

@@ -13,7 +13,8 @@ const numberOf = (version: string): number => {
 
 const versionOf = (cib: Element): string => cib.get('validate-with')?.replace(/^pacemaker-/, '') ?? '';
 
-export const hasSchema = (cib: Element, version: string): boolean => numberOf(versionOf(cib)) >= numberOf(version);
+export const hasSchema = (cib: Element, version: string): boolean =>
+  ['none', 'next'].includes(versionOf(cib)) || numberOf(versionOf(cib)) >= numberOf(version);
 
 const OLD_ROLES: Readonly<Record<string, string>> = { Promoted: 'Master', Unpromoted: 'Slave' };
 const NEW_ROLES: Readonly<Record<string, string>> = { Master: 'Promoted', Slave: 'Unpromoted' };
