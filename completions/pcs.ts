@@ -1,5 +1,5 @@
 import { isNoun, type Noun, type PcsCommand } from '../tools/pcs/cli/command.js';
-import { spelled } from '../tools/pcs/cli/options.js';
+import { withDashes } from '../tools/pcs/cli/options.js';
 import { NOUNS } from '../tools/pcs/nouns.js';
 
 /** The words that can follow a path: the commands of a noun, or the options of a command. */
@@ -11,7 +11,7 @@ interface Continuation {
 
 function* continuations(path: string, entry: Noun | PcsCommand): Generator<Continuation> {
   if (!isNoun(entry)) {
-    yield { path, next: (entry.options ?? []).map(spelled).join(' '), isCommand: true };
+    yield { path, next: (entry.options ?? []).map(withDashes).join(' '), isCommand: true };
     return;
   }
   // A name in brackets stands for any word.

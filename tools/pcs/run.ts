@@ -16,11 +16,11 @@ import { CommandLineError, Refused } from './cli/errors.js';
 import { announceLiveCommand } from './cli/live-commands.js';
 import { withActualIds } from './cli/older-ids.js';
 import { translateLegacyLine } from './cli/older-lines.js';
-import { type OptionName, spelled } from './cli/options.js';
-import { type Given, type Line, parseLine } from './cli/parse.js';
+import { type OptionName, withDashes } from './cli/options.js';
+import { type GivenOptions, type Line, parseLine } from './cli/parse.js';
 import { usageOf } from './cli/usage.js';
-import { jsonLines, jsonText } from './output/json.js';
-import { lineOf, type Report } from './output/reports.js';
+import { jsonText, prettyJson } from './output/json.js';
+import { formatReport, type Report } from './output/reports.js';
 import { listed, plural, quoted } from './output/text.js';
 
 /** A resolved command and its remaining arguments. */
@@ -30,13 +30,13 @@ interface Route {
   readonly words: readonly string[];
 }
 
-/** Run one line of pcs. @returns the exit status */
+/** Run a pcs command line. @returns the exit status */
 export async function runLine(
   nouns: NounIndex,
   typed: readonly string[],
   make: MakeContext,
   streams: Streams,
-  reportLine: (report: Report) => string = lineOf,
+  reportLine: (report: Report) => string = formatReport,
 ): Promise<number> {
   const translated = translateLegacyLine(typed);
   const argv = translated ?? typed;
@@ -85,7 +85,7 @@ export async function runLine(
   }
 }
 
-/** Words that name the commands which only read the configuration. */
+/** The names of read-only commands. */
 const READING = /^(?:cib|config|describe|get|list|query|ref|relations|show|status|verify|view)$/;
 
 /** A shadow copy counts as edited even if the command fails or changes nothing. */
@@ -100,7 +100,7 @@ async function perform(
   words: readonly string[],
   context: PcsContext,
 ): Promise<Answer | undefined> {
-  // A command on hosts lists the option, and shows its own steps.
+  // Host commands declare --dry-run and implement it themselves.
   if (context.has('dry-run') && !command.options?.includes('dry-run'))
     return (await import('./cli/dry-run.js')).dryRun(command, words, context);
   context.createMissingFile();
@@ -149,14 +149,14 @@ export async function routeOf(nouns: NounIndex, words: readonly string[]): Promi
   return { path, command: entry, words: [...taken, ...rest] };
 }
 
-export function checkOptions({ options = [], formats = [], changed }: PcsCommand, given: Given): void {
+export function checkOptions({ options = [], formats = [], changed }: PcsCommand, given: GivenOptions): void {
   const known = new Set<OptionName>([...options, 'debug']);
   if (formats.length > 0) known.add('output-format');
   // Every command that takes -f supports a dry run.
   if (known.has('f')) known.add('dry-run');
   // On a live cluster it may also have to be forced, for lack of quorum.
   if (known.has('f') && !given.has('f')) known.add('force');
-  const others = [...given.keys()].filter((name) => !known.has(name)).map(spelled);
+  const others = [...given.keys()].filter((name) => !known.has(name)).map(withDashes);
   if (others.length > 0) {
     const verb = plural(others.length, 'is');
     throw new CommandLineError(
@@ -177,12 +177,12 @@ export function checkOptions({ options = [], formats = [], changed }: PcsCommand
   );
 }
 
-const formatOf = (given: Given): OutputFormat => (given.get('output-format') ?? 'text') as OutputFormat;
+const formatOf = (given: GivenOptions): OutputFormat => (given.get('output-format') ?? 'text') as OutputFormat;
 
-function print({ text, json, spread, cmd, exit = 0 }: Answer, format: OutputFormat, streams: Streams): number {
+function print({ text, json, pretty, cmd, exit = 0 }: Answer, format: OutputFormat, streams: Streams): number {
   const shown =
     format === 'json' && json
-      ? [spread ? jsonLines(json()) : jsonText(json())]
+      ? [pretty ? prettyJson(json()) : jsonText(json())]
       : format === 'cmd' && cmd
         ? [cmd().join(';\n')]
         : text();

@@ -4,7 +4,7 @@ import { type Command, isLevel, type Level } from '../../../shell/level.js';
 import { ROOT } from '../../../shell/levels/root/root.js';
 import { allEntries, entryOf } from '../../../shell/lookup.js';
 import { isNoun, type Noun, type PcsCommand } from '../../../tools/pcs/cli/command.js';
-import { spelled } from '../../../tools/pcs/cli/options.js';
+import { withDashes } from '../../../tools/pcs/cli/options.js';
 import { NOUNS } from '../../../tools/pcs/nouns.js';
 import { routeOf } from '../../../tools/pcs/run.js';
 import { TOOLS } from '../../../tools/registry.js';
@@ -79,7 +79,7 @@ async function pcsCommands(runs: Runs, dryRuns: ReadonlySet<unknown>): Promise<C
     } else if (!items.has(entry)) {
       const names = [...(entry.options ?? []), ...(entry.formats?.length ? (['output-format'] as const) : [])];
       const options = names.map((option) => ({
-        name: spelled(option),
+        name: withDashes(option),
         hasRun: option === 'dry-run' ? dryRuns.has(entry) : (runs.get(entry)?.has(option) ?? false),
       }));
       items.set(entry, { name, hasRun: runs.has(entry), options });

@@ -10,7 +10,7 @@ import { findEntry } from '../../../shell/lookup.js';
 import { parseCommandLine } from '../../../shell/options.js';
 import type { Session } from '../../../shell/session.js';
 import { isNoun, type Noun, type PcsCommand } from '../../../tools/pcs/cli/command.js';
-import { spelled } from '../../../tools/pcs/cli/options.js';
+import { withDashes } from '../../../tools/pcs/cli/options.js';
 import { NOUNS } from '../../../tools/pcs/nouns.js';
 import { TOOLS } from '../../../tools/registry.js';
 
@@ -53,7 +53,7 @@ async function checkPcs([noun = '', ...words]: readonly string[]): Promise<void>
   for (const word of words) {
     if (!entry) break;
     if (isNoun(entry)) entry = entry.commands[word];
-    else if (word.startsWith('-')) assert(entry.options?.map(spelled).includes(word), `unknown option ${word}`);
+    else if (word.startsWith('-')) assert(entry.options?.map(withDashes).includes(word), `unknown option ${word}`);
   }
   assert(entry, 'unknown pcs command');
 }

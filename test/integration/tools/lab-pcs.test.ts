@@ -1,4 +1,4 @@
-/** pcs on the nodes of a lab, as guides for real hosts have it: no log-in, and nothing of the host is touched. */
+/** pcs on the nodes of a lab, following guides for real hosts. It needs no login and does not change the host. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { built, MAIN, runBuiltCrm } from '../../harness/crm.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-lab-pcs-'));
 
-/** What is printed on both outputs, also by what fails. */
+/** @returns stdout and stderr, even if the command fails */
 async function lab(...words: readonly string[]): Promise<string> {
   const { stdout, stderr } = await runBuiltCrm({ METRONOME_LAB: directory }, ['lab', ...words]).catch(
     (error: { readonly stdout: string; readonly stderr: string }) => error,
@@ -29,8 +29,8 @@ t.teardown(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-/** Typed on node2, one after the other. */
-const STORY: readonly (readonly [line: string, prints: RegExp])[] = [
+/** Run in sequence on node2. */
+const STEPS: readonly (readonly [line: string, prints: RegExp])[] = [
   ['host auth node1 node2 node3 -u hacluster -p secret', /already authenticated/],
   ['cluster setup web node1 node2 node3', /Error: .*'crm lab up'/s],
   ['pcsd status', /node1: Online\n {2}node2: Online\n {2}node3: Online\n/],
@@ -48,14 +48,14 @@ const STORY: readonly (readonly [line: string, prints: RegExp])[] = [
   ['stonith sbd watchdog list', /Error: .*sbd is not available in this lab/s],
 ];
 
-t.test('an operator at work', async (t) => {
-  for (const [line, prints] of STORY) {
+t.test('cluster commands work on a lab node', async (t) => {
+  for (const [line, prints] of STEPS) {
     t.match(await runOn('node2', 'pcs', line), prints, line);
   }
   t.match(await lab('status'), /node1: running.*node2: down\nnode3: running/s, 'one node alone was killed');
 });
 
-t.test('a node that was destroyed comes back with the lab', async (t) => {
+t.test('lab up restores a destroyed node', async (t) => {
   await lab('up');
   const destroyed = await runOn('node1', 'pcs', 'cluster destroy --yes');
   t.match(destroyed, /node1: Successfully destroyed cluster/);
@@ -63,12 +63,12 @@ t.test('a node that was destroyed comes back with the lab', async (t) => {
   t.match(await lab('up'), /node1, node2, node3: online/);
 });
 
-t.test('a node that is added joins those that run', async (t) => {
+t.test('an added node joins the running cluster', async (t) => {
   t.match(await lab('add'), 'node4 has been added');
   t.equal((await lab('sh', 'node1', 'crm_node', '--partition')).trim(), 'node1 node2 node3 node4');
 });
 
-t.test('what agents count on', async (t) => {
+t.test('tool behaviour that agents depend on', async (t) => {
   const query = 'attrd_updater -n gtid -U 1 --wait=cluster && attrd_updater -n gtid -Q -N node2';
   t.equal(await lab('sh', 'node1', query), 'name="gtid" host="node2" value=""\n', 'a value that only others have');
   const file = join(directory, 'monitor.pid');
@@ -76,7 +76,7 @@ t.test('what agents count on', async (t) => {
   t.match(await lab('sh', 'node1', monitor), /crm_mon\0-p/, 'ClusterMon finds its process');
 });
 
-t.test('what a node writes for itself is below its directory', async (t) => {
+t.test('a node writes its files in its own directory', async (t) => {
   const files: Readonly<Record<string, string>> = {
     'client cert-key-gen': 'var/lib/pcsd/pcsd.key',
     'cluster uidgid add uid=postgres': 'etc/corosync/uidgid.d/pcs-uidgid-postgres-',
@@ -92,14 +92,14 @@ t.test('a line in quotes is read by a shell on the node', async (t) => {
   t.equal(await lab('sh', 'node1', 'echo "$METRONOME_NODE" | tr n N'), 'Node1\n');
 });
 
-/** What would work on the host, or on all nodes at once. */
+/** Commands that would affect the host, or all nodes at once. */
 const WITH_CRM: Readonly<Record<string, RegExp>> = {
   'cluster remove -y node2': /ERROR: .*not available in this lab/,
   'cluster crash_test --kill-corosync': /ERROR: .*'crm lab kill'/,
   'cluster rename web': /restart the cluster/,
 };
 
-t.test('crm leaves the host alone, too', async (t) => {
+t.test('crm does not change the host either', async (t) => {
   for (const [line, prints] of Object.entries(WITH_CRM)) {
     t.match(await runOn('node1', 'crm', line), prints, line);
   }

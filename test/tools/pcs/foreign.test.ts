@@ -9,7 +9,7 @@ async function site(t: Test, statements: readonly string[], cib = SMALL) {
   return { file, saved, run: (line: string) => pcs(`-f ${file} ${line}`) };
 }
 
-t.test('a promotable clone answers to both generated ids', async (t) => {
+t.test('a promotable clone is found by both generated ids', async (t) => {
   for (const [keyword, id] of Object.entries({ master: 'db-master', promotable: 'db-clone' })) {
     const { run, saved } = await site(t, []);
     for (const line of [

@@ -1,4 +1,4 @@
-/** What holds for every line of pcs: options, help, words that lead nowhere. */
+/** pcs's command-line parsing: options, help and unknown commands. */
 import t from 'tap';
 import { CibFile } from '../../harness/cib-file.js';
 

@@ -1,4 +1,4 @@
-/** Resources as `pcs` makes them: what it says, and what the CIB has then. */
+/** Messages and CIB changes of `pcs resource`. */
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -10,7 +10,7 @@ const cib = new CibFile({});
 t.teardown(() => cib.remove());
 t.beforeEach(() => cib.reset({}));
 
-/** Agents of a provider of our own. */
+/** Agents of a test provider. */
 const AGENTS: Readonly<Record<string, string>> = {
   Plain:
     '<parameters/><actions><action name="monitor" interval="10s" timeout="20s"/><action name="start" timeout="5s"/></actions>',
@@ -29,7 +29,7 @@ for (const [name, description] of Object.entries(AGENTS)) {
 }
 
 const pcs = (line: string) => cib.pcs(line, { env });
-/** Ids in the order in which they stand, those of containers before their members. */
+/** Ids in document order. */
 const ids = (name = '[a-z]+'): string[] =>
   [
     ...(/<resources>[\s\S]*<\/resources>/.exec(cib.text)?.[0] ?? '').matchAll(new RegExp(`<${name} id="([^"]*)"`, 'g')),
@@ -101,7 +101,7 @@ t.test('unique parameter groups', async (t) => {
   });
 });
 
-/** Lines, one after the other, and what `resource config` shows then. */
+/** Commands to run in sequence, and the resulting output of `resource config`. */
 const STORIES: Readonly<Record<string, readonly [lines: readonly string[], cmd: string]>> = {
   'groups and their members': [
     [
@@ -120,7 +120,7 @@ const STORIES: Readonly<Record<string, readonly [lines: readonly string[], cmd: 
     ['resource create a Plain', 'resource clone a many meta interleave=true', 'resource meta many interleave= x=1'],
     'pcs resource clone a many \\\n  meta x=1',
   ],
-  'a bundle, changed': [
+  'bundle update': [
     [
       'resource create a Plain',
       'resource bundle create b container docker image=x network control-port=3 port-map port=80',

@@ -4,7 +4,7 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace/configu
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { formerly } from '../cli/older.js';
+import { deprecatedAlias } from '../cli/older.js';
 import { indented } from '../output/text.js';
 import { setProperties } from '../property/edit.js';
 import { PROPERTIES } from '../property/parameters.js';
@@ -204,7 +204,7 @@ export const ACL: Noun = {
   otherwise: 'config',
   commands: {
     config,
-    show: formerly('acl config', config),
+    show: deprecatedAlias('acl config', config),
     enable: enableCommand(true),
     disable: enableCommand(false),
     role: { commands: { create: createRole, delete: deleteRole, remove: deleteRole, assign, unassign } },

@@ -2,7 +2,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { findElement, notFound, searchProblem } from '../editing/elements.js';
 import { freeId } from '../editing/nvset.js';
-import { idProblems, taken, wrongValue } from '../output/messages.js';
+import { alreadyExists, idProblems, wrongValue } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 
 export interface Permission {
@@ -46,7 +46,7 @@ export class Acls {
     // A user name is not an XML ID, so it may equal another element's ID.
     const problems = name === 'acl_target' ? [] : idProblems(id, 'ACL group').slice(0, 1);
     const isTaken = name === 'acl_target' ? this.section.child(name, id) : findElement(this.editor.cib, id);
-    if (isTaken) problems.push(taken(id));
+    if (isTaken) problems.push(alreadyExists(id));
     if (problems[0] !== undefined) {
       this.reports.error(problems[0]);
       return;
@@ -106,7 +106,7 @@ export class Acls {
 
   private checkNewRole(id: string): void {
     const problems = idProblems(id, 'ACL role');
-    if (problems.length === 0 && findElement(this.editor.cib, id)) problems.push(taken(id));
+    if (problems.length === 0 && findElement(this.editor.cib, id)) problems.push(alreadyExists(id));
     for (const problem of problems) this.reports.error(problem);
   }
 

@@ -31,18 +31,18 @@ export interface AgentAction {
   readonly advice: ReadonlyMap<string, string>;
 }
 
-const SUPPORTED = ['1.0', '1.1'];
+const OCF_VERSIONS = ['1.0', '1.1'];
 
 export const isStonith = ({ standard }: Pick<AgentName, 'standard'>): boolean => standard === 'stonith';
 
 /** Read an agent's metadata. A failure is returned in `problem`. */
 export async function readAgent(context: PcsContext, name: AgentName): Promise<Agent> {
   const fullName = agentText(name);
-  const unknown = (problem: string): Agent => ({
+  const unavailable = (problem: string): Agent => ({
     ...{ name, fullName, problem, version: '1.0', short: '', long: '', parameters: [], actions: [] },
   });
   const invalid = (reason: string) =>
-    unknown(
+    unavailable(
       `Agent '${fullName}' is not installed or does not provide valid metadata: ${reason.split('\n').join(', ')}`,
     );
   const { status, output, errorOutput } = await runTool(context, 'crm_resource', ['--show-metadata', fullName]);
@@ -55,9 +55,9 @@ export async function readAgent(context: PcsContext, name: AgentName): Promise<A
     return invalid(error.message);
   }
   const { version, short, long } = metadata;
-  if (!SUPPORTED.includes(version)) {
-    const versions = SUPPORTED.map((each) => `'${each}'`).join(', ');
-    return unknown(
+  if (!OCF_VERSIONS.includes(version)) {
+    const versions = OCF_VERSIONS.map((each) => `'${each}'`).join(', ');
+    return unavailable(
       `Unable to process agent '${fullName}' as it implements unsupported OCF version '${version}', supported versions are: ${versions}`,
     );
   }
@@ -78,8 +78,8 @@ const TRACING: readonly Parameter[] = [
 ];
 
 function advancedParameter(parameter: Pick<Parameter, 'name' | 'type' | 'default' | 'short' | 'long'>): Parameter {
-  const marks = { required: false, unique: false, deprecated: false, advanced: true, generated: false };
-  return { ...marks, replacedWith: [], values: [], ...parameter };
+  const flags = { required: false, unique: false, deprecated: false, advanced: true, generated: false };
+  return { ...flags, replacedWith: [], values: [], ...parameter };
 }
 
 function parametersOf(name: AgentName, { version, parameters }: AgentMetadata): AgentParameter[] {

@@ -18,24 +18,24 @@ export interface ParameterData {
 }
 
 /** Prefix of a unique group with a single parameter. */
-const UNIQUE_ALONE = '_pcs_unique_group_';
+const IMPLICIT_GROUP_PREFIX = '_pcs_unique_group_';
 
 /** A parameter in the output of `describe`. */
 export function parameterLines(parameter: ParameterData): string[] {
   const { name, deprecated_by, unique_group: group, enum_values: values } = parameter;
-  const marks = [
+  const labels = [
     ...(deprecated_by.length > 0
       ? [`deprecated by ${deprecated_by.join(', ')}`]
       : parameter.deprecated
         ? ['deprecated']
         : []),
     ...(parameter.required ? ['required'] : []),
-    ...(group ? [group.startsWith(UNIQUE_ALONE) ? 'unique' : `unique group: ${group}`] : []),
+    ...(group ? [group.startsWith(IMPLICIT_GROUP_PREFIX) ? 'unique' : `unique group: ${group}`] : []),
     ...(parameter.advanced ? ['advanced use only'] : []),
   ];
   const description = parameter.longdesc || parameter.shortdesc || 'No description available';
   return [
-    [name, ...marks.map((mark) => `(${mark})`)].join(' '),
+    [name, ...labels.map((mark) => `(${mark})`)].join(' '),
     ...indented([
       `Description: ${description.replaceAll('\n', ' ')}`,
       values?.length ? `Allowed values: ${listed(values)}` : `Type: ${parameter.type}`,

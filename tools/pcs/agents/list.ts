@@ -14,7 +14,7 @@ const IGNORED = new Set(
 /** A standard and provider: `ocf:heartbeat`, `systemd`. */
 export type AgentOrigin = Omit<AgentName, 'type'>;
 
-async function listed(context: PcsContext, ...args: readonly string[]): Promise<string[]> {
+async function queryNames(context: PcsContext, ...args: readonly string[]): Promise<string[]> {
   const { output } = await runTool(context, 'crm_resource', args);
   const lines = output.split('\n').map((line) => line.trim());
   return [...new Set(lines.filter(Boolean))].sort(ignoringCase);
@@ -25,18 +25,18 @@ const ignoringCase = (a: string, b: string): number => {
   return left < right ? -1 : left > right ? 1 : 0;
 };
 
-export const standards = (context: PcsContext): Promise<string[]> => listed(context, '--list-standards');
-export const providers = (context: PcsContext): Promise<string[]> => listed(context, '--list-ocf-providers');
+export const standards = (context: PcsContext): Promise<string[]> => queryNames(context, '--list-standards');
+export const providers = (context: PcsContext): Promise<string[]> => queryNames(context, '--list-ocf-providers');
 
 export async function standardsAndProviders(context: PcsContext): Promise<AgentOrigin[]> {
   const all = (await standards(context)).sort();
-  const ofOcf = all.includes('ocf') ? (await providers(context)).sort() : [];
+  const ocfProviders = all.includes('ocf') ? (await providers(context)).sort() : [];
   return all.flatMap((standard): AgentOrigin[] =>
-    standard === 'ocf' ? ofOcf.map((provider) => ({ standard, provider })) : [{ standard }],
+    standard === 'ocf' ? ocfProviders.map((provider) => ({ standard, provider })) : [{ standard }],
   );
 }
 
 export async function agentTypes(context: PcsContext, { standard, provider }: AgentOrigin): Promise<string[]> {
   const origin = provider === undefined ? standard : `${standard}:${provider}`;
-  return (await listed(context, '--list-agents', origin)).filter((type) => !IGNORED.has(type));
+  return (await queryNames(context, '--list-agents', origin)).filter((type) => !IGNORED.has(type));
 }

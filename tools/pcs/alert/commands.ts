@@ -3,12 +3,12 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace/configu
 import type { Answer, Noun, OutputFormat, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { formerly } from '../cli/older.js';
+import { deprecatedAlias } from '../cli/older.js';
 import { byKeyword, pairs, pairsOf } from '../cli/words.js';
 import { findElement, searchProblem } from '../editing/elements.js';
 import { freeId, sanitizeId, setValues } from '../editing/nvset.js';
 import { jsonText } from '../output/json.js';
-import { idProblems, missingOptions, taken } from '../output/messages.js';
+import { alreadyExists, idProblems, missingOptions } from '../output/messages.js';
 import { alertCommands, alertData, alertLines, legacyAlertData } from './show.js';
 
 const FORMATS: readonly OutputFormat[] = ['cmd', 'json'];
@@ -31,7 +31,7 @@ const config: PcsCommand = {
       text: () => alerts.flatMap(alertLines),
       cmd: () => alerts.flatMap((alert) => alertCommands(alert, context.reports)),
       json: () => ({ alerts }),
-      spread: true,
+      pretty: true,
     };
   },
 };
@@ -60,7 +60,7 @@ function setDetails(editor: ConfigurationEditor, element: Element, { own, option
 function checkId({ reports }: PcsContext, cib: Element, id: string | undefined, what: string): void {
   if (!id) return;
   for (const problem of idProblems(id, what)) reports.error(problem);
-  if (findElement(cib, id)) reports.error(taken(id));
+  if (findElement(cib, id)) reports.error(alreadyExists(id));
 }
 
 /** An alert or recipient. @throws Refused if there is none */
@@ -194,7 +194,7 @@ export const ALERT: Noun = {
   otherwise: 'config',
   commands: {
     config,
-    show: formerly('alert config', config),
+    show: deprecatedAlias('alert config', config),
     create,
     update,
     delete: remove,

@@ -110,7 +110,7 @@ export function alertCommands(alert: AlertData, reports: Reports): string[] {
 }
 
 function commandFor(
-  begin: string,
+  prefix: string,
   { description, instance_attributes, meta_attributes }: CommonData,
   reports: Reports,
 ): string {
@@ -118,13 +118,15 @@ function commandFor(
     const pairs = exportedValues(sets, reports);
     return pairs.length > 0 ? [`${keyword} ${shellPairs(pairs)}`] : [];
   };
-  const about = description ? [`description=${shellWord(description)}`] : [];
-  return [begin, ...about, ...set('options', instance_attributes), ...set('meta', meta_attributes)].join(' ');
+  const descriptionOption = description ? [`description=${shellWord(description)}`] : [];
+  return [prefix, ...descriptionOption, ...set('options', instance_attributes), ...set('meta', meta_attributes)].join(
+    ' ',
+  );
 }
 
 /** An alert in pcsd's legacy JSON format. */
 export function legacyAlertData(alert: Element): unknown {
-  const described = (element: Element) => {
+  const commonFields = (element: Element) => {
     const pairs = (name: string) =>
       (element.child(name)?.elements('nvpair') ?? []).map((pair) => ({
         id: pair.id ?? null,
@@ -140,9 +142,9 @@ export function legacyAlertData(alert: Element): unknown {
   return {
     id: alert.id,
     path: alert.get('path'),
-    ...described(alert),
+    ...commonFields(alert),
     recipient_list: alert
       .elements('recipient')
-      .map((recipient) => ({ id: recipient.id, value: recipient.get('value'), ...described(recipient) })),
+      .map((recipient) => ({ id: recipient.id, value: recipient.get('value'), ...commonFields(recipient) })),
   };
 }

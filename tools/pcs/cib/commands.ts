@@ -1,10 +1,10 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
-import { aType, findElement, notFound, RESOURCES, typeName } from '../editing/elements.js';
+import { findElement, notFound, RESOURCES, typeName, typeWithArticle } from '../editing/elements.js';
 
 /** Elements that can have a description. */
-const DESCRIBED = [...RESOURCES, 'acl_permission', 'acl_role', 'alert', 'node', 'recipient'];
+const DESCRIBABLE = [...RESOURCES, 'acl_permission', 'acl_role', 'alert', 'node', 'recipient'];
 
 /** Show or set the description of an element. @param kind the element's name in the help */
 export const description = (kind = 'element'): PcsCommand => ({
@@ -17,9 +17,9 @@ export const description = (kind = 'element'): PcsCommand => ({
     const workspace = await context.workspace();
     const element = findElement(workspace.cib, id);
     if (!element) reports.error(notFound(id));
-    else if (!DESCRIBED.includes(element.name)) {
-      const those = typeName(...DESCRIBED);
-      reports.error(`'${id}' is ${aType(element.name)}, descriptions are only supported for ${those}`);
+    else if (!DESCRIBABLE.includes(element.name)) {
+      const supported = typeName(...DESCRIBABLE);
+      reports.error(`'${id}' is ${typeWithArticle(element.name)}, descriptions are only supported for ${supported}`);
     }
     reports.check();
     if (text === undefined) {

@@ -10,7 +10,7 @@ export interface Answer {
   /** Plain data. */
   readonly json?: () => unknown;
   /** Pretty-print the JSON. */
-  readonly spread?: boolean;
+  readonly pretty?: boolean;
   /** pcs commands that recreate the configuration. */
   readonly cmd?: () => readonly string[];
   readonly exit?: number;

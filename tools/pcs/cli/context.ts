@@ -15,7 +15,7 @@ import { writeDurably } from '../../../lib/os/fs/write.js';
 import { type Report, Reports } from '../output/reports.js';
 import { Refused } from './errors.js';
 import type { OptionName } from './options.js';
-import type { Given } from './parse.js';
+import type { GivenOptions } from './parse.js';
 
 /** The context of a pcs command: its options, process environment and CIB. */
 export class PcsContext {
@@ -23,7 +23,7 @@ export class PcsContext {
   private client: Promise<CibClient> | undefined;
 
   constructor(
-    readonly given: Given,
+    readonly given: GivenOptions,
     /** This process: environment, clock, clients of the daemons. */
     readonly world: Context,
     private readonly report: (report: Report) => void,

@@ -7,9 +7,9 @@ import type { PcsContext } from './context.js';
 
 const GENERATED_ID = /^([^=]+)-(clone|master)$/;
 const REFERRING = /^(?:resource|constraint|tag|status resources)\b/;
-/** Any of their words may be a new id. */
+/** Commands in which any argument may be a new id. */
 const CREATING = /^resource (?:create|clone|promotable|bundle|group)\b/;
-/** Their first word is a new id. */
+/** Commands whose first argument is a new id. */
 const NAMING = /^(?:tag create|constraint location add)$/;
 
 function actualId(configuration: Configuration, word: string): string {
@@ -39,7 +39,7 @@ export async function withActualIds(
       return id;
     });
   } catch (error) {
-    // The command reports an unreadable CIB in its own words.
+    // The command reports an unreadable CIB itself.
     if (error instanceof CibError) return words;
     throw error;
   }

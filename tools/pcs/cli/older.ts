@@ -1,7 +1,7 @@
 import type { PcsCommand } from './command.js';
 
 /** A hidden, deprecated alias that prints the command's current name. */
-export const formerly = (currentName: string, command: PcsCommand): PcsCommand => ({
+export const deprecatedAlias = (currentName: string, command: PcsCommand): PcsCommand => ({
   ...command,
   hidden: true,
   run(words, context) {

@@ -69,4 +69,4 @@ export const OPTIONS = {
 export type OptionName = keyof typeof OPTIONS;
 
 /** An option with its dashes: `-f`, `--force`. */
-export const spelled = (name: string): string => (name.length === 1 ? `-${name}` : `--${name}`);
+export const withDashes = (name: string): string => (name.length === 1 ? `-${name}` : `--${name}`);

@@ -1,14 +1,14 @@
 import type { OptionSpec } from '../../../lib/os/arguments/option.js';
 import { listed } from '../output/text.js';
 import { CommandLineError } from './errors.js';
-import { OPTIONS, type OptionName, spelled } from './options.js';
+import { OPTIONS, type OptionName, withDashes } from './options.js';
 
 /** The options of one line; a flag has the value ''. */
-export type Given = ReadonlyMap<OptionName, string>;
+export type GivenOptions = ReadonlyMap<OptionName, string>;
 
 export interface Line {
   readonly words: readonly string[];
-  readonly given: Given;
+  readonly given: GivenOptions;
   /** Negative numbers that were not preceded by `--`. */
   readonly negative: readonly string[];
 }
@@ -26,7 +26,7 @@ export function parseLine(argv: readonly string[]): Line {
   const given = new Map<OptionName, string>();
   const strict = argv.includes('--');
   const note = (name: OptionName, value: string): void => {
-    if (given.has(name)) throw new CommandLineError(`${spelled(name)} can only be used once`);
+    if (given.has(name)) throw new CommandLineError(`${withDashes(name)} can only be used once`);
     given.set(name, value);
   };
   for (let at = 0; at < argv.length; at++) {
@@ -42,10 +42,10 @@ export function parseLine(argv: readonly string[]): Line {
       const [option, attached] = word.startsWith('--') ? long(word.slice(2)) : short(word.slice(1));
       const { kind } = OPTIONS[option] as OptionSpec;
       if (kind === 'flag' && attached !== undefined) {
-        throw new CommandLineError(`option ${spelled(option)} must not have an argument`, { usage: true });
+        throw new CommandLineError(`option ${withDashes(option)} must not have an argument`, { usage: true });
       }
       if (kind === 'value' && attached === undefined && at + 1 === argv.length) {
-        throw new CommandLineError(`option ${spelled(option)} requires argument`, { usage: true });
+        throw new CommandLineError(`option ${withDashes(option)} requires argument`, { usage: true });
       }
       note(option, attached ?? (kind === 'value' ? (argv[++at] as string) : ''));
     } else words.push(word);
@@ -75,7 +75,7 @@ function short(text: string): [OptionName, string | undefined] {
 }
 
 /** @throws CommandLineError if more than one of the options is given */
-export function exclusive(given: Given, ...names: readonly OptionName[]): void {
-  const found = names.filter((name) => given.has(name)).map(spelled);
+export function exclusive(given: GivenOptions, ...names: readonly OptionName[]): void {
+  const found = names.filter((name) => given.has(name)).map(withDashes);
   if (found.length > 1) throw new CommandLineError(`Only one of ${listed(found)} can be used`);
 }

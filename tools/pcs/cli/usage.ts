@@ -1,7 +1,7 @@
 import { isNoun, type Noun, type NounIndex, type PcsCommand } from './command.js';
 
 const WIDTH = 80;
-const STEP = 4;
+const INDENT = 4;
 
 /** The options that the overview and the man page list, with their help. */
 export const GLOBAL_OPTIONS: Readonly<Record<string, string>> = {
@@ -30,16 +30,16 @@ export async function usageOf(nouns: NounIndex, [name, ...path]: readonly string
   while (below(words).length === 0) words = words.length === 1 ? [''] : words.slice(0, -1);
   const following = found.placeholder ?? (path.length === 0 ? '[commands]...' : `${words.join(' ')}...`);
   const title = `\nUsage: pcs ${name} ${following}\n`;
-  const about = path.length === 0 ? `${found.summary}\n\nCommands:\n` : '';
-  return `${title}${about}${below(words).map(helpOf).join('\n')}`;
+  const summaryText = path.length === 0 ? `${found.summary}\n\nCommands:\n` : '';
+  return `${title}${summaryText}${below(words).map(helpOf).join('\n')}`;
 }
 
-interface Listed {
+interface NamedCommand {
   readonly name: readonly string[];
   readonly command: PcsCommand;
 }
 
-export function commandsOf(noun: Noun, before: readonly string[]): Listed[] {
+export function commandsOf(noun: Noun, before: readonly string[]): NamedCommand[] {
   return Object.entries(noun.commands).flatMap(([word, entry]) => {
     if (entry.hidden) return [];
     const name = [...before, word];
@@ -47,8 +47,8 @@ export function commandsOf(noun: Noun, before: readonly string[]): Listed[] {
   });
 }
 
-const helpOf = ({ name, command }: Listed): string =>
-  `${wrapped([...name, command.syntax].join(' ').trim(), STEP, STEP)}\n${wrapped(command.help, 2 * STEP)}\n`;
+const helpOf = ({ name, command }: NamedCommand): string =>
+  `${wrapped([...name, command.syntax].join(' ').trim(), INDENT, INDENT)}\n${wrapped(command.help, 2 * INDENT)}\n`;
 
 function overview(nouns: NounIndex): string {
   const widest = Math.max(...Object.keys(nouns).map((name) => name.length));

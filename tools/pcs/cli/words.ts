@@ -29,8 +29,9 @@ export function pairs(words: readonly string[]): Map<string, string> {
 
 /** @throws CommandLineError for duplicate arguments */
 export function distinct(words: readonly string[]): void {
-  const twice = new Set(repeated(words));
-  if (twice.size > 0) throw new CommandLineError(`duplicate ${plural(twice.size, 'argument')}: ${listed(twice)}`);
+  const duplicates = new Set(repeated(words));
+  if (duplicates.size > 0)
+    throw new CommandLineError(`duplicate ${plural(duplicates.size, 'argument')}: ${listed(duplicates)}`);
 }
 
 /**

@@ -15,7 +15,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { reasonOf } from '../corosync/file.js';
-import { pushInOrder } from '../resource/ordered.js';
+import { pushInOrder } from '../resource/stop-before-removal.js';
 import { verification } from '../status/cluster.js';
 import { verifyLevels } from '../stonith/levels.js';
 import { runTool } from '../system/tool.js';

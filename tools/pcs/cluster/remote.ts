@@ -10,13 +10,13 @@ import { pairs } from '../cli/words.js';
 import { searchProblem } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
-import { emptyValue, taken, unknownOptions } from '../output/messages.js';
+import { alreadyExists, emptyValue, unknownOptions } from '../output/messages.js';
 import { listed, plural } from '../output/text.js';
-import { primitiveWords } from '../resource/create-words.js';
-import { removalPolicy } from '../resource/ordered.js';
+import { parsePrimitive } from '../resource/create-words.js';
 import { checkedPrimitive, primitiveElement, setMeta } from '../resource/primitive.js';
 import { checkGuestConflicts, isRemoteAgent, knownNodes } from '../resource/remote.js';
 import { checkStopped } from '../resource/removal.js';
+import { removalPolicy } from '../resource/stop-before-removal.js';
 import { runTool } from '../system/tool.js';
 import { checkNames, checkValue, type Options, PORT, TIME } from '../validation/checks.js';
 import { addressOf, prepareHost, releaseHosts, reportSkippedConflictCheck } from './remote-hosts.js';
@@ -29,7 +29,7 @@ const AGENT = 'ocf:pacemaker:remote';
 export async function addRemote([name, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (name === undefined) throw new CommandLineError();
   const hasAddress = words[0] !== undefined && !words[0].includes('=') && !['op', 'meta'].includes(words[0]);
-  const settings = primitiveWords(hasAddress ? words.slice(1) : words);
+  const settings = parsePrimitive(hasAddress ? words.slice(1) : words);
   const wait = prepareWait(context);
   wait.check();
   const { reports } = context;
@@ -44,8 +44,8 @@ export async function addRemote([name, ...words]: readonly string[], context: Pc
     reports.error(unknownOptions(['server'], names, 'resource'));
   }
   const nodes = await knownNodes(context, workspace.cib);
-  if (nodes.addresses.has(address)) reports.error(taken(address));
-  if (nodes.names.has(name) && !(nodes.addresses.has(address) && address === name)) reports.error(taken(name));
+  if (nodes.addresses.has(address)) reports.error(alreadyExists(address));
+  if (nodes.names.has(name) && !(nodes.addresses.has(address) && address === name)) reports.error(alreadyExists(name));
   reports.check();
   const primitive = await checkedPrimitive(context, workspace.cib, { id: name, agent, ...settings });
   const parameters = new Map([...primitive.parameters, ['server', address]]);

@@ -60,8 +60,8 @@ export const addColocation: PcsCommand = {
     }
     const pairs = options.map(fullPair);
     const opened = await context.workspace();
-    const isInfluenced = pairs.some(([name]) => name === 'influence');
-    const workspace = isInfluenced ? await withSchema(opened, '3.6', context.reports, CLUSTER_UPGRADED) : opened;
+    const hasInfluence = pairs.some(([name]) => name === 'influence');
+    const workspace = hasInfluence ? await withSchema(opened, '3.6', context.reports, CLUSTER_UPGRADED) : opened;
     let roles = [roleOf(first.role), roleOf(second.role)];
     // If only one role is given, the other defaults to Started.
     if (roles.some(Boolean)) roles = roles.map((role) => role ?? 'Started');

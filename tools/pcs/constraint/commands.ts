@@ -2,7 +2,7 @@ import { isConstraint, resourcesOf } from '../../../lib/editing/workspace/constr
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { formerly } from '../cli/older.js';
+import { deprecatedAlias } from '../cli/older.js';
 import { distinct } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
@@ -15,11 +15,11 @@ import { addOrder, removeOrder } from './order.js';
 import { colocateSets, orderSets, ticketSets } from './sets.js';
 import { addTicket, removeTicket } from './ticket.js';
 
-/** Remove constraints by id. @param what the accepted element names, and their label in errors */
+/** Remove constraints by id. @param accepted the accepted element names, and their label in errors */
 async function removeByIds(
   context: PcsContext,
   ids: readonly string[],
-  what: { readonly names: readonly string[]; readonly title: string },
+  accepted: { readonly names: readonly string[]; readonly title: string },
 ): Promise<void> {
   if (ids.length === 0) throw new CommandLineError();
   distinct(ids);
@@ -29,8 +29,8 @@ async function removeByIds(
     ...(isConstraint(constraint) ? [constraint] : []),
     ...(constraint.name === 'rsc_location' ? constraint.elements('rule') : []),
   ]);
-  const missing = ids.filter((id) => !known.some((each) => each.id === id && what.names.includes(each.name)));
-  if (missing.length > 0) throw new CommandLineError(`Unable to find ${what.title}: ${listed(missing)}`);
+  const missing = ids.filter((id) => !known.some((each) => each.id === id && accepted.names.includes(each.name)));
+  if (missing.length > 0) throw new CommandLineError(`Unable to find ${accepted.title}: ${listed(missing)}`);
   workspace.edit((editor) => {
     reportRemoval(context.reports, removeElements(editor, ids, context.reports));
     context.reports.check();
@@ -92,7 +92,7 @@ const ref: PcsCommand = {
   },
 };
 
-const shown = {
+const configCommands = {
   all: configCommand('Show constraints. --all includes expired ones; --full shows IDs.'),
   orders: configCommand('Show order constraints.', ['order', 'order_set']),
   colocations: configCommand('Show colocation constraints.', ['colocation', 'colocation_set']),
@@ -102,9 +102,9 @@ const shown = {
 export const CONSTRAINT: Noun = {
   otherwise: 'config',
   commands: {
-    config: shown.all,
-    show: formerly('constraint config', shown.all),
-    list: formerly('constraint config', shown.all),
+    config: configCommands.all,
+    show: deprecatedAlias('constraint config', configCommands.all),
+    list: deprecatedAlias('constraint config', configCommands.all),
     location: {
       otherwise: 'config',
       commands: {
@@ -112,7 +112,7 @@ export const CONSTRAINT: Noun = {
           commands: { prefers: preferenceCommand(true), avoids: preferenceCommand(false), rule: locationByRule },
         },
         config: showLocations,
-        show: formerly('constraint location config', showLocations),
+        show: deprecatedAlias('constraint location config', showLocations),
         add: addLocation,
         delete: removeLocation,
         remove: removeLocation,
@@ -123,8 +123,8 @@ export const CONSTRAINT: Noun = {
       commands: {
         '[action]': addOrder,
         set: orderSets,
-        config: shown.orders,
-        show: formerly('constraint order config', shown.orders),
+        config: configCommands.orders,
+        show: deprecatedAlias('constraint order config', configCommands.orders),
         delete: removeOrder,
         remove: removeOrder,
       },
@@ -134,8 +134,8 @@ export const CONSTRAINT: Noun = {
       commands: {
         add: addColocation,
         set: colocateSets,
-        config: shown.colocations,
-        show: formerly('constraint colocation config', shown.colocations),
+        config: configCommands.colocations,
+        show: deprecatedAlias('constraint colocation config', configCommands.colocations),
         delete: removeColocation,
         remove: removeColocation,
       },
@@ -145,8 +145,8 @@ export const CONSTRAINT: Noun = {
       commands: {
         add: addTicket,
         set: ticketSets,
-        config: shown.tickets,
-        show: formerly('constraint ticket config', shown.tickets),
+        config: configCommands.tickets,
+        show: deprecatedAlias('constraint ticket config', configCommands.tickets),
         delete: removeTicket,
         remove: removeTicket,
       },

@@ -31,7 +31,7 @@ function answer(constraints: Constraints, context: PcsContext): Answer {
     text: () => constraintLines(constraints, full),
     cmd: () => constraintCommands(constraints, context.reports).map((lines) => lines.join(' \\\n')),
     json: () => constraints,
-    spread: true,
+    pretty: true,
   };
 }
 

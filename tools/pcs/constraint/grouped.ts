@@ -25,15 +25,15 @@ function linesBySign(
   titles: readonly [string, string],
   line: (location: Location) => string,
 ): string[] {
-  const below = (title: string, those: readonly Location[]): string[] =>
-    those.length === 0 ? [] : [title, ...indented(those.map(line))];
-  const isAgainst = ({ attributes }: Location): boolean => isNegative(attributes.score);
+  const below = (title: string, members: readonly Location[]): string[] =>
+    members.length === 0 ? [] : [title, ...indented(members.map(line))];
+  const isAvoided = ({ attributes }: Location): boolean => isNegative(attributes.score);
   return [
     ...below(
       titles[0],
-      locations.filter((location) => !isAgainst(location)),
+      locations.filter((location) => !isAvoided(location)),
     ),
-    ...below(titles[1], locations.filter(isAgainst)),
+    ...below(titles[1], locations.filter(isAvoided)),
   ];
 }
 
@@ -46,13 +46,13 @@ export function groupedByResource(locations: readonly Location[], ids: boolean):
     locations.filter((each) => each.resource_pattern),
     (each) => `Resource pattern: ${each.resource_pattern}`,
   );
-  return [...resources, ...patterns].flatMap(([title, those]) => {
+  return [...resources, ...patterns].flatMap(([title, members]) => {
     const plain = linesBySign(
-      those.filter((location) => !hasRules(location)),
+      members.filter((location) => !hasRules(location)),
       ['Prefers:', 'Avoids:'],
       (location) => `node '${location.attributes.node}' with score ${scoreOf(location)}${idOf(location, ids)}`,
     );
-    const byRule = those.filter(hasRules).flatMap(({ attributes }) => {
+    const byRule = members.filter(hasRules).flatMap(({ attributes }) => {
       const rules = attributes.rules.flatMap((rule) => ruleLines(rule, ids));
       return [`Constraint:${ids ? ` ${attributes.constraint_id}` : ''}`, ...indented(['Rules:', ...indented(rules)])];
     });
@@ -63,10 +63,10 @@ export function groupedByResource(locations: readonly Location[], ids: boolean):
 export function groupedByNode(locations: readonly Location[], ids: boolean, reports: Reports): string[] {
   if (locations.some(hasRules)) reports.warning('Constraints with rules are not displayed.');
   const named = locations.filter((location) => !hasRules(location) && location.attributes.node);
-  return [...groups(named, ({ attributes }) => attributes.node ?? '')].flatMap(([node, those]) => [
+  return [...groups(named, ({ attributes }) => attributes.node ?? '')].flatMap(([node, members]) => [
     `Node: ${node}`,
     ...indented(
-      linesBySign(those, ['Preferred by:', 'Avoided by:'], (location) => {
+      linesBySign(members, ['Preferred by:', 'Avoided by:'], (location) => {
         const { resource_id, resource_pattern } = location;
         const what = resource_pattern ? `resource pattern '${resource_pattern}'` : `resource '${resource_id}'`;
         return `${what} with score ${scoreOf(location)}${idOf(location, ids)}`;

@@ -9,7 +9,7 @@ import { exclusiveOptions } from '../output/messages.js';
 import { capitalized } from '../output/text.js';
 import { checkRule } from '../rules/check.js';
 import { appendRule } from '../rules/make.js';
-import { type Combined, parseRule } from '../rules/parse.js';
+import { type CompoundCondition, parseRule } from '../rules/parse.js';
 import { ruleText } from '../rules/text.js';
 import { ruleIn } from '../rules/words.js';
 import { checkValue, oneOf } from '../validation/checks.js';
@@ -37,7 +37,7 @@ function optionsIn(words: readonly string[], known: readonly string[]): { option
 }
 
 /** Parse and validate a rule and its options. @throws Refused after reporting the errors */
-function checkedRule({ reports }: PcsContext, cib: Element, options: Options, text: string): Combined {
+function checkedRule({ reports }: PcsContext, cib: Element, options: Options, text: string): CompoundCondition {
   if (options.has('score') && options.has('score-attribute')) {
     reports.error(exclusiveOptions(['score', 'score-attribute'], 'rule'));
   }
@@ -53,10 +53,10 @@ function checkedRule({ reports }: PcsContext, cib: Element, options: Options, te
   const rule = text.trim() === '' ? undefined : parseRule(text, reports);
   if (rule) checkRule(reports, rule, ['attribute']);
   reports.check();
-  return rule as Combined;
+  return rule as CompoundCondition;
 }
 
-function putRule(editor: ConfigurationEditor, constraint: Element, rule: Combined, options: Options): void {
+function putRule(editor: ConfigurationEditor, constraint: Element, rule: CompoundCondition, options: Options): void {
   const element = appendRule(editor, constraint, rule, options.get('id'));
   const [role, attribute] = [options.get('role'), options.get('score-attribute')];
   if (role) element.set('role', roleIn(editor.cib, capitalized(role)));

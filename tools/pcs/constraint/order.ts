@@ -104,16 +104,16 @@ function checkDuplicates(section: Element, created: Element): void {
   throw new Refused(['duplicate constraint already exists, use --force to override', ...lines].join('\n'));
 }
 
-const DESCRIBED = ['first', 'then', 'first-action', 'then-action', 'id', 'score', 'kind', 'symmetrical'];
+const MAIN_ATTRIBUTES = ['first', 'then', 'first-action', 'then-action', 'id', 'score', 'kind', 'symmetrical'];
 
 function orderText(constraint: Element): string {
   const get = (name: string): string => constraint.get(name) ?? '';
   const strength = get('kind') || !get('score') ? `(kind:${get('kind') || 'Mandatory'})` : `(score:${get('score')})`;
-  const isOneWay = constraint.has('symmetrical') && booleanValue(get('symmetrical')) !== true;
-  const more = constraint.attributes().filter(([name]) => !DESCRIBED.includes(name));
+  const isAsymmetric = constraint.has('symmetrical') && booleanValue(get('symmetrical')) !== true;
+  const more = constraint.attributes().filter(([name]) => !MAIN_ATTRIBUTES.includes(name));
   return [
     ...[get('first-action'), get('first'), 'then', get('then-action'), get('then'), strength],
-    isOneWay ? '(non-symmetrical)' : '',
+    isAsymmetric ? '(non-symmetrical)' : '',
     more.length > 0 ? `(Options: ${more.map((pair) => pair.join('=')).join(' ')})` : '',
     `(id:${constraint.id})`,
   ]

@@ -4,7 +4,7 @@ import { indented, shellPairs, shellWord } from '../output/text.js';
 import type { Colocation, Constraints, Location, Order, SetOfResources, Ticket, WithSets } from './data.js';
 import { colocationOptions, locationOptions, orderOptions, type Pair, setOptions, ticketOptions } from './show.js';
 
-/** Options that `set` takes, and those that `setoptions` takes for orders. */
+/** The options of `set`, and of an order's `setoptions`. */
 const SET_OPTIONS = ['action', 'require-all', 'role', 'sequential'];
 const ORDER_SET_OPTIONS = ['id', 'symmetrical', 'kind'];
 

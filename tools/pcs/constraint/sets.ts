@@ -5,7 +5,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
 import { finderIn, notFound } from '../editing/elements.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';
-import { idProblems, taken } from '../output/messages.js';
+import { alreadyExists, idProblems } from '../output/messages.js';
 import { capitalized } from '../output/text.js';
 import { checkNames, checkValue, type Options, oneOf, SCHEMA_BOOLEAN } from '../validation/checks.js';
 import { isScore } from '../validation/forms.js';
@@ -143,7 +143,7 @@ function checkOtherSets(context: PcsContext, cib: Element, kind: Kind, sets: rea
   reports.check('');
   const id = options.get('id');
   if (id !== undefined) {
-    const [problem] = [...idProblems(id, 'constraint id'), ...(find(id) ? [taken(id)] : [])];
+    const [problem] = [...idProblems(id, 'constraint id'), ...(find(id) ? [alreadyExists(id)] : [])];
     if (problem !== undefined) reports.error(problem);
     reports.check('');
   }

@@ -1,4 +1,4 @@
-import { assigned, capitalized, indented, quoted } from '../output/text.js';
+import { capitalized, indented, pairText, quoted } from '../output/text.js';
 import { type RuleData, ruleLines } from '../rules/data.js';
 import type {
   Colocation,
@@ -54,7 +54,7 @@ export const orderOptions = ({ symmetrical, require_all, score, kind }: OrderAtt
 
 export const ticketOptions = ({ loss_policy }: TicketAttributes): Pair[] => given([['loss-policy', loss_policy]]);
 
-const inOneLine = (pairs: readonly Pair[]): string[] => (pairs.length === 0 ? [] : [pairs.map(assigned).join(' ')]);
+const inOneLine = (pairs: readonly Pair[]): string[] => (pairs.length === 0 ? [] : [pairs.map(pairText).join(' ')]);
 
 const rulesBelow = (title: string, rules: readonly RuleData[], ids: boolean): string[] =>
   rules.length === 0 ? [] : [title, ...indented(rules.flatMap((rule) => ruleLines(rule, ids)))];
@@ -83,7 +83,7 @@ export function locationLines({ resource_id, resource_pattern, role, attributes 
 }
 
 const colocationDetails = (attributes: ColocationAttributes, ids: boolean, more: readonly Pair[] = []): string[] => [
-  [...colocationOptions(attributes), ...more].map(assigned).join(' '),
+  [...colocationOptions(attributes), ...more].map(pairText).join(' '),
   ...rulesBelow('Lifetime:', attributes.lifetime, ids),
 ];
 

@@ -53,11 +53,11 @@ export const addTicket: PcsCommand = {
     checkValue(reports, options, 'loss-policy', LOSS_POLICIES, { typed: typed.get('loss-policy') });
     reports.check();
     workspace.edit((editor) => {
-      const known = role && roleIn(editor.cib, capitalized(role));
-      const label = ['ticket', ticket, resource, ...(known ? [known] : [])].join('-');
+      const schemaRole = role && roleIn(editor.cib, capitalized(role));
+      const label = ['ticket', ticket, resource, ...(schemaRole ? [schemaRole] : [])].join('-');
       const created = new Element('rsc_ticket', {
         id: options.get('id') ?? freeId(editor, sanitizeId(label)),
-        ...(known ? { 'rsc-role': known } : {}),
+        ...(schemaRole ? { 'rsc-role': schemaRole } : {}),
         ...(policy ? { 'loss-policy': policy } : {}),
         ticket,
         rsc: resource,

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
-import { formerly } from '../cli/older.js';
+import { deprecatedAlias } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
 import { byKeyword, pairs } from '../cli/words.js';
 import { isExportable, ownPairs, warnOmitted } from '../editing/export.js';
@@ -13,7 +13,7 @@ import { createSet, type Defaults, removeSets, updateOnly, updateSet } from './e
 
 const config = (defaults: Defaults): PcsCommand => ({
   syntax: '[--all] [--full] [--no-expire-check] [--output-format text|cmd|json]',
-  help: `Show defaults for ${defaults.things}. --all includes expired sets; --full shows IDs.`,
+  help: `Show defaults for ${defaults.subject}. --all includes expired sets; --full shows IDs.`,
   options: ['f', 'all', 'full', 'no-expire-check'],
   formats: ['cmd', 'json'],
   async run(words, context): Promise<Answer> {
@@ -42,7 +42,7 @@ const config = (defaults: Defaults): PcsCommand => ({
 
 function commandsFor({ command }: Defaults, set: SetData, reports: Reports): string[] {
   const { id, options, rule } = set;
-  const about = sortedPairs([['id', id] as const, ...Object.entries(options)]);
+  const setOptions = sortedPairs([['id', id] as const, ...Object.entries(options)]);
   const values = ownPairs(set, reports);
   if (options['id-ref']) return [];
   if (rule && !isExportable(rule)) {
@@ -50,7 +50,7 @@ function commandsFor({ command }: Defaults, set: SetData, reports: Reports): str
     return [];
   }
   const lines = [
-    `pcs -- ${command} set create ${shellPairs(about)}`,
+    `pcs -- ${command} set create ${shellPairs(setOptions)}`,
     ...indented([
       ...(values.length === 0 ? [] : [`meta ${shellPairs(values)}`]),
       ...(rule ? [`rule ${shellWord(rule.as_string)}`] : []),
@@ -60,7 +60,11 @@ function commandsFor({ command }: Defaults, set: SetData, reports: Reports): str
 }
 
 /** Group arguments by keyword. @throws CommandLineError for a repeated keyword */
-function once(words: readonly string[], keywords: readonly string[], first: boolean): (keyword: string) => string[] {
+function byUniqueKeyword(
+  words: readonly string[],
+  keywords: readonly string[],
+  first: boolean,
+): (keyword: string) => string[] {
   const groups = byKeyword(words, keywords, first);
   for (const [keyword, lists] of groups) {
     if (lists.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
@@ -71,12 +75,16 @@ function once(words: readonly string[], keywords: readonly string[], first: bool
 const create = (defaults: Defaults): PcsCommand => ({
   syntax: '[<set options>] [meta [<name>=<value>]...] [rule [<expression>]]',
   help:
-    `Create a set of defaults for ${defaults.things}. A rule limits where and when it applies. Set options: id, ` +
+    `Create a set of defaults for ${defaults.subject}. A rule limits where and when it applies. Set options: id, ` +
     'score.',
   options: ['f', 'force'],
   async run(words, context) {
-    const of = once(words, ['meta', 'rule'], true);
-    await createSet(context, defaults, { values: pairs(of('meta')), options: pairs(of('')), rule: of('rule') });
+    const argumentsOf = byUniqueKeyword(words, ['meta', 'rule'], true);
+    await createSet(context, defaults, {
+      values: pairs(argumentsOf('meta')),
+      options: pairs(argumentsOf('')),
+      rule: argumentsOf('rule'),
+    });
   },
 });
 
@@ -86,13 +94,13 @@ const updateOne = (defaults: Defaults): PcsCommand => ({
   options: ['f'],
   async run([id, ...words], context) {
     if (id === undefined) throw new CommandLineError();
-    await updateSet(context, defaults, id, pairs(once(words, ['meta'], false)('meta')));
+    await updateSet(context, defaults, id, pairs(byUniqueKeyword(words, ['meta'], false)('meta')));
   },
 });
 
 const update = (defaults: Defaults): PcsCommand => ({
   syntax: '<name>=<value>...',
-  help: `Update defaults for ${defaults.things}, if at most one set exists. An empty value removes a default.`,
+  help: `Update defaults for ${defaults.subject}, if at most one set exists. An empty value removes a default.`,
   options: ['f'],
   run: (words, context) => updateOnly(context, defaults, pairs(words)),
 });
@@ -111,7 +119,7 @@ export function defaultsNoun(defaults: Defaults): Noun {
       config: config(defaults),
       set: { commands: { create: create(defaults), delete: remove, remove, update: updateOne(defaults) } },
       update: update(defaults),
-      '<name>=<value>': formerly(`${defaults.command} update`, update(defaults)),
+      '<name>=<value>': deprecatedAlias(`${defaults.command} update`, update(defaults)),
     },
   };
 }

@@ -5,9 +5,9 @@ import { findElement } from '../editing/elements.js';
 import { freeId, sanitizeId, setValue, shortLabel } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { checkMeta } from '../resource/meta.js';
-import { type Allowed, checkRule } from '../rules/check.js';
+import { checkRule, type ExpressionKind } from '../rules/check.js';
 import { appendRule } from '../rules/make.js';
-import { type Combined, parseRule } from '../rules/parse.js';
+import { type CompoundCondition, parseRule } from '../rules/parse.js';
 import { ruleIn } from '../rules/words.js';
 import { checkNames } from '../validation/checks.js';
 import { isScore } from '../validation/forms.js';
@@ -19,28 +19,28 @@ export interface Defaults {
   readonly section: 'rsc_defaults' | 'op_defaults';
   /** The command prefix. */
   readonly command: string;
-  readonly things: string;
+  readonly subject: string;
   /** Expression types that its rules allow, besides dates. */
-  readonly allowed: readonly Allowed[];
+  readonly allowed: readonly ExpressionKind[];
 }
 
 export const RESOURCE_DEFAULTS: Defaults = {
   section: 'rsc_defaults',
   command: 'resource defaults',
-  things: 'resources',
+  subject: 'resources',
   allowed: ['resource'],
 };
 
 export const OPERATION_DEFAULTS: Defaults = {
   section: 'op_defaults',
   command: 'resource op defaults',
-  things: 'operations',
+  subject: 'operations',
   allowed: ['resource', 'operation', 'attribute'],
 };
 
 type Values = ReadonlyMap<string, string>;
 
-const warn = ({ reports }: PcsContext): void =>
+const warnOfPrecedence = ({ reports }: PcsContext): void =>
   reports.warning('Defaults do not apply to resources which override them with their own defined values');
 
 /** Meta-attributes are known only for primitives, so they are validated only if the rule selects agents. */
@@ -50,7 +50,7 @@ function checkValues({ reports }: PcsContext, { section }: Defaults, values: Val
   else reports.warning('Meta attributes of bundle / clone / group / resource are not validated');
 }
 
-const conditionSelectsAgents = ({ conditions }: Combined): boolean =>
+const conditionSelectsAgents = ({ conditions }: CompoundCondition): boolean =>
   conditions.every((part) => part.kind === 'resource' || ('conditions' in part && conditionSelectsAgents(part)));
 
 const ruleSelectsAgents = (rule: Element | undefined): boolean =>
@@ -92,7 +92,7 @@ export async function createSet(
     for (const text of overridesOfSet(set, values)) reports.warning(text);
     return [set.id ?? ''];
   });
-  warn(context);
+  warnOfPrecedence(context);
   await context.commit(workspace);
 }
 
@@ -142,7 +142,7 @@ export async function updateSet(context: PcsContext, defaults: Defaults, id: str
     for (const text of overridesOfSet(set, values)) context.reports.warning(text);
     return [id];
   });
-  warn(context);
+  warnOfPrecedence(context);
   await context.commit(workspace);
 }
 
@@ -161,7 +161,7 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
     );
     reports.check();
   }
-  warn(context);
+  warnOfPrecedence(context);
   if (sets.length === 0 && [...values.values()].every((value) => value === '')) return;
   checkValues(context, defaults, values, ruleSelectsAgents(sets[0]?.child('rule')));
   workspace.edit((editor) => {

@@ -3,7 +3,7 @@ import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
 
 /** A change to the members of a container, such as the resources of a group. */
-export interface ContentChange {
+export interface MemberChange {
   /** The container's type in messages. */
   readonly container: string;
   readonly id: string;
@@ -18,26 +18,26 @@ export interface ContentChange {
 }
 
 /** Validate a change of members. */
-export function checkContent(reports: Reports, change: ContentChange): void {
+export function checkMemberChange(reports: Reports, change: MemberChange): void {
   const { added, removed, present, adjacent, item } = change;
   const items = plural(2, item);
   const where = `${change.container} '${change.id}'`;
   if (added.length + removed.length === 0) {
     reports.error(`Cannot modify ${where}, no ${items} to add or remove specified`);
   }
-  const twice = [...repeated(added), ...repeated(removed)];
-  if (twice.length > 0) {
+  const duplicates = [...repeated(added), ...repeated(removed)];
+  if (duplicates.length > 0) {
     const title = items.charAt(0).toUpperCase() + items.slice(1);
-    reports.error(`${title} to add or remove must be unique, duplicate ${items}: ${listed(new Set(twice))}`);
+    reports.error(`${title} to add or remove must be unique, duplicate ${items}: ${listed(new Set(duplicates))}`);
   }
-  const those = (names: readonly string[]): string =>
+  const subject = (names: readonly string[]): string =>
     `${plural(names, item)} ${listed(names)}, ${plural(names, 'it')} ${plural(names, 'is')}`;
   const known = [...new Set(added)].filter((id) => present.includes(id));
   if (adjacent === undefined && known.length > 0) {
-    reports.error(`Cannot add ${those(known)} already present in ${where}`);
+    reports.error(`Cannot add ${subject(known)} already present in ${where}`);
   }
   const missing = [...new Set(removed)].filter((id) => !present.includes(id));
-  if (missing.length > 0) reports.error(`Cannot remove ${those(missing)} not present in ${where}`);
+  if (missing.length > 0) reports.error(`Cannot remove ${subject(missing)} not present in ${where}`);
   const both = [...new Set(added)].filter((id) => removed.includes(id));
   if (both.length > 0) {
     const word = plural(both, item);

@@ -68,7 +68,7 @@ export const typeName = (...names: readonly string[]): string =>
   [...new Set(names.map((name) => NAMES[name] ?? name))].sort(byCharacters).join(' / ');
 
 /** `typeName` with an article: `an ACL role`. */
-export const aType = (...names: readonly string[]): string => {
+export const typeWithArticle = (...names: readonly string[]): string => {
   const text = typeName(...names);
   return `${/^(?:ACL|options set)/.test(text) ? 'an' : 'a'} ${text}`;
 };
@@ -77,7 +77,8 @@ export const aType = (...names: readonly string[]): string => {
 export const notFound = (id: string, ...expected: readonly string[]): string =>
   `${expected.length === 0 ? '' : `${typeName(...expected)} `}'${id}' does not exist`;
 
-export const notOfType = (id: string, ...expected: readonly string[]): string => `'${id}' is not ${aType(...expected)}`;
+export const notOfType = (id: string, ...expected: readonly string[]): string =>
+  `'${id}' is not ${typeWithArticle(...expected)}`;
 
 /** The error for a failed lookup: the id is missing, has the wrong type, or is outside `context`. */
 export function searchProblem(

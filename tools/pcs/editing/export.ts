@@ -1,4 +1,4 @@
-/** Attribute sets for `--output-format=cmd`. What pcs's commands cannot create is omitted with a warning. */
+/** Attribute sets and rules for `--output-format=cmd`. Unsupported settings are omitted with a warning. */
 
 import { parseScore } from '../../../cib/number/score.js';
 import type { Reports } from '../output/reports.js';

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { assigned, byCharacters, indented, sortedPairs } from '../output/text.js';
+import { byCharacters, indented, pairText, sortedPairs } from '../output/text.js';
 import { effectLabel, type RuleData, type RuleEvaluator, ruleData, ruleLines } from '../rules/data.js';
 
 interface PairData {
@@ -44,18 +44,18 @@ export function setLines(
   const idOf = (pair: PairData): string => (ids ? ` (id: ${pair.id})` : '');
   const heading = [
     `${label}${effectLabel(rule)}:${id === '' ? '' : ` ${id}`}`,
-    ...sortedPairs(Object.entries(options)).map(assigned),
+    ...sortedPairs(Object.entries(options)).map(pairText),
   ].join(' ');
   const sorted = [...nvpairs].sort((a, b) => byCharacters(a.name, b.name) || byCharacters(a.value, b.value));
   const plain = sorted.filter(({ name }) => !secrets.has(name));
   const secret = sorted.filter(({ name }) => secrets.has(name));
   const secretLine = (pair: PairData): string => {
     const value = secrets.get(pair.name);
-    return `${value === undefined ? pair.name : assigned([pair.name, value])}${idOf(pair)}`;
+    return `${value === undefined ? pair.name : pairText([pair.name, value])}${idOf(pair)}`;
   };
   return [
     heading,
-    ...indented(plain.map((pair) => `${assigned([pair.name, pair.value])}${idOf(pair)}`)),
+    ...indented(plain.map((pair) => `${pairText([pair.name, pair.value])}${idOf(pair)}`)),
     ...indented(secret.length === 0 ? [] : [`Secret ${label}:`, ...indented(secret.map(secretLine))]),
     ...indented(rule ? ruleLines(rule, ids) : []),
   ];

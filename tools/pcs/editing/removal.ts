@@ -9,7 +9,7 @@ import { finderIn, notFound, notOfType, RESOURCES, typeName } from './elements.j
 
 export interface Removal extends Deletion {
   /** The ids that the user named. */
-  readonly asked: readonly string[];
+  readonly requested: readonly string[];
 }
 
 const isRemovable = (element: Element): boolean =>
@@ -30,7 +30,7 @@ export function removeElements(editor: ConfigurationEditor, ids: readonly string
   const start = found.flatMap(({ element }) => (element && isRemovable(element) ? [element] : []));
   const deletion = deleteWithDependants(editor.cib, start);
   editor.reindex();
-  return { ...deletion, asked: ids };
+  return { ...deletion, requested: ids };
 }
 
 /**
@@ -61,8 +61,8 @@ export function removeReferences(
 }
 
 /** Report the removed dependants and references. */
-export function reportRemoval(reports: Reports, { removed, asked, holders }: Removal): void {
-  const named = new Set(asked);
+export function reportRemoval(reports: Reports, { removed, requested, holders }: Removal): void {
+  const named = new Set(requested);
   const dependants = [...removed].filter(([id]) => !named.has(id)).map(([id, { name }]) => [id, name] as const);
   if (dependants.length > 0) {
     reports.info([`Removing dependant ${plural(dependants, 'element')}:`, ...indented(byType(dependants))].join('\n'));

@@ -2,21 +2,21 @@ import { listed, plural, quoted } from './text.js';
 
 /** Common validation messages. `type` qualifies the word "option", as in "resource option". */
 
-const about = (type: string | undefined): string => (type === undefined || type === '' ? '' : `${type} `);
+const typePrefix = (type: string | undefined): string => (type === undefined || type === '' ? '' : `${type} `);
 
 export function unknownOptions(names: Iterable<string>, allowed: Iterable<string>, type?: string): string {
   const [wrong, known] = [[...names], [...allowed]];
-  const those = wrong.length === 1 ? 'option' : 'options:';
+  const noun = wrong.length === 1 ? 'option' : 'options:';
   const hint =
     known.length === 0
       ? 'there are no options allowed'
       : `allowed ${known.length === 1 ? 'option is' : 'options are:'} ${listed(known)}`;
-  return `invalid ${about(type)}${those} ${listed(wrong)}, ${hint}`;
+  return `invalid ${typePrefix(type)}${noun} ${listed(wrong)}, ${hint}`;
 }
 
 export function missingOptions(names: Iterable<string>, type?: string): string {
   const all = [...names];
-  return `required ${about(type)}${plural(all, 'option')} ${listed(all)} ${plural(all, 'is')} missing`;
+  return `required ${typePrefix(type)}${plural(all, 'option')} ${listed(all)} ${plural(all, 'is')} missing`;
 }
 
 /** @param allowed the valid values, or a description of them */
@@ -30,11 +30,11 @@ export const emptyValue = (name: string, allowed?: string): string =>
   `${name} cannot be empty${allowed === undefined ? '' : `, use ${allowed}`}`;
 
 export const exclusiveOptions = (names: Iterable<string>, type?: string): string =>
-  `Only one of ${about(type)}options ${enumerated(names, 'and')} can be used`;
+  `Only one of ${typePrefix(type)}options ${enumerated(names, 'and')} can be used`;
 
 export function deprecatedOption(name: string, replacements: readonly string[], type?: string): string {
   const hint = replacements.length === 0 ? '' : `, use ${listed(replacements)} instead`;
-  return `${about(type)}option '${name}' is deprecated and might be removed in a future release, therefore it should not be used${hint}`;
+  return `${typePrefix(type)}option '${name}' is deprecated and might be removed in a future release, therefore it should not be used${hint}`;
 }
 
 /** `'a', 'b' or 'c'` */
@@ -53,7 +53,7 @@ export function idProblems(id: string, what = 'id'): string[] {
   });
 }
 
-export const taken = (id: string): string => `'${id}' already exists`;
+export const alreadyExists = (id: string): string => `'${id}' already exists`;
 
 export const WAIT_DEPRECATED =
   "Using '--wait' is deprecated. Instead, use the 'pcs status wait' command to wait for the cluster to settle into stable state. Use the 'pcs status query resource' commands to verify that the resource is in the expected state after the wait.";

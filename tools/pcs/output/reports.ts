@@ -74,4 +74,4 @@ export class Reports {
   }
 }
 
-export const lineOf = ({ severity, text }: Report): string => `${LABELS[severity]}${text}\n`;
+export const formatReport = ({ severity, text }: Report): string => `${LABELS[severity]}${text}\n`;

@@ -38,7 +38,7 @@ export function inQuotes(text: string, characters = /[= ]/): string {
 }
 
 /** `name=value`, quoted for display. */
-export const assigned = ([name, value]: readonly [string, string]): string => `${inQuotes(name)}=${inQuotes(value)}`;
+export const pairText = ([name, value]: readonly [string, string]): string => `${inQuotes(name)}=${inQuotes(value)}`;
 
 /** Quote a word for a POSIX shell. */
 export const shellWord = (word: string): string =>

@@ -6,7 +6,7 @@ import { type ParameterData, parameterLines } from '../agents/describe.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { formerly } from '../cli/older.js';
+import { deprecatedAlias } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
 import { distinct, pairs } from '../cli/words.js';
 import { exportedValues, warnOmitted } from '../editing/export.js';
@@ -14,7 +14,7 @@ import { setData, setLines } from '../editing/nvset-text.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { jsonText } from '../output/json.js';
 import type { Reports } from '../output/reports.js';
-import { assigned, byCharacters, indented, listed, plural, shellWord, sortedPairs } from '../output/text.js';
+import { byCharacters, indented, listed, pairText, plural, shellWord, sortedPairs } from '../output/text.js';
 import { skipEvaluation } from '../rules/data.js';
 import { checkProperties } from './check.js';
 import { definition } from './definition.js';
@@ -111,7 +111,7 @@ const config: PcsCommand = {
       reports.deprecation(
         "Option --defaults is deprecated and will be removed. Please use command 'pcs property defaults' instead.",
       );
-      return { text: () => sortedPairs(defaultsOf(PROPERTIES)).map(assigned) };
+      return { text: () => sortedPairs(defaultsOf(PROPERTIES)).map(pairText) };
     }
     const { cib } = await context.workspace();
     const element = propertySet(cib);
@@ -126,8 +126,8 @@ const config: PcsCommand = {
       }
       const unset = defaultsOf(PROPERTIES).filter(([name]) => !known.has(name));
       const lines = [
-        ...[...known].map((pair) => [pair[0], assigned(pair)] as const),
-        ...unset.map((pair) => [pair[0], `${assigned(pair)} (default)`] as const),
+        ...[...known].map((pair) => [pair[0], pairText(pair)] as const),
+        ...unset.map((pair) => [pair[0], `${pairText(pair)} (default)`] as const),
       ].filter(([name]) => words.length === 0 || words.includes(name));
       const heading = `Cluster Properties:${data ? ` ${data.id}` : ''}`;
       return [heading, ...indented(sortedPairs(lines).map(([, line]) => line))];
@@ -157,7 +157,7 @@ const defaults: PcsCommand = {
       found.map(([name]) => name),
       'default value',
     );
-    return { text: () => found.map(assigned) };
+    return { text: () => found.map(pairText) };
   },
 };
 
@@ -189,8 +189,8 @@ export const PROPERTY: Noun = {
   otherwise: 'config',
   commands: {
     config,
-    list: formerly('property config', config),
-    show: formerly('property config', config),
+    list: deprecatedAlias('property config', config),
+    show: deprecatedAlias('property config', config),
     defaults,
     describe,
     set,

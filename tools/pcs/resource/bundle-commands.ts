@@ -17,7 +17,7 @@ import {
   checkType,
   containerOf,
   MappingCheck,
-  unsupported,
+  unsupportedContainer,
 } from './bundle.js';
 import { warnUnchecked } from './meta.js';
 import { setDisabled } from './primitive.js';
@@ -104,7 +104,7 @@ async function reset([id, ...words]: readonly string[], context: PcsContext): Pr
   workspace.edit((editor) => {
     const bundle = bundleIn(editor.cib, id);
     const container = containerOf(bundle);
-    if (!container) reports.error(unsupported(bundle));
+    if (!container) reports.error(unsupportedContainer(bundle));
     reports.check();
     clearBundle(bundle, container as Element);
     const mappings = new MappingCheck(context, editor.cib);

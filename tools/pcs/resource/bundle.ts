@@ -3,7 +3,7 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace/configu
 import type { PcsContext } from '../cli/context.js';
 import { findElement, searchProblem } from '../editing/elements.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';
-import { exclusiveOptions, idProblems, taken } from '../output/messages.js';
+import { alreadyExists, exclusiveOptions, idProblems } from '../output/messages.js';
 import { listed } from '../output/text.js';
 import {
   COUNT,
@@ -19,7 +19,7 @@ import {
 } from '../validation/checks.js';
 import { isInteger, isPort } from '../validation/values.js';
 import { CONTAINER_TYPES } from './config/data.js';
-import { unreachable } from './create.js';
+import { inaccessibleInBundle } from './create.js';
 
 /** Validates and edits a bundle's container, network, and port and storage mappings. */
 
@@ -59,7 +59,7 @@ export function checkContainerChange({ reports }: PcsContext, bundle: Element, o
   if (options.size === 0) return;
   const container = containerOf(bundle);
   if (!container) {
-    reports.error(unsupported(bundle));
+    reports.error(unsupportedContainer(bundle));
     return;
   }
   checkNames(reports, options, [...CONTAINER, ...removedNames(options)], { type: 'container', forceable: true });
@@ -70,7 +70,7 @@ export function checkContainerChange({ reports }: PcsContext, bundle: Element, o
   }
 }
 
-export const unsupported = ({ id }: Element): string =>
+export const unsupportedContainer = ({ id }: Element): string =>
   `Bundle '${id}' uses unsupported container type, therefore it is not possible to set its container options. Supported container types are: ${listed(CONTAINER_TYPES)}`;
 
 const removedNames = (options: Options): string[] =>
@@ -82,10 +82,10 @@ export function checkNetwork({ reports }: PcsContext, options: Options, bundle?:
   const removable = network !== undefined;
   const member = bundle?.child('primitive');
   if (bundle && network && member) {
-    const reachedBy = (name: string): boolean => Boolean(options.get(name) ?? network.get(name));
-    const ways = ['control-port', 'ip-range-start'];
-    if (ways.some((name) => network.get(name)) && !ways.some(reachedBy)) {
-      reports.forceableError(unreachable(bundle.id ?? '', member));
+    const remainsSet = (name: string): boolean => Boolean(options.get(name) ?? network.get(name));
+    const accessOptions = ['control-port', 'ip-range-start'];
+    if (accessOptions.some((name) => network.get(name)) && !accessOptions.some(remainsSet)) {
+      reports.forceableError(inaccessibleInBundle(bundle.id ?? '', member));
     }
   }
   const known = [...NETWORK, ...(removable ? removedNames(options) : [])];
@@ -114,7 +114,7 @@ export class MappingCheck {
           "If port-map option 'internal-port' is specified, port-map option 'port' must be specified as well",
         );
       }
-      this.either(options, ['port', 'range'], type);
+      this.requireOneOf(options, ['port', 'range'], type);
       checkValue(reports, options, 'port', PORT);
       checkValue(reports, options, 'internal-port', PORT);
       checkValue(reports, options, 'range', PORT_RANGE, { forceable: true });
@@ -128,7 +128,7 @@ export class MappingCheck {
       const known = ['id', 'options', 'source-dir', 'source-dir-root', 'target-dir'];
       checkNames(reports, options, known, { type, forceable: true });
       this.id(options.get('id'), 'storage-map id');
-      this.either(options, ['source-dir', 'source-dir-root'], type);
+      this.requireOneOf(options, ['source-dir', 'source-dir-root'], type);
       checkRequired(reports, options, ['target-dir'], { type });
     }
   }
@@ -136,13 +136,13 @@ export class MappingCheck {
   id(id: string | undefined, what: string): void {
     if (id === undefined) return;
     const problems = idProblems(id, what);
-    if (problems.length === 0 && (this.given.has(id) || findElement(this.cib, id))) problems.push(taken(id));
+    if (problems.length === 0 && (this.given.has(id) || findElement(this.cib, id))) problems.push(alreadyExists(id));
     for (const problem of problems) this.context.reports.error(problem);
     this.given.add(id);
   }
 
   /** Require exactly one of two options. */
-  private either(options: Options, names: readonly [string, string], type: string): void {
+  private requireOneOf(options: Options, names: readonly [string, string], type: string): void {
     const { reports } = this.context;
     const count = names.filter((name) => options.has(name)).length;
     if (count === 0) reports.error(`${type} option '${names[0]}' or '${names[1]}' has to be specified`);

@@ -13,17 +13,21 @@ import { freeId, setValues } from '../editing/nvset.js';
 import { removeReferences } from '../editing/removal.js';
 import { idProblems } from '../output/messages.js';
 import { cloneProblems } from './create.js';
-import { containerOf, isClone, primitivesIn, refuseFencing } from './find.js';
+import { containerOf, isClone, primitivesIn, rejectFenceDevices } from './find.js';
 import { checkEmptiedGroups } from './group.js';
 import { warnUnchecked } from './meta.js';
 
-interface CloneWords {
+interface CloneArguments {
   readonly id: string | undefined;
   readonly meta: Map<string, string>;
 }
 
 /** `[<clone id>] [meta] [<option>=<value>]...` */
-export function cloneWords(words: readonly string[], { reports }: PcsContext, promotable = false): CloneWords {
+export function parseCloneArguments(
+  words: readonly string[],
+  { reports }: PcsContext,
+  promotable = false,
+): CloneArguments {
   const [first = ''] = words;
   const id = first !== '' && first !== 'op' && first !== 'meta' && !first.includes('=') ? first : undefined;
   const groups = byKeyword(id === undefined ? words : words.slice(1), ['op', 'meta']);
@@ -53,11 +57,11 @@ export const cloneCommand = (promotable: boolean): PcsCommand => ({
   async run([id, ...words], context) {
     if (id === undefined) throw new CommandLineError();
     const workspace = await context.workspace();
-    refuseFencing(workspace.cib, [id]);
+    rejectFenceDevices(workspace.cib, [id]);
     const wait = prepareWait(context);
     wait.check();
-    const resource = cloneable(workspace.cib, id);
-    const wanted = cloneWords(words, context, promotable);
+    const resource = requireCloneable(workspace.cib, id);
+    const wanted = parseCloneArguments(words, context, promotable);
     await checkAgents(context, resource, wanted.meta);
     const cloneId = wanted.id;
     if (cloneId !== undefined) {
@@ -77,7 +81,7 @@ export const cloneCommand = (promotable: boolean): PcsCommand => ({
   },
 });
 
-function cloneable(cib: Element, id: string): Element {
+function requireCloneable(cib: Element, id: string): Element {
   const resource = findElement(cib, id);
   if (resource?.id !== id || (resource.name !== 'primitive' && resource.name !== 'group')) {
     throw new Refused(`unable to find group or resource: ${id}`);
@@ -126,7 +130,7 @@ export async function checkAgents(
 }
 
 /** @returns the id of the clone */
-function wrapInClone(editor: ConfigurationEditor, resource: string, { id, meta }: CloneWords): string {
+function wrapInClone(editor: ConfigurationEditor, resource: string, { id, meta }: CloneArguments): string {
   const element = findElement(editor.cib, resource) as Element;
   const group = element.parent?.name === 'group' ? element.parent : undefined;
   element.remove();

@@ -9,17 +9,17 @@ import { BUNDLE } from './bundle-commands.js';
 import { cloneCommand, unclone } from './clone.js';
 import { configCommand } from './config/config.js';
 import { create } from './create.js';
+import { enable, manage, unmanage } from './enable-manage.js';
 import { failcount } from './failcount.js';
 import { GROUP, ungroup } from './group-commands.js';
 import { updateMeta } from './meta.js';
 import { ban, clear, move, moveWithConstraint } from './move.js';
-import { cleanup, FORCED_COMMANDS, refresh, restart } from './operate.js';
+import { cleanup, DEBUG_COMMANDS, refresh, restart } from './operate.js';
 import { OPERATIONS } from './operation-commands.js';
 import { relations } from './relations.js';
 import { RELOCATE } from './relocate.js';
 import { remove } from './remove.js';
 import { disableCommand, safeDisable } from './safe-disable.js';
-import { enable, manage, unmanage } from './switches.js';
 import { update } from './update.js';
 import { utilization } from './utilization.js';
 import { why } from './why.js';
@@ -36,7 +36,7 @@ const config = configCommand('resource', 'Show the configuration of resources (d
 export const RESOURCE: Noun = {
   otherwise: 'status',
   commands: {
-    ...FORCED_COMMANDS,
+    ...DEBUG_COMMANDS,
     agents: agentsCommand,
     ban,
     bundle: BUNDLE,

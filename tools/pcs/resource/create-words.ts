@@ -23,18 +23,18 @@ const FUTURE = 'Specify --future to switch to the future behavior.';
  * Parse a primitive's arguments: `name=value… op … meta …`.
  * @param more its `op` and `meta` arguments that followed `clone` or `bundle`
  */
-export function primitiveWords(words: readonly string[], more: readonly Groups[] = []): Creation {
+export function parsePrimitive(words: readonly string[], more: readonly Groups[] = []): Creation {
   const own = byKeyword(words, ['op', 'meta']);
   const all = [own, ...more];
   return {
     parameters: pairs(flat(own, '')),
     meta: pairs(all.flatMap((groups) => flat(groups, 'meta'))),
-    operations: operationWords(all.flatMap((groups) => groups.get('op') ?? [])),
+    operations: parseOperations(all.flatMap((groups) => groups.get('op') ?? [])),
   };
 }
 
 /** @param groups the arguments after each `op`, which may hold several operations */
-export function operationWords(groups: readonly (readonly string[])[]): Operation[] {
+export function parseOperations(groups: readonly (readonly string[])[]): Operation[] {
   const found: string[][] = [];
   const incomplete = () =>
     new CommandLineError("When using 'op' you must specify an operation name and at least one option");
@@ -53,7 +53,7 @@ export function operationWords(groups: readonly (readonly string[])[]): Operatio
 }
 
 /** @throws CommandLineError for conflicting arguments */
-export function creationWords(words: readonly string[], context: PcsContext): Creation {
+export function parseCreation(words: readonly string[], context: PcsContext): Creation {
   const future = context.has('future');
   const top = byKeyword(words, [...CLONES, 'bundle', ...(future ? ['group'] : [])]);
   if (future) {
@@ -78,7 +78,7 @@ export function creationWords(words: readonly string[], context: PcsContext): Cr
 
 /** The syntax of --future: each keyword has its own options. */
 function parseFutureSyntax(top: Groups): Creation {
-  const primitive = primitiveWords(flat(top, ''));
+  const primitive = parsePrimitive(flat(top, ''));
   const refuse = (keyword: string, groups: Groups, kinds: readonly string[]): void => {
     for (const kind of kinds) {
       if (!groups.has(kind)) continue;
@@ -162,7 +162,7 @@ function parseDefaultSyntax(top: Groups, context: PcsContext): Creation {
     more.push(groups);
     bundle = bundleId(groups);
   }
-  const primitive = primitiveWords(flat(top, ''), more);
+  const primitive = parsePrimitive(flat(top, ''), more);
   return { ...primitive, ...(group ? { group } : {}), ...(clone ? { clone } : {}), ...(bundle ? { bundle } : {}) };
 }
 

@@ -8,9 +8,9 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { findElement, searchProblem } from '../editing/elements.js';
 import { freeId, newSet } from '../editing/nvset.js';
-import { idProblems, taken } from '../output/messages.js';
+import { alreadyExists, idProblems } from '../output/messages.js';
 import { withSchema } from '../validation/schema.js';
-import { type Creation, creationWords } from './create-words.js';
+import { type Creation, parseCreation } from './create-words.js';
 import { checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
 import { warnUnchecked } from './meta.js';
 import { checkedPrimitive, type NewPrimitive, primitiveElement, setDisabled } from './primitive.js';
@@ -19,7 +19,7 @@ import { checkRemote } from './remote.js';
 /** `pcs resource create` */
 export async function create([id, type, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined || type === undefined) throw new CommandLineError();
-  const creation = creationWords(words, context);
+  const creation = parseCreation(words, context);
   const { reports } = context;
   const wait = prepareWait(context);
   const name = await namedAgent(context, type).catch((error: unknown) => {
@@ -63,7 +63,7 @@ export async function create([id, type, ...words]: readonly string[], context: P
   });
   await context.commit(workspace);
   const isStopped =
-    context.has('disabled') || isOff(creation.meta) || (creation.clone && isOffClone(creation.clone.meta));
+    context.has('disabled') || isDisabled(creation.meta) || (creation.clone && isCloneDisabled(creation.clone.meta));
   await wait.done([id], !isStopped);
 }
 
@@ -73,9 +73,9 @@ async function schemaFor(context: PcsContext, { operations }: Creation) {
   return demotes ? withSchema(workspace, '3.4', context.reports) : workspace;
 }
 
-const isOff = (meta: ReadonlyMap<string, string>): boolean => meta.get('target-role')?.toLowerCase() === 'stopped';
-const isOffClone = (meta: ReadonlyMap<string, string>): boolean =>
-  isOff(meta) || ['clone-max', 'clone-node-max'].some((name) => !/^0*[1-9]/.test(meta.get(name) ?? '1'));
+const isDisabled = (meta: ReadonlyMap<string, string>): boolean => meta.get('target-role')?.toLowerCase() === 'stopped';
+const isCloneDisabled = (meta: ReadonlyMap<string, string>): boolean =>
+  isDisabled(meta) || ['clone-max', 'clone-node-max'].some((name) => !/^0*[1-9]/.test(meta.get(name) ?? '1'));
 
 /** Errors for clone options that the agent does not support. @param place a suffix that names the resource */
 export function cloneProblems(
@@ -102,7 +102,7 @@ function checkCloneable({ reports }: PcsContext, agent: Agent, meta: ReadonlyMap
 function checkCloneId({ reports }: PcsContext, cib: Element, { id, meta }: NonNullable<Creation['clone']>): void {
   if (id !== undefined) {
     for (const problem of idProblems(id)) reports.error(problem);
-    if (findElement(cib, id)) reports.error(taken(id));
+    if (findElement(cib, id)) reports.error(alreadyExists(id));
   }
   warnUnchecked(reports, meta, 'clone');
   reports.check();
@@ -120,7 +120,7 @@ function putIntoBundle({ reports }: PcsContext, resources: Element, id: string, 
   if (!bundle) throw new Refused(searchProblem(cib, id, resources, 'bundle'));
   const network = bundle.child('network');
   if (!network?.get('control-port') && !network?.get('ip-range-start'))
-    reports.forceableError(unreachable(id, element));
+    reports.forceableError(inaccessibleInBundle(id, element));
   reports.check();
   const inside = bundle.child('primitive')?.id;
   if (inside !== undefined) {
@@ -131,5 +131,5 @@ function putIntoBundle({ reports }: PcsContext, resources: Element, id: string, 
   bundle.append(element);
 }
 
-export const unreachable = (bundle: string, { id }: Pick<NewPrimitive, 'id'> | Element): string =>
+export const inaccessibleInBundle = (bundle: string, { id }: Pick<NewPrimitive, 'id'> | Element): string =>
   `Resource '${id}' will not be accessible by the cluster inside bundle '${bundle}', at least one of bundle options 'control-port' or 'ip-range-start' has to be specified`;

@@ -83,7 +83,7 @@ export const failcount: PcsCommand = {
     const ofNode = ([name, failures]: [string, Failure[]]): string[] => {
       if (!context.has('full')) return [`  ${name}: ${total(failures)}`];
       const each = grouped(failures, (failure) => `${failure.operation} ${failure.interval}ms`);
-      return [`  ${name}:`, ...each.map(([what, those]) => `    ${what}: ${total(those)}`)];
+      return [`  ${name}:`, ...each.map(([label, entries]) => `    ${label}: ${total(entries)}`)];
     };
     return {
       text: () =>

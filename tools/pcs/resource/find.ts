@@ -49,7 +49,7 @@ export const isClone = ({ name }: Element): boolean => name === 'clone' || name 
  * @param instead the command to suggest
  * @throws Refused if an id names a fence device
  */
-export function refuseFencing(cib: Element, ids: readonly string[], instead?: string): void {
+export function rejectFenceDevices(cib: Element, ids: readonly string[], instead?: string): void {
   if (!findResources(cib, ids).some((resource) => resource.get('class') === 'stonith')) return;
   const hint = instead === undefined ? '' : ` Please use '${instead}' instead.`;
   throw new Refused(`This command does not accept stonith resources.${hint}`);

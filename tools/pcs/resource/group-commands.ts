@@ -56,11 +56,11 @@ export const ungroup: PcsCommand = {
       const members = group.elements('primitive');
       const leaving = ids.length === 0 ? members : ids.map((member) => memberOf(group, member));
       const container = group.parent && isClone(group.parent) ? group.parent : undefined;
-      const isOne = members.length === 1;
-      if (container && !isOne && new Set(leaving).size === members.length) {
+      const hasOneMember = members.length === 1;
+      if (container && !hasOneMember && new Set(leaving).size === members.length) {
         throw new Refused('Cannot remove all resources from a cloned group');
       }
-      const target = container && isOne ? container : editor.section('resources');
+      const target = container && hasOneMember ? container : editor.section('resources');
       for (const resource of leaving) {
         resource.remove();
         target.append(resource);

@@ -2,8 +2,8 @@ import { Element, positionOf } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES } from '../../../lib/editing/elements.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { referrersIn } from '../../../lib/editing/workspace/dependants.js';
-import { checkContent } from '../editing/containers.js';
-import { aType, findElement, notFound, notOfType, typeName } from '../editing/elements.js';
+import { checkMemberChange } from '../editing/containers.js';
+import { findElement, notFound, notOfType, typeName, typeWithArticle } from '../editing/elements.js';
 import { idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
@@ -48,7 +48,7 @@ export function checkMembers(
     reports.error(notOfType(group.id ?? '', 'group'));
     return;
   }
-  checkContent(reports, {
+  checkMemberChange(reports, {
     ...{ container: 'group', id: group.id ?? '', item: 'resource' },
     added: resources.map(({ id = '' }) => id),
     removed: [],
@@ -63,10 +63,10 @@ function membershipProblem(resource: Element): string | undefined {
   if (!RESOURCES.has(name)) return notOfType(id, 'primitive');
   const kind = CONTAINERS.has(name) ? name : resource.get('class') === 'stonith' ? 'stonith' : undefined;
   if (kind !== undefined) {
-    return `'${id}' is ${aType(kind)} resource, ${typeName(kind)} resources cannot be put into a group`;
+    return `'${id}' is ${typeWithArticle(kind)} resource, ${typeName(kind)} resources cannot be put into a group`;
   }
   if (!parent || !CONTAINERS.has(parent.name) || parent.name === 'group') return undefined;
-  return `'${id}' cannot be put into a group because its parent '${parent.id}' is ${aType(parent.name)} resource`;
+  return `'${id}' cannot be put into a group because its parent '${parent.id}' is ${typeWithArticle(parent.name)} resource`;
 }
 
 /** Move resources into or within a group. A group left empty is removed, with its clone. */

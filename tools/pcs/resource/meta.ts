@@ -15,7 +15,7 @@ import { listed, plural } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
 import { checkValue, PORT, TIME } from '../validation/checks.js';
 import { roleIn } from '../validation/schema.js';
-import { isClone, refuseFencing } from './find.js';
+import { isClone, rejectFenceDevices } from './find.js';
 import { checkGuestConflicts, knownNodes } from './remote.js';
 
 /** The owner of the meta-attributes. Defaults apply to both kinds. */
@@ -60,7 +60,7 @@ export function asClone(editor: ConfigurationEditor, element: Element): Element 
 export async function updateMeta([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   exclusive(context.given, 'f', 'wait');
   if (id === undefined) throw new CommandLineError();
-  refuseFencing((await context.workspace()).cib, [id], 'pcs stonith meta');
+  rejectFenceDevices((await context.workspace()).cib, [id], 'pcs stonith meta');
   await changeMeta(context, id, pairs(words));
 }
 

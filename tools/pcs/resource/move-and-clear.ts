@@ -39,9 +39,9 @@ export async function moveAndClear(context: PcsContext, id: string, node: string
 
   await commit(client, { base: state.cib, cib: constrained });
   reports.info(`Location constraint to move resource '${id}' has been created`);
-  const nameLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
-  await withSignalCleanup(() => waitUntilIdle(context, seconds), nameLeftover).catch(async (error: unknown) => {
-    await nameLeftover();
+  const warnOfLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
+  await withSignalCleanup(() => waitUntilIdle(context, seconds), warnOfLeftover).catch(async (error: unknown) => {
+    await warnOfLeftover();
     throw error;
   });
   const moved = await currentState(client, world.now());

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Refused } from '../cli/errors.js';
 
-/** Rethrows a failure to plan a move, ban or clear in pcs's words. */
+/** Rethrows a failure to plan a move, ban or clear with pcs's message. */
 export async function refuseRelocation(error: unknown, action: string, id: string): Promise<never> {
   const { NodeRequired } = await import('../../../lib/editing/locations/plan.js');
   if (!(error instanceof CibError)) throw error;

@@ -66,14 +66,14 @@ function problemsOf(resource: Element, action: Action, promoted: boolean): strin
       `Resource '${resource.id}' is in a bundle and cannot be banned. If you want to ban the bundle, use the bundle id (${bundle.id})`,
     );
   }
-  const isInside = clone !== undefined && isPromotable(clone);
-  if (action === 'move' && clone && !isInside) {
+  const isInPromotable = clone !== undefined && isPromotable(clone);
+  if (action === 'move' && clone && !isInPromotable) {
     return [...problems, `to move clone resources you must use the clone id (${clone.id})`];
   }
   if (promoted && !(isClone(resource) && isPromotable(resource))) {
-    const hint = isInside ? ` (${clone.id})` : '';
+    const hint = isInPromotable ? ` (${clone.id})` : '';
     problems.push(`when specifying --promoted you must use the promotable clone id${hint}`);
-  } else if (action === 'move' && isInside) {
+  } else if (action === 'move' && isInPromotable) {
     problems.push(`to move promotable clone resources you must use the promotable clone id (${clone.id})`);
   }
   return problems;
@@ -134,11 +134,11 @@ const byConstraint = (action: Action, syntax: string, help: string): PcsCommand 
   },
 });
 
-const PLACE = '<resource id> [destination node] [--promoted] [lifetime=<lifetime>]';
+const MOVE_SYNTAX = '<resource id> [destination node] [--promoted] [lifetime=<lifetime>]';
 
 export const moveWithConstraint = byConstraint(
   'move',
-  PLACE,
+  MOVE_SYNTAX,
   'Move a resource to a node, or off its current node, with a location constraint that lasts until it is cleared ' +
     'or expires.',
 );

@@ -2,11 +2,11 @@ import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairsOf } from '../cli/words.js';
-import { aType, findElement, notOfType, RESOURCES } from '../editing/elements.js';
+import { findElement, notOfType, RESOURCES, typeWithArticle } from '../editing/elements.js';
 import { joinOutputs } from '../output/text.js';
 import { runTool } from '../system/tool.js';
 import { secondsIn } from '../validation/values.js';
-import { containerOf, isClone, refuseFencing } from './find.js';
+import { containerOf, isClone, rejectFenceDevices } from './find.js';
 
 /** Commands that act on running resources through crm_resource. */
 
@@ -41,7 +41,7 @@ export const restart: PcsCommand = {
     }
     if (node !== undefined && resource && !isClone(resource) && resource.name !== 'bundle') {
       reports.error(
-        `Can only restart on a specific node for a clone or bundle, '${resource.id}' is ${aType(resource.name)}`,
+        `Can only restart on a specific node for a clone or bundle, '${resource.id}' is ${typeWithArticle(resource.name)}`,
       );
     }
     const timeout = context.value('wait') || undefined;
@@ -115,7 +115,7 @@ export const refresh: PcsCommand = {
   },
 };
 
-const FORCED: Readonly<Record<string, string>> = {
+const DEBUG_ACTIONS: Readonly<Record<string, string>> = {
   'debug-demote': 'demote',
   'debug-monitor': 'check',
   'debug-promote': 'promote',
@@ -123,7 +123,7 @@ const FORCED: Readonly<Record<string, string>> = {
   'debug-stop': 'stop',
 };
 
-const forced = (action: string, operation: string): PcsCommand => ({
+const debugCommand = (action: string, operation: string): PcsCommand => ({
   syntax: '<resource id> [--full]',
   help:
     `Run the ${operation} action of a resource on this node, bypassing the cluster, and show the output. --full ` +
@@ -133,7 +133,7 @@ const forced = (action: string, operation: string): PcsCommand => ({
     if (id === undefined) throw new Refused(`You must specify a resource to ${action}`);
     if (more.length > 0) throw new CommandLineError();
     const { cib } = await context.workspace();
-    refuseFencing(cib, [id]);
+    rejectFenceDevices(cib, [id]);
     const resource = findElement(cib, id);
     if (!resource || !RESOURCES.includes(resource.name)) {
       throw new Refused(`unable to find a resource/clone/group/bundle: ${id}`);
@@ -152,6 +152,6 @@ const forced = (action: string, operation: string): PcsCommand => ({
   },
 });
 
-export const FORCED_COMMANDS = Object.fromEntries(
-  Object.entries(FORCED).map(([action, operation]) => [action, forced(action, operation)]),
+export const DEBUG_COMMANDS = Object.fromEntries(
+  Object.entries(DEBUG_ACTIONS).map(([action, operation]) => [action, debugCommand(action, operation)]),
 );

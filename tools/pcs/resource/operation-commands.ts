@@ -12,7 +12,7 @@ import { idProblems } from '../output/messages.js';
 import { byCharacters, listed } from '../output/text.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
 import { secondsIn } from '../validation/values.js';
-import { refuseFencing } from './find.js';
+import { rejectFenceDevices } from './find.js';
 import { checkOperation, defaultInterval, normalizeOperation, type Operation, operationElement } from './operations.js';
 
 /** `op add` of resources and of fence devices: `<id> <operation> [<option>=<value>]...` */
@@ -183,7 +183,7 @@ const remove: PcsCommand = {
   options: ['f'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
-    refuseFencing((await context.workspace()).cib, words.slice(0, 1), 'pcs stonith op delete');
+    rejectFenceDevices((await context.workspace()).cib, words.slice(0, 1), 'pcs stonith op delete');
     await deleteOperation(words, context);
   },
 };
@@ -196,7 +196,7 @@ export const OPERATIONS: Noun = {
       options: ['f', 'force'],
       async run(words, context) {
         if (words.length === 0) throw new CommandLineError();
-        refuseFencing((await context.workspace()).cib, words.slice(0, 1), 'pcs stonith op add');
+        rejectFenceDevices((await context.workspace()).cib, words.slice(0, 1), 'pcs stonith op add');
         await addOperation(words, context);
       },
     },

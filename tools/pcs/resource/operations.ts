@@ -3,7 +3,7 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace/configu
 import { type Agent, isStonith } from '../agents/agent.js';
 import { Refused } from '../cli/errors.js';
 import { freeId, newSet, sanitizeId } from '../editing/nvset.js';
-import { exclusiveOptions, idProblems, taken } from '../output/messages.js';
+import { alreadyExists, exclusiveOptions, idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, capitalized } from '../output/text.js';
 import { checkNames, checkRequired, checkValue, oneOf, SCHEMA_BOOLEAN, TIME } from '../validation/checks.js';
@@ -155,7 +155,7 @@ export function appendOperations(
 /** @param owner id of the resource */
 export function operationElement(editor: ConfigurationEditor, owner: string, operation: Operation): Element {
   const [name, interval, given] = ['name', 'interval', 'id'].map((option) => operation.get(option));
-  if (given !== undefined && editor.ids.has(given)) throw new Refused(taken(given));
+  if (given !== undefined && editor.ids.has(given)) throw new Refused(alreadyExists(given));
   const id = given ?? freeId(editor, sanitizeId(`${owner}-${name}-interval-${interval}`));
   editor.ids.add(id);
   const element = new Element('op', { id });

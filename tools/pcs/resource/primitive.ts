@@ -6,7 +6,7 @@ import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { findElement } from '../editing/elements.js';
 import { newSet, setValues } from '../editing/nvset.js';
-import { idProblems, taken } from '../output/messages.js';
+import { alreadyExists, idProblems } from '../output/messages.js';
 import { checkMeta } from './meta.js';
 import { appendOperations, completeOperations, type Operation } from './operations.js';
 
@@ -33,7 +33,7 @@ export async function checkedPrimitive(
 ): Promise<NewPrimitive> {
   const { reports } = context;
   const kind = isStonith(primitive.agent.name) ? 'stonith' : 'resource';
-  if (findElement(cib, primitive.id)) throw new Refused(taken(primitive.id));
+  if (findElement(cib, primitive.id)) throw new Refused(alreadyExists(primitive.id));
   const [problem] = idProblems(primitive.id, `${kind} name`);
   if (problem !== undefined) throw new Refused(problem);
   const operations = completeOperations(reports, primitive.operations, primitive.agent, !context.has('no-default-ops'));

@@ -15,11 +15,11 @@ interface Entity {
   readonly id: string;
   readonly title: string;
   /** The title's suffix with --full. */
-  readonly more: string;
+  readonly suffix: string;
   readonly details: readonly string[];
   readonly members: readonly string[];
   /** The id of the inverse relation. */
-  readonly opposite?: string;
+  readonly inverse?: string;
 }
 
 interface Branch {
@@ -69,8 +69,8 @@ function treeFrom(cib: Element, resource: Element): Branch {
     seen.add(entity.id);
     const ancestors = [...branch.ancestors, entity.id];
     for (const next of entity.members.map(find)) {
-      const isReturn = next.opposite !== undefined && ancestors.includes(next.opposite) && next.members.length <= 1;
-      if (!ancestors.includes(next.id) && !isReturn)
+      const leadsBack = next.inverse !== undefined && ancestors.includes(next.inverse) && next.members.length <= 1;
+      if (!ancestors.includes(next.id) && !leadsBack)
         members.push({ entity: next, ancestors, members: [], isLeaf: false });
     }
     queue.push(...members);
@@ -81,7 +81,7 @@ function treeFrom(cib: Element, resource: Element): Branch {
 function describe(element: Element): Omit<Entity, 'members'> {
   const agent = agentText(agentNameOf(element));
   const kind = element.name === 'primitive' ? agent : element.name === 'master' ? 'clone' : element.name;
-  return { id: element.id ?? '', title: element.id ?? '', more: ` (resource: ${kind})`, details: [] };
+  return { id: element.id ?? '', title: element.id ?? '', suffix: ` (resource: ${kind})`, details: [] };
 }
 
 /** The ids of containment relations have a colon, so they cannot collide with CIB ids. */
@@ -97,17 +97,17 @@ function relationsOf(cib: Element, resource: Element): Entity[] {
   const members = inside.map((member) => member.id ?? '');
   if (resource.name !== 'primitive') {
     const details = members.length > 1 ? [`members: ${members.join(' ')}`] : [];
-    found.push({ ...relation(`inner:${id}`, 'inner resource(s)', id), opposite: `outer:${id}`, details, members });
+    found.push({ ...relation(`inner:${id}`, 'inner resource(s)', id), inverse: `outer:${id}`, details, members });
   }
   const container = containerOf(resource)?.id;
   if (container !== undefined) {
     const outer = relation(`outer:${container}`, 'outer resource', container);
-    found.push({ ...outer, opposite: `inner:${container}`, details: [], members: [container] });
+    found.push({ ...outer, inverse: `inner:${container}`, details: [], members: [container] });
   }
   return found;
 }
 
-const relation = (id: string, title: string, shown: string) => ({ id, title, more: ` (${shown})` });
+const relation = (id: string, title: string, shown: string) => ({ id, title, suffix: ` (${shown})` });
 
 const membersIn = (order: Element): string[] =>
   order.elements('resource_set').flatMap((set) => set.elements('resource_ref').map(({ id = '' }) => id));
@@ -147,7 +147,7 @@ function setEntity(order: Element): Entity {
 const RANKS = ['inner resource(s)', 'outer resource', 'order', 'order set'];
 
 function lines({ entity, members, isLeaf }: Branch, full: boolean, before = '', indent = ''): string[] {
-  const title = `${before}${entity.title}${full ? entity.more : ''}${isLeaf ? ' [displayed elsewhere]' : ''}`;
+  const title = `${before}${entity.title}${full ? entity.suffix : ''}${isLeaf ? ' [displayed elsewhere]' : ''}`;
   if (isLeaf) return [title];
   const sorted = [...members].sort(
     (a, b) => RANKS.indexOf(a.entity.title) - RANKS.indexOf(b.entity.title) || byCharacters(a.entity.id, b.entity.id),

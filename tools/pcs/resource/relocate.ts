@@ -7,7 +7,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { waitUntilIdle } from '../cli/wait.js';
 import { freeId } from '../editing/nvset.js';
 import { roleIn } from '../validation/schema.js';
-import { refuseFencing } from './find.js';
+import { rejectFenceDevices } from './find.js';
 import { simulation } from './simulation.js';
 
 /** `pcs resource relocate`: moves resources to their preferred nodes, ignoring stickiness. */
@@ -77,7 +77,7 @@ export const RELOCATE: Noun = {
       help: 'Show the planned relocations without performing them.',
       options: ['f'],
       async run(ids, context) {
-        refuseFencing((await context.workspace()).cib, ids);
+        rejectFenceDevices((await context.workspace()).cib, ids);
         await relocate(ids, context, true);
       },
     },
@@ -85,7 +85,7 @@ export const RELOCATE: Noun = {
       syntax: '[<resource id>...]',
       help: 'Move resources to their preferred nodes, ignoring stickiness.',
       async run(ids, context) {
-        refuseFencing((await context.workspace()).cib, ids);
+        rejectFenceDevices((await context.workspace()).cib, ids);
         await relocate(ids, context, false);
       },
     },

@@ -19,7 +19,7 @@ export interface Destination {
   readonly isPromoted: boolean;
 }
 
-/** The CIB with no stickiness for these resources, or for any. @throws Refused for an unknown id */
+/** The CIB with zero stickiness for these resources (default: all). @throws Refused for an unknown id */
 export async function withoutStickiness(context: PcsContext, ids: readonly string[]): Promise<Element> {
   const workspace = await context.workspace();
   workspace.edit((editor) => {
@@ -39,7 +39,7 @@ export async function withoutStickiness(context: PcsContext, ids: readonly strin
   );
 }
 
-/** The new places of these resources, or of all. */
+/** Where these resources would move; without ids, all resources. */
 export async function destinations(context: PcsContext, ids: readonly string[]): Promise<Destination[]> {
   const [client, now] = [await context.cib(), context.world.now()];
   const { cluster: wanted } = await foresee(client, await withoutStickiness(context, ids), now.getTime());

@@ -9,8 +9,8 @@ import { type Removal, removeElements, reportRemoval } from '../editing/removal.
 import { byCharacters, listed, plural } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
 import { containerOf, primitivesIn } from './find.js';
-import { removalPolicy } from './ordered.js';
 import { isRemoteAgent } from './remote.js';
+import { removalPolicy } from './stop-before-removal.js';
 
 /**
  * Remove resources or fence devices with their dependants, and commit.
@@ -24,7 +24,7 @@ export async function removeResources(
   const { reports } = context;
   const workspace = await context.workspace();
   const before = workspace.cib;
-  let removal: Removal = { removed: new Map(), asked: ids, holders: new Map() };
+  let removal: Removal = { removed: new Map(), requested: ids, holders: new Map() };
   workspace.edit((editor) => {
     removal = removeElements(editor, ids, reports);
     return [];

@@ -1,19 +1,19 @@
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { type OptionName, spelled } from '../cli/options.js';
+import { type OptionName, withDashes } from '../cli/options.js';
 import { prepareWait } from '../cli/wait.js';
 import { byCharacters, listed, plural } from '../output/text.js';
-import { findResources, isImplicitIn, refuseFencing } from './find.js';
+import { disable, stageDisable } from './enable-manage.js';
+import { findResources, isImplicitIn, rejectFenceDevices } from './find.js';
 import { checkFencingRemains } from './removal.js';
 import { simulation } from './simulation.js';
-import { disable, stopInConfiguration } from './switches.js';
 
 /** Disables resources only if no other resource is affected. */
 
 /** @throws CommandLineError if `option` is combined with any of `others` */
 function incompatible(context: PcsContext, option: OptionName, others: readonly OptionName[]): void {
-  const found = others.filter((name) => context.has(name)).map(spelled);
+  const found = others.filter((name) => context.has(name)).map(withDashes);
   if (context.has(option) && found.length > 0) {
     throw new CommandLineError(`'--${option}' cannot be used with ${listed(found)}`);
   }
@@ -43,11 +43,11 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
   if (ids.length === 0) throw new CommandLineError('You must specify resource(s) to disable');
   const { reports, world } = context;
   const workspace = await context.workspace();
-  refuseFencing(workspace.cib, ids, 'pcs stonith disable');
+  rejectFenceDevices(workspace.cib, ids, 'pcs stonith disable');
   const wait = prepareWait(context);
   wait.check();
   if (!context.has('simulate')) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
-  const disabled = await stopInConfiguration(context, workspace, ids);
+  const disabled = await stageDisable(context, workspace, ids);
   const others = await affected(context, workspace, ids);
   const brief = context.has('brief');
   if (context.has('simulate')) {

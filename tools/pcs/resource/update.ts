@@ -14,8 +14,8 @@ import { warnOfOverrides } from '../editing/overrides.js';
 import { isFenceDevice } from '../stonith/find.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
 import { secondsIn } from '../validation/values.js';
-import { checkAgents, cloneWords } from './clone.js';
-import { isClone, refuseFencing } from './find.js';
+import { checkAgents, parseCloneArguments } from './clone.js';
+import { isClone, rejectFenceDevices } from './find.js';
 import { asClone, warnUnchecked } from './meta.js';
 import { checkedOperation, looseOptions, putOperation, warnOfIgnored } from './operation-commands.js';
 import type { Operation } from './operations.js';
@@ -23,7 +23,7 @@ import { checkGuest, knownNodes } from './remote.js';
 
 const isPair = (word: string): boolean => word.includes('=');
 
-interface UpdateWords {
+interface UpdateArguments {
   readonly parameters: readonly string[];
   readonly meta: readonly string[];
   /** Each begins with its name. */
@@ -31,7 +31,7 @@ interface UpdateWords {
 }
 
 /** `[<option>=<value>]… [op …]… [meta …]`; each word without `=` after `op` begins another operation. */
-function updateWords(words: readonly string[]): UpdateWords {
+function parseUpdate(words: readonly string[]): UpdateArguments {
   const found = { parameters: [] as string[], meta: [] as string[], operations: [] as string[][] };
   let current: 'parameters' | 'meta' | 'op' = 'parameters';
   for (const word of words) {
@@ -50,14 +50,14 @@ function updateWords(words: readonly string[]): UpdateWords {
 /** `pcs resource update` */
 export async function update(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length === 0) throw new CommandLineError();
-  refuseFencing((await context.workspace()).cib, words.slice(0, 1), 'pcs stonith update');
+  rejectFenceDevices((await context.workspace()).cib, words.slice(0, 1), 'pcs stonith update');
   await updateResource(words, context);
 }
 
 /** Change parameters, operations and meta-attributes of a resource or fence device. */
 export async function updateResource([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined || words.length === 0) throw new CommandLineError();
-  const wanted = updateWords(words);
+  const wanted = parseUpdate(words);
   const wait = prepareWait(context);
   wait.check();
   const { reports } = context;
@@ -149,14 +149,14 @@ function replaceOperation(editor: ConfigurationEditor, resource: Element, operat
 }
 
 /** All options of a clone are meta-attributes. */
-async function updateClone(context: PcsContext, clone: Element, wanted: UpdateWords): Promise<void> {
+async function updateClone(context: PcsContext, clone: Element, wanted: UpdateArguments): Promise<void> {
   const words = [
     'meta',
     ...wanted.parameters,
     ...wanted.meta.filter(isPair),
     ...wanted.operations.flatMap((each) => ['op', ...each]),
   ];
-  const { meta } = cloneWords(words, context);
+  const { meta } = parseCloneArguments(words, context);
   const inner = clone.child('primitive') ?? clone.child('group');
   if (inner) await checkAgents(context, inner, meta);
   warnUnchecked(context.reports, meta, 'clone');

@@ -9,7 +9,7 @@ import { setValues, valueIn, valuesIn } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
 import { isInteger } from '../validation/values.js';
-import { refuseFencing } from './find.js';
+import { rejectFenceDevices } from './find.js';
 
 const STRATEGIES = ['balanced', 'minimal', 'utilization'];
 
@@ -52,7 +52,7 @@ export const utilization: PcsCommand = {
   async run([id, ...words], context) {
     const workspace = await context.workspace();
     const { cib } = workspace;
-    if (id !== undefined) refuseFencing(cib, [id]);
+    if (id !== undefined) rejectFenceDevices(cib, [id]);
     warnIfUnused(context, cib);
     const primitives = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(
       ({ name }) => name === 'primitive',

@@ -11,17 +11,17 @@ import { isInteger } from '../validation/values.js';
 import type { Assignment, Condition } from './parse.js';
 
 /** Expression types that only some rules allow. */
-export type Allowed = 'attribute' | 'operation' | 'resource';
+export type ExpressionKind = 'attribute' | 'operation' | 'resource';
 
-const KEYWORDS: Readonly<Record<Allowed, string>> = {
+const KEYWORDS: Readonly<Record<ExpressionKind, string>> = {
   attribute: "Keywords 'defined', 'not_defined', 'eq', 'ne', 'gte', 'gt', 'lte' and 'lt'",
   operation: "Keyword 'op'",
   resource: "Keyword 'resource'",
 };
 
 /** Report invalid values, and expression types that are not allowed in this rule. */
-export function checkRule(reports: Reports, rule: Condition, allowed: readonly Allowed[]): void {
-  const banned = new Set<Allowed>();
+export function checkRule(reports: Reports, rule: Condition, allowed: readonly ExpressionKind[]): void {
+  const banned = new Set<ExpressionKind>();
   const check = (condition: Condition): void => {
     const { kind } = condition;
     if (kind === 'all' || kind === 'any') condition.conditions.forEach(check);
@@ -81,7 +81,7 @@ function checkRange(reports: Reports, { start, end, duration }: Extract<Conditio
 }
 
 /** The fields of a date-spec and their ranges. */
-const DATE_PARTS: Readonly<Record<string, readonly [least: number, most: number] | undefined>> = {
+const DATE_PARTS: Readonly<Record<string, readonly [min: number, max: number] | undefined>> = {
   years: undefined,
   weekyears: undefined,
   months: [1, 12],
@@ -103,19 +103,19 @@ function checkDateSpec(reports: Reports, assignments: readonly Assignment[]): vo
 
 /** `5` or `5-7` */
 function numbers(limits: readonly [number, number] | undefined): Form {
-  const [least, most] = limits ?? [-Infinity, Infinity];
+  const [min, max] = limits ?? [-Infinity, Infinity];
   return {
     fits(value) {
       const [, first, last] = /^(\d+)(?:-(\d+))?$/.exec(value) ?? [];
-      if (first === undefined || !isInteger(first, least, most)) return false;
-      return last === undefined || (isInteger(last, least, most) && Number(first) < Number(last));
+      if (first === undefined || !isInteger(first, min, max)) return false;
+      return last === undefined || (isInteger(last, min, max) && Number(first) < Number(last));
     },
-    hint: limits ? `${least}..${most} or ${least}..${most - 1}-${least + 1}..${most}` : 'an integer or integer-integer',
+    hint: limits ? `${min}..${max} or ${min}..${max - 1}-${min + 1}..${max}` : 'an integer or integer-integer',
   };
 }
 
 function checkRepeated(reports: Reports, assignments: readonly Assignment[]): void {
   const names = assignments.map(([name]) => name);
-  const twice = new Set(names.filter((name, at) => names.indexOf(name) !== at));
-  if (twice.size > 0) reports.error(`Duplicate options in a single (sub)expression: ${listed(twice)}`);
+  const duplicates = new Set(names.filter((name, at) => names.indexOf(name) !== at));
+  if (duplicates.size > 0) reports.error(`Duplicate options in a single (sub)expression: ${listed(duplicates)}`);
 }

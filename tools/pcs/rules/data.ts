@@ -3,7 +3,7 @@ import { evaluateLifetime } from '../../../cib/rules/lifetime.js';
 import { localTime } from '../../../cib/time/local.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
-import { assigned, indented, sortedPairs } from '../output/text.js';
+import { indented, pairText, sortedPairs } from '../output/text.js';
 import { setting } from '../system/settings.js';
 import { optionsOf, partsOf, ruleText } from './text.js';
 
@@ -82,7 +82,7 @@ export const effectLabel = (rule: RuleData | null | undefined): string => (rule 
 export function ruleLines(rule: RuleData, ids: boolean): string[] {
   const { type, options, date_spec, duration } = rule;
   const idOf = (of: DateData | RuleData): string[] => (ids ? [`(id: ${of.id})`] : []);
-  const all = (of: DateData | RuleData): string[] => sortedPairs(Object.entries(of.options)).map(assigned);
+  const all = (of: DateData | RuleData): string[] => sortedPairs(Object.entries(of.options)).map(pairText);
   const below = (title: string, of: DateData): string[] => indented([[title, ...all(of), ...idOf(of)].join(' ')]);
   if (type === 'RULE') {
     const heading = [`Rule${effectLabel(rule)}:`, ...all(rule), ...idOf(rule)].join(' ');

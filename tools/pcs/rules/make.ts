@@ -2,13 +2,13 @@ import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';
 import { hasSchema } from '../validation/schema.js';
-import type { Assignment, Combined, Condition } from './parse.js';
+import type { Assignment, CompoundCondition, Condition } from './parse.js';
 
 /**
  * Append a rule to an element.
  * @param id by default derived from the owner's id
  */
-export function appendRule(editor: ConfigurationEditor, owner: Element, rule: Combined, id?: string): Element {
+export function appendRule(editor: ConfigurationEditor, owner: Element, rule: CompoundCondition, id?: string): Element {
   const builder = new RuleBuilder(editor);
   const created = builder.combined(owner, rule, id);
   // The caller sets the top-level score. Nested scores have no effect.
@@ -19,7 +19,7 @@ export function appendRule(editor: ConfigurationEditor, owner: Element, rule: Co
 class RuleBuilder {
   constructor(private readonly editor: ConfigurationEditor) {}
 
-  combined(owner: Element, { kind, conditions }: Combined, id?: string): Element {
+  combined(owner: Element, { kind, conditions }: CompoundCondition, id?: string): Element {
     const operator = kind === 'all' ? 'and' : 'or';
     const rule = owner.append(new Element('rule', { id: id ?? this.idIn(owner, 'rule'), 'boolean-op': operator }));
     // Older schemas require a score on every rule.
@@ -36,8 +36,8 @@ class RuleBuilder {
         return;
       case 'attribute': {
         const { name, operation, value, type } = condition;
-        const known = type === 'integer' && !hasSchema(this.editor.cib, '3.5') ? 'number' : type;
-        this.part(rule, 'expression', 'expr', { attribute: name, operation, value, type: known });
+        const schemaType = type === 'integer' && !hasSchema(this.editor.cib, '3.5') ? 'number' : type;
+        this.part(rule, 'expression', 'expr', { attribute: name, operation, value, type: schemaType });
         return;
       }
       case 'date': {
@@ -49,12 +49,12 @@ class RuleBuilder {
       case 'range': {
         const { start, end, duration } = condition;
         const range = this.part(rule, 'date_expression', 'expr', { operation: 'in_range', start, end });
-        if (duration) this.timed(range, 'duration', 'duration', duration);
+        if (duration) this.dateFields(range, 'duration', 'duration', duration);
         return;
       }
       case 'date-spec': {
         const part = this.part(rule, 'date_expression', 'expr', { operation: 'date_spec' });
-        this.timed(part, 'date_spec', 'datespec', condition.parts);
+        this.dateFields(part, 'date_spec', 'datespec', condition.parts);
         return;
       }
       case 'operation': {
@@ -81,7 +81,7 @@ class RuleBuilder {
     return part;
   }
 
-  private timed(owner: Element, name: string, label: string, parts: readonly Assignment[]): void {
+  private dateFields(owner: Element, name: string, label: string, parts: readonly Assignment[]): void {
     const id = this.idIn(owner, label);
     const element = owner.append(new Element(name));
     for (const [key, value] of parts) element.set(key, value);

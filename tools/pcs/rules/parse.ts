@@ -22,14 +22,14 @@ export type Condition =
   | { readonly kind: 'resource'; readonly standard?: string; readonly provider?: string; readonly type?: string };
 
 export type Assignment = readonly [name: string, value: string];
-export type Combined = Extract<Condition, { readonly conditions: readonly Condition[] }>;
+export type CompoundCondition = Extract<Condition, { readonly conditions: readonly Condition[] }>;
 
 /** `and` and `or` have equal precedence and associate to the left. A syntax error is reported with its position. */
-export function parseRule(text: string, reports: Reports): Combined | undefined {
+export function parseRule(text: string, reports: Reports): CompoundCondition | undefined {
   const reader = new Reader(text);
   try {
     const found = expression(reader);
-    reader.skipBlanks();
+    reader.skipWhitespace();
     if (reader.at < text.length) throw new Mismatch(reader.at);
     return found.kind === 'all' || found.kind === 'any' ? found : { kind: 'all', conditions: [found] };
   } catch (error) {
@@ -54,7 +54,7 @@ function syntaxErrorText(text: string, at: number): string {
   return `'${text}' is not a valid rule expression, ${where}\n  ${line}\n  ${'-'.repeat(column - 1)}^`;
 }
 
-type Form<T> = (reader: Reader) => T;
+type Parser<T> = (reader: Reader) => T;
 
 /** A backtracking scanner. Its methods advance `at`, or throw Mismatch. */
 class Reader {
@@ -62,12 +62,12 @@ class Reader {
 
   constructor(readonly text: string) {}
 
-  skipBlanks(): void {
+  skipWhitespace(): void {
     while (this.at < this.text.length && ' \t\r\n'.includes(this.text.charAt(this.at))) this.at++;
   }
 
   match(pattern: RegExp): string {
-    this.skipBlanks();
+    this.skipWhitespace();
     pattern.lastIndex = this.at;
     const [found] = pattern.exec(this.text) ?? [];
     if (found === undefined) throw new Mismatch(this.at);
@@ -97,10 +97,10 @@ class Reader {
     this.at++;
   }
 
-  optional<T>(form: Form<T>): T | undefined {
+  optional<T>(parser: Parser<T>): T | undefined {
     const begin = this.at;
     try {
-      return form(this);
+      return parser(this);
     } catch (error) {
       if (!(error instanceof Mismatch)) throw error;
       this.at = begin;
@@ -109,14 +109,14 @@ class Reader {
   }
 
   /** The longest match, or the first of equal ones. Without a match, fails at the furthest offset reached. */
-  longest<T>(forms: readonly Form<T>[]): T {
+  longest<T>(parsers: readonly Parser<T>[]): T {
     const begin = this.at;
     let best: { readonly found: T; readonly end: number } | undefined;
     let furthest = begin;
-    for (const form of forms) {
+    for (const parser of parsers) {
       this.at = begin;
       try {
-        const found = form(this);
+        const found = parser(this);
         if (!best || this.at > best.end) best = { found, end: this.at };
       } catch (error) {
         if (!(error instanceof Mismatch)) throw error;
@@ -141,7 +141,7 @@ function assignments(reader: Reader): Assignment[] {
   return found;
 }
 
-const FORMS: readonly Form<Condition>[] = [
+const CONDITION_PARSERS: readonly Parser<Condition>[] = [
   function date(reader) {
     reader.keyword('date');
     const operation = reader.keyword('gt', 'lt') as 'gt' | 'lt';
@@ -200,7 +200,7 @@ const FORMS: readonly Form<Condition>[] = [
 /** A condition, or an expression in brackets. */
 const operand = (reader: Reader): Condition =>
   reader.longest([
-    ...FORMS,
+    ...CONDITION_PARSERS,
     () => {
       reader.match(/\(/y);
       const inner = expression(reader);
@@ -217,7 +217,7 @@ function expression(reader: Reader): Condition {
   for (;;) {
     const more = reader.optional(() => ({ operator: reader.keyword('and', 'or'), right: operand(reader) }));
     if (!more) return found;
-    const before = last === more.operator ? (found as Combined).conditions : [found];
+    const before = last === more.operator ? (found as CompoundCondition).conditions : [found];
     found = { kind: KINDS[more.operator as 'and' | 'or'], conditions: [...before, more.right] };
     last = more.operator;
   }

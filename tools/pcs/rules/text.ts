@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { assigned, inQuotes, sortedPairs } from '../output/text.js';
+import { inQuotes, pairText, sortedPairs } from '../output/text.js';
 
-/** Elements of which a rule is made. */
+/** The element names that can occur in a rule. */
 export const PARTS = ['rule', 'expression', 'date_expression', 'op_expression', 'rsc_expression'] as const;
 export type Part = (typeof PARTS)[number];
 
@@ -12,7 +12,7 @@ export const partsOf = (rule: Element): Element[] => rule.elements().filter(isPa
 export const optionsOf = (element: Element): [name: string, value: string][] =>
   element.attributes().filter(([name]) => name !== 'id');
 
-const listedOptions = (element: Element): string => sortedPairs(optionsOf(element)).map(assigned).join(' ');
+const listedOptions = (element: Element): string => sortedPairs(optionsOf(element)).map(pairText).join(' ');
 
 /** Remove the whitespace from a date, so that it is a single word. */
 const compactDate = (text: string): string => text.replace(/\s*([TZ:.+-])\s*/g, '$1').replace(/\s+/, 'T');

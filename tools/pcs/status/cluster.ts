@@ -93,8 +93,8 @@ export async function verification(context: PcsContext): Promise<string[]> {
 async function ticketLines(context: PcsContext): Promise<readonly string[]> {
   const { status, output, errorOutput } = await runTool(context, 'crm_ticket', ['--details']);
   if (status === 0) return output.trim() === '' ? [] : output.trim().split('\n');
-  const why = errorOutput.trim();
-  return ['WARNING: Unable to get information about tickets', ...(why === '' ? [] : indented(why.split('\n')))];
+  const reason = errorOutput.trim();
+  return ['WARNING: Unable to get information about tickets', ...(reason === '' ? [] : indented(reason.split('\n')))];
 }
 
 /** The local services to list. 'if used' ones appear only when active or enabled. */
@@ -110,9 +110,9 @@ async function daemonLines(context: PcsContext): Promise<string[]> {
   const services = localServices(context);
   const lines = Object.entries(SERVICES).map(async ([name, shown]) => {
     const { active, enabled } = await services.state(undefined, name).catch(() => ({ active: 'unknown', enabled: '' }));
-    const [runs, starts] = [active === 'active', enabled === 'enabled'];
-    if (shown !== 'always' && !runs && !starts) return [];
-    return [`${name}: ${runs ? 'active' : 'inactive'}/${starts ? 'enabled' : 'disabled'}`];
+    const [isActive, isEnabled] = [active === 'active', enabled === 'enabled'];
+    if (shown !== 'always' && !isActive && !isEnabled) return [];
+    return [`${name}: ${isActive ? 'active' : 'inactive'}/${isEnabled ? 'enabled' : 'disabled'}`];
   });
   return (await Promise.all(lines)).flat();
 }

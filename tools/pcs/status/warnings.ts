@@ -29,25 +29,27 @@ function fencingWarnings(cib: Element): string[] {
   const devices = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(
     (element) => element.name === 'primitive' && isFenceDevice(element),
   );
-  const having = (holds: (name: string, value: string, type: string) => boolean): string[] =>
+  const devicesWith = (matches: (name: string, value: string, type: string) => boolean): string[] =>
     devices
       .filter((device) =>
         rankedSets(device, 'instance_attributes')
           .flatMap((set) => set.elements('nvpair'))
-          .some((pair) => holds(pair.get('name') ?? '', pair.get('value') ?? '', agentNameOf(device).type)),
+          .some((pair) => matches(pair.get('name') ?? '', pair.get('value') ?? '', agentNameOf(device).type)),
       )
       .map(({ id }) => id ?? '');
-  const acting = having((name, value) => name === 'action' && value !== '');
-  const cycling = having((name, value, type) => name === 'method' && value === 'cycle' && !CYCLE_AGENTS.includes(type));
+  const withAction = devicesWith((name, value) => name === 'action' && value !== '');
+  const withCycle = devicesWith(
+    (name, value, type) => name === 'method' && value === 'cycle' && !CYCLE_AGENTS.includes(type),
+  );
   return [
-    ...(acting.length > 0
+    ...(withAction.length > 0
       ? [
-          `Following stonith devices have the 'action' option set, it is recommended to set 'pcmk_off_action', 'pcmk_reboot_action' instead: ${listed(acting)}`,
+          `Following stonith devices have the 'action' option set, it is recommended to set 'pcmk_off_action', 'pcmk_reboot_action' instead: ${listed(withAction)}`,
         ]
       : []),
-    ...(cycling.length > 0
+    ...(withCycle.length > 0
       ? [
-          `Following stonith devices have the 'method' option set to 'cycle' which is potentially dangerous, please consider using 'onoff': ${listed(cycling)}`,
+          `Following stonith devices have the 'method' option set to 'cycle' which is potentially dangerous, please consider using 'onoff': ${listed(withCycle)}`,
         ]
       : []),
   ];

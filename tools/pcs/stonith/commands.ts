@@ -3,20 +3,20 @@ import { description } from '../cib/commands.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { formerly } from '../cli/older.js';
+import { deprecatedAlias } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
 import { distinct, pairs } from '../cli/words.js';
 import { defaultsNoun } from '../defaults/commands.js';
 import { OPERATION_DEFAULTS, RESOURCE_DEFAULTS } from '../defaults/edit.js';
 import { indented, listed, plural } from '../output/text.js';
 import { configuredResources } from '../resource/config/config.js';
+import { setEnabled } from '../resource/enable-manage.js';
 import { failcount } from '../resource/failcount.js';
 import { findResources } from '../resource/find.js';
 import { changeMeta } from '../resource/meta.js';
 import { cleanup, refresh } from '../resource/operate.js';
 import { addOperation, deleteOperation } from '../resource/operation-commands.js';
 import { removeResources } from '../resource/removal.js';
-import { setEnabled } from '../resource/switches.js';
 import { updateResource } from '../resource/update.js';
 import { resourceStatus } from '../status/resources.js';
 import { create } from './create.js';
@@ -131,8 +131,8 @@ export const STONITH: Noun = {
       options: ['f', 'hide-inactive'],
       run: (words, context) =>
         words.length === 0 && (context.value('output-format') ?? 'text') === 'text'
-          ? formerly('stonith status', status).run(words, context)
-          : formerly('stonith config', config).run(words, context),
+          ? deprecatedAlias('stonith status', status).run(words, context)
+          : deprecatedAlias('stonith config', config).run(words, context),
     },
     create: {
       syntax:

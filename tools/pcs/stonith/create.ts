@@ -2,13 +2,13 @@ import { readAgent } from '../agents/agent.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
-import { primitiveWords } from '../resource/create-words.js';
+import { parsePrimitive } from '../resource/create-words.js';
 import { checkedPrimitive, primitiveElement, setDisabled } from '../resource/primitive.js';
 
 /** `pcs stonith create` */
 export async function create([id, type, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined || type === undefined) throw new CommandLineError();
-  const given = primitiveWords(words);
+  const given = parsePrimitive(words);
   const { reports } = context;
   const wait = prepareWait(context);
   if (type.includes(':')) {

@@ -7,7 +7,7 @@ import { byKeyword, pair, pairsOf } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
-import { idProblems, missingOptions, taken, wrongValue } from '../output/messages.js';
+import { alreadyExists, idProblems, missingOptions, wrongValue } from '../output/messages.js';
 import { listed } from '../output/text.js';
 import { isInteger } from '../validation/values.js';
 import { isFenceDevice, refuseResources } from './find.js';
@@ -87,7 +87,7 @@ const add: PcsCommand = {
     const workspace = await context.workspace();
     const { cib } = workspace;
     refuseResources(cib, devices);
-    if (id && findElement(cib, id)) reports.error(taken(id));
+    if (id && findElement(cib, id)) reports.error(alreadyExists(id));
     if (id !== undefined) for (const problem of idProblems(id, 'fencing level id')) reports.error(problem);
     if (!isInteger(index, 1, 9)) reports.error(wrongValue('level', index, '1..9'));
     const node = target.get('target');

@@ -2,7 +2,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { repeated } from '../../../lib/editing/lists.js';
 import { isConstraint, resourcesOf } from '../../../lib/editing/workspace/constraints.js';
 import { findElement, finderIn, notFound, notOfType, RESOURCES } from '../editing/elements.js';
-import { idProblems, taken } from '../output/messages.js';
+import { alreadyExists, idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
 
@@ -17,8 +17,8 @@ export interface TagUpdate {
 }
 
 function checkDistinct(reports: Reports, ids: readonly string[], what: 'add' | 'remove'): void {
-  const twice = new Set(repeated(ids));
-  if (twice.size > 0) reports.error(`Ids to ${what} must be unique, duplicate ids: ${listed(twice)}`);
+  const duplicates = new Set(repeated(ids));
+  if (duplicates.size > 0) reports.error(`Ids to ${what} must be unique, duplicate ids: ${listed(duplicates)}`);
 }
 
 /** Only resources can have tags. */
@@ -33,7 +33,7 @@ function checkResources(reports: Reports, cib: Element, ids: Iterable<string>): 
 
 export function checkNew(reports: Reports, cib: Element, id: string, members: readonly string[]): void {
   for (const problem of idProblems(id)) reports.error(problem);
-  if (findElement(cib, id)) reports.error(taken(id));
+  if (findElement(cib, id)) reports.error(alreadyExists(id));
   if (members.includes(id)) reports.error('Tag cannot contain itself');
   checkResources(reports, cib, members);
   checkDistinct(reports, members, 'add');
@@ -45,8 +45,8 @@ export function checkRemoval(reports: Reports, cib: Element, ids: readonly strin
   for (const id of ids) {
     const users = constraints.filter((constraint) => resourcesOf(constraint).includes(id)).map((each) => each.id ?? '');
     if (users.length === 0) continue;
-    const those = `${plural(users, 'constraint')} ${listed(users)}`;
-    reports.error(`Tag '${id}' cannot be removed because it is referenced in ${those}`);
+    const referrers = `${plural(users, 'constraint')} ${listed(users)}`;
+    reports.error(`Tag '${id}' cannot be removed because it is referenced in ${referrers}`);
   }
 }
 

@@ -3,7 +3,7 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace/configu
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { formerly } from '../cli/older.js';
+import { deprecatedAlias } from '../cli/older.js';
 import { byKeyword } from '../cli/words.js';
 import { searchProblem } from '../editing/elements.js';
 import { indented, shellWord } from '../output/text.js';
@@ -58,7 +58,7 @@ const config: PcsCommand = {
       text: () => tags.flatMap(({ id, idref_list }) => [id, ...indented(idref_list)]),
       cmd: () => tags.map(({ id, idref_list }) => `pcs -- tag create ${[id, ...idref_list].map(shellWord).join(' ')}`),
       json: () => ({ tags }),
-      spread: true,
+      pretty: true,
     };
   },
 };
@@ -132,5 +132,5 @@ const update: PcsCommand = {
 
 export const TAG: Noun = {
   otherwise: 'config',
-  commands: { config, list: formerly('tag config', config), create, delete: remove, remove, update },
+  commands: { config, list: deprecatedAlias('tag config', config), create, delete: remove, remove, update },
 };

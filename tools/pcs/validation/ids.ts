@@ -2,14 +2,14 @@ import type { Element } from '../../../cib/xml/element.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
-import { idProblems, taken } from '../output/messages.js';
+import { alreadyExists, idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 
 /** Report an invalid or duplicate id for a new element. @param what its label in messages */
 export function checkNewId(reports: Reports, cib: Element, id: string | undefined, what = 'constraint id'): void {
   if (id === undefined) return;
   const problems = idProblems(id, what);
-  if (problems.length === 0 && findElement(cib, id)) problems.push(taken(id));
+  if (problems.length === 0 && findElement(cib, id)) problems.push(alreadyExists(id));
   for (const problem of problems) reports.error(problem);
 }
 

@@ -14,8 +14,8 @@ export const TIMES = 'time interval (e.g. 1, 2s, 3m, 4h, ...)';
 export const BOOLEANS = ['0', '1', 'false', 'true'];
 export const isSchemaTrue = (value: string): boolean => value === 'true' || value === '1';
 
-export const isInteger = (value: string, least = -Infinity, most = Infinity): boolean =>
-  /^[+-]?\d+$/.test(value) && Number(value) >= least && Number(value) <= most;
+export const isInteger = (value: string, min = -Infinity, max = Infinity): boolean =>
+  /^[+-]?\d+$/.test(value) && Number(value) >= min && Number(value) <= max;
 
 export const isPort = (value: string): boolean => isInteger(value, 1, 65535);
 export const PORTS = 'a port number (1..65535)';

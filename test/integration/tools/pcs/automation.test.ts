@@ -1,4 +1,4 @@
-/** What Ansible's ha_cluster role and pacemaker modules ask of pcs and pcsd. */
+/** The features of pcs and pcsd that Ansible's ha_cluster role and pacemaker modules use. */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

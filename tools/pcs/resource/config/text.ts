@@ -1,5 +1,5 @@
 import { type Secrets, type SetData, setLines } from '../../editing/nvset-text.js';
-import { assigned, indented } from '../../output/text.js';
+import { indented, pairText } from '../../output/text.js';
 import type { BundleData, CloneData, GroupData, OperationData, PrimitiveData } from './data.js';
 import {
   containerOptions,
@@ -86,7 +86,7 @@ const setText = (label: string, [first]: readonly SetData[]): string[] =>
   first && first.nvpairs.length > 0 ? setLines(first, label) : [];
 
 const line = (title: string, pairs: Pairs, end: readonly string[] = []): string =>
-  [title, ...pairs.map(assigned), ...end].filter(Boolean).join(' ');
+  [title, ...pairs.map(pairText), ...end].filter(Boolean).join(' ');
 
 const headed = (title: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [title, ...indented(lines)];

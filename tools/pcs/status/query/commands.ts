@@ -109,8 +109,8 @@ const within = (type: ResourceType, types: readonly ResourceType[]): PcsCommand 
   );
 
 const TYPES_BY_FLAG = { unique: ['clone', 'bundle'], promotable: ['clone'] } as const;
-const isMarked = ({ element }: ResourceStatus, mark: keyof typeof TYPES_BY_FLAG): boolean =>
-  isTrue(element.get(mark === 'unique' ? 'unique' : 'multi_state'));
+const hasFlag = ({ element }: ResourceStatus, flag: keyof typeof TYPES_BY_FLAG): boolean =>
+  isTrue(element.get(flag === 'unique' ? 'unique' : 'multi_state'));
 
 const isType: Run = (query, words, context) => {
   const groups = byKeyword(words, Object.keys(TYPES_BY_FLAG));
@@ -119,15 +119,15 @@ const isType: Run = (query, words, context) => {
   if (type === undefined || more.length > 0) throw new CommandLineError();
   const expected = TYPES.find((each) => each === type.toLowerCase());
   if (!expected) throw new CommandLineError(wrongValue('resource type', type, TYPES));
-  const marks = (Object.keys(TYPES_BY_FLAG) as (keyof typeof TYPES_BY_FLAG)[]).filter((mark) => groups.has(mark));
-  for (const mark of marks) {
-    if (groups.get(mark)?.flat().length) throw new CommandLineError();
-    if (!(TYPES_BY_FLAG[mark] as readonly string[]).includes(expected)) {
-      throw new CommandLineError(`type '${expected}' cannot be ${mark}`);
+  const flags = (Object.keys(TYPES_BY_FLAG) as (keyof typeof TYPES_BY_FLAG)[]).filter((flag) => groups.has(flag));
+  for (const flag of flags) {
+    if (groups.get(flag)?.flat().length) throw new CommandLineError();
+    if (!(TYPES_BY_FLAG[flag] as readonly string[]).includes(expected)) {
+      throw new CommandLineError(`type '${expected}' cannot be ${flag}`);
     }
   }
   const resource = requireResource(query);
-  return answer(context, resource.type === expected && marks.every((mark) => isMarked(resource, mark)));
+  return answer(context, resource.type === expected && flags.every((flag) => hasFlag(resource, flag)));
 };
 
 function unique(groups: ReadonlyMap<string, readonly string[][]>): void {
@@ -170,11 +170,11 @@ const isState: Run = (query, words, context) => {
   checkQuantifiers(query, resource, members, instances);
   const all = query.found.filter((each) => !clone || resource === clone || !isOrphaned(each));
   if (all.length === 0) throw new CommandLineError(`Resource '${query.name}' does not exist`);
-  const matches = state.some(([attribute, holds]) => {
-    const exact = value === undefined ? holds : (found: string | undefined) => found === value;
-    const wanted = { attribute, holds: exact, node: nodes?.[0], members, instances };
-    const isWhole = resource.type === 'clone' || resource.type === 'bundle';
-    return isWhole
+  const matches = state.some(([attribute, predicate]) => {
+    const exact = value === undefined ? predicate : (found: string | undefined) => found === value;
+    const wanted = { attribute, predicate: exact, node: nodes?.[0], members, instances };
+    const isCollective = resource.type === 'clone' || resource.type === 'bundle';
+    return isCollective
       ? isInState(resource, wanted)
       : quantified(all, instances ?? 'any', (each) => isInState(each, wanted));
   });
@@ -228,10 +228,10 @@ const QUERIES: Readonly<Record<string, PcsCommand>> = {
   ),
   'get-type': getter('Show the resource type.', (query) => {
     const resource = requireResource(query);
-    const marks = (Object.keys(TYPES_BY_FLAG) as (keyof typeof TYPES_BY_FLAG)[]).filter(
-      (mark) => (TYPES_BY_FLAG[mark] as readonly string[]).includes(resource.type) && isMarked(resource, mark),
+    const flags = (Object.keys(TYPES_BY_FLAG) as (keyof typeof TYPES_BY_FLAG)[]).filter(
+      (flag) => (TYPES_BY_FLAG[flag] as readonly string[]).includes(resource.type) && hasFlag(resource, flag),
     );
-    return [[resource.type, ...marks].join(' ')];
+    return [[resource.type, ...flags].join(' ')];
   }),
   'is-state': booleanQuery(
     `Check whether the resource is in a state: ${Object.keys(STATES).join(', ')}.`,

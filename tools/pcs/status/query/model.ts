@@ -40,15 +40,15 @@ function read(element: Element, parent: ResourceStatus | undefined, numbered: bo
   const type = element.name === 'resource' ? 'primitive' : (element.name as ResourceType);
   const members: ResourceStatus[] = [];
   const nodes = element.elements('node').map((node) => node.get('name') ?? '');
-  const running: ResourceStatus = { type, id, instance, element, nodes, members, parent };
+  const status: ResourceStatus = { type, id, instance, element, nodes, members, parent };
   const isUnique = type === 'group' ? numbered : isTrue(element.get('unique'));
   if (type === 'bundle')
-    members.push(...element.elements('replica').map((replica) => inReplica(replica, running, isUnique)));
+    members.push(...element.elements('replica').map((replica) => inReplica(replica, status, isUnique)));
   else if (type !== 'primitive') {
     const inside = element.elements().filter(({ name }) => name === 'resource' || name === 'group');
-    members.push(...inside.map((member) => read(member, running, isUnique)));
+    members.push(...inside.map((member) => read(member, status, isUnique)));
   }
-  return running;
+  return status;
 }
 
 function idOf({ id = '' }: Element): [id: string, instance: string | undefined] {
@@ -111,32 +111,32 @@ const COLLECTIVE_ATTRIBUTES: Readonly<Record<string, readonly string[]>> = {
 
 export type Quantifier = 'all' | 'any' | 'none';
 
-export function quantified<T>(items: readonly T[], quantifier: Quantifier, holds: (item: T) => boolean): boolean {
-  if (quantifier === 'all') return items.every(holds);
-  return items.some(holds) === (quantifier === 'any');
+export function quantified<T>(items: readonly T[], quantifier: Quantifier, predicate: (item: T) => boolean): boolean {
+  if (quantifier === 'all') return items.every(predicate);
+  return items.some(predicate) === (quantifier === 'any');
 }
 
-export interface StateQuestion {
+export interface StateQuery {
   readonly attribute: string;
-  readonly holds: (value: string | undefined) => boolean;
+  readonly predicate: (value: string | undefined) => boolean;
   readonly node: string | undefined;
   readonly members: Quantifier | undefined;
   readonly instances: Quantifier | undefined;
 }
 
-export function isInState(resource: ResourceStatus, question: StateQuestion): boolean {
-  const { attribute, holds, node } = question;
+export function isInState(resource: ResourceStatus, query: StateQuery): boolean {
+  const { attribute, predicate, node } = query;
   const { type, element } = resource;
   if (type === 'primitive') {
     const isStopped = element.get('target_role')?.toLowerCase() === 'stopped';
     const value = attribute === 'disabled' ? String(isStopped) : element.get(attribute);
-    return holds(value) && (node === undefined || resource.nodes.includes(node));
+    return predicate(value) && (node === undefined || resource.nodes.includes(node));
   }
-  const quantifier = type === 'group' ? question.members : question.instances;
+  const quantifier = type === 'group' ? query.members : query.instances;
   if (quantifier === undefined && node === undefined && COLLECTIVE_ATTRIBUTES[type]?.includes(attribute)) {
-    return holds(element.get(attribute));
+    return predicate(element.get(attribute));
   }
   const inside = instancesOf(resource);
-  const usual = type === 'group' ? 'all' : 'any';
-  return inside.length > 0 && quantified(inside, quantifier ?? usual, (each) => isInState(each, question));
+  const defaultQuantifier = type === 'group' ? 'all' : 'any';
+  return inside.length > 0 && quantified(inside, quantifier ?? defaultQuantifier, (each) => isInState(each, query));
 }

@@ -1,4 +1,4 @@
-/** What the smaller nouns do to a CIB, and what they say: line → message, and what the CIB has then. */
+/** Messages and CIB changes of the commands for properties, nodes, tags, ACLs, alerts and constraints. */
 import t from 'tap';
 import { CibFile } from '../../harness/cib-file.js';
 
@@ -15,10 +15,10 @@ const cib = new CibFile(SECTIONS);
 t.teardown(() => cib.remove());
 t.beforeEach(() => cib.reset(SECTIONS));
 
-/** Lines that are run one after the other; the last one's exit status, messages and effect count. */
+/** Commands to run in sequence, with the expected exit status, messages and effect of the last. */
 interface Case {
   readonly lines: readonly string[];
-  readonly says?: string | RegExp;
+  readonly message?: string | RegExp;
   readonly has?: RegExp;
   readonly code?: number;
 }
@@ -31,30 +31,30 @@ const CASES: Readonly<Record<string, Case>> = {
   'a property is set': { lines: ['property set maintenance-mode=true'], has: /name="maintenance-mode" value="true"/ },
   'legacy resource syntax works': {
     lines: ['resource show A'],
-    says: "Deprecation Warning: This command has been replaced by 'pcs resource config'.\n",
+    message: "Deprecation Warning: This command has been replaced by 'pcs resource config'.\n",
   },
-  'a value has to fit its property': {
+  'an invalid property value is rejected': {
     lines: ['property set batch-limit=many'],
-    says: `Error: 'many' is not a valid batch-limit value, use an integer or INFINITY or -INFINITY, use --force to override\n${UNABLE}`,
+    message: `Error: 'many' is not a valid batch-limit value, use an integer or INFINITY or -INFINITY, use --force to override\n${UNABLE}`,
     code: 1,
   },
   'defaults can have a rule': {
     lines: ['resource defaults set create id=d meta migration-threshold=3 rule resource ::Dummy'],
-    says: /^Deprecation Warning: Specifying a rule as multiple arguments/,
+    message: /^Deprecation Warning: Specifying a rule as multiple arguments/,
     has: /<rsc_expression id="d-rule-rsc-Dummy" type="Dummy"\/>/,
   },
   'a fencing level names existing devices': {
     lines: ['stonith level add 1 regexp%n[12] F'],
     has: /<fencing-level id="fl-n12-1" index="1" devices="F" target-pattern="n\[12\]"\/>/,
   },
-  'a device that is removed leaves its levels': {
+  'removing a device updates its fencing levels': {
     lines: ['stonith level add 1 regexp%n1 F G', 'stonith remove F --force'],
-    says: /Removing references:\n {2}Resource 'F' from:\n {4}Fencing level: 'fl-n1-1'\n/,
+    message: /Removing references:\n {2}Resource 'F' from:\n {4}Fencing level: 'fl-n1-1'\n/,
     has: /<fencing-level id="fl-n1-1" index="1" devices="G"/,
   },
   'resources are not fence devices': {
     lines: ['stonith disable A'],
-    says: "Error: This command does not accept resources. Please use 'pcs resource disable' instead.\n",
+    message: "Error: This command does not accept resources. Please use 'pcs resource disable' instead.\n",
     code: 1,
   },
   'a node is put into standby': {
@@ -63,7 +63,7 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'removing a missing attribute fails': {
     lines: ['node attribute n1 rack='],
-    says: "Error: attribute: 'rack' doesn't exist for node: 'n1'\n",
+    message: "Error: attribute: 'rack' doesn't exist for node: 'n1'\n",
     code: 2,
   },
   'an element has a description': {
@@ -80,10 +80,10 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'a tag needs members': {
     lines: ['tag create T A', 'tag update T remove A'],
-    says: `Error: There would be no references left in the tag 'T', please remove the whole tag using the 'pcs tag remove T' command\n${UNABLE}`,
+    message: `Error: There would be no references left in the tag 'T', please remove the whole tag using the 'pcs tag remove T' command\n${UNABLE}`,
     code: 1,
   },
-  'a role is made of permissions': {
+  'an ACL role has permissions': {
     lines: ['acl role create reader read xpath /cib', 'acl user create joe reader'],
     has: /<acl_role id="reader">\s*<acl_permission id="reader-read" kind="read" xpath="\/cib"\/>/,
   },
@@ -91,17 +91,17 @@ const CASES: Readonly<Record<string, Case>> = {
     lines: ['alert create path=/bin/true id=a', 'alert recipient add a value=joe options x=1'],
     has: /<recipient id="a-recipient" value="joe">\s*<instance_attributes/,
   },
-  'a resource prefers a node': { lines: ['constraint location A prefers n1'], says: UNCHECKED, has: LOCATION },
+  'a resource prefers a node': { lines: ['constraint location A prefers n1'], message: UNCHECKED, has: LOCATION },
   'a constraint must refer to the clone': {
     lines: ['constraint location C prefers n1'],
-    says: `${UNCHECKED}Error: C is a clone resource, you should use the clone id: C-clone when adding constraints. Use --force to override.\n`,
+    message: `${UNCHECKED}Error: C is a clone resource, you should use the clone id: C-clone when adding constraints. Use --force to override.\n`,
     code: 1,
   },
   'a rule replaces the node': {
     lines: ['constraint location A prefers n1', 'constraint rule add location-A-n1-INFINITY score=5 defined#rack'],
     has: /<rsc_location id="location-A-n1-INFINITY" rsc="A">\s*<rule [^>]*score="5"/,
   },
-  'resources run together': {
+  'resources are colocated': {
     lines: ['constraint colocation add A with B score=5'],
     has: /<rsc_colocation rsc="A" with-rsc="B" score="5" id="colocation-A-B-5"\/>/,
   },
@@ -111,19 +111,19 @@ const CASES: Readonly<Record<string, Case>> = {
   },
 };
 
-for (const [name, { lines, says = '', has, code = 0 }] of Object.entries(CASES)) {
+for (const [name, { lines, message = '', has, code = 0 }] of Object.entries(CASES)) {
   t.test(name, async (t) => {
     const before = cib.text;
     for (const line of lines.slice(0, -1)) t.match(await cib.pcs(line), { code: 0 });
     const ran = await cib.pcs((lines.at(-1) as string).split(' ').map((word) => word.replaceAll('#', ' ')));
-    t.match(ran, { code, stderr: says });
-    if (typeof says === 'string') t.equal(ran.stderr, says);
+    t.match(ran, { code, stderr: message });
+    if (typeof message === 'string') t.equal(ran.stderr, message);
     if (has) t.match(cib.text, has);
     else if (lines.length === 1) t.equal(cib.text, before);
   });
 }
 
-t.test('a rule is shown as it was typed, and shows where it is wrong', async (t) => {
+t.test('a rule is shown as typed, and a syntax error gives its position', async (t) => {
   const wrong = '#uname eq n1 or cpu defined';
   t.match(await cib.pcs(['constraint', 'location', 'A', 'rule', wrong]), { code: 1, stderr: /column 14\n/ });
   const right = '#uname eq n1 and (date gt 2030-01-01 or defined cpu)';

@@ -15,7 +15,7 @@ import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
 import { askTool } from '../system/tool.js';
 import { isSchemaTrue } from '../validation/values.js';
-import { containerOf, findResources, isClone, namedResources, primitivesIn, refuseFencing } from './find.js';
+import { containerOf, findResources, isClone, namedResources, primitivesIn, rejectFenceDevices } from './find.js';
 import { setDisabled, setMeta } from './primitive.js';
 import { checkFencingRemains } from './removal.js';
 
@@ -23,21 +23,21 @@ import { checkFencingRemains } from './removal.js';
 
 const KINDS = ['bundle', 'clone', 'group', 'master', 'primitive'];
 
-function checkNamed(ids: readonly string[], action: string): void {
+function requireIds(ids: readonly string[], action: string): void {
   if (ids.length === 0) throw new CommandLineError(`You must specify resource(s) to ${action}`);
 }
 
 /** `pcs resource enable` */
 export async function enable(ids: readonly string[], context: PcsContext): Promise<void> {
-  checkNamed(ids, 'enable');
-  refuseFencing((await context.workspace()).cib, ids, 'pcs stonith enable');
+  requireIds(ids, 'enable');
+  rejectFenceDevices((await context.workspace()).cib, ids, 'pcs stonith enable');
   await setEnabled(context, ids, true);
 }
 
 /** `pcs resource disable` */
 export async function disable(ids: readonly string[], context: PcsContext): Promise<void> {
-  checkNamed(ids, 'disable');
-  refuseFencing((await context.workspace()).cib, ids, 'pcs stonith disable');
+  requireIds(ids, 'disable');
+  rejectFenceDevices((await context.workspace()).cib, ids, 'pcs stonith disable');
   await setEnabled(context, ids, false);
 }
 
@@ -53,7 +53,7 @@ export async function setEnabled(context: PcsContext, ids: readonly string[], on
 }
 
 /** Disable resources without committing. @returns their ids, with tags expanded @throws Refused for an unknown id */
-export async function stopInConfiguration(context: PcsContext, workspace: Workspace, ids: readonly string[]) {
+export async function stageDisable(context: PcsContext, workspace: Workspace, ids: readonly string[]) {
   return edit(context, workspace, ids, false);
 }
 
@@ -110,7 +110,7 @@ function instancesIn(status: readonly Element[]): Map<string, Element[]> {
 
 /** `pcs resource manage` */
 export async function manage(ids: readonly string[], context: PcsContext): Promise<void> {
-  checkNamed(ids, 'manage');
+  requireIds(ids, 'manage');
   await changeManaged(context, ids, '', (editor, named) => {
     for (const resource of new Set(named.flatMap(elementsToManage))) {
       setMeta(editor, resource, new Map([['is-managed', '']]));
@@ -131,7 +131,7 @@ export async function manage(ids: readonly string[], context: PcsContext): Promi
 
 /** `pcs resource unmanage` */
 export async function unmanage(ids: readonly string[], context: PcsContext): Promise<void> {
-  checkNamed(ids, 'unmanage');
+  requireIds(ids, 'unmanage');
   await changeManaged(context, ids, 'false', (editor, named) => {
     for (const resource of new Set(named.flatMap(elementsToUnmanage))) {
       setMeta(editor, resource, new Map([['is-managed', 'false']]));
@@ -149,7 +149,7 @@ async function changeManaged(
   change: (editor: ConfigurationEditor, named: readonly Element[]) => void,
 ): Promise<void> {
   const workspace = await context.workspace();
-  refuseFencing(workspace.cib, ids);
+  rejectFenceDevices(workspace.cib, ids);
   workspace.edit((editor) => {
     const named = namedResources(context, editor.cib, ids);
     change(editor, named);
