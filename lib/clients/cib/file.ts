@@ -11,6 +11,7 @@ import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { assertWellFormed } from '../../../cib/xml/well-formed.js';
 import { withLock } from '../../os/fs/lock.js';
 import { compressed, readText, STANDARD_INPUT } from '../../os/fs/text.js';
 import { writeDurably } from '../../os/fs/write.js';
@@ -81,6 +82,7 @@ export class FileClient implements CibClient {
   }
 
   private async change(request: Request): Promise<Reply> {
+    for (const { input } of [request, ...(request.requests ?? [])]) if (input) assertWellFormed(input);
     if (this.backend === 'shadow' && !request.options?.dryRun) markEdited(this.location);
     try {
       return await withLock(this.location, async () => {
